@@ -6,10 +6,11 @@ import {
   type AbstractBehaviour,
   type FairCore,
   findBehaviour,
+  foresee,
   holdsByCore,
   type Pause,
-  type RefinedGraph,
   refinedGraph,
+  type SideBySide,
   type StateGraph,
 } from "../explore/index.ts";
 import type { Machine } from "../interpreter/index.ts";
@@ -29,30 +30,46 @@ import {
 export const fairRefinements = ({ properties }: Model): readonly Property[] =>
   properties.filter((property) => property.kind === "refinement" && conditionsOf(property).length > 0);
 
+/** What is the same for all refinements of a model. */
+interface Ground {
+  readonly graph: StateGraph;
+  readonly core: FairCore;
+  readonly numbering: Numbering;
+  readonly pause: Pause;
+  readonly followed: Followed | undefined;
+  readonly workersOn: (graph: StateGraph) => Promise<SideBySide | undefined>;
+}
+
 export async function decideAbstractFairness(
   machine: Machine,
   refinement: Property,
-  graph: StateGraph,
   abstract: AbstractBehaviour,
-  core: FairCore,
-  numbering: Numbering,
-  pause: Pause,
-  followed?: Followed,
+  { graph, core, numbering, pause, followed, workersOn }: Ground,
 ): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding }> {
   const { name } = refinement;
   const conditions = conditionsOf(refinement);
   const heldUp = new Set<string>();
   const few = await core.stepsOf(graph, pause);
   const refinedCore = few && refinedGraph(few, abstract, conditions.length);
-  let whole: RefinedGraph | undefined;
+  const open: { readonly condition: Fairness; readonly formula: Formula }[] = [];
   const { members } = renamableParts(refinement.abstraction!.model.behaviours).fairness;
   for (const [at, condition] of conditions.entries()) {
     if (followed && !followed.has(members[at]!)) continue;
-    if (refinedCore && (await holdsByCore(refinedCore.graph, isMet(condition, at), core, pause))) continue;
-    whole ??= refinedGraph(graph, abstract, conditions.length);
-    const refined = whole;
+    const formula = isMet(condition, at);
+    if (!refinedCore || !(await holdsByCore(refinedCore.graph, formula, core, pause)))
+      open.push({ condition, formula });
+  }
+  if (open.length === 0) return { verdict: { name, verdict: "holds" } };
+  const refined = refinedGraph(graph, abstract, conditions.length);
+  const shared = { sideBySide: await workersOn(refined.graph) };
+  foresee(
+    refined.graph,
+    open.map(({ formula }) => [formula, true]),
+    shared,
+  );
+  for (const { condition, formula } of open) {
     const { fairness } = machine.model.behaviours;
-    const found = await findBehaviour(refined.graph, isMet(condition, at), true, fairness, pause);
+    const found = await findBehaviour(refined.graph, formula, true, fairness, pause, shared);
     if (found.kind === "stopped" || found.kind === "large") return { verdict: { name, verdict: "unknown" } };
     if (found.kind === "none") {
       for (const one of found.heldUp) heldUp.add(one);

@@ -24,7 +24,7 @@ import { assert } from "../source/index.ts";
 import type { Verdict } from "../trace/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
 import { memoryFor } from "./memory.ts";
-import { imagesUnder, type Naming } from "./numbering.ts";
+import type { Naming } from "./numbering.ts";
 import { toPlain } from "./plain-states.ts";
 import type { SearchRequest } from "./request.ts";
 import { renamingsAmong } from "./symmetry.ts";
@@ -126,7 +126,11 @@ async function attempt(
     const annotations =
       naming &&
       places &&
-      new Annotations(places.width, places.names.length, (one) => imagesUnder(naming, "fairness", one));
+      new Annotations({
+        width: places.width,
+        members: places.names.length,
+        exchanges: naming.followed.exchangesAlong(places.names),
+      });
     const written = await writeCompiledGraph(
       { assembly, encode, annotations, help },
       initial,

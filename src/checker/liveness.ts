@@ -2,7 +2,15 @@
  * Properties of behaviours, once all states are known to be safe: the graph of states and steps is written down, each
  * formula is decided on it, and a behaviour that violates one becomes a trace that the interpreter has judged by itself.
  */
-import { type AbstractBehaviour, type BuiltGraph, buildGraph, type Pause } from "../explore/index.ts";
+import {
+  type AbstractBehaviour,
+  type BuiltGraph,
+  buildGraph,
+  type CaseWorkers,
+  type Pause,
+  SideBySide,
+  type StateGraph,
+} from "../explore/index.ts";
 import type { Label, Machine, State } from "../interpreter/index.ts";
 import type { Model, StepClasses } from "../ir/index.ts";
 import { InternalError } from "../source/index.ts";
@@ -16,6 +24,7 @@ import {
 } from "../trace/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
+import { memoryFor } from "./memory.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
 import type { SearchRequest } from "./request.ts";
 import { inBehaviours } from "./symmetry.ts";
@@ -55,6 +64,7 @@ class Decider {
   readonly #watch: Watch;
   readonly #world: World;
   readonly #classes: StepClasses;
+  #sideBySide: SideBySide | undefined;
 
   constructor(
     machine: Machine,
@@ -86,7 +96,7 @@ class Decider {
     const numbering = numberingOf(built, labelOf);
     if (built.failed)
       return this.#ended([failingAtom(this.#machine, built, numbering)], model.behaviours.properties.map(unknown));
-    const verdict = await this.#decideAll(built, numbering);
+    const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
     return {
       ...verdict,
       symmetry: verdict.symmetry && inBehaviours(verdict.symmetry, built.naming?.followed.sorts ?? []),
@@ -99,17 +109,20 @@ class Decider {
     const findings: Finding[] = [];
     const verdicts: PropertyResult[] = [];
     this.#watch.enter("behaviours");
-    const judge = new TemporalJudge(this.#machine, graph, numbering, pause, this.#verdict.statistics.cut > 0);
+    const isCut = this.#verdict.statistics.cut > 0;
+    const judge = new TemporalJudge(this.#machine, graph, numbering, pause, isCut, await this.#workersOn(graph));
+    const narrowed = behaviours.properties.map((property) => naming?.followed.narrowed(property) ?? property);
+    judge.foresee(narrowed);
     const stopped = judge.timelock();
     if (stopped) findings.push(stopped);
     let open: "bounds" | "formula" | undefined;
-    for (const property of behaviours.properties) {
+    for (const [at, property] of behaviours.properties.entries()) {
       if (this.#watch.limit !== undefined || (findings.length > 0 && !this.#request.continue)) {
         verdicts.push(unknown(property));
         continue;
       }
       this.#watch.show(property.name);
-      const decided = await judge.decide(naming?.followed.narrowed(property) ?? property);
+      const decided = await judge.decide(narrowed[at]!);
       verdicts.push(this.#ofEach(decided.verdict, naming));
       if (decided.finding) findings.push({ ...decided.finding, property });
       open ??= decided.open;
@@ -123,20 +136,26 @@ class Decider {
       if (isRefused) continue;
       const decided = isOver
         ? { verdict: { name: refinement.name, verdict: "unknown" } as const }
-        : await decideAbstractFairness(
-            this.#machine,
-            refinement,
+        : await decideAbstractFairness(this.#machine, refinement, behaviour, {
             graph,
-            behaviour,
-            judge.core,
+            core: judge.core,
             numbering,
             pause,
-            naming?.followed,
-          );
+            followed: naming?.followed,
+            workersOn: (seen) => this.#workersOn(seen),
+          });
       refined.set(refinement.name, this.#ofEach(decided.verdict, naming));
       if (decided.finding) findings.push(decided.finding);
     }
     return this.#ended(findings, verdicts, this.#watch.limit ?? open, refined);
+  }
+
+  /** Those on the graph before are not needed any more. */
+  async #workersOn(graph: StateGraph): Promise<SideBySide | undefined> {
+    await this.#sideBySide?.end();
+    const workers = caseWorkersFor(graph, this.#request, this.#world);
+    this.#sideBySide = workers && new SideBySide(workers);
+    return this.#sideBySide;
   }
 
   /** What bounds hold up of the members that were looked at, they hold up of each. */
@@ -174,6 +193,23 @@ class Decider {
       },
     };
   }
+}
+
+/** A graph with fewer is walked through sooner than a worker has started. */
+const leastSteps = 1_000_000;
+
+/** About what a worker takes: by itself, and for the index and the stacks of a walk. */
+const bytes = { ofWorker: 2 ** 25, ofState: 64 };
+
+/** As many as there are cores and memory for, where it is worth it. */
+function caseWorkersFor(graph: StateGraph, request: SearchRequest, world: World): CaseWorkers | undefined {
+  const { computer } = world;
+  if (!computer || graph.steps.length < (request.spreadFrom ?? leastSteps)) return undefined;
+  // The graph may have to be copied to where they can read it.
+  const left = memoryFor(request, world) - 2 * graph.bytes;
+  const ofEach = bytes.ofWorker + bytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
+  const count = Math.min(request.workers ?? computer.cores, Math.floor(left / ofEach));
+  return count > 1 ? { count, start: computer.startWorker, sleep: computer.sleep } : undefined;
 }
 
 async function interpretedGraph(

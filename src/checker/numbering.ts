@@ -13,11 +13,7 @@ export interface Naming {
 }
 
 /** Where events, or conditions of fairness, go. */
-export function imagesUnder(
-  { followed, names }: Naming,
-  of: "events" | "fairness",
-  renaming: Permutation,
-): readonly number[] {
+function imagesUnder({ followed, names }: Naming, of: "events" | "fairness", renaming: Permutation): readonly number[] {
   const images = followed.parts[of].images((member) => names[renaming[names.indexOf(member)] ?? -1] ?? member);
   assert(images, "members are renamed only where all that is said of one is said of each");
   return images;

@@ -8,12 +8,14 @@ import {
   findBeginning,
   findBehaviour,
   firstForEver,
+  foresee,
   type GraphStep,
   insideOf,
   isEverTrue,
   type Lasso,
   type Pause,
   Reach,
+  type SideBySide,
   type StateGraph,
   stateWhere,
 } from "../explore/index.ts";
@@ -69,7 +71,14 @@ export class TemporalJudge {
   /** The predicate of being inside the constraints. */
   readonly #inside: number | undefined;
 
-  constructor(machine: Machine, graph: StateGraph, numbering: Numbering, pause: Pause, isCut: boolean) {
+  constructor(
+    machine: Machine,
+    graph: StateGraph,
+    numbering: Numbering,
+    pause: Pause,
+    isCut: boolean,
+    sideBySide?: SideBySide,
+  ) {
     const { goals, atoms, fairness } = machine.model.behaviours;
     this.reach = new Reach(graph, goals, atomsOf(machine.model).length);
     this.#inside = machine.model.constraints.length > 0 ? atoms.length : undefined;
@@ -82,7 +91,15 @@ export class TemporalJudge {
     this.core = new FairCore(this.reach.graph, fairness);
     const owed = fairRefinements(machine.model).flatMap(conditionsOf);
     const formulas = machine.model.behaviours.properties.length + owed.length;
-    this.#shared = { exchanges: alike, core: this.core, formulas };
+    this.#shared = { exchanges: alike, core: this.core, formulas, sideBySide };
+  }
+
+  /** They are going to be decided, in this order. */
+  foresee(properties: readonly TemporalProperty[]): void {
+    const questions = properties
+      .filter(({ kind }) => kind !== "invariant")
+      .map(({ kind, formula }) => [this.reach.formula(formula, kind !== "possible"), kind !== "possible"] as const);
+    foresee(this.reach.graph, questions, this.#shared);
   }
 
   decide(property: TemporalProperty): Promise<Decided> {

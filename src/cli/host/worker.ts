@@ -3,4 +3,4 @@ import { parentPort, workerData } from "node:worker_threads";
 import { beginTask, type Task } from "../../explore/index.ts";
 
 const carryOut = beginTask(workerData as Task);
-parentPort?.on("message", (order: unknown) => parentPort?.postMessage(carryOut(order)));
+parentPort?.on("message", async (order: unknown) => parentPort?.postMessage(await carryOut(order)));

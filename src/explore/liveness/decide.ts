@@ -5,15 +5,16 @@
 
 import { productOf } from "./automata/product.ts";
 import type { FairCore } from "./fairness/core.ts";
-import { type FairCondition, Judge } from "./fairness/fair.ts";
-import { type Lasso, lassoIn } from "./fairness/lasso.ts";
-import { findRegion } from "./fairness/region.ts";
+import type { FairCondition } from "./fairness/fair.ts";
+import type { Lasso } from "./fairness/lasso.ts";
 import { type Exchange, representatives } from "./formulas/alike.ts";
 import { casesOf } from "./formulas/cases.ts";
 import { type Formula, normalForm } from "./formulas/formula.ts";
 import { knownIn } from "./formulas/known.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { Pause } from "./graph/pause.ts";
+import { searchCase } from "./one-case.ts";
+import type { SideBySide } from "./side-by-side.ts";
 
 export type Decision =
   /** `heldUp`: names of conditions of fairness whose steps bounds have cut where a behaviour would otherwise have stayed. */
@@ -32,6 +33,7 @@ export interface Shared {
   readonly core?: FairCore;
   /** How many formulas ask for the core; one when absent. */
   readonly formulas?: number;
+  readonly sideBySide?: SideBySide;
 }
 
 /** From so many cases on, of all formulas, it is worth knowing where any of them could be. */
@@ -82,25 +84,32 @@ export async function findBehaviour(
   shared: Shared = {},
 ): Promise<Behaviour> {
   const heldUp = new Set<string>();
-  const cases = representatives(casesOf(normalForm(formula, negated, knownIn(graph))), shared.exchanges ?? []);
+  const cases = casesToSearch(graph, formula, negated, shared);
+  const hasMany = cases.length * (shared.formulas ?? 1) >= manyCases;
+  const fair = { graph, conditions, core: hasMany ? await shared.core?.states(stop) : undefined };
+  shared.sideBySide?.plan(cases.map(({ example }) => example));
   let isLarge = false;
   for (const { example, images } of cases) {
-    const product = await productOf(graph, example, stop);
-    if (!product) return { kind: "stopped" };
-    if (product === "large") {
-      isLarge = true;
-      continue;
-    }
-    if (shared.core && cases.length * (shared.formulas ?? 1) >= manyCases) {
-      const isExcluded = await shared.core.excludes(product, stop);
-      if (isExcluded === undefined) return { kind: "stopped" };
-      if (isExcluded) continue;
-    }
-    const region = await findRegion(product, conditions, stop);
-    if (!region) return { kind: "stopped" };
-    if (!region.isEmpty) return { kind: "violated", lasso: lassoIn(product, region, new Judge(product, conditions)) };
-    for (const image of images) for (const at of region.heldUp) heldUp.add(conditions[image?.[at] ?? at]?.name ?? "");
+    const found = await (shared.sideBySide?.search(fair, example, stop) ?? searchCase(fair, example, stop));
+    if (found.kind === "stopped" || found.kind === "violated") return found;
+    if (found.kind === "large") isLarge = true;
+    else
+      for (const image of images) for (const at of found.heldUp) heldUp.add(conditions[image?.[at] ?? at]?.name ?? "");
   }
   if (isLarge) return { kind: "large" };
   return { kind: "none", heldUp: [...heldUp] };
 }
+
+/** Says what `findBehaviour` is going to be asked, so that workers have something to do while a formula has few cases. */
+export function foresee(
+  graph: StateGraph,
+  questions: readonly (readonly [formula: Formula, negated: boolean])[],
+  shared: Shared,
+): void {
+  shared.sideBySide?.plan(
+    questions.flatMap((question) => casesToSearch(graph, ...question, shared)).map(({ example }) => example),
+  );
+}
+
+const casesToSearch = (graph: StateGraph, formula: Formula, negated: boolean, { exchanges = [] }: Shared) =>
+  representatives(casesOf(normalForm(formula, negated, knownIn(graph))), exchanges);

@@ -2,7 +2,7 @@
 
 export { AbstractEngine } from "./abstract-engine.ts";
 export { type Beginning, findBeginning } from "./beginning.ts";
-export { type Behaviour, type Decision, decide, findBehaviour, holdsByCore } from "./decide.ts";
+export { type Behaviour, type Decision, decide, findBehaviour, foresee, holdsByCore } from "./decide.ts";
 export { FairCore } from "./fairness/core.ts";
 export type { FairCondition } from "./fairness/fair.ts";
 export type { Lasso } from "./fairness/lasso.ts";
@@ -26,5 +26,6 @@ export {
 export { insideOf } from "./graph/inside.ts";
 export type { Pause } from "./graph/pause.ts";
 export { type RecordedPiece, Recording } from "./graph/recording.ts";
-export { type AbstractBehaviour, type RefinedGraph, refinedGraph } from "./refined-graph.ts";
+export { type AbstractBehaviour, refinedGraph } from "./refined-graph.ts";
+export { beginCases, type CasesTask, type CaseWorkers, SideBySide } from "./side-by-side.ts";
 export { firstForEver } from "./standstill.ts";

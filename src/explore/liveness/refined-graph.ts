@@ -4,6 +4,7 @@
  * was, so that a fair behaviour can be looked for that is not fair to the abstract model.
  */
 
+import { assert } from "../../source/index.ts";
 import { NumberedRows } from "../search/numbered-rows.ts";
 import type { Lasso } from "./fairness/lasso.ts";
 import { type GraphStep, StateGraph, type StepLabel, shiftFor } from "./graph/graph.ts";
@@ -20,7 +21,7 @@ export interface AbstractBehaviour {
   taken(before: number, after: number): readonly number[];
 }
 
-export interface RefinedGraph {
+interface RefinedGraph {
   /** Its predicates and events are the abstract model's conditions of fairness, by position. */
   readonly graph: StateGraph;
   /** A lasso of it as one of the graph that it was made from. */
@@ -39,7 +40,8 @@ export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, con
   const wide = new Uint16Array(graph.steps.length);
   const pairs = new NumberedRows(2);
   const pair = new Uint32Array(2);
-  const taken: (readonly number[])[] = [];
+  const taken: Taken[] = [];
+  const nothing = labels.taking([]);
   const imageAfter = (step: number): number =>
     (graph.orbits && abstract.imageAfter?.(graph.orbits.ofStep[step] as number)) ??
     (images[graph.valuation[graph.target(step)] as number] as number);
@@ -48,12 +50,12 @@ export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, con
     const end = graph.offsets[state + 1] as number;
     for (let step = graph.offsets[state] as number; step < end; step++) {
       const after = graph.target(step) === 0 ? before : imageAfter(step);
-      let events: readonly number[] = none;
+      let events = nothing;
       if (after !== before) {
         pair[0] = before;
         pair[1] = after;
         const number = pairs.numberOf(pair);
-        taken[number] ??= abstract.taken(before, after);
+        taken[number] ??= labels.taking(abstract.taken(before, after));
         events = taken[number];
       }
       wide[step] = labels.numberOf(graph.label(step), events);
@@ -69,26 +71,36 @@ export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, con
   };
 }
 
-const none: readonly number[] = [];
+/** Events that a step may be, and by label of the graph the number of both together. */
+interface Taken {
+  readonly events: readonly number[];
+  readonly numbers: number[];
+}
 
 /** Labels of the graph together with events, numbered as they come. */
 class Labels {
   readonly all: StepLabel[] = [];
   readonly #from: readonly StepLabel[];
   readonly #originals: number[] = [];
-  readonly #numbers = new Map<string, number>();
+  readonly #taken = new Map<string, Taken>();
 
   constructor(from: readonly StepLabel[]) {
     this.#from = from;
   }
 
-  numberOf(label: number, events: readonly number[]): number {
-    const key = `${label} ${events.join()}`;
-    const known = this.#numbers.get(key);
+  taking(events: readonly number[]): Taken {
+    const taken = this.#taken.get(events.join()) ?? { events, numbers: [] };
+    this.#taken.set(events.join(), taken);
+    return taken;
+  }
+
+  numberOf(label: number, { events, numbers }: Taken): number {
+    const known = numbers[label];
     if (known !== undefined) return known;
     const number = this.all.push({ fair: this.#from[label]?.fair ?? [], events }) - 1;
     this.#originals.push(label);
-    this.#numbers.set(key, number);
+    assert(number < 2 ** 16, "labels fit into 16 bits");
+    numbers[label] = number;
     return number;
   }
 

@@ -23,11 +23,12 @@ export class Pool<Order, Report> {
   }
 
   ask(order: Order): Promise<Report> {
-    if (this.#failure) throw this.#failure;
     const { worker, waiting } = this.#members.reduce((best, one) =>
       one.waiting.length < best.waiting.length ? one : best,
     );
-    const report = new Promise<Report>((resolve, reject) => waiting.push({ resolve, reject }));
+    const report = new Promise<Report>((resolve, reject) =>
+      this.#failure ? reject(this.#failure) : waiting.push({ resolve, reject }),
+    );
     // Its failure may be awaited later, or never.
     report.catch(() => {});
     worker.send(order);

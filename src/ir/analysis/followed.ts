@@ -76,11 +76,15 @@ export class Followed {
 
   /** These conditions of fairness, and all their images: what is so of a member that is followed is so of each. */
   withImages(conditions: readonly number[]): readonly number[] {
-    const exchanges = this.sorts.flatMap(({ members }) => transpositions(members));
-    const images = exchanges.map((nameOf) => this.parts.fairness.images(nameOf)!);
+    const images = this.sorts.flatMap(({ members }) => this.exchangesAlong(members));
     const all = new Set(conditions);
-    for (const at of all) for (const image of images) all.add(image[at]!);
+    for (const at of all) for (const image of images) all.add(image![at]!);
     return [...all];
+  }
+
+  /** For each member but the last: where the conditions of fairness go if it is exchanged with the next one, if it can be. */
+  exchangesAlong(members: readonly string[]): readonly (readonly number[] | undefined)[] {
+    return transpositions(members).map((nameOf) => this.parts.fairness.images(nameOf));
   }
 
   #narrowed(formula: Formula, ofAll: boolean): Formula {

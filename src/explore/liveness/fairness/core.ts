@@ -7,7 +7,7 @@
 
 import { type Product, productOf } from "../automata/product.ts";
 import { yes } from "../formulas/formula.ts";
-import { Bits } from "../graph/bits.ts";
+import type { Bits } from "../graph/bits.ts";
 import type { StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 import { stepsFrom } from "../graph/within.ts";
@@ -28,18 +28,22 @@ export class FairCore {
     this.#conditions = conditions;
   }
 
-  /** The graph with the steps from these states only; undefined where they are not worth being looked at. */
-  async stepsOf(graph: StateGraph, stop: Pause): Promise<StateGraph | undefined> {
+  /** Undefined where they are not worth being looked at, or the caller wanted it to stop. */
+  async states(stop: Pause): Promise<Bits | undefined> {
     this.#states ??= await this.#find(stop);
-    return this.#states instanceof Bits ? stepsFrom(this.#states, graph) : undefined;
+    return this.#states === "large" ? undefined : this.#states;
+  }
+
+  /** The graph with the steps from these states only. */
+  async stepsOf(graph: StateGraph, stop: Pause): Promise<StateGraph | undefined> {
+    const states = await this.states(stop);
+    return states && stepsFrom(states, graph);
   }
 
   /** Whether it shows that a product has no fair, accepted behaviour. Undefined when the caller wanted it to stop. */
   async excludes(product: Product, stop: Pause): Promise<boolean | undefined> {
-    this.#states ??= await this.#find(stop);
-    if (this.#states === undefined) return undefined;
-    if (this.#states === "large") return false;
-    return isEmptyWithin(this.#states, product, this.#conditions, stop);
+    const states = await this.states(stop);
+    return states !== undefined && isEmptyWithin(states, product, this.#conditions, stop);
   }
 
   async #find(stop: Pause): Promise<Bits | "large" | undefined> {

@@ -3,7 +3,7 @@
  * them, its image is of the other, so one of them is looked at and stands for all. The first of them, so that what is found
  * is what would have been found without this.
  */
-import type { Disjunct } from "./cases.ts";
+import { caseKey, type Disjunct } from "./cases.ts";
 import { conjunction, disjunction, type Literal, literal, type Normal, release, until } from "./formula.ts";
 
 /** What an exchange of members does: where predicates, events and conditions of fairness go. */
@@ -21,10 +21,10 @@ export interface Representative {
 
 /** One case of each kind, in the order of the cases. */
 export function representatives(cases: readonly Disjunct[], exchanges: readonly Exchange[]): readonly Representative[] {
-  const waiting = new Map(cases.map((item) => [keyOf(item), item]));
+  const waiting = new Map(cases.map((item) => [caseKey(item), item]));
   const found: Representative[] = [];
   for (const example of cases) {
-    if (!waiting.delete(keyOf(example))) continue;
+    if (!waiting.delete(caseKey(example))) continue;
     const images: (readonly number[] | undefined)[] = [undefined];
     const reached: { readonly item: Disjunct; readonly fairness: readonly number[] | undefined }[] = [
       { item: example, fairness: undefined },
@@ -32,7 +32,7 @@ export function representatives(cases: readonly Disjunct[], exchanges: readonly 
     for (const { item, fairness } of reached) {
       for (const exchange of exchanges) {
         const image = exchanged(item, exchange);
-        if (!waiting.delete(keyOf(image))) continue;
+        if (!waiting.delete(caseKey(image))) continue;
         const after = fairness?.map((at) => exchange.fairness[at] as number) ?? exchange.fairness;
         images.push(after);
         reached.push({ item: image, fairness: after });
@@ -41,11 +41,6 @@ export function representatives(cases: readonly Disjunct[], exchanges: readonly 
     found.push({ example, images });
   }
   return found;
-}
-
-function keyOf({ rest, recurring, pairs }: Disjunct): string {
-  const loops = pairs.map(({ again, lasting }) => `${again.key}/${lasting.key}`);
-  return [rest.key, ...recurring.map(({ key }) => key).sort(), ...loops.sort()].join(" ");
 }
 
 function exchanged({ rest, recurring, pairs }: Disjunct, exchange: Exchange): Disjunct {

@@ -96,3 +96,9 @@ function persistence(formula: Normal): Normal | undefined {
   const { right } = formula;
   return right.kind === "release" && right.left.kind === "false" && isOfNow(right.right) ? right.right : undefined;
 }
+
+/** Equal for equal cases only. */
+export function caseKey({ rest, recurring, pairs }: Disjunct): string {
+  const loops = pairs.map(({ again, lasting }) => `${again.key}/${lasting.key}`);
+  return [rest.key, ...recurring.map(({ key }) => key).sort(), ...loops.sort()].join(" ");
+}

@@ -2,8 +2,13 @@
 export class Bits {
   readonly #words: Uint32Array;
 
-  constructor(count: number) {
-    this.#words = new Uint32Array(Math.ceil(count / 32));
+  /** An empty one for so many numbers, or the one that has these `words`. */
+  constructor(from: number | Uint32Array) {
+    this.#words = typeof from === "number" ? new Uint32Array(Math.ceil(from / 32)) : from;
+  }
+
+  get words(): Uint32Array {
+    return this.#words;
   }
 
   has(number: number): boolean {

@@ -112,8 +112,8 @@ export class StateGraph {
   }
 
   get bytes(): number {
-    const { offsets, steps, wide, valuation } = this;
-    return offsets.byteLength + steps.byteLength + (wide?.byteLength ?? 0) + valuation.byteLength;
+    const { size, steps, wide, valuation, orbits } = this;
+    return 4 * (size + 2) + valuation.byteLength + steps.length * (4 + (wide ? 2 : 0) + (orbits ? 4 : 0));
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * A row of words that becomes long: in the end it is one array, and it is never copied once it is large, because it then lies
- * in a memory of WebAssembly, which grows where it is.
+ * in a memory of WebAssembly, which grows where it is and which other threads can read.
  */
 const pageBytes = 65536;
 const wordsInPage = pageBytes / 4;
@@ -52,7 +52,7 @@ export class GrowingWords {
     if (pages < wanted || !this.#reserve(pages - this.#pages)) return false;
     const before = this.#words;
     try {
-      this.#memory ??= new WebAssembly.Memory({ initial: 0, maximum: mostPages });
+      this.#memory ??= new WebAssembly.Memory({ initial: 0, maximum: mostPages, shared: true });
       this.#memory.grow(pages - this.#pages);
     } catch {
       return false;

@@ -1,0 +1,39 @@
+/** The search for a fair behaviour in one case of a formula. It needs nothing of other cases, so any thread can do it. */
+import { productOf } from "./automata/product.ts";
+import { type FairCondition, Judge } from "./fairness/fair.ts";
+import { type Lasso, lassoIn } from "./fairness/lasso.ts";
+import { findRegion, isEmptyWithin } from "./fairness/region.ts";
+import type { Disjunct } from "./formulas/cases.ts";
+import type { Bits } from "./graph/bits.ts";
+import type { StateGraph } from "./graph/graph.ts";
+import type { Pause } from "./graph/pause.ts";
+
+export interface FairGraph {
+  readonly graph: StateGraph;
+  readonly conditions: readonly FairCondition[];
+  /** No fair behaviour stays on other states. */
+  readonly core?: Bits;
+}
+
+export type CaseOutcome =
+  | { readonly kind: "violated"; readonly lasso: Lasso }
+  /** `heldUp`: positions of conditions. */
+  | { readonly kind: "none"; readonly heldUp: readonly number[] }
+  | { readonly kind: "stopped" }
+  | { readonly kind: "large" };
+
+export async function searchCase(
+  { graph, conditions, core }: FairGraph,
+  disjunct: Disjunct,
+  stop: Pause,
+): Promise<CaseOutcome> {
+  const product = await productOf(graph, disjunct, stop);
+  if (!product || product === "large") return { kind: product ?? "stopped" };
+  const isExcluded = core ? await isEmptyWithin(core, product, conditions, stop) : false;
+  if (isExcluded === undefined) return { kind: "stopped" };
+  if (isExcluded) return { kind: "none", heldUp: [] };
+  const region = await findRegion(product, conditions, stop);
+  if (!region) return { kind: "stopped" };
+  if (region.isEmpty) return { kind: "none", heldUp: region.heldUp };
+  return { kind: "violated", lasso: lassoIn(product, region, new Judge(product, conditions)) };
+}
