@@ -1,7 +1,7 @@
 /**
  * Bundles the command line into dist/cli.js, and the library into dist/index.js: a bundle starts in a fraction of the time that
  * separate modules take, and the package needs no other one. A file that would be the same is left alone: nobody who runs it
- * notices a build.
+ * notices a build. With `--names`, functions keep theirs: for profiles and stack traces.
  */
 import {
   chmodSync,
@@ -15,19 +15,16 @@ import {
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
-import { build, transform } from "esbuild";
+import { build } from "esbuild";
 
 const folder = "dist";
 /** Protocols that come along: each is a file that `check` finds by its name. */
 const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));
-/** Without the names that only one file knows, code is much smaller. Those that it exports stay: a stack trace is told by them. */
-const shortNames = {
-  name: "short names of locals",
-  setup: ({ onLoad }) =>
-    onLoad({ filter: /\.(m?js|ts)$/ }, async ({ path }) => {
-      const options = { minifyIdentifiers: true, loader: path.endsWith(".ts") ? "ts" : "js" };
-      return { contents: (await transform(readFileSync(path, "utf8"), options)).code };
-    }),
+/** jiti, which loads programs of users, and the Babel that it looks for beside itself: half of all code, and seldom needed. */
+const compressed = ["jiti.cjs", "babel.cjs"];
+const jitiBeside = {
+  name: "jiti is a file of its own",
+  setup: ({ onResolve }) => onResolve({ filter: /\/dist\/jiti\.cjs$/ }, () => ({ path: "./jiti.cjs", external: true })),
 };
 const { outputFiles, metafile } = await build({
   entryPoints: {
@@ -49,7 +46,8 @@ const { outputFiles, metafile } = await build({
   chunkNames: "part-[hash]",
   // Only `check code` needs it, and it is several times as large as all the rest: it is the project's.
   external: ["ts-morph"],
-  plugins: [shortNames],
+  plugins: [jitiBeside],
+  minifyIdentifiers: !process.argv.includes("--names"),
   minifyWhitespace: true,
   minifySyntax: true,
   legalComments: "none",
@@ -57,9 +55,7 @@ const { outputFiles, metafile } = await build({
     // What parts that were written for CommonJS expect to be there.
     js: `#!/usr/bin/env node
 import { createRequire as __createRequire } from "node:module";
-import { dirname as __directoryOf } from "node:path";
-import { fileURLToPath as __pathOf } from "node:url";
-const require = __createRequire(import.meta.url), __filename = __pathOf(import.meta.url), __dirname = __directoryOf(__filename);`,
+const require = __createRequire(import.meta.url);`,
   },
   metafile: true,
   write: false,
@@ -68,18 +64,16 @@ const files = new Map(
   outputFiles.map(({ path, contents }) => [relative(folder, path).replaceAll("\\", "/"), Buffer.from(contents)]),
 );
 
-// jiti, which loads programs of users, looks for Babel beside itself. That is a third of the package, seldom needed, and
-// compressed to a fifth.
-const packed = brotliCompressSync(readFileSync("node_modules/jiti/dist/babel.cjs"), {
-  params: { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 },
-});
-files.set("babel.cjs.br", packed);
-files.set(
-  "babel.cjs",
-  Buffer.from(`const text = require("node:fs").readFileSync(\`\${__filename}.br\`);
+for (const name of compressed) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  files.set(`${name}.br`, brotliCompressSync(readFileSync(`node_modules/jiti/dist/${name}`), { params }));
+  files.set(
+    name,
+    Buffer.from(`const text = require("node:fs").readFileSync(\`\${__filename}.br\`);
 module._compile(require("node:zlib").brotliDecompressSync(text).toString(), __filename);
 `),
-);
+  );
+}
 
 // For CommonJS, the same code. Node requires ES modules by itself. A test runner with a loader and a `process` of its own, such
 // as Jest, does not: so it is Node's that is asked, outside of the runner's sandbox.
@@ -90,8 +84,8 @@ module.exports = node.getBuiltinModule("node:module").createRequire(__filename)(
 `),
 );
 // Written by test/library/declarations.test.ts. A compiler takes the ending for the kind of module.
-const declarations = readFileSync("types/index.d.ts");
-for (const name of ["index.d.ts", "index.d.cts"]) files.set(name, declarations);
+files.set("index.d.cts", readFileSync("types/index.d.ts"));
+files.set("index.d.ts", Buffer.from('export * from "./index.cjs";\n'));
 files.set(
   "protocols/definition.d.ts",
   Buffer.from(`import type { Protocol } from "../index.js";
