@@ -23,9 +23,9 @@ export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/s
 export { isOfSystem } from "./environment/timelock.ts";
 export { lower } from "./lower.ts";
 export { canFail } from "./model/failing.ts";
-export { isFixed } from "./model/mentions.ts";
+export { isFixed, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
-export { blocksOf, partsOf } from "./model/parts.ts";
+export { blocksOf, conjunctsOf, partsOf } from "./model/parts.ts";
 export { compatible, includes } from "./model/relations.ts";
 export { cardinality, hasInterchangeable, mostTicks } from "./model/type-facts.ts";
 export * from "./model/types.ts";

@@ -3,14 +3,13 @@
  * interpreter's order. Conditions and the leading conjuncts of the guard that mention neither parameters nor the message
  * are looked at first, before there are any parameters.
  */
-import { type Action, canFail, type Expr, type Message } from "../../ir/index.ts";
+import { type Action, canFail, conjunctsOf, type Expr, type Message, mentions } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
 import { holds } from "../code/evaluate.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { cellOf, countedLoop, fromLocal, hold, scalar, stored } from "../code/values.ts";
 import { eachAssignment } from "../expressions/comprehensions.ts";
-import { conjunctsOf, mentions } from "../expressions/mentions.ts";
 import { eachForger, isByzantine, mayForge } from "../expressions/sent.ts";
 import { contentType, type NetworkPlan, type SlotsPlan } from "../layout/plan.ts";
 import {

@@ -2,8 +2,7 @@
  * How much code an action becomes, roughly. Small ones are generated once for each member, with everything at fixed
  * places; large ones are a loop over the members.
  */
-import { type Action, type Define, type Expr, partsOf, type Stmt } from "../../ir/index.ts";
-import { conjunctsOf } from "../expressions/mentions.ts";
+import { type Action, conjunctsOf, type Define, type Expr, partsOf, type Stmt } from "../../ir/index.ts";
 
 /** Nodes, over all members. */
 const mostNodes = 1600;

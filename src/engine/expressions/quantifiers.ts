@@ -3,13 +3,12 @@
  * mention only outer names are looked at before the inner loops start: of `forall a, b: not (P(a) and Q(b))`, only those a
  * for which P holds need any b. What could fail keeps its place, so that the same evaluations fail.
  */
-import { canFail, type Expr, hasInterchangeable } from "../../ir/index.ts";
+import { canFail, type Expr, hasInterchangeable, mentions } from "../../ir/index.ts";
 import { holds } from "../code/evaluate.ts";
 import type { Scope } from "../code/routine.ts";
 import { type Code, drop, global, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label } from "../wasm/structure.ts";
 import { eachInDomain } from "./comprehensions.ts";
-import { mentions } from "./mentions.ts";
 
 /** A formula, or its opposite. */
 interface Part {

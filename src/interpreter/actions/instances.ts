@@ -5,9 +5,9 @@
  * before there are any parameters: `when busy and …` costs nothing while nobody is busy.
  */
 import { Map as ImmutableMap, List } from "immutable";
-import type { Action, Expr } from "../../ir/index.ts";
+import { type Action, type Expr, mentions } from "../../ir/index.ts";
 import { type Span, spanText } from "../../source/index.ts";
-import { assignments, bind, itemsOf, mentions } from "../expressions/bind.ts";
+import { assignments, bind, itemsOf } from "../expressions/bind.ts";
 import { contains } from "../expressions/operators.ts";
 import { holds, type Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";

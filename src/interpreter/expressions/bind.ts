@@ -3,7 +3,7 @@
  * Binders are taken from left to right, the last changes fastest; a later domain may mention earlier names.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { type Binder, cardinality, type Expr, hasInterchangeable, includes, partsOf } from "../../ir/index.ts";
+import { type Binder, cardinality, type Expr, hasInterchangeable, includes, mentions } from "../../ir/index.ts";
 import { assert, spanText } from "../../source/index.ts";
 import { fail } from "../states/failure.ts";
 import { mayBeForged, sentLike } from "../states/network.ts";
@@ -109,12 +109,6 @@ function sentWitnesses({ quantifier, binders, body }: Extract<Expr, { kind: "qua
   if (mayBeForged(scope.universe, scope.view, pattern)) return undefined;
   const parcels = sentLike(scope.view, pattern);
   return scope.universe.order.items(ImmutableSet(parcels.map(({ envelope }) => envelope.fields.get(at)!)));
-}
-
-/** Whether an expression mentions one of the names with these ids. Defines see none of them: they are closed. */
-export function mentions(expr: Expr, locals: ReadonlySet<number>): boolean {
-  if (expr.kind === "local") return locals.has(expr.local.id);
-  return partsOf(expr).some((part) => mentions(part, locals));
 }
 
 /** `count` and `sum` go over assignments: equal values count as often as they occur. */

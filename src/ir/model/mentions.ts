@@ -71,3 +71,9 @@ export function mentionsSelf(expr: Expr): boolean {
 /** Whether its value is the same in all states, and for all values of names around it. */
 export const isFixed = (expr: Expr): boolean =>
   !readsState(expr) && !isTemporal(expr) && mentionedLocals(expr).size === 0 && !mentionsSelf(expr);
+
+/** Whether an expression mentions one of the names with these ids. Defines see none of them: they are closed. */
+export function mentions(expr: Expr, names: ReadonlySet<number>): boolean {
+  if (expr.kind === "local") return names.has(expr.local.id);
+  return partsOf(expr).some((part) => mentions(part, names));
+}

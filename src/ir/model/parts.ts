@@ -104,3 +104,9 @@ export function blocksOf(statement: Stmt): readonly (readonly Stmt[])[] {
       return [];
   }
 }
+
+/** A guard as what must hold one after the other. */
+export function conjunctsOf(guard: Expr | undefined): readonly Expr[] {
+  if (!guard) return [];
+  return guard.kind === "logic" && guard.operator === "and" ? guard.operands.flatMap(conjunctsOf) : [guard];
+}
