@@ -63,7 +63,6 @@ const doors = new Set(["syntax/tree.ts"]);
 /** A room that imports only part of another: it sees trees, not the parser. */
 const narrow: Readonly<Record<string, readonly string[]>> = {
   "ir → syntax": ["syntax/tree.ts"],
-  "checker → syntax": ["syntax/tree.ts"],
 };
 
 /** Two files whose ideas need each other, and why: no other circles may stay. */

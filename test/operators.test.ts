@@ -13,10 +13,8 @@ import { textOf, twinOf } from "./twins/twin-model.ts";
 
 /** Speak about behaviours: no evaluator gives them a value in a state. */
 const ofBehaviours: ReadonlySet<OperatorName> = new Set<OperatorName>(["always", "eventually", "leadsto", "until"]);
-/** Stands in theorems only, which are not executed. */
-const ofTheorems: ReadonlySet<OperatorName> = new Set<OperatorName>(["models"]);
 
-const executed = operators.map(({ name }) => name).filter((name) => !ofTheorems.has(name));
+const executed = operators.map(({ name }) => name);
 const ofStates = executed.filter((name) => !ofBehaviours.has(name));
 
 /** Random models hold an operator sooner or later. */

@@ -47,7 +47,15 @@ export async function checkJob(job: Job, request: JobRequest, world: World): Pro
 async function examineJob(job: Job, request: JobRequest, world: World, watch: Watch): Promise<JobResult> {
   const machine = watch.endable(() => createMachine(job.model));
   const renaming = watch.endable(() => planSymmetry(job, request));
-  const asked = { ...request, deadlock: looksFor("deadlock", job), renaming };
+  const { outcomes } = job.configuration;
+  // `expect violates A, violates B`: the first that is found is not the end.
+  const expectsSeveral = request.compares && withoutCounts(outcomes).length > 1;
+  const asked = {
+    ...request,
+    continue: request.continue || expectsSeveral,
+    deadlock: looksFor("deadlock", job),
+    renaming,
+  };
   const { verdict, simulation }: Pick<JobResult, "verdict" | "simulation"> = request.simulate
     ? await simulateModel(machine, asked, world)
     : { verdict: await checkModel(machine, asked, world) };
@@ -74,7 +82,6 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
     job.withRuns && goesOn
       ? await inTime(() => watch.endable(() => job.model.runs.map((run) => runScenario(machine, run))))
       : [];
-  const { outcomes } = job.configuration;
   const comparable = job.isAsWritten ? outcomes : withoutCounts(outcomes);
   // A violation ends the search at its level, and another choice of properties at another.
   const isCounted =

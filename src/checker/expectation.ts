@@ -41,6 +41,7 @@ export function miscount(
 }
 
 function meets(outcome: ExpectedOutcome, verdict: Verdict, model: Model): boolean | "unchecked" {
+  const { findings } = verdict;
   const kind = verdictKind(verdict);
   const undecided = kind === "inconclusive" ? "unchecked" : false;
   const cutShort = verdict.limit === undefined || verdict.limit === "bounds" ? false : undecided;
@@ -48,17 +49,12 @@ function meets(outcome: ExpectedOutcome, verdict: Verdict, model: Model): boolea
     case "holds":
       return kind === "holds" || undecided;
     case "deadlocks":
-      return kind === "deadlock" || undecided;
+      return findings.some((finding) => finding.kind === "deadlock") || undecided;
     case "violates": {
-      const wanted = outcome.property.text;
-      const first = verdict.findings[0];
-      if (
-        first === undefined &&
-        model.unchecked.some((item) => item.name === wanted || item.name.endsWith(`.${wanted}`))
-      )
-        return "unchecked";
-      if (first === undefined || first.kind === "deadlock" || first.kind === "error") return undecided;
-      return first.property.name === wanted || first.property.name.endsWith(`.${wanted}`);
+      const isMeant = ({ name }: { readonly name: string }) =>
+        outcome.properties.some(({ text }) => name === text || name.endsWith(`.${text}`));
+      if (findings.some((one) => one.kind !== "deadlock" && one.kind !== "error" && isMeant(one.property))) return true;
+      return findings.length === 0 && model.unchecked.some(isMeant) ? "unchecked" : undecided;
     }
     case "states":
       return verdict.statistics.states === outcome.count || cutShort;

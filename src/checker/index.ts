@@ -4,7 +4,7 @@ export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./a
 export { checkJob, type JobResult, limitsOfJobs } from "./check-job.ts";
 export type { Expectation } from "./expectation.ts";
 export { type JobRequest, symmetries } from "./request.ts";
-export { type Job, type Lack, looksFor, selectJobs } from "./selection.ts";
+export { type Family, isJob, type Job, type Lack, looksFor, selectJobs } from "./selection.ts";
 export type { Simulation } from "./simulate.ts";
 export { limitOf, stopped } from "./stopped.ts";
 export { Watch } from "./watch.ts";

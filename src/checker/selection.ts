@@ -10,9 +10,13 @@ import {
   lower,
   type Model,
   type Program,
+  settingName,
+  standardOf,
+  violationsOf,
 } from "../ir/index.ts";
 import { closest, type Diagnostic, type Phase, type RuleId, type Span } from "../source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
+import { type FamilyMember, inMember, membersOfFamily, settingsOfMember } from "./families/members.ts";
 
 /** One configuration of one model, ready to be explored. */
 export interface Job {
@@ -21,6 +25,8 @@ export interface Job {
   readonly model: Model;
   /** `TwoPhase`, `TwoPhase (seven)`. */
   readonly name: string;
+  /** Which member of a family it is; empty outside of one. */
+  readonly member: FamilyMember;
   /** The properties that are looked at, `deadlock` among them; all when absent. */
   readonly wanted?: readonly string[];
   /** With the values that stand in the file, and no others. */
@@ -33,6 +39,14 @@ export interface Job {
   readonly runsLeftOut: number;
 }
 
+/** `check NAME for p in S`. A member is typed when it has its turn: there may be thousands. */
+export interface Family extends Pick<Job, "path" | "configuration" | "name"> {
+  readonly members: readonly FamilyMember[];
+  jobOf(member: FamilyMember): Phase<Job>;
+}
+
+export const isJob = (check: Job | Family): check is Job => "model" in check;
+
 /** Whether this job is about a property: `deadlock`, or one of the model's. */
 export const looksFor = (property: string, { wanted }: Job): boolean =>
   wanted === undefined || wanted.includes(property);
@@ -43,6 +57,9 @@ export interface Lack {
 }
 
 interface Selection {
+  /** In the order of the file. */
+  readonly checks: readonly (Job | Family)[];
+  /** Those that are no families. */
   readonly jobs: readonly Job[];
   /** What is asked for and a model has not: that model is left out, as long as another one has it. */
   readonly lacking: readonly Lack[];
@@ -57,6 +74,10 @@ interface Choice {
   readonly only: readonly string[];
   /** Also the properties that the configuration's `checks` leave out. */
   readonly every?: boolean;
+  /** All violations are looked for, not only those that are expected. */
+  readonly continue?: boolean;
+  /** Whether the caller can go through a family; otherwise naming one is a mistake. */
+  readonly families?: boolean;
   /** Given beside the file; they win over those of the configuration. */
   readonly settings: readonly Setting[];
   /** Whether a model that lacks what is named may be left out; otherwise that is a mistake. */
@@ -71,7 +92,7 @@ interface Choice {
 export function selectJobs(path: string, library: Library, choice: Choice): Phase<Selection> {
   const program = link(path, library);
   if (!program.value || program.diagnostics.length > 0) return { diagnostics: program.diagnostics };
-  const jobs: Job[] = [];
+  const checks: (Job | Family)[] = [];
   const lacking: Lack[] = [];
   const theories: Selection["theories"][number][] = [];
   let deep = 0;
@@ -85,16 +106,16 @@ export function selectJobs(path: string, library: Library, choice: Choice): Phas
     }
     if (choice.all && choice.config === undefined) deep += configurations(unit).filter(isDeep).length;
     const phase = selectModel(path, program.value, unit, choice);
-    jobs.push(...(phase.value ?? []));
+    checks.push(...(phase.value ?? []));
     for (const mistake of phase.diagnostics) {
       if (choice.skips && isLack(mistake, choice)) lacking.push({ model: unit.name.text, mistake });
       else diagnostics.push(mistake);
     }
   }
-  if (choice.model !== undefined && jobs.length + lacking.length + diagnostics.length === 0) {
+  if (choice.model !== undefined && checks.length + lacking.length + diagnostics.length === 0) {
     diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
   }
-  return { value: { jobs, lacking, theories, deep }, diagnostics };
+  return { value: { checks, jobs: checks.filter(isJob), lacking, theories, deep }, diagnostics };
 }
 
 /** Minutes of work, by convention: what only a bug that hides deep would need. */
@@ -112,23 +133,13 @@ const isIn = (settings: readonly Setting[], span: Span | undefined): boolean =>
 
 /** The settings that were given win over those of the configuration. */
 function override(configured: readonly Setting[], given: readonly Setting[]): readonly Setting[] {
-  const name = (setting: Setting) =>
-    setting.target.kind === "path" ? setting.target.names.map((part) => part.text).join(".") : "";
-  const last = new Map(given.map((setting) => [name(setting), setting]));
-  return [...configured.filter((setting) => !last.has(name(setting))), ...last.values()];
+  const last = new Map(given.map((setting) => [settingName(setting), setting]));
+  return [...configured.filter((setting) => !last.has(settingName(setting))), ...last.values()];
 }
 
-function selectModel(path: string, program: Program, unit: Unit, choice: Choice): Phase<readonly Job[]> {
+function selectModel(path: string, program: Program, unit: Unit, choice: Choice): Phase<readonly (Job | Family)[]> {
   const known = configurations(unit);
-  const standard = known.find((item) => item.name === "default") ?? known[0];
-  const chosen =
-    choice.config === undefined
-      ? choice.all
-        ? known.filter((item) => !isDeep(item))
-        : standard
-          ? [standard]
-          : []
-      : known.filter((item) => item.name === choice.config);
+  const chosen = chosenOf(known, unit, choice);
   if (chosen.length === 0) {
     const names = known.map((item) => item.name);
     const near = choice.config === undefined ? undefined : closest(choice.config, names);
@@ -143,49 +154,92 @@ function selectModel(path: string, program: Program, unit: Unit, choice: Choice)
       ],
     };
   }
-  const jobs: Job[] = [];
-  const diagnostics: Diagnostic[] = [];
-  const told = new Set<string>();
-  for (const configuration of chosen) {
-    const phase = lower(program, unit, override(configuration.settings, choice.settings), choice);
-    const blamed = blame(
-      phase.diagnostics,
-      choice.settings,
-      () => lower(program, unit, configuration.settings).diagnostics,
-    );
-    // The same mistake shows in every configuration; it is told once.
-    for (const item of blamed) {
-      if (told.has(placeOf(item))) continue;
-      told.add(placeOf(item));
-      diagnostics.push(item);
-    }
-    if (!phase.value || phase.diagnostics.length > 0) continue;
-    const wanted = choice.only.length > 0 ? choice.only : choice.every ? undefined : configuration.checks;
-    const unknown = choice.only.flatMap((name) => unknownProperty(name, phase.value as Model));
-    if (unknown.length > 0) {
-      diagnostics.push(...unknown.filter((item) => !told.has(placeOf(item))));
-      for (const item of unknown) told.add(placeOf(item));
-      continue;
-    }
-    jobs.push({
-      path,
-      configuration,
-      model: restrict(phase.value, wanted),
-      wanted,
-      name:
-        configuration === standard && configuration.name === "default"
-          ? unit.name.text
-          : `${unit.name.text} (${configuration.name})`,
-      isAsWritten: choice.settings.length === 0,
-      warnings: program.variants.get(unit.name.text)?.warnings ?? [],
-      withRuns: configuration === standard && choice.settings.length === 0,
-      runsLeftOut:
-        configuration === standard && choice.settings.length > 0
-          ? unit.declarations.filter((node) => node.kind === "run").length
-          : 0,
-    });
+  const phases = chosen.map((configuration) => {
+    const meant = { path, program, unit, configuration, choice, isStandard: configuration === standardOf(known) };
+    return configuration.family ? selectFamily(meant) : selectJob(meant);
+  });
+  // The same mistake shows in every configuration; it is told once.
+  const mistakes = new Map<string, Diagnostic>();
+  for (const item of phases.flatMap(({ diagnostics }) => diagnostics))
+    if (!mistakes.has(placeOf(item))) mistakes.set(placeOf(item), item);
+  return { value: phases.flatMap(({ value }) => value ?? []), diagnostics: [...mistakes.values()] };
+}
+
+function chosenOf(known: readonly Configuration[], unit: Unit, { config, all }: Choice): readonly Configuration[] {
+  if (config !== undefined) return known.filter(({ name }) => name === config);
+  if (!all) return [standardOf(known)];
+  const shallow = known.filter((item) => !isDeep(item));
+  // Beside families, a `default` that nobody wrote is needed for scenarios only.
+  const written = shallow.filter(({ outcomes }) => outcomes.length > 0);
+  return written.length === 0 || unit.declarations.some(({ kind }) => kind === "run") ? shallow : written;
+}
+
+interface Meant {
+  readonly path: string;
+  readonly program: Program;
+  readonly unit: Unit;
+  readonly configuration: Configuration;
+  readonly isStandard: boolean;
+  readonly choice: Choice;
+}
+
+/** A single job, where all its parameters are given. */
+function selectFamily(meant: Meant): Phase<Job | Family> {
+  const { path, program, unit, configuration, choice } = meant;
+  const { value: members = [], diagnostics } = membersOfFamily(program, unit, configuration, choice.settings);
+  const [first] = members;
+  if (first?.length === 0) return selectJob(meant);
+  const jobOf = (member: FamilyMember): Phase<Job> => {
+    const phase = selectJob(meant, member);
+    return { ...phase, diagnostics: phase.diagnostics.map((one) => inMember(one, member, configuration.span)) };
+  };
+  const tried: Phase<Job> = first ? jobOf(first) : { diagnostics };
+  if (!first || !tried.value) {
+    // What is wrong with the model's own values too is not the family's fault.
+    const plain = selectJob(meant);
+    return plain.value ? tried : plain;
   }
-  return { value: jobs, diagnostics };
+  const { name } = tried.value;
+  if (choice.families) return { value: { path, configuration, name, members, jobOf }, diagnostics: [] };
+  const message = `${name} is a family, and a single configuration is needed here`;
+  return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
+}
+
+function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
+  const { path, program, unit, configuration, isStandard, choice } = meant;
+  const settings = [...configuration.settings, ...settingsOfMember(member)];
+  const { value: model, diagnostics } = lower(program, unit, override(settings, choice.settings), choice);
+  if (!model)
+    return { diagnostics: blame(diagnostics, choice.settings, () => lower(program, unit, settings).diagnostics) };
+  const unknown = choice.only.flatMap((name) => unknownProperty(name, model));
+  if (unknown.length > 0) return { diagnostics: unknown };
+  const wanted = wantedOf(configuration, choice);
+  const isAsWritten = choice.settings.length === 0;
+  const job = {
+    path,
+    configuration,
+    member,
+    model: restrict(model, wanted),
+    wanted,
+    name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
+    isAsWritten,
+    warnings: program.variants.get(unit.name.text)?.warnings ?? [],
+    withRuns: isStandard && isAsWritten,
+    runsLeftOut: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
+  };
+  return { value: job, diagnostics: [] };
+}
+
+/** A check that expects a violation looks for that alone: another one would end the search before it. */
+function wantedOf(configuration: Configuration, choice: Choice): Job["wanted"] {
+  const { checks, family } = configuration;
+  if (choice.only.length > 0) return choice.only;
+  if (choice.every) return undefined;
+  if (choice.continue) return checks;
+  const expected = violationsOf(configuration);
+  if (choice.all || family) return expected ?? checks;
+  // Other values may be a repair, and then everything is of interest.
+  return choice.settings.length > 0 ? checks : (checks ?? expected);
 }
 
 /** Mistakes of sizes, which make everything that uses the type look wrong too. */

@@ -68,8 +68,13 @@ export class Watch {
     throw new Ended(done.ended);
   };
 
+  /** Takes away what is shown, before something else is written. */
+  clear(): void {
+    this.#display?.clear();
+  }
+
   end(): void {
     this.#forget();
-    this.#display?.clear();
+    this.clear();
   }
 }

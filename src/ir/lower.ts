@@ -19,6 +19,7 @@ import { lowerExpression } from "./expressions/expressions.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
 import { Context } from "./names/context.ts";
 import { propertyScope } from "./names/scope.ts";
+import { checkFamilyNames } from "./program/configurations.ts";
 import { evaluateConstant } from "./program/constants.ts";
 import type { Program } from "./program/program.ts";
 import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
@@ -238,7 +239,7 @@ function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayCh
     seen.add(node.name.text);
     const named = [
       ...(node.checks ?? []),
-      ...node.outcomes.flatMap((outcome) => (outcome.kind === "violates" ? [outcome.property] : [])),
+      ...node.outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
     ];
     for (const name of named) {
       if (known.has(name.text)) continue;
@@ -251,5 +252,6 @@ function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayCh
       );
     }
     applySettings(context, mayChange, node.settings);
+    checkFamilyNames(context, unit, node, mayChange);
   }
 }

@@ -81,3 +81,16 @@ export function checkedDiagnostic(diagnostic: Diagnostic): Checked {
     ...(span ? { place: span } : {}),
   };
 }
+
+/** With `--strict`, a warning is a check that fails. */
+export const checkedWarning = (
+  { rule, message, span }: Diagnostic,
+  about: Pick<Checked, "suite" | "file">,
+): Checked => ({
+  ...about,
+  name: `warning ${message}`,
+  verdict: "failed",
+  rule,
+  message,
+  place: span,
+});

@@ -1,7 +1,8 @@
 /** What people read: diagnostics, verdicts, counterexample cards; and JSON for programs. */
 
-export { type Checked, type CheckedVerdict, type CheckRule, checkedDiagnostic } from "./checked.ts";
+export { type Checked, type CheckedVerdict, type CheckRule, checkedDiagnostic, checkedWarning } from "./checked.ts";
 export { coverageJson, coverageText } from "./coverage.ts";
+export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
 export { profileJson, profileText } from "./profile.ts";

@@ -15,6 +15,18 @@ const formerWords: Readonly<Record<string, Former>> = {
     place: /^a declaration$/,
     hint: "put the condition into the mapping: where it is false, let a symbol be what the axioms say nothing about",
   },
+  family: {
+    place: /^a declaration$/,
+    hint: "a check goes through the values: `check NAME for p in S { } expect holds`",
+  },
+  theorem: {
+    place: /^a declaration$/,
+    hint: "that no system has both A and B is `check NAME for p in S { } expect violates A or B`; of one model, write `invariant` or `property`",
+  },
+  under: {
+    place: /^a declaration$|`\)`/,
+    hint: "settings stand in a check: `check NAME { partition.total = 1 } expect …`",
+  },
   bounded: { place: /`holds`/, hint: "write `holds`: the verdict says what the bounds have cut" },
   // Read as a name that is assigned: what is noticed is the one behind it.
   var: {

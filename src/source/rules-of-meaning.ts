@@ -253,6 +253,11 @@ export const rulesOfMeaning = {
     explanation:
       "Names are declared before or after their use, in the same file or in one that it uses; fields of a process are visible in its own code.",
   },
+  family: {
+    title: "The members of a family can't be listed",
+    explanation:
+      "`check NAME for p in S where P { } expect …` runs once for each value of the parameter p. S and P are about parameters, and a set depends only on those to its left. There is one member at least, and 100,000 choices at most.",
+  },
   "unknown-parameter": {
     title: "A parameter or a fault's setting does not exist",
     explanation:

@@ -1,5 +1,6 @@
 /** Text in, tree out, and back: `parse` and `print`. */
 export { parse } from "./parse.ts";
 export { print } from "./print.ts";
+export { readSettings } from "./read-settings.ts";
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";

@@ -28,7 +28,7 @@ export { type RunResult, runScenario } from "./scenario.ts";
 export type { Row, Snapshot, Story } from "./story.ts";
 export { differences } from "./text/changes.ts";
 export { arrow, messageText } from "./text/label.ts";
-export { shower } from "./text/show.ts";
+export { shower, writer } from "./text/show.ts";
 export { couldFail } from "./trivial.ts";
 export {
   type Finding,

@@ -77,7 +77,7 @@ async function checkSpec(block: SpecBlock, page: Page, session: Session): Promis
   const text = completed(block, page.frames);
   const path = block.file ?? `line-${block.line}.spec`;
   session.write(path, text);
-  const declares = /^\s*check \w+ \{/m.test(text) && block.config === undefined;
+  const declares = /^\s*check \w+ (?:\{|for )/m.test(text) && block.config === undefined;
   // A fragment without an expectation only has to be a part of the language.
   const glance = block.frame !== undefined && !block.values && block.expect === undefined && !declares;
   const how = declares ? ["--all"] : block.config === undefined ? [] : ["--config", block.config];

@@ -46,6 +46,7 @@ $ check explain
 | empty-type              A type has no values
 | escape                  An unknown escape in a string
 | existing-file           A file is there already
+| family                  The members of a family can't be listed
 | fault-on-set            Loss or duplication where what was sent stays sent
 | field-storage           A field is declared in a place where it can't stand
 | file-size               The file is too large

@@ -95,6 +95,7 @@ $ check ring.spec --max-states 5
 | ? Ring is inconclusive: the limit on states was reached; nothing bad found so
 |   far for Served=0
 |   5 states · 5 transitions · depth 2 · 0.0 s · P(missed) < 1e-9
+|   looked at only: Calm (not at deadlock)
 exit 3
 
 -- bounded.spec --

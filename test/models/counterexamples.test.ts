@@ -33,7 +33,8 @@ describe.each(saved)("counterexamples/%s", (name) => {
     const expected = configurationsOf(path).find((configuration) => configuration.name === origin.configuration)
       ?.outcomes[0];
     if (origin.kind === "deadlock") expect(expected?.kind).toBe("deadlocks");
-    else expect(expected?.kind === "violates" && expected.property.text).toBe(origin.property);
+    else
+      expect(expected?.kind === "violates" && expected.properties.map(({ text }) => text)).toContain(origin.property);
   });
 
   it.runIf(path.includes("as-written"))("is no behaviour of the twin that ends badly", () => {

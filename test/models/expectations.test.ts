@@ -13,7 +13,7 @@ import { parse } from "../../src/syntax/index.ts";
 import { runScenario } from "../../src/trace/index.ts";
 import { isFull } from "../sample.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
-import { configurationsOf, machineOf, modelOf, nameOf, root } from "./model.ts";
+import { configurationsOf, machineOf, membersOf, modelOf, nameOf, root } from "./model.ts";
 import { verdictOf } from "./verdicts.ts";
 
 const specs = (folder: string) =>
@@ -35,19 +35,21 @@ describe.each(models)("%s", (path) => {
     expect(runScenario(machine, run).failure?.message).toBeUndefined();
   });
 
-  for (const { name, checks, outcomes } of configurationsOf(path)) {
+  for (const own of configurationsOf(path)) {
+    const { name, checks, outcomes, family } = own;
     if (byHand.includes(configuration(path, name))) continue;
     it.runIf(isFull || (name === "default" && !isSlow(path, name)))(
       `${name}: ends as it expects`,
       { timeout: 300_000 },
       async () => {
-        const model = modelOf(path, { config: name });
-        const verdict = await verdictOf(model, { only: checks });
-        const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict, model), verdict);
-        expect(outcomes.length).toBeGreaterThan(0);
-        expect(found).toBe(expected);
-        expect(met).toBe(true);
-        if (name === "deep") expect(verdict.statistics.states).toBeGreaterThanOrEqual(1_000_000);
+        for (const settings of membersOf(path, own)) {
+          const model = modelOf(path, { config: name, settings });
+          const verdict = await verdictOf(model, { only: checks });
+          const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict, model), verdict);
+          expect(outcomes.length).toBeGreaterThan(0);
+          expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
+          if (name === "deep" && !family) expect(verdict.statistics.states).toBeGreaterThanOrEqual(1_000_000);
+        }
       },
     );
   }

@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { membersOfFamily } from "../../src/checker/families/members.ts";
 import { type SearchOptions, search } from "../../src/explore/index.ts";
 import { asSearchable, createMachine, type Machine, type State } from "../../src/interpreter/index.ts";
 import {
@@ -16,6 +17,7 @@ import {
   lower,
   type Model,
   type Program,
+  violationsOf,
 } from "../../src/ir/index.ts";
 import { type Phase, spanText } from "../../src/source/index.ts";
 import { type File, parse, type Setting, type Unit } from "../../src/syntax/index.ts";
@@ -90,9 +92,15 @@ function modelUnit({ units }: Pick<File, "units">): Unit {
   return unit;
 }
 
-export const configurationsOf = (path: string): readonly Configuration[] => configurations(modelUnit(read(path)));
+/** With the properties that `--all` looks at as their `checks`. */
+export const configurationsOf = (path: string): readonly Configuration[] =>
+  configurations(modelUnit(read(path))).map((one) => ({ ...one, checks: violationsOf(one) ?? one.checks }));
 
-function settingsOf(text: string): readonly Setting[] {
+/** The settings of each member of a family; any other configuration has one member, which sets nothing. */
+export const membersOf = (path: string, configuration: Configuration): readonly string[] =>
+  must(membersOfFamily(programOf(path), unitOf(path), configuration)).map((member) => member.join(", "));
+
+export function settingsOf(text: string): readonly Setting[] {
   const [check] = modelUnit(
     must(parse({ path: "settings", text: `model Settings check given { ${text} } expect holds` })),
   ).declarations;

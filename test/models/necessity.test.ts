@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkExpectation } from "../../src/checker/expectation.ts";
 import { expectationText } from "../../src/report/index.ts";
-import { configurationsOf, modelOfUnit, root, unitOf } from "./model.ts";
+import { configurationsOf, membersOf, modelOfUnit, root, settingsOf, unitOf } from "./model.ts";
 import { type Reduced, reductions } from "./necessity.ts";
 import { verdictOf } from "./verdicts.ts";
 
@@ -29,12 +29,15 @@ const cheapFirst = (path: string) =>
 
 /** The first configuration that does not end as it should, with what was found. */
 async function difference(path: string, { unit }: Reduced): Promise<string | undefined> {
-  for (const { name, settings, checks, outcomes } of cheapFirst(path)) {
+  for (const own of cheapFirst(path)) {
+    const { name, settings, checks, outcomes } = own;
     const endings = outcomes.filter(({ kind }) => kind !== "states" && kind !== "transitions");
-    const model = modelOfUnit(path, unit, settings);
-    const verdict = await verdictOf(model, { only: checks, maxStates });
-    const { met, found } = expectationText(checkExpectation(endings, verdict, model), verdict);
-    if (met === false) return `${name}: ${found}`;
+    for (const member of membersOf(path, own)) {
+      const model = modelOfUnit(path, unit, [...settings, ...settingsOf(member)]);
+      const verdict = await verdictOf(model, { only: checks, maxStates });
+      const { met, found } = expectationText(checkExpectation(endings, verdict, model), verdict);
+      if (met === false) return `${name}: ${found}`;
+    }
   }
   return undefined;
 }

@@ -7,7 +7,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { checkExpectation, withoutCounts } from "../../src/checker/expectation.ts";
-import { configurationsOf, type Edit, modelOf } from "../models/model.ts";
+import { configurationsOf, type Edit, membersOf, modelOf } from "../models/model.ts";
 import { judge, verdictOf } from "../models/verdicts.ts";
 import { isFull, isSampled } from "../sample.ts";
 
@@ -48,9 +48,12 @@ export function areNoticed(path: string, list: readonly Mutant[]): void {
     async (_, { edits, noticedBy = "default" }) => {
       const own = configurationsOf(path).find(({ name }) => name === noticedBy);
       if (own === undefined) throw new Error(`${path} has no check ${noticedBy}`);
-      const model = modelOf(path, { edits, config: own.name });
-      const verdict = await verdictOf(model, { only: own.checks });
-      expect(checkExpectation(withoutCounts(own.outcomes), verdict, model).met).toBe(false);
+      for (const settings of membersOf(path, own)) {
+        const model = modelOf(path, { edits, config: own.name, settings });
+        const verdict = await verdictOf(model, { only: own.checks });
+        if (checkExpectation(withoutCounts(own.outcomes), verdict, model).met === false) return;
+      }
+      expect.fail(`${noticedBy} ends as it expects`);
     },
   );
 }

@@ -242,7 +242,7 @@ const { any } = fc.letrec<{ any: Expression }>((tie) => {
     fc.record({ kind: constant("field"), object: sub.map(suffixed), field: name, on: fc.constant(true), span }),
     fc.record({ kind: constant("index"), object: sub.map(suffixed), index: open, span }),
     fc.record({ kind: constant("call"), callee: sub.map(suffixed), arguments: list(0), span }),
-    fc.record({ kind: fc.constantFrom("with" as const, "under" as const), object: sub.map(suffixed), settings, span }),
+    fc.record({ kind: fc.constant("with" as const), object: sub.map(suffixed), settings, span }),
   );
   return { any: fc.oneof({ maxDepth: 4, depthSize: "small" }, leaf, composite) };
 });

@@ -177,7 +177,7 @@ const fairAtom: fc.Arbitrary<FairAtom> = fc.oneof(
 
 const outcome: fc.Arbitrary<ExpectedOutcome> = fc.oneof(
   fc.record({ kind: kind("holds", "deadlocks"), span }),
-  fc.record({ kind: kind("violates"), property: name, span }),
+  fc.record({ kind: kind("violates"), properties: names, span }),
   fc.record({ kind: kind("states", "transitions"), count: fc.nat(), span }),
 );
 
@@ -285,7 +285,7 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
   fc.record({
     kind: kind("property"),
     modifier: optional(kind("step")),
-    form: kind("axiom", "invariant", "property", "reachable", "theorem", "possible"),
+    form: kind("axiom", "invariant", "property", "reachable", "possible"),
     name,
     cites,
     formula: expression,
@@ -304,10 +304,10 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
     span,
   }),
   fc.record({ kind: kind("history"), name, object: name, by: name, atMost: optional(expression), doc, span }),
-  fc.record({ kind: kind("family"), name, model: name, parameters: names, binders, doc, span }),
   fc.record({
     kind: kind("check"),
     name,
+    family: optional(fc.record({ binders, where: guard })),
     settings,
     checks: optional(names),
     outcomes: fc.array(outcome, { minLength: 1, maxLength: 2 }),

@@ -4,6 +4,8 @@
  */
 import {
   checkJob,
+  type Family,
+  isJob,
   type Job,
   type Lack,
   limitOf,
@@ -12,21 +14,19 @@ import {
   stopped,
   Watch,
 } from "../../checker/index.ts";
-import { type Checked, type JsonResult, jsonDiagnostic, jsonDocument, lcovText, plural } from "../../report/index.ts";
+import { jsonDiagnostic, jsonDocument, plural } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
-import type { ItfDocument } from "../../trace/index.ts";
-import { createLibrary, expandPaths, saveText } from "../host/files.ts";
+import { createLibrary, expandPaths } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { codeOfLimit, type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { mistakeCode, worthTelling } from "../invocation/mistakes.ts";
-import { saveReports, wantsReports } from "../invocation/reports.ts";
+import { saveReports } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { worldOf } from "../invocation/world.ts";
-import { checksOfResult } from "./checks-of-result.ts";
-import { present } from "./present.ts";
-import { type CheckRequest, mixture } from "./requests.ts";
+import { checkFamily } from "./family.ts";
+import { type CheckRequest, hidesProgress, jobRequest, mixture } from "./requests.ts";
+import { Results } from "./results.ts";
 import { checkTheories, tellWellTyped, type WellTyped } from "./theories.ts";
-import { saveTrace } from "./trace-document.ts";
 
 export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
   const watch = new Watch(context.host, request);
@@ -53,7 +53,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
   if (mixed) return refuse([mixed], request, context, exitCodes.usage);
   const expanded = expandPaths(context.host, request.paths);
   const library = createLibrary(context.host);
-  const jobs: Job[] = [];
+  const jobs: (Job | Family)[] = [];
   const theories: WellTyped[] = [];
   const lacking: Lack[] = [];
   let deep = 0;
@@ -61,7 +61,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
   const mistakes: Diagnostic[] = [...expanded.diagnostics];
   for (const path of expanded.files) {
     const before = library.diagnostics.length;
-    const choice = { ...request, settings: settings.value, skips: true };
+    const choice = { ...request, settings: settings.value, skips: true, families: true };
     const selected = watch.endable(() => selectJobs(path, library, choice));
     const syntax = library.diagnostics.slice(before);
     const found = worthTelling(syntax, selected.diagnostics);
@@ -75,7 +75,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
     mistakes.push(...impossible);
     faulty += impossible.length > 0 ? 1 : 0;
     if (impossible.length > 0) continue;
-    jobs.push(...(selected.value?.jobs ?? []));
+    jobs.push(...(selected.value?.checks ?? []));
     deep += selected.value?.deep ?? 0;
     theories.push(...(selected.value?.theories ?? []));
   }
@@ -94,37 +94,25 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
   context.tell(mistakes);
   context.tell(skipped.map(leftOut), "warning");
   watch.end();
-  const codes: ExitCode[] = mistakes.map(mistakeCode);
   const verdicts: ExitCode[] = [];
-  const results: JsonResult[] = [];
-  const checks: Checked[] = [];
-  let saved = false;
-  let lcov = "";
-  const asked = { ...request, coverage: request.coverage !== undefined, compares: request.all };
-  const quiet = request.quiet || (request.json && !context.host.errors.isTerminal);
+  const results = new Results(request, context);
   for (const job of jobs) {
-    const result = await checkJob(job, asked, worldOf(context.host, job.name, quiet));
-    const shown = present(result, request, context, request.traceOut !== undefined && !saved);
-    results.push(shown.json);
-    if (wantsReports(request)) checks.push(...checksOfResult(result, request));
-    verdicts.push(shown.code);
-    if (result.coverage) lcov += lcovText(job.name, result.coverage);
-    if (request.traceOut !== undefined && !saved && shown.trace) {
-      saved = true;
-      codes.push(save(shown.trace, request.traceOut, request, context));
-    }
-    if (result.verdict.limit === "interrupted") break;
+    if (isJob(job)) {
+      const world = worldOf(context.host, job.name, hidesProgress(request, context.host));
+      verdicts.push(results.add(await checkJob(job, jobRequest(request), world)));
+    } else verdicts.push(await checkFamily(job, request, context, results));
+    if (verdicts.at(-1) === exitCodes.interrupted) break;
   }
   if (!request.json && !request.quiet && !request.asRun) tellWellTyped(theories, context);
-  if (request.coverage && lcov !== "") {
-    const note = `coverage saved in ${request.coverage}`;
-    codes.push(told(saveText(lcov, request.coverage, context.host), note, request, context));
-  }
-  const code = saveReports(request, checks, mistakes, worst([...codes, ...verdicts]), context);
+  results.saveCoverage();
+  mistakes.push(...results.mistakes);
+  const found = worst([...mistakes.map(mistakeCode), results.code, ...verdicts]);
+  const code = saveReports(request, results.checks, mistakes, found, context);
   if (request.json) {
     const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
     context.host.output.write(
-      jsonDocument(results, mistakes, code, {
+      jsonDocument(results.json, mistakes, code, {
+        ...(results.families.length === 0 ? {} : { families: results.families }),
         ...(listed.length === 0 ? {} : { theories: listed }),
         ...(skipped.length === 0
           ? {}
@@ -150,20 +138,6 @@ function refuse(
   if (request.json) context.host.output.write(jsonDocument([], diagnostics, code));
   context.tell(diagnostics);
   return saveReports(request, [], diagnostics, code, context);
-}
-
-function save(trace: ItfDocument, path: string, request: CheckRequest, context: CommandContext): ExitCode {
-  return told(saveTrace(trace, path, context.host), `trace saved in ${path}`, request, context);
-}
-
-/** Says that a file was written, or why not. */
-function told(failure: Diagnostic | undefined, note: string, request: CheckRequest, context: CommandContext): ExitCode {
-  if (failure) {
-    context.tell([failure]);
-    return exitCodes.usage;
-  }
-  if (!request.json && !request.quiet) context.print(`  ${context.paint.faint(note)}`);
-  return exitCodes.holds;
 }
 
 /** `verdicts`: the codes of what was checked; `faulty`: how many files could not be; `deep`: what `--all` left out. */

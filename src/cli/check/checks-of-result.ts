@@ -8,6 +8,7 @@ import {
   type CheckedVerdict,
   type CheckRule,
   card,
+  checkedWarning,
   createPaint,
   type ExpectationText,
   expectationText,
@@ -44,16 +45,7 @@ export function checksOfResult(result: JobResult, request: CheckRequest): readon
         ...(failure ? { rule: "scenario", message: failure.message, place: failure.span ?? run.span } : {}),
       }),
     ),
-    ...(request.strict ? warnings : []).map(
-      ({ rule, message, span }): Checked => ({
-        ...about,
-        name: `warning ${message}`,
-        verdict: "failed",
-        rule,
-        message,
-        place: span,
-      }),
-    ),
+    ...(request.strict ? warnings : []).map((warning) => checkedWarning(warning, about)),
     ...job.model.unchecked.map(
       ({ name, kind, span }): Checked => ({
         ...about,
@@ -65,7 +57,10 @@ export function checksOfResult(result: JobResult, request: CheckRequest): readon
       }),
     ),
   ];
-  return head ? [{ ...head, seconds: verdict.statistics.seconds }, ...others] : [];
+  const all = head ? [{ ...head, seconds: verdict.statistics.seconds }, ...others] : [];
+  return job.member.length === 0
+    ? all
+    : all.map((one) => ({ ...one, name: `${one.name} for ${job.member.join(", ")}` }));
 }
 
 function checksOfVerdict(result: JobResult, request: CheckRequest): readonly Checked[] {

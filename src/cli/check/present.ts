@@ -26,50 +26,41 @@ import {
   verdictLine,
   wantedLine,
 } from "../../report/index.ts";
-import { account, asRun, type Finding, type ItfDocument, type Verdict, verdictKind } from "../../trace/index.ts";
+import { account, asRun, type Finding, type Verdict, verdictKind } from "../../trace/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { shellWord } from "../invocation/shell-word.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
 
-interface Presented {
-  readonly code: ExitCode;
-  readonly json: JsonResult;
-  /** The first counterexample. */
-  readonly trace?: ItfDocument;
-}
-
-/** `saves`: whether the first counterexample of this result is the one that `--trace-out` keeps. */
-export function present(result: JobResult, request: CheckRequest, context: CommandContext, saves: boolean): Presented {
+export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResult {
   const { job, machine, verdict, runs } = result;
   const [first] = verdict.findings;
   const isRefinement = first !== undefined && "property" in first && first.property?.kind === "refinement";
-  const traces = verdict.findings.flatMap((finding) => traceDocument(finding, job, request));
-  const witnesses = witnessesOf(result).flatMap((finding) => traceDocument(finding, job, request));
-  if (!request.json) write(result, request, context, saves);
-  return {
-    code: worst([exitCode(result), request.strict && result.warnings.length > 0 ? exitCodes.warning : exitCodes.holds]),
+  // Hundreds of traces that were expected would bury the one that was not.
+  const isBrief = job.member.length > 0 && result.expectation?.met === true;
+  const documents = (findings: readonly Finding[]) =>
+    isBrief ? [] : findings.flatMap((finding) => traceDocument(finding, job, request));
+  const traces = documents(verdict.findings);
+  return jsonResult(job.model, verdict, {
+    file: job.path,
+    config: job.configuration.name,
+    member: job.member,
     trace: traces[0],
-    json: jsonResult(job.model, verdict, {
-      file: job.path,
-      config: job.configuration.name,
-      trace: traces[0],
-      again: traces.slice(1),
-      witnesses,
-      warnings: result.warnings.map(jsonDiagnostic),
-      expected: expectationOf(result),
-      profile: result.profile && profileJson(job.model, result.profile),
-      coverage: result.coverage && coverageJson(result.coverage),
-      simulation: result.simulation && simulationJson(job.model, result.simulation),
-      image: isRefinement ? imageJson(account(first, machine)) : undefined,
-      runs: runs.map((item) => ({
-        name: item.run.name,
-        passed: item.failure === undefined,
-        ...(item.failure ? { message: item.failure.message } : {}),
-      })),
-    }),
-  };
+    again: traces.slice(1),
+    witnesses: documents(witnessesOf(result)),
+    warnings: result.warnings.map(jsonDiagnostic),
+    expected: expectationOf(result),
+    profile: result.profile && profileJson(job.model, result.profile),
+    coverage: result.coverage && coverageJson(result.coverage),
+    simulation: result.simulation && simulationJson(job.model, result.simulation),
+    image: isRefinement ? imageJson(account(first, machine)) : undefined,
+    runs: runs.map((item) => ({
+      name: item.run.name,
+      passed: item.failure === undefined,
+      ...(item.failure ? { message: item.failure.message } : {}),
+    })),
+  });
 }
 
 /** What was expected, if that was asked or not found. */
@@ -78,7 +69,7 @@ function expectationOf({ verdict, expectation, miscount }: JobResult): Expectati
   return said && expectationText(said, verdict);
 }
 
-function exitCode({ verdict, runs, expectation, miscount }: JobResult): ExitCode {
+export function codeOfResult({ verdict, runs, expectation, miscount }: JobResult): ExitCode {
   if (verdict.limit === "interrupted") return exitCodes.interrupted;
   const failed = runs.some((item) => item.failure) ? exitCodes.missed : exitCodes.holds;
   if (expectation)
@@ -111,7 +102,8 @@ function findingCode(finding: Finding): ExitCode {
   }
 }
 
-function write(result: JobResult, request: CheckRequest, context: CommandContext, saves: boolean): void {
+/** `saves`: whether the first counterexample of this result is the one that `--trace-out` keeps. */
+export function present(result: JobResult, request: CheckRequest, context: CommandContext, saves: boolean): void {
   const { job, machine, verdict, runs, expectation } = result;
   const { paint, print, width } = context;
   const asExpected = expectation?.met === true;
@@ -138,9 +130,11 @@ function write(result: JobResult, request: CheckRequest, context: CommandContext
         `${paint.good("✓")} ${job.name} ${said?.found}, as expected  ${paint.faint(figures(verdict.statistics, verdict.symmetry))}`,
       );
     else print(verdictLine(job.name, job.model, verdict, paint, width, missed?.met === false));
+    // That only the expected violation was looked for is news where there is none.
+    const isAskedFor = violated && request.only.length === 0 && !job.configuration.checks;
     const notes = [
       result.simulation ? simulationText(job.model, result.simulation, paint, width) : "",
-      wantedLine(job.wanted, paint, width),
+      isAskedFor ? "" : wantedLine(job.wanted, paint, width),
       openLine(verdict, paint, width),
       // Who asks for symmetry wants to know why there is none; who does not, has JSON.
       request.symmetry === "auto" && verdict.symmetry ? asymmetryLines(verdict.symmetry, paint, width) : "",
@@ -199,7 +193,7 @@ function again(job: Job, request: CheckRequest, command: string, saved: boolean)
   if (saved && request.traceOut !== undefined) return `npx ${command} --replay ${shellWord(request.traceOut)}`;
   const options = [
     ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),
-    ...request.set.flatMap((text) => ["--set", shellWord(text)]),
+    ...[...job.member, ...request.set].flatMap((text) => ["--set", shellWord(text)]),
     ...request.fault.flatMap((text) => ["--fault", shellWord(text)]),
     ...request.only.flatMap((name) => ["--only", name]),
     ...walksAgain(request),

@@ -1,6 +1,7 @@
 /** What a check asks for, with every value in its type. Made by `arguments.ts`, carried out by the other files. */
 import type { JobRequest } from "../../checker/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
+import type { Host } from "../host/host.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 
 export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">, ReportRequest {
@@ -27,6 +28,15 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   /** Warnings make it fail. */
   readonly strict: boolean;
 }
+
+export const jobRequest = (request: CheckRequest): JobRequest => ({
+  ...request,
+  coverage: request.coverage !== undefined,
+  compares: request.all,
+});
+
+export const hidesProgress = ({ quiet, json }: CheckRequest, { errors }: Host): boolean =>
+  quiet || (json && !errors.isTerminal);
 
 export const tableFormats = ["text", "md", "html", "json"] as const;
 type TableFormat = (typeof tableFormats)[number];

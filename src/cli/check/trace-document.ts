@@ -33,7 +33,7 @@ export function traceDocument(
         model: job.model.name,
         configuration: job.configuration.name,
         parameters: Object.fromEntries(job.model.parameters.map((parameter) => [parameter.name, parameter.shown])),
-        set: request.set,
+        set: [...job.member, ...request.set],
         fault: request.fault,
         kind: finding.kind === "liveness" && finding.property.kind === "possible" ? "witness" : kind,
         ...(property === undefined ? {} : { property }),

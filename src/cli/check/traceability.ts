@@ -50,7 +50,7 @@ export async function traceTheories(
       const spoken = satisfied(unit, theories, program.value?.theories);
       if (unit.kind !== "model" || spoken.length === 0) continue;
       if (program.value?.variants.has(unit.name.text) && isBroken(unit)) continue;
-      const choice = { all: true, only: [], settings: [], model: unit.name.text };
+      const choice = { all: true, continue: true, families: true, only: [], settings: [], model: unit.name.text };
       const selected = selectJobs(path, library, choice);
       diagnostics.push(...library.diagnostics.slice(before), ...selected.diagnostics);
       for (const checked of await checkAxioms(selected.value?.jobs ?? [], spoken, request, watched))

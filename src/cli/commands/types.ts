@@ -1,6 +1,6 @@
 /** `types MODEL`: the names of a model as TypeScript types, so that code or a mapping which names what is not there does not compile. */
 import { mappingTypes } from "../../conform/index.ts";
-import { configurations, link, lower } from "../../ir/index.ts";
+import { configurations, link, lower, standardOf } from "../../ir/index.ts";
 import { kindTypes } from "../../lockstep/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { createLibrary, saveText } from "../host/files.ts";
@@ -46,9 +46,8 @@ function writeTypes(path: string, request: TypesRequest, { host, say, copy, tell
     const message = `\`${path}\` has ${unit ? "several models" : "no model"}: types are those of one`;
     return refuse([{ rule: "usage", message }], exitCodes.usage);
   }
-  const known = configurations(unit);
-  const standard = known.find(({ name }) => name === "default") ?? known[0];
-  const { value: model, diagnostics } = lower(linked.value, unit, [...(standard?.settings ?? []), ...settings.value], {
+  const standard = standardOf(configurations(unit));
+  const { value: model, diagnostics } = lower(linked.value, unit, [...standard.settings, ...settings.value], {
     largeSets: true,
   });
   if (!model) return refuse(diagnostics, mistakesCode(diagnostics));

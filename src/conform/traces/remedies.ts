@@ -3,7 +3,7 @@
  * it is told. Only what helps is told.
  */
 import { lower } from "../../ir/index.ts";
-import { parse, type Setting } from "../../syntax/index.ts";
+import { readSettings } from "../../syntax/index.ts";
 import { type ConformanceRequest, type LogSearch, searchLog } from "./attempt.ts";
 import type { Overlooked } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
@@ -134,7 +134,7 @@ function startAgain(
   more: readonly string[],
   silent: readonly string[],
 ): LogSearch | undefined {
-  const settings = [...request.settings, ...parsed(more)];
+  const settings = [...request.settings, ...readSettings("what would help", more)];
   if (!lower(request.program, request.unit, settings, { largeSets: true }).value) return undefined;
   const fitter = new ModelFitter(request.program, request.unit, settings, survey);
   fitter.startWith(request.mapping);
@@ -159,9 +159,3 @@ function startAgain(
   }
   return undefined;
 }
-
-const parsed = (settings: readonly string[]): readonly Setting[] => {
-  const text = `model Settings check again { ${settings.join(", ")} } expect holds`;
-  const [check] = parse({ path: "what would help", text }).value?.units[0]?.declarations ?? [];
-  return check?.kind === "check" ? check.settings : [];
-};

@@ -80,7 +80,6 @@ export function declare(
         by: names.kinds.get(node.by.text),
       });
     }
-    if (node.kind === "family") names.families.add(node.name.text);
   }
   for (const { node, kind } of processes) {
     for (const inner of node.body) {

@@ -165,7 +165,7 @@ export function stepInto(
 export function withExpression(
   context: Context,
   scope: Scope,
-  node: Extract<Expression, { kind: "with" | "under" }>,
+  node: Extract<Expression, { kind: "with" }>,
   expected?: Type,
 ): Expr {
   const base = expression(context, scope, node.object, expected);

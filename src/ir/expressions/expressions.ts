@@ -137,9 +137,6 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
       return callExpression(context, scope, node, expected);
     case "with":
       return withExpression(context, scope, node, expected);
-    case "under":
-      context.report("temporal", span, "`under` stands in theorems only");
-      return context.poison(span);
     default:
       return unreachable(node);
   }

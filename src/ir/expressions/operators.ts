@@ -24,9 +24,6 @@ export function binaryExpression(context: Context, scope: Scope, node: Binary, e
     case "leadsto":
     case "until":
       return temporal(context, scope, span, node.operator, node.symbol, [node.left, node.right]);
-    case "models":
-      context.report("temporal", span, "`⊨` stands in theorems only");
-      return context.poison(span);
     case "=":
     case "!=":
     case "<":

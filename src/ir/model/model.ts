@@ -65,7 +65,7 @@ export interface Parameter {
 
 export interface Unchecked {
   readonly name: string;
-  readonly kind: "property" | "liveness axiom" | "history" | "family" | "theorem" | "possible";
+  readonly kind: "property" | "liveness axiom" | "history" | "possible";
   readonly span: Span;
 }
 

@@ -74,7 +74,6 @@ export function evaluateConstant(node: Expression, names: ConstantNames, depth =
     case "field":
     case "index":
     case "with":
-    case "under":
       return undefined;
     default:
       return unreachable(node);
@@ -154,7 +153,6 @@ function binary(
       return ofNumbers((a, b) => a >= b);
     case "leadsto":
     case "until":
-    case "models":
     case "in":
     case "notin":
     case "subset":

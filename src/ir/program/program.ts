@@ -3,7 +3,7 @@
  * its models and a set of settings into a typed `Model`.
  */
 import type { Span } from "../../source/index.ts";
-import type { ExpectedOutcome, File, Setting, Unit } from "../../syntax/tree.ts";
+import type { Comprehension, ExpectedOutcome, File, Setting, Unit } from "../../syntax/tree.ts";
 import type { Derivation } from "./variant-parts.ts";
 
 export interface Program {
@@ -23,6 +23,8 @@ export interface Program {
 /** One `check NAME { … } expect …` of a model. A model without any has one called `default`, with no settings. */
 export interface Configuration {
   readonly name: string;
+  /** `for p in S`: it stands for one configuration for each of these values, its members. */
+  readonly family?: Comprehension;
   readonly settings: readonly Setting[];
   /** Properties to look at; all when absent. */
   readonly checks?: readonly string[];

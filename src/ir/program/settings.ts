@@ -24,6 +24,10 @@ export interface Settings {
 const isFault = (name: string): name is FaultKind => (faultKinds as readonly string[]).includes(name);
 const isFaultSetting = (name: string): name is FaultSetting => (faultSettings as readonly string[]).includes(name);
 
+/** `N`, `crash.total`. */
+export const settingName = ({ target }: Setting): string =>
+  target.kind === "path" ? target.names.map(({ text }) => text).join(".") : "";
+
 /** What a model's declarations let settings change. */
 export interface Adjustable {
   readonly parameterNames: ReadonlySet<string>;

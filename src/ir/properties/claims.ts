@@ -1,4 +1,4 @@
-/** What a unit claims: properties, theories that it satisfies, fairness, refinements, histories and families. */
+/** What a unit claims: properties, theories that it satisfies, fairness, refinements and histories. */
 import type { Span } from "../../source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
 import { block } from "../code/statements.ts";
@@ -41,10 +41,6 @@ export function lowerClaims(
       );
     } else if (node.kind === "refines") {
       lowerRefinement(context, program, names, node, claims, lowerModel);
-    } else if (node.kind === "family") {
-      if (!program.models.has(node.model.text))
-        context.report("unknown-name", node.model.span, `there is no model \`${node.model.text}\``);
-      claims.unchecked.push({ name: node.name.text, kind: "family", span: node.span });
     } else if (node.kind === "object") {
       lowerObject(context, declared, node);
     }

@@ -65,10 +65,6 @@ export function lowerProperty(
     context.report("property-form", span, `there is no \`step ${form}\``, {
       expected: "`step invariant` or `step axiom`",
     });
-  if (form === "theorem") {
-    later("theorem");
-    return;
-  }
   const mistakes = context.diagnostics.length;
   // An axiom speaks of states or of behaviours: its formula shows it.
   const isOpen = form === "axiom" && modifier === undefined;

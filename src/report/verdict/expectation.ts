@@ -18,14 +18,14 @@ export const expectationText = ({ outcomes, met }: Expectation, verdict: Verdict
 
 type Outcome = Expectation["outcomes"][number];
 
-function outcomeText(outcome: Outcome): string {
-  if (outcome.kind === "violates") return `violates ${outcome.property.text}`;
+export function outcomeText(outcome: Outcome): string {
+  if (outcome.kind === "violates") return `violates ${outcome.properties.map(({ text }) => text).join(" or ")}`;
   if (outcome.kind === "states" || outcome.kind === "transitions") return `${outcome.kind} ${count(outcome.count)}`;
   return outcome.kind;
 }
 
 /** What was found, in the words of an expectation. */
-function verdictText(verdict: Verdict, outcomes: readonly Outcome[]): string {
+export function verdictText(verdict: Verdict, outcomes: readonly Outcome[]): string {
   const first = verdict.findings[0];
   const counts = outcomes.flatMap((outcome) =>
     outcome.kind === "states" || outcome.kind === "transitions"

@@ -25,6 +25,8 @@ export interface JsonResult {
 interface JsonExtras {
   readonly file: string;
   readonly config: string;
+  /** Of a family: what `--set` needs to check this member alone. */
+  readonly member?: readonly string[];
   readonly trace?: ItfDocument;
   readonly again?: readonly ItfDocument[];
   /** Behaviours that show what is `possible`, in the order of the properties. */
@@ -54,6 +56,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     file: extras.file,
     model: model.name,
     config: extras.config,
+    ...(extras.member?.length ? { member: extras.member } : {}),
     params: Object.fromEntries(model.parameters.map((parameter) => [parameter.name, plain(parameter.shown)])),
     verdict: verdictKind(verdict),
     ...(property === undefined ? {} : { property }),

@@ -9,9 +9,9 @@ import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 
-/** `Servers=3, MaxTerm=2, crash ≤ 1, network ≤ 4 (within bounds: 812 steps cut)`; empty when nothing bounds the model. */
-export function within(model: Model, statistics: Pick<Statistics, "cut">): string {
-  const bounds = [
+/** Parameters, budgets and capacities. */
+export function boundTexts(model: Model): readonly string[] {
+  return [
     ...model.parameters.map((parameter) => `${parameter.name}=${parameter.shown}`),
     ...model.faults.map(
       (fault) =>
@@ -24,6 +24,11 @@ export function within(model: Model, statistics: Pick<Statistics, "cut">): strin
           `network${model.networks.length > 1 ? ` ${network.id + 1}` : ""} ≤ ${network.capacity}${network.each ? " each" : ""}`,
       ),
   ];
+}
+
+/** `Servers=3, MaxTerm=2, crash ≤ 1, network ≤ 4 (within bounds: 812 steps cut)`; empty when nothing bounds the model. */
+export function within(model: Model, statistics: Pick<Statistics, "cut">): string {
+  const bounds = boundTexts(model);
   const cut =
     statistics.cut === 0
       ? ""
@@ -32,7 +37,7 @@ export function within(model: Model, statistics: Pick<Statistics, "cut">): strin
 }
 
 /** ` · P(missed) ≤ 2.9e-6`, rounded up; empty when states were compared. */
-function missedText({ collision = 0 }: Statistics): string {
+export function missedText({ collision = 0 }: Pick<Statistics, "collision">): string {
   if (collision === 0) return "";
   if (collision < 1e-9) return " · P(missed) < 1e-9";
   const unit = 10 ** Math.floor(Math.log10(collision) - 1);

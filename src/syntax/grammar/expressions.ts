@@ -86,12 +86,9 @@ export class ExpressionGrammar extends CollectionGrammar {
         },
         {
           ALT: () => {
-            const kind = this.OR3([
-              { ALT: () => this.CONSUME(keywords.with) && ("with" as const) },
-              { ALT: () => this.CONSUME(keywords.under) && ("under" as const) },
-            ]);
+            this.CONSUME(keywords.with);
             const settings = this.SUBRULE(this.settings);
-            return { kind, object, settings, span: this.spanFrom(first) };
+            return { kind: "with", object, settings, span: this.spanFrom(first) };
           },
         },
       ]),

@@ -1,17 +1,6 @@
 /** The grammar of files, units and declarations: the parser that `../parse.ts` drives. */
 import { EOF } from "chevrotain";
-import {
-  Bar,
-  Colon,
-  Comma,
-  Equal,
-  keywords,
-  LeftBrace,
-  LeftParen,
-  RightBrace,
-  RightParen,
-  Semicolon,
-} from "../lexer/tokens.ts";
+import { Bar, Colon, Comma, Equal, keywords, LeftBrace, RightBrace, Semicolon } from "../lexer/tokens.ts";
 import type {
   Block,
   Cites,
@@ -128,7 +117,6 @@ export class Grammar extends VariantGrammar {
         { ALT: () => this.SUBRULE(this.condition) },
         { ALT: () => this.SUBRULE(this.object) },
         { ALT: () => this.SUBRULE(this.history) },
-        { ALT: () => this.SUBRULE(this.family) },
         { ALT: () => this.SUBRULE(this.check) },
         { ALT: () => this.SUBRULE(this.run) },
       ],
@@ -258,7 +246,6 @@ export class Grammar extends VariantGrammar {
       { ALT: () => this.CONSUME(keywords.invariant) && "invariant" },
       { ALT: () => this.CONSUME(keywords.property) && "property" },
       { ALT: () => this.CONSUME(keywords.reachable) && "reachable" },
-      { ALT: () => this.CONSUME(keywords.theorem) && "theorem" },
       { ALT: () => this.CONSUME(keywords.possible) && "possible" },
     ]);
     const name = this.SUBRULE(this.name);
@@ -339,20 +326,6 @@ export class Grammar extends VariantGrammar {
       atMost = this.SUBRULE(this.expression);
     });
     return { kind: "history", name, object, by, atMost, doc, span: this.spanFrom(first) };
-  });
-
-  private readonly family = this.RULE("family", (): Declaration => {
-    const doc = this.docHere();
-    const first = this.CONSUME(keywords.family);
-    const name = this.SUBRULE(this.name);
-    this.CONSUME(Equal);
-    const model = this.SUBRULE2(this.name);
-    this.CONSUME(LeftParen);
-    const parameters = this.SUBRULE(this.names);
-    this.CONSUME(RightParen);
-    this.CONSUME(keywords.for);
-    const binders = this.SUBRULE(this.binders);
-    return { kind: "family", name, model, parameters, binders, doc, span: this.spanFrom(first) };
   });
 
   constructor() {

@@ -10,6 +10,7 @@ import {
   LeftBrace,
   LeftParen,
   NameToken,
+  Or,
   RightBrace,
   RightParen,
   Semicolon,
@@ -189,6 +190,7 @@ export class RunGrammar extends CodeGrammar {
     let checks: Name[] | undefined;
     const first = this.CONSUME(keywords.check);
     const name = this.SUBRULE(this.name);
+    const family = this.OPTION2(() => this.SUBRULE(this.comprehension));
     const settings = this.SUBRULE(this.settings);
     this.OPTION(() => {
       this.CONSUME(keywords.checks);
@@ -196,7 +198,7 @@ export class RunGrammar extends CodeGrammar {
     });
     this.CONSUME(keywords.expect);
     this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => outcomes.push(this.SUBRULE(this.outcome)) });
-    return { kind: "check", name, settings, checks, outcomes, doc, span: this.spanFrom(first) };
+    return { kind: "check", name, family, settings, checks, outcomes, doc, span: this.spanFrom(first) };
   });
 
   private readonly outcome = this.RULE("outcome", (): ExpectedOutcome => {
@@ -208,7 +210,9 @@ export class RunGrammar extends CodeGrammar {
       {
         ALT: () => {
           this.CONSUME(keywords.violates);
-          return { kind: "violates", property: this.SUBRULE(this.name), span: span() };
+          const properties: Name[] = [];
+          this.AT_LEAST_ONE_SEP({ SEP: Or, DEF: () => properties.push(this.SUBRULE(this.name)) });
+          return { kind: "violates", properties, span: span() };
         },
       },
       {

@@ -11,6 +11,7 @@ interface Mistake {
 }
 
 const inTla = (sign: string, ours: string) => `\`${sign}\` is TLA+; here it is ${ours}`;
+const ofSystems = "a check says what holds of a system: `check NAME for p in S { } checks P expect holds`";
 const halfWidth = (sign: string) => `write the ASCII sign \`${sign}\``;
 
 export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mistake>([
@@ -60,6 +61,8 @@ export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mista
   ["'", { hint: "there are no primed variables: `x := e` gives the next value, `old(x)` is the one before the step" }],
   ["...", { means: "..", hint: "a range has two dots: `0..3`" }],
   ["|->", { means: ":", hint: inTla("|->", "`{ k: e for k in K }` for a map, `{ f: e }` for a record") }],
+  ["⊨", { means: "=", hint: ofSystems }],
+  ["|=", { means: "=", hint: ofSystems }],
   ["++", { hint: "write `x += 1`" }],
   ["，", { means: ",", hint: halfWidth(",") }],
   ["；", { means: ";", hint: halfWidth(";") }],

@@ -59,7 +59,6 @@ const table: Readonly<Record<OperatorName, Row>> = {
   in: { ascii: "in", unicode: ["∈"], level: relation },
   notin: { ascii: "notin", unicode: ["∉"], level: relation },
   subset: { ascii: "subset", unicode: ["⊆"], level: relation },
-  models: { ascii: "|=", unicode: ["⊨"], level: relation },
   "..": { ascii: "..", unicode: [], level: level.range },
   "+": { ascii: "+", unicode: [], level: level.sum },
   "-": { ascii: "-", unicode: [], level: level.sum, prefix: true },

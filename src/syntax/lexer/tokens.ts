@@ -69,7 +69,6 @@ const contextualWords = [
   "invariant",
   "property",
   "reachable",
-  "theorem",
   "possible",
   "terminal",
   "constraint",
@@ -78,7 +77,6 @@ const contextualWords = [
   "op",
   "history",
   "most",
-  "family",
   "check",
   "checks",
   "expect",
@@ -145,7 +143,6 @@ const reservedWords = [
   "from",
   "by",
   "with",
-  "under",
   "sent",
   "True",
   "False",
@@ -201,6 +198,7 @@ export const Less = operatorType("<");
 export const Greater = operatorType(">");
 export const Minus = operatorType("-");
 export const Implies = operatorType("implies");
+export const Or = operatorType("or");
 export const In = operatorType("in");
 export const ForAll = operatorType("forall");
 export const Exists = operatorType("exists");

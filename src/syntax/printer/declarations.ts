@@ -77,15 +77,14 @@ export class DeclarationPrinter extends StatementPrinter {
         const most = d.atMost ? [" at most ", this.expression(d.atMost)] : "";
         return ["history ", d.name.text, ": ", d.object.text, " by ", d.by.text, most];
       }
-      case "family": {
-        const head = ["family ", d.name.text, " = ", d.model.text, "(", names(d.parameters), ")"];
-        return [head, " for ", this.binders(d.binders)];
-      }
       case "check": {
-        const settings = this.settings(d.settings, { ...d.span, start: d.name.span.end });
+        const { family } = d;
+        const before = family?.where ?? family?.binders.at(-1)?.domain ?? d.name;
+        const values = family ? group(" for ", this.binders(family.binders), indent(this.where(family.where))) : "";
+        const settings = this.settings(d.settings, { ...d.span, start: before.span.end });
         const checks = d.checks ? [line, "checks ", names(d.checks)] : "";
         const outcomes = d.outcomes.map(outcomeText).join(", ");
-        return group("check ", d.name.text, " ", settings, indent(checks, line, "expect ", outcomes));
+        return group("check ", d.name.text, values, " ", settings, indent(checks, line, "expect ", outcomes));
       }
       case "run":
         return this.run(d);
@@ -276,7 +275,7 @@ function atomText(atom: FairAtom): string {
 }
 
 function outcomeText(outcome: ExpectedOutcome): string {
-  if (outcome.kind === "violates") return `violates ${outcome.property.text}`;
+  if (outcome.kind === "violates") return `violates ${outcome.properties.map(({ text }) => text).join(" or ")}`;
   return outcome.kind === "states" || outcome.kind === "transitions"
     ? `${outcome.kind} ${outcome.count}`
     : outcome.kind;

@@ -109,10 +109,9 @@ export class ExpressionPrinter extends ListPrinter {
         const around = { ...e.span, start: e.callee.span.end };
         return [callee, this.list("(", this.elements(e.arguments), ")", around, { pad: false })];
       }
-      case "with":
-      case "under": {
+      case "with": {
         const object = this.expression(e.object);
-        return [object, ` ${e.kind} `, this.settings(e.settings, { ...e.span, start: e.object.span.end })];
+        return [object, " with ", this.settings(e.settings, { ...e.span, start: e.object.span.end })];
       }
       default:
         return unreachable(e);
@@ -186,7 +185,7 @@ export class ExpressionPrinter extends ListPrinter {
 
   /** Whether `e` may start on the line of what comes before it even if it does not fit there. */
   private hugs(e: Expression): boolean {
-    if (e.kind === "with" || e.kind === "under") return this.hugs(e.object);
+    if (e.kind === "with") return this.hugs(e.object);
     if (e.kind === "call") return e.arguments.length > 0;
     if (e.kind === "match") return true;
     if (e.kind === "paren") return true;

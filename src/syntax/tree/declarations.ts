@@ -1,6 +1,6 @@
 /** Declarations as they were written; see `index.ts`. */
 import type { Span } from "../../source/index.ts";
-import type { Binder, Expression, MessageValue, Setting, TypedName, TypeNode } from "./expressions.ts";
+import type { Binder, Comprehension, Expression, MessageValue, Setting, TypedName, TypeNode } from "./expressions.ts";
 import type { Cites, Name, Text } from "./names.ts";
 import type { Block } from "./statements.ts";
 
@@ -20,7 +20,6 @@ export type Declaration =
   | ConditionDeclaration
   | ObjectDeclaration
   | HistoryDeclaration
-  | FamilyDeclaration
   | CheckDeclaration
   | RunDeclaration;
 
@@ -201,7 +200,7 @@ export interface MappingDeclaration extends Declared {
 export interface PropertyDeclaration extends Declared {
   readonly kind: "property";
   readonly modifier?: "step";
-  readonly form: "axiom" | "invariant" | "property" | "reachable" | "theorem" | "possible";
+  readonly form: "axiom" | "invariant" | "property" | "reachable" | "possible";
   readonly name: Name;
   readonly cites: readonly Cites[];
   readonly formula: Expression;
@@ -236,24 +235,18 @@ export interface HistoryDeclaration extends Declared {
   readonly atMost?: Expression;
 }
 
-/** `family F = Model(policy) for policy in Policy`. */
-export interface FamilyDeclaration extends Declared {
-  readonly kind: "family";
-  readonly name: Name;
-  readonly model: Name;
-  readonly parameters: readonly Name[];
-  readonly binders: readonly Binder[];
-}
-
 export type ExpectedOutcome =
   | { readonly kind: "holds" | "deadlocks"; readonly span: Span }
-  | { readonly kind: "violates"; readonly property: Name; readonly span: Span }
+  /** `violates A or B`: one of them at least. */
+  | { readonly kind: "violates"; readonly properties: readonly Name[]; readonly span: Span }
   | { readonly kind: "states" | "transitions"; readonly count: number; readonly span: Span };
 
 /** `check small { N = 2 } checks P, Q expect holds, states 288`. */
 export interface CheckDeclaration extends Declared {
   readonly kind: "check";
   readonly name: Name;
+  /** `for p in S where P`: once for each of these values of parameters. */
+  readonly family?: Comprehension;
   readonly settings: readonly Setting[];
   readonly checks?: readonly Name[];
   readonly outcomes: readonly ExpectedOutcome[];

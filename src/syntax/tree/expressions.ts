@@ -44,7 +44,6 @@ export type BinaryOperator =
   | "in"
   | "notin"
   | "subset"
-  | "models"
   | ".."
   | "+"
   | "-"
@@ -161,7 +160,7 @@ export type Expression =
       readonly span: Span;
     }
   | {
-      readonly kind: "with" | "under";
+      readonly kind: "with";
       readonly object: Expression;
       readonly settings: readonly Setting[];
       readonly span: Span;

@@ -3,10 +3,10 @@
  * needs, its faults those that the log tells of. How large the bounds must be shows when a value does not fit: then they
  * grow, and the search begins again.
  */
-import { lower, type Model, type Program } from "../../../ir/index.ts";
+import { lower, type Model, type Program, settingName } from "../../../ir/index.ts";
 import type { Json } from "../../../log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../source/index.ts";
-import { type Declaration, parse, type Setting, type Unit } from "../../../syntax/index.ts";
+import { type Declaration, readSettings, type Setting, type Unit } from "../../../syntax/index.ts";
 import type { Survey } from "../log/survey.ts";
 import { isAlwaysTold } from "../log/told.ts";
 import { boundingParameters } from "./bounds.ts";
@@ -41,7 +41,7 @@ export class ModelFitter {
     const { settings, diagnostics } = constants(unit, survey);
     this.diagnostics = diagnostics;
     this.fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
-    const set = new Set(this.fixed.map(nameOf));
+    const set = new Set(this.fixed.map(settingName));
     for (const { kind, total } of lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ??
       [])
       this.budgets.set(kind, total);
@@ -82,15 +82,7 @@ export class ModelFitter {
   }
 }
 
-const nameOf = ({ target }: Setting): string =>
-  target.kind === "path" ? target.names.map(({ text }) => text).join(".") : "";
-
-const parsed = (settings: readonly string[]): readonly Setting[] => {
-  if (settings.length === 0) return [];
-  const text = `model Settings check log { ${settings.join(", ")} } expect holds`;
-  const [check] = parse({ path: "the log's header", text }).value?.units[0]?.declarations ?? [];
-  return check?.kind === "check" ? check.settings : [];
-};
+const parsed = (settings: readonly string[]) => readSettings("the log's header", settings);
 
 /** The header's constants as settings. */
 function constants(unit: Unit, { header }: Survey) {
@@ -132,8 +124,8 @@ function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): r
   const { faults, nodes } = survey;
   const declared = new Set(unit.declarations.flatMap((node) => (node.kind === "fault" ? [node.fault.text] : [])));
   for (const setting of given) {
-    const [kind] = nameOf(setting).split(".");
-    if (kind !== undefined && nameOf(setting).includes(".")) declared.add(kind);
+    const [kind] = settingName(setting).split(".");
+    if (kind !== undefined && settingName(setting).includes(".")) declared.add(kind);
   }
   const count = (kind: Parameters<typeof faults.get>[0]) => faults.get(kind) ?? 0;
   const settings: string[] = [];

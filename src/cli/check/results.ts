@@ -1,0 +1,68 @@
+/** What one call of `check` has found so far: each result is shown when it comes, and kept as far as files and JSON want it. */
+import type { JobResult } from "../../checker/index.ts";
+import { type Checked, type JsonResult, lcovText } from "../../report/index.ts";
+import type { Diagnostic } from "../../source/index.ts";
+import { saveText } from "../host/files.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
+import { wantsReports } from "../invocation/reports.ts";
+import { checksOfResult } from "./checks-of-result.ts";
+import { codeOfResult, jsonOfResult, present } from "./present.ts";
+import type { CheckRequest } from "./requests.ts";
+import { saveTrace, traceDocument } from "./trace-document.ts";
+
+export class Results {
+  readonly json: JsonResult[] = [];
+  readonly families: object[] = [];
+  readonly checks: Checked[] = [];
+  /** Those that showed only in a later member of a family. */
+  readonly mistakes: Diagnostic[] = [];
+  /** Whether files could be written. */
+  code: ExitCode = exitCodes.holds;
+  readonly #request: CheckRequest;
+  readonly #context: CommandContext;
+  #traceOut: string | undefined;
+  #lcov = "";
+
+  constructor(request: CheckRequest, context: CommandContext) {
+    this.#request = request;
+    this.#context = context;
+    this.#traceOut = request.traceOut;
+  }
+
+  /** Its exit code. */
+  add(result: JobResult, isShown = true): ExitCode {
+    const request = this.#request;
+    if (request.json) this.json.push(jsonOfResult(result, request));
+    else if (isShown) present(result, request, this.#context, this.#traceOut !== undefined);
+    if (wantsReports(request)) this.checks.push(...checksOfResult(result, request));
+    if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
+    this.#saveFirstTrace(result);
+    const warns = request.strict && result.warnings.length > 0;
+    return worst([codeOfResult(result), warns ? exitCodes.warning : exitCodes.holds]);
+  }
+
+  saveCoverage(): void {
+    const path = this.#request.coverage;
+    if (path && this.#lcov !== "")
+      this.#tell(saveText(this.#lcov, path, this.#context.host), `coverage saved in ${path}`);
+  }
+
+  #saveFirstTrace({ job, verdict }: JobResult): void {
+    const path = this.#traceOut;
+    if (path === undefined) return;
+    const [trace] = verdict.findings.flatMap((finding) => traceDocument(finding, job, this.#request));
+    if (!trace) return;
+    this.#traceOut = undefined;
+    this.#tell(saveTrace(trace, path, this.#context.host), `trace saved in ${path}`);
+  }
+
+  /** Says that a file was written, or why not. */
+  #tell(failure: Diagnostic | undefined, note: string): void {
+    const { tell, print, paint } = this.#context;
+    if (failure) {
+      tell([failure]);
+      this.code = exitCodes.usage;
+    } else if (!this.#request.json && !this.#request.quiet) print(`  ${paint.faint(note)}`);
+  }
+}
