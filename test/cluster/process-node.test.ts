@@ -136,3 +136,15 @@ it("a node keeps the names of so many clients, and no more", () => {
   clients.answer("c1", { message: 1 });
   expect(heard).toEqual([{ client: "c1", answer: { message: 1 } }]);
 });
+
+it("a node answers a client that has only asked others through every program that is there", () => {
+  const clients = new Clientele();
+  const heard: string[] = [];
+  const programs = ["one", "other", "gone"].map((name) => () => heard.push(name));
+  for (const program of programs) clients.welcome(program);
+  clients.forget(programs[2]!);
+  clients.answer("ann", {});
+  clients.remember("ann", programs[1]!);
+  clients.answer("ann", {});
+  expect(heard).toEqual(["one", "other", "other"]);
+});

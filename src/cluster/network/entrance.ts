@@ -18,6 +18,8 @@ export interface Visitors {
   message(from: string, value: Json): boolean;
   /** False if it is no request. */
   request(value: Json, answer: Answer): boolean;
+  /** A program of clients was let in, and takes answers from now on. */
+  came?(answer: Answer): void;
   /** Nobody is there any more who could take these answers. */
   left(answer: Answer): void;
   /** The connection of a peer has ended, and no newer one has taken its place. */
@@ -92,7 +94,7 @@ export class Entrance {
       {
         proved: () => {},
         value: (value) => {
-          if (caller === undefined) caller = this.admit(channel, value);
+          if (caller === undefined) caller = this.admit(channel, value, answer);
           else if (!this.handOn(caller, value, answer)) this.cutOff(channel, caller);
         },
         failed: (why) => {
@@ -104,7 +106,7 @@ export class Entrance {
     );
   }
 
-  private admit(channel: Channel, value: Json): Greeted | undefined {
+  private admit(channel: Channel, value: Json, answer: Answer): Greeted | undefined {
     const { socket } = channel;
     const caller = receiveHello(value, this.identity);
     const isFull = "kind" in caller && caller.kind === "client" && this.clients.size >= this.limits.clients;
@@ -121,6 +123,7 @@ export class Entrance {
     }
     channel.welcome(longest[caller.kind]);
     channel.send({ welcome: this.identity.node }, longest.greeting, this.limits.waiting);
+    if (caller.kind === "client") this.visitors.came?.(answer);
     return caller;
   }
 

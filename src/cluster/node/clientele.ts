@@ -6,6 +6,11 @@ const most = 10_000;
 
 export class Clientele {
   private readonly answers = new Map<string, Answer>();
+  private readonly programs = new Set<Answer>();
+
+  welcome(answer: Answer): void {
+    this.programs.add(answer);
+  }
 
   remember(client: string, answer: Answer): void {
     this.answers.delete(client);
@@ -16,10 +21,13 @@ export class Clientele {
 
   /** Nobody is there any more who could take them. */
   forget(answer: Answer): void {
+    this.programs.delete(answer);
     for (const [client, known] of this.answers) if (known === answer) this.answers.delete(client);
   }
 
+  /** A client that has only asked other nodes may be in any of the programs, which drop what is for none of theirs. */
   answer(client: string, value: object): void {
-    this.answers.get(client)?.({ client, answer: value });
+    const known = this.answers.get(client);
+    for (const answer of known ? [known] : this.programs) answer({ client, answer: value });
   }
 }

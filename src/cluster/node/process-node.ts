@@ -96,6 +96,7 @@ export class ProcessNode implements Ground {
         }
         return true;
       },
+      came: (answer) => this.clients.welcome(answer),
       left: (answer) => this.clients.forget(answer),
       lost: (peer) => this.reportFailure(peer),
       tell,
