@@ -14,7 +14,7 @@ import { contributions } from "./expressions/contributions.ts";
 import { matchArm } from "./expressions/match.ts";
 import type { Observer } from "./expressions/observer.ts";
 import { calculate, combine, compareBy, contains } from "./expressions/operators.ts";
-import { at, change, fieldOf, slice } from "./expressions/paths.ts";
+import { at, caseFieldOf, change, fieldOf, slice } from "./expressions/paths.ts";
 import { recall } from "./expressions/recall.ts";
 import { type Evaluator, evaluate, evaluateNumber, holds, type Scope } from "./expressions/scope.ts";
 import { fail } from "./states/failure.ts";
@@ -86,6 +86,8 @@ function compute(expr: Expr, scope: Scope): Value {
         );
       return value;
     }
+    case "caseField":
+      return caseFieldOf(expr, scope);
     case "construct":
       return construct(expr, scope);
     case "record":

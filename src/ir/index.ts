@@ -22,6 +22,7 @@ export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analy
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
 export { isOfSystem } from "./environment/timelock.ts";
 export { lower } from "./lower.ts";
+export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { canFail } from "./model/failing.ts";
 export { isFixed, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";

@@ -86,7 +86,8 @@ export const rulesOfMeaning = {
   },
   "match-cases": {
     title: "A match leaves out a case or repeats one",
-    explanation: "Every case of the type needs an arm, once; `_` stands for all others.",
+    explanation:
+      "Every value needs an arm, and every arm a value: the first pattern that fits counts. `_` fits everything.",
   },
   "missing-field": {
     title: "A message lacks fields",
@@ -134,7 +135,7 @@ export const rulesOfMeaning = {
   "private-field": {
     title: "Code looks into another process",
     explanation:
-      "In a distributed system a process knows its own fields and what it is told. Send the value in a message; if the processes do share memory, declare the field `shared`. Properties and ghosts may read everything.",
+      "In a distributed system a process knows its own fields and what it is told. Send the value in a message; if the processes do share memory, declare the field, or the task, `shared`. Properties and ghosts may read everything.",
   },
   "property-form": {
     title: "A property is declared in a form that does not exist",
@@ -157,7 +158,8 @@ export const rulesOfMeaning = {
   },
   "restart-guard": {
     title: "`on restart` has a guard",
-    explanation: "What happens at a restart happens at every restart; use `if` in its body.",
+    explanation:
+      "What happens at a restart happens at every restart; use `if` in its body. Neither it nor `on round` has a `bound`: the fault and the network say how many there are.",
   },
   "return-value": {
     title: "`return` where it has no meaning",

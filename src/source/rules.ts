@@ -216,7 +216,7 @@ export const rules = {
   "partial-map": {
     title: "Model error: a map without a value for some key",
     explanation:
-      "Maps are total: a comprehension has to give a value to every key of its type.\n\n    { s: 0 for s in Server }",
+      "Maps are total: a comprehension or a literal has to give one value to every key of its type.\n\n    { s: 0 for s in Server }\n    { [Red]: 3, [Green]: 5 }",
   },
   timelock: {
     title: "Model error: time stands still for ever",

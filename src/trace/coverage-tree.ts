@@ -9,6 +9,7 @@ import {
   type Define,
   type Expr,
   type LogicOperator,
+  type MatchArm,
   type Model,
   type Procedure,
   partsOf,
@@ -103,7 +104,10 @@ class Survey {
       case "if":
         return [...of(statement.condition), ...block(statement.then), ...block(statement.otherwise)];
       case "match":
-        return [...of(statement.subject), ...statement.arms.flatMap(({ body }) => block(body))];
+        return [
+          ...of(statement.subject),
+          ...writtenArms(statement, ([first]) => (first?.kind === "match" ? first : undefined)).flatMap(block),
+        ];
       case "for":
       case "pick":
         return [
@@ -163,8 +167,27 @@ class Survey {
   }
 }
 
-/** `x in {a, b}` compares with the items: there is no set. */
+interface Match<Body> {
+  readonly arms: readonly MatchArm<Body>[];
+  readonly span: Span;
+}
+
+/** The body of each arm, once: nested patterns have become matches in matches, which all have the span of the whole. */
+function writtenArms<Body>(
+  { arms, span }: Match<Body>,
+  asMatch: (body: Body) => Match<Body> | undefined,
+): readonly Body[] {
+  const bodies = arms.flatMap(({ body }) => {
+    const inner = asMatch(body);
+    return inner?.span === span ? writtenArms(inner, asMatch) : [body];
+  });
+  return [...new Set(bodies)];
+}
+
 function evaluatedParts(expr: Expr): readonly Expr[] {
+  if (expr.kind === "match")
+    return [expr.subject, ...writtenArms(expr, (body) => (body.kind === "match" ? body : undefined))];
+  // `x in {a, b}` compares with the items: there is no set.
   const isMembership = expr.kind === "setOperation" && (expr.operator === "in" || expr.operator === "notin");
   return isMembership && expr.right.kind === "set" ? [expr.left, ...expr.right.items] : partsOf(expr);
 }

@@ -185,7 +185,8 @@ class Descent {
     const text = `${phrase(expression.subject, scope, this.machine)} = ${this.show(subject, type)}`;
     const fact: Fact = { text, span: expression.span, truth: true, scope };
     if (arm.body.kind === "literal") return [fact];
-    return [...this.blame(arm.body, truth, { ...scope, bindings }), fact];
+    // What nested patterns find out about parts of the subject is said with the whole.
+    return [...this.blame(arm.body, truth, { ...scope, bindings }).filter(({ span }) => span !== fact.span), fact];
   }
 
   /** The facts of several expressions that are all needed; undefined when they are too many to be read. */
@@ -302,13 +303,23 @@ const loose = ({ expression, truth }: Fact) =>
     (expression?.kind === "logic" && expression.operator !== "and"));
 
 const simple = (expression: Expr) =>
-  ["read", "local", "apply", "field", "index", "builtin", "sent", "inbox"].includes(expression.kind);
+  ["read", "local", "apply", "field", "caseField", "index", "builtin", "sent", "inbox"].includes(expression.kind);
 
 /** Whether the value says something that the text does not: a read of the state, not a constant. */
 const readable = (expression: Expr): boolean =>
-  ["read", "field", "index", "valueOf", "apply", "aggregate", "slice", "old", "builtin", "choose"].includes(
-    expression.kind,
-  ) && !constant(expression);
+  [
+    "read",
+    "field",
+    "index",
+    "valueOf",
+    "caseField",
+    "apply",
+    "aggregate",
+    "slice",
+    "old",
+    "builtin",
+    "choose",
+  ].includes(expression.kind) && !constant(expression);
 
 /** Whether a read of the environment stands where its variable is not written. */
 const desugared = (expression: Expr) =>

@@ -37,5 +37,5 @@ it("lists every part of every expression, and nothing else", () => {
   for (const [, text] of constructs) visit(modelOf(text));
   expect([...wrong]).toEqual([]);
   // All but `temporal` and `taken`, which no finished model has in it.
-  expect(kinds.size).toBe(40);
+  expect(kinds.size).toBe(41);
 });

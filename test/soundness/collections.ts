@@ -90,6 +90,11 @@ export function madeSequence(hand: Hand, shape: Extract<Shape, { kind: "seq" }>,
     const at = dice.between(1, Math.max(1, shape.max));
     return item && `(if len(${base?.text}) >= ${at} then ${base?.text} with { [${at}]: ${item} } else ${literal()})`;
   };
+  const joined = () => {
+    const base = hasBag(shape) ? undefined : read(hand, scope, (found) => fits(shape, found));
+    const other = base && value(hand, shape, scope, less);
+    return other && `(${dice.chance(50) ? `${base?.text} + ${other}` : `${other} + ${base?.text}`})[1..${shape.max}]`;
+  };
   const tail = () => {
     const base = read(hand, scope, (found) => fits(shape, found));
     return base && `(if len(${base.text}) > 0 then tail(${base.text}) else ${literal()})`;
@@ -106,6 +111,7 @@ export function madeSequence(hand: Hand, shape: Extract<Shape, { kind: "seq" }>,
       [4, literal],
       [3, slice],
       [2, tail],
+      [depth > 0 ? 4 : 0, joined],
       [1, changed],
       [depth > 0 && shape.max > 0 ? 2 : 0, comprehension],
     ],

@@ -3,7 +3,7 @@ import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { type Hand, read } from "./reads.ts";
 import { type Shape, sizeAtMost } from "./shapes.ts";
-import { defined, looksBack, matching, past } from "./values.ts";
+import { defined, looksBack, matching, past, value } from "./values.ts";
 import { type Scope, withKnown } from "./world.ts";
 
 export interface Interval {
@@ -33,6 +33,7 @@ export function integer(hand: Hand, scope: Scope, depth: number): Interval {
       [5, () => readInteger(hand, scope)],
       [depth > 0 ? 7 : 0, () => calculated(hand, scope, depth - 1)],
       [2, () => measured(hand, scope)],
+      [depth > 0 ? 1 : 0, () => position(hand, scope)],
       [depth > 0 ? 4 : 0, () => counted(hand, scope, depth - 1)],
     ],
     literal,
@@ -63,6 +64,7 @@ function calculated(hand: Hand, scope: Scope, depth: number): Interval | undefin
       [4, () => spread(`(${a.text} - ${b.text})`, a.low - b.high, a.high - b.low)],
       [2, () => spread(`(${a.text} * ${b.text})`, a.low * b.low, a.low * b.high, a.high * b.low, a.high * b.high)],
       [2, () => divided(hand, a, b)],
+      [2, () => bits(hand, a, b)],
       [1, () => spread(`-${a.text.startsWith("-") ? `(${a.text})` : a.text}`, -a.high, -a.low)],
       [1, () => ({ text: `abs(${a.text})`, low: 0, high: Math.max(Math.abs(a.low), Math.abs(a.high)) })],
       [2, () => ({ text: `min(${a.text}, ${b.text})`, low: Math.min(a.low, b.low), high: Math.min(a.high, b.high) })],
@@ -129,6 +131,24 @@ function divided({ dice }: Hand, a: Interval, b: Interval): Interval {
   const widest = b.low > 0 || b.high < 0 ? Math.max(Math.abs(b.low), Math.abs(b.high)) : 3;
   if (operator === "mod") return { text: `(${a.text} mod ${divisor})`, low: 0, high: widest - 1 };
   return { text: `(${a.text} div ${divisor})`, low: -most - 1, high: most + 1 };
+}
+
+function bits({ dice, world }: Hand, ...both: readonly Interval[]): Interval {
+  const texts = both.map(({ text, low }) => (low >= 0 || world.risky ? text : `abs(${text})`));
+  const high = 2 * Math.max(...both.flatMap((one) => [-one.low, one.high]));
+  return { text: `${dice.one(["bitAnd", "bitOr", "bitXor"])}(${texts.join(", ")})`, low: 0, high };
+}
+
+function position(hand: Hand, scope: Scope): Interval | undefined {
+  const list = read(hand, scope, ({ kind }) => kind === "seq");
+  const item = list?.shape.kind === "seq" && value(hand, list.shape.item, scope, 0);
+  if (!item) return undefined;
+  const text = `indexOf(${list.text}, ${item})`;
+  return spread(
+    hand.world.risky ? text : `(if (${item}) in ${list.text} then ${text} else 0)`,
+    0,
+    sizeAtMost(list.shape),
+  );
 }
 
 /** Sizes of collections, numbers of members. */

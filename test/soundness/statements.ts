@@ -6,6 +6,7 @@ import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
 import { loop } from "./loops.ts";
+import { patterns } from "./patterns.ts";
 import { type Place, places } from "./places.ts";
 import { type Hand, read } from "./reads.ts";
 import { sending } from "./sending.ts";
@@ -118,26 +119,12 @@ function branching(hand: Hand, scope: Scope, inner: (scope: Scope) => Lines): Li
 }
 
 function matched(hand: Hand, scope: Scope, inner: (scope: Scope) => Lines): Lines | undefined {
-  const { dice, world } = hand;
   const subject = read(hand, scope, ({ kind }) => kind === "variant" || kind === "option");
   if (!subject) return undefined;
-  const cases =
-    subject.shape.kind === "variant"
-      ? subject.shape.cases
-      : subject.shape.kind === "option"
-        ? [
-            { name: "None", fields: [] },
-            { name: "Some", fields: [{ name: "value", shape: subject.shape.item }] },
-          ]
-        : [];
-  const shown = dice.some(cases, 70);
-  const arms = shown.flatMap(({ name, fields }) => {
-    const known: Known[] = fields.map(({ shape }) => ({ text: world.fresh("x"), shape }));
-    const pattern = fields.length === 0 ? name : `${name}(${known.map(({ text }) => text).join(", ")})`;
-    return braced(pattern, inner(withKnown(scope, ...known)));
-  });
-  const rest = shown.length < cases.length ? braced("_", dice.chance(50) ? [] : inner(scope)) : [];
-  return braced(`match ${subject.text}`, [...arms, ...rest]);
+  const arms = patterns(hand, subject.shape).flatMap(({ text, names }) =>
+    braced(text, text === "_" && hand.dice.chance(50) ? [] : inner(withKnown(scope, ...names))),
+  );
+  return braced(`match ${subject.text}`, arms);
 }
 
 /** `let`. */

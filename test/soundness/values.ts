@@ -6,8 +6,9 @@ import { madeSequence, madeSet } from "./collections.ts";
 import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
+import { patterns } from "./patterns.ts";
 import { domainName, type Hand, kindOf, read } from "./reads.ts";
-import { fits, interchangeable, type Part, type Shape, sizeAtMost } from "./shapes.ts";
+import { fits, interchangeable, type Shape, sizeAtMost } from "./shapes.ts";
 import { type Scope, withKnown } from "./world.ts";
 
 /** An expression of `shape`; undefined where there is no way to name such a value. */
@@ -51,6 +52,7 @@ function compound(hand: Hand, shape: Shape, scope: Scope, depth: number): string
       [4, ifThen],
       [3, () => matching(hand, scope, inner)],
       [3, () => held(hand, shape, scope, other)],
+      [3, () => carried(hand, shape, scope, other)],
       [3, () => placed(hand, shape, scope, other)],
       [2, choosing],
       [2, () => past(hand, scope, (found) => fits(shape, found))],
@@ -62,25 +64,9 @@ function compound(hand: Hand, shape: Shape, scope: Scope, depth: number): string
 
 /** `match e { … }` over a variant or an option that can be read. */
 export function matching(hand: Hand, scope: Scope, arm: (scope: Scope) => string | undefined): string | undefined {
-  const { dice, world } = hand;
   const subject = read(hand, scope, ({ kind }) => kind === "variant" || kind === "option");
   if (!subject) return undefined;
-  const some: Part = { name: "value", shape: subject.shape.kind === "option" ? subject.shape.item : subject.shape };
-  const cases =
-    subject.shape.kind === "variant"
-      ? subject.shape.cases
-      : [
-          { name: "None", fields: [] },
-          { name: "Some", fields: [some] },
-        ];
-  const shown = dice.some(cases, 70);
-  const arms = shown.map(({ name, fields }) => {
-    if (fields.length === 0 || dice.chance(15)) return [name, arm(scope)];
-    const names = fields.map(() => (dice.chance(15) ? "_" : world.fresh("x")));
-    const bound = fields.flatMap(({ shape }, at) => (names[at] === "_" ? [] : [{ text: names[at] as string, shape }]));
-    return [`${name}(${names.join(", ")})`, arm(withKnown(scope, ...bound))];
-  });
-  if (shown.length < cases.length || shown.length === 0) arms.push(["_", arm(scope)]);
+  const arms = patterns(hand, subject.shape).map(({ text, names }) => [text, arm(withKnown(scope, ...names))]);
   if (arms.some(([, body]) => body === undefined)) return undefined;
   return `(match ${subject.text} { ${arms.map(([pattern, body]) => `${pattern}: ${body}`).join(", ")} })`;
 }
@@ -91,6 +77,19 @@ function held(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string
   if (!option) return undefined;
   if (hand.world.risky && hand.dice.chance(20)) return `${option.text}.value`;
   return `(if ${option.text} is Some then ${option.text}.value else ${otherwise})`;
+}
+
+/** A field of a case, behind a test. */
+function carried(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string | undefined {
+  const whole = read(hand, scope, ({ kind }) => kind === "variant");
+  if (whole?.shape.kind !== "variant") return undefined;
+  const { name, fields } = hand.dice.one(whole.shape.cases);
+  const field = fields.find((one) => fits(shape, one.shape));
+  if (!field) return undefined;
+  const text = `${whole.text}.${field.name}`;
+  return hand.world.risky && hand.dice.chance(20)
+    ? text
+    : `(if ${whole.text} is ${name} then ${text} else ${otherwise})`;
 }
 
 /** A place of a sequence, behind a test. */
@@ -215,6 +214,11 @@ function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | u
       const key = base && inner(shape.key);
       const item = key && inner(shape.value);
       if (item !== undefined) return `(${base?.text} with { [${key}]: ${item} })`;
+      if (shape.key.kind === "members" && shape.key.ordered && dice.chance(50)) {
+        const entries = shape.key.names.toReversed().map((member) => [member, inner(shape.value)]);
+        if (entries.every(([, of]) => of))
+          return `{ ${entries.map(([member, of]) => `[${member}]: ${of}`).join(", ")} }`;
+      }
       const name = world.fresh("x");
       const from = domainName(shape.key);
       if (from === undefined) return undefined;

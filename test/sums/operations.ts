@@ -35,6 +35,15 @@ const often = (items: readonly number[], wanted: number) => items.filter((item) 
 /** Of a sorted list, what is left without as many of each as the other has. */
 const less = (a: readonly number[], b: readonly number[]) =>
   a.filter((item, at) => at - a.indexOf(item) >= often(b, item));
+/** Digit by digit: a bit is set where the two have so many that `isSet` likes. */
+const bits = (isSet: (ones: number) => boolean) => (a: number, b: number) =>
+  a < 0 || b < 0
+    ? undefined
+    : total(
+        Array.from({ length: 53 }, (_none, at) => 2 ** at).filter((bit) =>
+          isSet((Math.floor(a / bit) % 2) + (Math.floor(b / bit) % 2)),
+        ),
+      );
 const two = ["int", "int"] as const;
 
 const ofIntegers = [
@@ -43,6 +52,24 @@ const ofIntegers = [
   operation("int", "$1 * $2", two, (a, b) => a * b),
   operation("int", "$1 div $2", two, (a, b) => (b === 0 ? undefined : (a - rest(a, b)) / b)),
   operation("int", "$1 mod $2", two, (a, b) => (b === 0 ? undefined : rest(a, b))),
+  operation(
+    "int",
+    "bitAnd($1, $2)",
+    two,
+    bits((ones) => ones === 2),
+  ),
+  operation(
+    "int",
+    "bitOr($1, $2)",
+    two,
+    bits((ones) => ones > 0),
+  ),
+  operation(
+    "int",
+    "bitXor($1, $2)",
+    two,
+    bits((ones) => ones === 1),
+  ),
   operation("int", "- $1", ["int"], (a) => -a),
   operation("int", "abs($1)", ["int"], Math.abs),
   operation("int", "min($1, $2)", two, Math.min),
@@ -132,6 +159,8 @@ export const operations: readonly Operation[] = [
   operation("seq", "$1[$2..$3]", ["seq", ...two], (a, b, c) => a.filter((_item, at) => b <= at + 1 && at + 1 <= c)),
   operation("seq", "tail($1)", ["seq"], (a) => (a.length > 0 ? a.slice(1) : undefined)),
   operation("int", "$1[$2]", ["seq", "int"], (a, b) => a[b - 1]),
+  operation("seq", "$1 + $2", ["seq", "seq"], (a, b) => [...a, ...b]),
+  operation("int", "indexOf($1, $2)", ["seq", "int"], (a, b) => a.indexOf(b) + 1 || undefined),
   operation("int", "head($1)", ["seq"], (a) => a[0]),
   operation("int", "last($1)", ["seq"], (a) => a.at(-1)),
   operation("int", "$1[$2]", ["bag", "int"], often),
@@ -139,6 +168,22 @@ export const operations: readonly Operation[] = [
   operation("int", "$1.value", ["option"], (a) => a ?? undefined),
   operation("bool", "$1 is Some", ["option"], (a) => a !== null),
   operation("int", "match $1 { Some(@): @ + 1, None: $2 }", ["option", "int"], (a, b) => (a === null ? b : a + 1)),
+  operation(
+    "int",
+    "match (if $1 then Some($2) else None) { Some(Some(@)): @, _: $3 }",
+    ["bool", "option", "int"],
+    (is, a, b) => (is ? (a ?? b) : b),
+  ),
+  operation(
+    "int",
+    "[Out, Waiting(True, 1), Inside(-2)][1 + $1 mod 3].mode",
+    ["int"],
+    (a) => [undefined, 1, -2][rest(a, 3)],
+  ),
+  operation("int", "{ [2]: $1, [1]: $2 }[$3]", [...two, "int"], (a, b, c) => [b, a][c - 1]),
+  operation("int", "{ [$1 > 0]: $3, [$2 > 0]: 1 }[True]", [...two, "int"], (a, b, c) =>
+    a > 0 === b > 0 ? undefined : a > 0 ? c : 1,
+  ),
   operation("int", "($1, $2).1", two, (_a, b) => b),
   operation("bool", "{ a: $1, b: $2 } = { b: $1, a: $2 }", two, (a, b) => a === b),
   operation(

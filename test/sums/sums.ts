@@ -38,7 +38,11 @@ function typeOf(term: Term): string {
   return { ...types, seq: `Seq<${range}, ${most}>`, bag: `Bag<${range}, ${most}>` }[term.sort];
 }
 
-const head = ["model Sums", "type Level = level[1..4] ordered"];
+const head = [
+  "model Sums",
+  "type Level = level[1..4] ordered",
+  "type Turn = Out | Waiting(first: Bool, mode: 0..1) | Inside(mode: -2..0)",
+];
 const declared = (term: Term) => `state ${term.text}: ${typeOf(term)} = ${literal(term.sort, term.values[0])}`;
 
 function variable(dice: Dice, sort: Sort, text: string): Term {

@@ -130,11 +130,15 @@ const binaryOperators = operators.filter(
   ({ name: operator, level: at }) => at !== undefined && operator !== "and" && operator !== "or",
 );
 
-export const pattern: fc.Arbitrary<Pattern> = fc.record({
-  name,
-  binds: fc.option(fc.array(name, { minLength: 1, maxLength: 2 }), { nil: undefined }),
-  span: fc.constant(nowhere),
-});
+const patternOf = (inner?: fc.Arbitrary<Pattern>): fc.Arbitrary<Pattern> =>
+  fc.record({
+    name,
+    arguments: inner
+      ? fc.option(fc.array(inner, { minLength: 1, maxLength: 2 }), { nil: undefined })
+      : fc.constant(undefined),
+    span: fc.constant(nowhere),
+  });
+export const pattern = patternOf(patternOf(patternOf()));
 
 const { any } = fc.letrec<{ any: Expression }>((tie) => {
   const sub = tie("any");
@@ -223,6 +227,11 @@ const { any } = fc.letrec<{ any: Expression }>((tie) => {
     }),
     fc.record({ kind: constant("tuple"), items: list(2), span }),
     fc.record({ kind: constant("set"), items: list(0), span }),
+    fc.record({
+      kind: constant("map"),
+      entries: fc.array(fc.record({ key: open, value: open }), { minLength: 1, maxLength: 2 }),
+      span,
+    }),
     fc.record({ kind: constant("setOf"), value: open, comprehension, span }),
     fc.record({
       kind: constant("record"),

@@ -138,7 +138,7 @@ const event: fc.Arbitrary<HandlerEvent> = fc.oneof(
 const step: fc.Arbitrary<TaskStep> = fc.record({ name, guard, body: block, doc, span });
 
 const code: fc.Arbitrary<CodeDeclaration> = fc.oneof(
-  fc.record({ kind: kind("handler"), event, guard, body: block, doc, span }),
+  fc.record({ kind: kind("handler"), event, guard, bound: optional(expression), body: block, doc, span }),
   fc.record({
     kind: kind("action"),
     urgent: fc.boolean(),
@@ -152,6 +152,7 @@ const code: fc.Arbitrary<CodeDeclaration> = fc.oneof(
   }),
   fc.record({
     kind: kind("task"),
+    shared: fc.boolean(),
     name,
     steps: fc.array(step, { maxLength: 2 }),
     doc,

@@ -90,7 +90,7 @@ const single: readonly (readonly [declaration: string, complaint: string])[] = [
   ['assert "\\q"', "syntax: `assert` can't stand here | expected a declaration | found `assert`"],
   [
     "assume { a: 1, b } = c",
-    "mixed-braces: this is neither an element of a set nor a field of a record | expected `name: value` for each field, or elements without `:`",
+    "mixed-braces: this is neither an element of a set nor a field of a record | expected `name: value` for each field, `[key]: value` for each key of a map, or elements without `:`",
   ],
   [
     "assume { a, b for a in A } = c",
@@ -121,8 +121,8 @@ const single: readonly (readonly [declaration: string, complaint: string])[] = [
     "syntax: `by` can't stand here | expected `)` | found `by` | hint: `by` is a reserved word: choose another name",
   ],
   [
-    "assume match x { Some(Put(y)): y, _: 0 } = 1",
-    "syntax: `(` can't stand here | expected `)` | found `(` | hint: patterns do not nest: give what is inside a name, `v`, and ask `match v { Put(…) … }` in this arm",
+    "assume match x { Some(2): 1, _: 0 } = 1",
+    "syntax: `2` can't stand here | expected a name | found `2` | hint: a pattern is made of cases and names: give this a name, `v`, and ask `v = 2` in the arm",
   ],
   [
     "assume { x in S where x > 1 } = S",

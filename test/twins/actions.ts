@@ -189,6 +189,7 @@ export function handlers(hand: Hand, message: Message): readonly Act[] {
   const ways = condition && dice.chance(60) ? [true, false] : [true];
   return ways.map((wanted) => {
     const code = block(hand, scope, dice.between(0, 3), 1);
+    const bound = dice.chance(15) ? guards(hand, scope) : [];
     const test = condition && (wanted ? condition.text : `not ${condition.text}`);
     const name = `${owner.sort.name}.on ${message.name}`;
     return piece<Act>(hand, {
@@ -198,7 +199,10 @@ export function handlers(hand: Hand, message: Message): readonly Act[] {
       isUrgent: false,
       parameters: [],
       lines: () =>
-        braced(`on ${message.name}${sender ? ` from ${sender}` : ""}${test ? ` when ${test}` : ""}`, textOf(code)),
+        braced(
+          `on ${message.name}${sender ? ` from ${sender}` : ""}${test ? ` when ${test}` : ""}${guardText(bound, "bound")}`,
+          textOf(code),
+        ),
       steps: (state, notes) =>
         deliveries(world, message, state).flatMap(({ envelope, forged }) => {
           const names = {
@@ -209,6 +213,7 @@ export function handlers(hand: Hand, message: Message): readonly Act[] {
           const place: Place = { ...placeIn(state, notes, envelope.to), names };
           if (condition && Boolean(condition.of(place)) !== wanted) return [];
           const label: Label = { name, kind: "handler", self: envelope.to, values: {}, envelope, forged };
+          if (!allow(bound, place)) return [{ label, kind: "cut" } as const];
           const after = forged ? state : received(world, state, message.network, envelope);
           return endingsOf(doing(code), { ...place, state: after }, label);
         }),
@@ -246,7 +251,7 @@ function deliveries(world: World, message: Message, state: State): readonly { en
 export function task(
   hand: Hand,
   owner: Kind,
-  { name, steps }: Kind["tasks"][number],
+  { name, steps, shared }: Kind["tasks"][number],
 ): { readonly lines: () => readonly string[]; readonly acts: readonly Act[] } {
   const { dice } = hand;
   const scope: Scope = { ...scopeOf(hand, "code", owner), steps: { task: name, names: steps } };
@@ -282,7 +287,7 @@ export function task(
   return {
     lines: () =>
       braced(
-        `task ${name}`,
+        `${shared ? "shared " : ""}task ${name}`,
         acts.flatMap(({ on, lines }) => (on ? lines() : [])),
       ),
     acts,

@@ -53,7 +53,13 @@ export function declareSorts(hand: Hand, { timers, tasks, lean }: Profile): void
         : [],
       tasks:
         tasks && dice.chance(75)
-          ? [{ name: fresh("task"), steps: Array.from({ length: dice.between(1, 3) }, () => fresh("step")) }]
+          ? [
+              {
+                name: fresh("task"),
+                shared: dice.chance(50),
+                steps: Array.from({ length: dice.between(1, 3) }, () => fresh("step")),
+              },
+            ]
           : [],
     });
   }

@@ -64,14 +64,14 @@ function timers({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefin
 }
 
 function tasks({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefined {
-  const inCode = scope.mode === "code";
-  const kind = inCode ? scope.self : kindOf(world, one.type);
+  const isOwn = scope.mode === "code" && !kindOf(world, one.type)?.tasks.some(({ shared }) => shared);
+  const kind = isOwn ? scope.self : kindOf(world, one.type);
   if (!kind || kind.tasks.length === 0) return undefined;
   const { name, steps } = dice.one(kind.tasks);
   const step = dice.one([...steps, ...(kind.tasks.length === 1 ? ["done"] : [])]);
   return expr(
-    `(${inCode ? "self" : one.text} at ${step})`,
-    (place) => hidden(place, inCode ? place.self! : one.of(place), name) === step,
+    `(${isOwn ? "self" : one.text} at ${step})`,
+    (place) => hidden(place, isOwn ? place.self! : one.of(place), name) === step,
   );
 }
 

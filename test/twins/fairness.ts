@@ -121,6 +121,7 @@ export function someFairness(hand: Hand, acts: readonly Pick<Act, "name" | "owne
           );
         },
       ],
+      [4, () => fair("model", [(label) => isOwn(label) || label.kind === "tick" || label.kind === "round"])],
       [world.rounds !== undefined ? 6 : 0, () => fair("round", [({ kind }) => kind === "round"])],
     ],
     () => undefined,

@@ -16,7 +16,7 @@ export interface Kind {
   readonly alias: string;
   readonly fields: Field[];
   readonly timers: { readonly name: string; readonly most: number; readonly storage: "durable" | "volatile" }[];
-  readonly tasks: { readonly name: string; readonly steps: readonly string[] }[];
+  readonly tasks: { readonly name: string; readonly steps: readonly string[]; readonly shared: boolean }[];
 }
 
 export interface Message {

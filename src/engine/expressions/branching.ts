@@ -1,9 +1,9 @@
 /** One of several values: the branches of `if`, the arms of `match`. Statements choose their arms in the same way. */
-import { type Expr, partsOf } from "../../ir/index.ts";
+import { type Expr, type MatchArm, partsOf } from "../../ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
-import { cellOf, hold, scalar, stored } from "../code/values.ts";
+import { after, cellOf, hold, scalar, stored, zero } from "../code/values.ts";
 import { joinTypes } from "../layout/shapes.ts";
 import { convert, convertInto } from "../values/conversion.ts";
 import { caseParts, tagOf } from "../values/ordinals.ts";
@@ -46,16 +46,26 @@ export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Val
   return scalar(type, [held.before, chosen]);
 }
 
+/** The field of whichever case has it; a failure in the others. */
+export function caseField({ operand, name, type }: Extract<Expr, { kind: "caseField" }>, scope: Scope): Value {
+  const { routine } = scope;
+  const { before, value } = hold(routine, evaluate(operand, scope));
+  if (value.type.kind !== "variant") return after(before, zero(routine, type));
+  const arms = value.type.cases.flatMap(({ fields }, caseIndex) => {
+    const field = caseParts(routine, value, caseIndex)[fields.findIndex((one) => one.name === name)];
+    return field ? [{ caseIndex, field }] : [];
+  });
+  const fields = arms.map(({ field }) => field);
+  return branches(scope, fields, (codes) => [before, selectArm([...arms, {}], value, [...codes, routine.fail()])]);
+}
+
 /** Gives the names of an arm to the parts of its case. */
-export function bindArm(
-  arm: { readonly caseIndex?: number; readonly binds: readonly ({ readonly id: number } | undefined)[] },
-  subject: Value,
-  scope: Scope,
-): void {
+export function bindArm(arm: MatchArm<unknown>, subject: Value, scope: Scope): void {
   if (arm.caseIndex === undefined) return;
   const parts = caseParts(scope.routine, subject, arm.caseIndex);
   for (const [position, bound] of arm.binds.entries()) {
-    const value = parts[position];
+    // Of a plain `None` nothing is known but that this arm does not run. It is compiled all the same, with any value.
+    const value = bound && parts[position]?.type.kind === "never" ? zero(scope.routine, bound.type) : parts[position];
     if (bound && value) scope.names.set(bound.id, value.form === "scalar" ? { ...value, repeatable: true } : value);
   }
 }

@@ -2,11 +2,11 @@
 import type { Expr, Type } from "../../ir/index.ts";
 import { assert, unreachable } from "../../source/index.ts";
 import { evaluate } from "../code/evaluate.ts";
-import type { Value } from "../code/representation.ts";
+import type { Address, Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";
 import { after, cellOf, clearCells, constant, hold, load, part, put, scalar, stored, truth } from "../code/values.ts";
 import { isWide, joinTypes, type SetType, type Shapes } from "../layout/shapes.ts";
-import { absolute, sumWithin } from "../values/arithmetic.ts";
+import { absolute, combineBits, sumWithin } from "../values/arithmetic.ts";
 import { convert, convertInto, fits } from "../values/conversion.ts";
 import { boundsOf, clamped, fromWide, mostCell, wideOf } from "../values/integers.ts";
 import { eachItem, sizeCode } from "../values/items.ts";
@@ -57,7 +57,7 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
       return after([held.before, sum.start, eachItem(routine, held.value, sum.add)], sum.value);
     }
     case "index":
-      return indexOf(first, scope);
+      return numberOf(first, scope);
     case "memberAt":
       return memberAt(expr.type, first, scope);
     case "head":
@@ -78,6 +78,14 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
     }
     case "tail":
       return tail(first, scope);
+    case "indexOf":
+      return indexOf(first, second!, scope);
+    case "concat":
+      return concat(first, second!, scope);
+    case "bitAnd":
+    case "bitOr":
+    case "bitXor":
+      return combineBits(expr.name, first, second!, scope);
     case "toSet":
       return toSet(first, scope);
     case "append":
@@ -154,7 +162,7 @@ function extremeOf(name: "min" | "max", set: Value, { routine }: Scope): Value {
 }
 
 /** The number in an ordered member's name. */
-function indexOf(member: Value, { routine }: Scope): Value {
+function numberOf(member: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
   const { type } = member;
   if (type.kind === "symmetric") {
@@ -221,6 +229,52 @@ function tail(sequence: Value, { routine }: Scope): Value {
   ]);
 }
 
+function indexOf(sequence: Value, item: Value, { routine }: Scope): Value {
+  const { type } = sequence;
+  if (type.kind !== "seq" || type.item.kind === "never")
+    return after(routine.fail(), constant({ kind: "int", low: 1, high: 1 }, 1));
+  const [list, held] = [hold(routine, sequence), hold(routine, item)];
+  const test = fits(routine, held.value, type.item);
+  const same = hold(routine, convert(routine, held.value, type.item));
+  const place = routine.local();
+  return scalar({ kind: "int", low: 1, high: Math.max(1, type.max) }, [
+    list.before,
+    held.before,
+    test ? when(i32.eqz(test), routine.fail()) : [],
+    same.before,
+    local.set(place, i32.add(positionOf(routine, list.value, type.item, same.value), i32.const(1))),
+    when(i32.eqz(local.get(place)), routine.fail()),
+    local.get(place),
+  ]);
+}
+
+function concat(left: Value, right: Value, { routine }: Scope): Value {
+  const { shapes } = routine.unit;
+  // What has no type has failed.
+  if (left.type.kind !== "seq") return left;
+  if (right.type.kind !== "seq") return right;
+  const item = joinTypes(left.type.item, right.type.item);
+  const type: Type = { kind: "seq", item, max: left.type.max + right.type.max };
+  const at = routine.temporary(shapes.cells(type));
+  const held = hold(routine, right);
+  const code = [
+    convertInto(routine, at, left, type),
+    held.before,
+    right.type.item.kind === "never" ? [] : eachItem(routine, held.value, (one) => push(routine, at, one, item)),
+  ];
+  return shapes.isScalar(type) ? scalar(type, [code, load(at)]) : stored(type, at, code);
+}
+
+/** Puts a held item behind the others of the sequence at `at`, which has room for it. */
+function push(routine: Routine, at: Address, item: Value, type: Type): Code {
+  const base = routine.local();
+  return [
+    local.set(base, i32.add(at.base, i32.mul(load(at), i32.const(4 * routine.unit.shapes.cells(type))))),
+    convertInto(routine, { base: local.get(base), offset: at.offset + 4 }, item, type),
+    put(at, i32.add(load(at), i32.const(1))),
+  ];
+}
+
 function toSet(collection: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
   const { type } = collection;
@@ -257,13 +311,7 @@ function add(collection: Value, item: Value, scope: Scope): Value {
     const code = [copied, insertSorted(routine, at, wide.max, inner, held.value, true)];
     return shapes.isScalar(wide) ? scalar(wide, [code, load(at)]) : stored(wide, at, code);
   }
-  const base = routine.local();
-  const code = [
-    copied,
-    local.set(base, i32.add(at.base, i32.mul(load(at), i32.const(4 * shapes.cells(inner))))),
-    convertInto(routine, { base: local.get(base), offset: at.offset + 4 }, held.value, inner),
-    put(at, i32.add(load(at), i32.const(1))),
-  ];
+  const code = [copied, push(routine, at, held.value, inner)];
   return shapes.isScalar(wide) ? scalar(wide, [code, load(at)]) : stored(wide, at, code);
 }
 

@@ -17,7 +17,7 @@ import { caseParts, tagOf } from "../values/ordinals.ts";
 import { type Code, i32 } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { readField, readIndex, readSlice, readVariable, withChanges } from "./access.ts";
-import { branches, match } from "./branching.ts";
+import { branches, caseField, match } from "./branching.ts";
 import { builtin } from "./builtins.ts";
 import { compare, setOperation } from "./comparisons.ts";
 import { aggregate, chooseWitness, mapOf, sequenceOf, setOf } from "./comprehensions.ts";
@@ -90,6 +90,8 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
     }
     case "field":
       return readField(evaluate(expr.record, scope), expr.name, scope);
+    case "caseField":
+      return caseField(expr, scope);
     case "valueOf": {
       const held = hold(routine, evaluate(expr.option, scope));
       const [payload] = caseParts(routine, held.value, 1);

@@ -2,7 +2,7 @@
  * Arithmetic in generated code. The bounds of the operands tell whether the result fits in 32 bits; where that is not
  * certain it is computed in 64, and where it could be beyond all integers, it is looked at, and may be a failure.
  */
-import type { ArithmeticOperator } from "../../ir/index.ts";
+import { type ArithmeticOperator, type BitFunction, bitwiseBounds } from "../../ir/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";
 import { cellOf, hold, scalar } from "../code/values.ts";
@@ -15,6 +15,7 @@ import {
   boundsOf,
   constantInteger,
   fromWide,
+  isBetween,
   leastCell,
   mostCell,
   mostInteger,
@@ -133,6 +134,17 @@ export function absolute(value: Value, { routine }: Scope): Value {
   const wide = wideOf(held.value);
   const code = select(i64.sub(i64.const(0), wide), wide, i64.ltS(wide, i64.const(0)));
   return fromWide(routine, withinIntegers(type), [held.before, code]);
+}
+
+export function combineBits(name: BitFunction, left: Value, right: Value, { routine }: Scope): Value {
+  const type = bitwiseBounds(name, boundsOf(left), boundsOf(right));
+  const [a, b] = [hold(routine, left), hold(routine, right)];
+  const checked = [a, b].map(({ before, value }) => {
+    const isNatural = isBetween(value, 0, Number.POSITIVE_INFINITY);
+    return [before, isNatural ? when(i32.eqz(isNatural), routine.fail()) : []];
+  });
+  const operation = { bitAnd: i64.and, bitOr: i64.or, bitXor: i64.xor }[name];
+  return fromWide(routine, type, [checked, operation(wideOf(a.value), wideOf(b.value))]);
 }
 
 /** A sum that summands are added to one after the other, each as the integer that it is. */

@@ -176,9 +176,9 @@ function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Valu
   if (expr.type.kind === "map" && entries.size < cardinality(expr.type.key)) {
     const missing = scope.universe.domain(expr.type.key, expr.span).items.find((key) => !entries.has(key));
     if (missing !== undefined) {
-      fail("partial-map", `the map has no value for ${text(missing)}`, expr.span, [
-        { text: spanText(expr.key.span), value: missing },
-      ]);
+      // A literal has no one text for its keys.
+      const key = expr.key.span === expr.span ? [] : [{ text: spanText(expr.key.span), value: missing }];
+      fail("partial-map", `the map has no value for ${text(missing)}`, expr.span, key);
     }
   }
   return mapValue(entries.asImmutable());

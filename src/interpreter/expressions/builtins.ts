@@ -1,6 +1,6 @@
 /** The functions that the language brings along. Their arguments are evaluated already. */
 import { Set as ImmutableSet, List } from "immutable";
-import type { Expr } from "../../ir/index.ts";
+import { bitwise, type Expr } from "../../ir/index.ts";
 import { assert, InternalError, spanText, unreachable } from "../../source/index.ts";
 import { fail } from "../states/failure.ts";
 import { membersOf } from "../states/universe.ts";
@@ -51,6 +51,22 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
     case "tail":
       if ((first as List<Value>).isEmpty()) failEmpty(expr, scope);
       return (first as List<Value>).shift();
+    case "indexOf":
+      return indexOf(first as List<Value>, second, expr, scope);
+    case "concat":
+      return (first as List<Value>).concat(second as List<Value>);
+    case "bitAnd":
+    case "bitOr":
+    case "bitXor":
+      return (
+        bitwise(expr.name, first as number, second as number) ??
+        fail(
+          "range",
+          `${spanText(expr.span)} does not exist: ${expr.name} takes integers from 0 up`,
+          expr.span,
+          contributions(expr, scope),
+        )
+      );
     case "toSet":
       return ImmutableSet(scope.universe.order.items(first));
     case "append":
@@ -61,6 +77,18 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
     default:
       return unreachable(expr.name);
   }
+}
+
+function indexOf(list: List<Value>, item: Value, expr: BuiltinCall, scope: Scope): number {
+  const position = list.findIndex((candidate) => equal(candidate, item));
+  if (position >= 0) return position + 1;
+  const [q, x] = expr.arguments.map(({ span }) => spanText(span));
+  fail(
+    "missing",
+    `${spanText(expr.span)} does not exist: ask \`${x} ∈ ${q}\` first`,
+    expr.span,
+    contributions(expr, scope),
+  );
 }
 
 function failEmpty(expr: BuiltinCall, scope: Scope): never {

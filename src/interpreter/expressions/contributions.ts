@@ -17,7 +17,7 @@ const binding = new Set<Expr["kind"]>([
   "match",
   "old",
 ]);
-const leaves = new Set<Expr["kind"]>(["local", "read", "field", "index", "valueOf", "apply", "self"]);
+const leaves = new Set<Expr["kind"]>(["local", "read", "field", "index", "valueOf", "caseField", "apply", "self"]);
 
 /** The expression itself and the names in it, each with its value; what can't be evaluated is left out. */
 export function contributions(expr: Expr, scope: Scope): readonly ShownValue[] {

@@ -6,7 +6,7 @@ import { type Map as ImmutableMap, List } from "immutable";
 import type { Expr, PathStep } from "../../ir/index.ts";
 import { assert, type Span, spanText } from "../../source/index.ts";
 import { fail, type ShownValue } from "../states/failure.ts";
-import { MapOrBag, mapValue, type Value } from "../values/values.ts";
+import { type CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
 import { contributions } from "./contributions.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
@@ -14,6 +14,21 @@ export function fieldOf(value: Value, name: string): Value {
   const part = List.isList(value) ? value.get(Number(name)) : (value as ImmutableMap<string, Value>).get(name);
   assert(part !== undefined, `no field ${name}`);
   return part;
+}
+
+export function caseFieldOf(expr: Extract<Expr, { kind: "caseField" }>, scope: Scope): Value {
+  const { operand, name } = expr;
+  const value = evaluate(operand, scope) as CaseValue;
+  assert(operand.type.kind === "variant", "variants have cases");
+  const position = operand.type.cases[value.index]!.fields.findIndex((field) => field.name === name);
+  if (position < 0)
+    fail(
+      "missing",
+      `${spanText(operand.span)} is ${value.tag}: it has no ${name}`,
+      expr.span,
+      contributions(expr, scope),
+    );
+  return value.arguments.get(position)!;
 }
 
 /** `collection[index]`, where `expr` is that expression. */

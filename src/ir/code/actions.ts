@@ -50,6 +50,11 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
         });
         continue;
       }
+      if (node.bound && node.event.kind !== "message")
+        context.report("restart-guard", node.bound.span, `\`on ${node.event.kind}\` has no bound`, {
+          hint:
+            node.event.kind === "round" ? "`rounds K` of the network limits them" : "`total` of the fault limits them",
+        });
       if (node.event.kind === "message") actions.push(...lowerHandler(context, names, node, kind, sends));
       else if (node.event.kind === "round") rounds.push(lowerRound(context, names, node, kind, sends));
       else restarts.set(kind, [...(restarts.get(kind) ?? []), ...lowerRestart(context, names, node, kind, sends)]);
@@ -172,9 +177,10 @@ function lowerHandler(
   }
   const { scope, receives } = receiving(context, names, node, kind, message);
   const guard = node.guard && condition(context, scope, node.guard);
+  const bound = node.bound && condition(context, scope, node.bound);
   const body = block(context, { sends }, scope, node.body);
   const conditions = [...processConditions(names, kind, node.span), ...connected(names, receives, kind, node)];
-  return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, conditions })];
+  return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
 }
 
 /** No partition stands between sender and receiver. */

@@ -8,8 +8,8 @@ import { bindAll } from "../expressions/binders.ts";
 import { argument } from "../expressions/defines.ts";
 import { coerce, condition, expression, mismatch, typed } from "../expressions/expected.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
-import { checkExhaustive, matchPattern } from "../expressions/patterns.ts";
-import type { Expr, MatchArm, Message, Stmt, Variable } from "../model/model.ts";
+import { lowerMatch } from "../expressions/patterns.ts";
+import type { Expr, Message, Stmt, Variable } from "../model/model.ts";
 import { compatible, includes } from "../model/relations.ts";
 import { hasInterchangeable } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
@@ -96,20 +96,11 @@ function statement(context: Context, code: CodeKind, scope: Scope, node: Stateme
         },
       ];
     }
-    case "match": {
-      const subject = expression(context, scope, node.subject);
-      const seen = new Set<number | undefined>();
-      const arms = node.arms.map((arm): MatchArm<readonly Stmt[]> => {
-        const matched = matchPattern(context, scope, subject, arm.pattern, seen);
-        return {
-          caseIndex: matched.caseIndex,
-          binds: matched.binds,
-          body: block(context, code, matched.scope, arm.body),
-        };
+    case "match":
+      return lowerMatch(context, scope, node, {
+        body: ({ body }, inner) => block(context, code, inner, body),
+        match: (subject, arms): Stmt[] => [{ kind: "match", subject, arms, span }],
       });
-      checkExhaustive(context, subject, seen, span);
-      return [{ kind: "match", subject, arms, span }];
-    }
     case "for": {
       const { binders, inner } = bindAll(context, scope, node.binders);
       const where = node.where && condition(context, inner, node.where);

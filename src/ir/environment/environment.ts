@@ -287,6 +287,7 @@ function declareControls(declared: Declared, add: Add): void {
     const first: Expr = { kind: "construct", caseIndex: 0, arguments: [], type, span: node.span };
     const variable = add(node.name.text, type, "control", { mode: "value", value: first }, node.span, kind);
     variable.storage = "volatile";
+    variable.sharedTask = node.shared;
     const { controls } = declared.names.hidden;
     controls.set(kind, [...(controls.get(kind) ?? []), variable]);
   }

@@ -1,10 +1,10 @@
-/** Parts of values: fields of records and processes, items of maps and sequences, slices, and copies `with` changes. */
+/** Parts of values: fields of records, variants and processes, items of maps and sequences, slices, and copies `with` changes. */
 import { closest, type Span } from "../../source/index.ts";
 import type { Expression, Setting } from "../../syntax/tree.ts";
 import type { Expr, PathStep } from "../model/model.ts";
-import { includes, join, showType } from "../model/relations.ts";
+import { compatible, includes, join, showType } from "../model/relations.ts";
 import { isOrderedType } from "../model/type-facts.ts";
-import { integer, never, type Type } from "../model/types.ts";
+import { type Field, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { defineExpression } from "./defines.ts";
@@ -18,6 +18,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
   if (type.kind === "process") return memberField(context, scope, object, text, node);
   if (type.kind === "option" && text === "value")
     return { kind: "valueOf", option: object, type: type.item, span: node.span };
+  if (caseFields(type).some(({ name }) => name === text)) return caseField(context, object, node);
   const part = partType(type, text);
   if (part) return { kind: "field", record: object, name: text, type: part, span: node.span };
   if (type.kind !== "never") {
@@ -26,7 +27,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
         ? type.fields.map((field) => field.name)
         : type.kind === "tuple"
           ? type.items.map((_, i) => String(i))
-          : [];
+          : [...new Set(caseFields(type).map(({ name }) => name))];
     const near = closest(text, known);
     const hint = near ? `did you mean \`${near}\`?` : wholeHint(type, text);
     context.report("unknown-field", span, `${showType(type, false)} has no field \`${text}\``, {
@@ -35,6 +36,26 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
     });
   }
   return context.poison(node.span);
+}
+
+const caseFields = (type: Type): readonly Field[] =>
+  type.kind === "variant" ? type.cases.flatMap(({ fields }) => fields) : [];
+
+/** `turn.mode`, of whichever case has such a field. */
+function caseField(context: Context, operand: Expr, { field, span }: Extract<Expression, { kind: "field" }>): Expr {
+  const types = caseFields(operand.type).flatMap(({ name, type }) => (name === field.text ? [type] : []));
+  if (types.every((type) => compatible(types[0]!, type)))
+    return { kind: "caseField", operand, name: field.text, type: types.reduce(join), span };
+  context.report(
+    "type-mismatch",
+    field.span,
+    `\`${field.text}\` has different types in the cases of ${showType(operand.type)}`,
+    {
+      found: [...new Set(types.map((type) => showType(type)))].join(" and "),
+      hint: "tell the cases apart with `match`, or give the fields different names",
+    },
+  );
+  return context.poison(span);
 }
 
 /** What was meant by a field of something that has none. */
@@ -145,7 +166,11 @@ export function stepInto(
   if (typeof part === "string") {
     const inner = partType(type, part);
     if (inner) return { step: { kind: "field", name: part, span }, type: inner };
-    if (type.kind !== "never")
+    if (caseFields(type).some(({ name }) => name === part))
+      context.report("unknown-field", span, `\`${part}\` belongs to a case of ${showType(type)}: it can only be read`, {
+        hint: "write the whole value anew, with its case",
+      });
+    else if (type.kind !== "never")
       context.report("unknown-field", span, `${showType(type, false)} has no field \`${part}\``);
     return undefined;
   }

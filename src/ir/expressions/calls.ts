@@ -1,6 +1,7 @@
 /** Calls: constructors with arguments, defines, and the built-in functions. */
 import { closest, habitHint, type Span } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
+import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import type { Builtin, Expr } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import { isOrderedType, sizeOf } from "../model/type-facts.ts";
@@ -162,6 +163,28 @@ function indexRange(type: Type): Type {
   return integer(Math.min(...numbers), Math.max(...numbers));
 }
 
+const indexOf: BuiltIn = (context, scope, node) => {
+  const [first, second] = node.arguments;
+  if (!first || !second || node.arguments.length > 2) return wrongCount(context, node, "indexOf(sequence, item)");
+  const sequence = expression(context, scope, first);
+  if (sequence.type.kind !== "seq") {
+    mismatchKind(context, sequence, "a sequence");
+    return context.poison(node.span);
+  }
+  const item = typed(context, scope, second, sequence.type.item, "the item");
+  const type = integer(1, Math.max(1, sequence.type.max));
+  return { kind: "builtin", name: "indexOf", arguments: [sequence, item], type, span: node.span };
+};
+
+function bits(name: BitFunction): BuiltIn {
+  return (context, scope, node) => {
+    if (node.arguments.length !== 2) return wrongCount(context, node, `${name}(a, b)`);
+    const [a, b] = node.arguments.map((one) => typed(context, scope, one, integer(0, 0), `an argument of \`${name}\``));
+    if (a?.type.kind !== "int" || b?.type.kind !== "int") return context.poison(node.span);
+    return { kind: "builtin", name, arguments: [a, b], type: bitwiseBounds(name, a.type, b.type), span: node.span };
+  };
+}
+
 const old: BuiltIn = (context, scope, node) => {
   const [only] = node.arguments;
   if (!only || node.arguments.length > 1) return wrongCount(context, node, "old(e)");
@@ -284,6 +307,10 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   last: one("last", isSequence, "a sequence", itemOf),
   tail: one("tail", isSequence, "a sequence", tail),
   toSet,
+  indexOf,
+  bitAnd: bits("bitAnd"),
+  bitOr: bits("bitOr"),
+  bitXor: bits("bitXor"),
   old,
   up: about((context, scope, process, span) => membership(context, scope, "up", process, span)),
   paused: about((context, scope, process, span) => membership(context, scope, "paused", process, span)),

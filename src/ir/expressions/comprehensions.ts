@@ -34,7 +34,9 @@ export function comprehensionExpression(
     }
     case "mapOf": {
       const hint = expected?.kind === "map" ? expected : undefined;
-      const key = expression(context, inner, node.key, hint?.key);
+      // `[k]:` is the key k, as everywhere: no map has just the sequences of one item for keys.
+      const written = node.key.kind === "sequence" && node.key.items.length === 1 ? node.key.items[0]! : node.key;
+      const key = expression(context, inner, written, hint?.key);
       const value = expression(context, inner, node.value, hint?.value);
       return {
         kind: "mapOf",

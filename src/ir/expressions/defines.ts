@@ -110,8 +110,12 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
   const name = entry.node.name.text;
   if (!usage) return;
   const other = owner !== undefined && owner.kind !== "self";
-  const readsOthers = usage.otherPrivate || (other && usage.ownPrivate);
-  if (readsOthers && scope.reads === "own") {
+  const readsOthers = usage.otherPrivate ?? (other ? usage.ownPrivate : undefined);
+  if (readsOthers?.role === "control" && scope.reads === "own") {
+    context.report("private-field", span, `\`${name}\` asks where another process stands, which code can't`, {
+      hint: `use it in properties only, or declare \`shared task ${readsOthers.name}\``,
+    });
+  } else if (readsOthers && scope.reads === "own") {
     context.report("private-field", span, `\`${name}\` reads fields of other processes, which code can't`, {
       hint: "use it in properties only, or make the fields `shared`",
     });
@@ -129,7 +133,7 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
   scope.usage.old ||= usage.old;
   scope.usage.temporal ||= usage.temporal;
   scope.usage.reaching ||= usage.reaching;
-  scope.usage.otherPrivate ||= readsOthers;
-  scope.usage.ownPrivate ||= !other && usage.ownPrivate;
+  scope.usage.otherPrivate ??= readsOthers;
+  if (!other) scope.usage.ownPrivate ??= usage.ownPrivate;
   for (const variable of usage.variables) scope.usage.variables.add(variable);
 }

@@ -5,8 +5,8 @@
 import { type Span, spanText } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Expr } from "../model/model.ts";
-import { compatible, showType } from "../model/relations.ts";
-import { bool, type Type } from "../model/types.ts";
+import { compatible, join, showType } from "../model/relations.ts";
+import { bool, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
@@ -81,6 +81,27 @@ export function pair(
   }
   const first = expression(context, scope, left, expected);
   return [first, expression(context, scope, right, expected ?? (first.type.kind === "never" ? undefined : first.type))];
+}
+
+/** Expressions that must all be alike, and the type that has them all. */
+export function itemList(
+  context: Context,
+  scope: Scope,
+  nodes: readonly Expression[],
+  hint: Type | undefined,
+  what: string,
+): { items: Expr[]; type: Type } {
+  let type: Type = never;
+  const known = nodes.find((node) => !isOpen(scope, node));
+  const context_ =
+    hint ?? (known && nodes.some((node) => isOpen(scope, node)) ? expression(context, scope, known).type : undefined);
+  const items = nodes.map((node) => {
+    const item = expression(context, scope, node, context_ ?? (type.kind === "never" ? undefined : type));
+    if (compatible(type, item.type)) type = join(type, item.type);
+    else mismatch(context, item, type, what);
+    return item;
+  });
+  return { items, type };
 }
 
 /** Stores `value` in a place of type `type`: what may lie outside is checked when it happens. */

@@ -6,7 +6,7 @@
 import { unreachable } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
-import type { Expr, MatchArm } from "../model/model.ts";
+import type { Expr } from "../model/model.ts";
 import { compatible, join } from "../model/relations.ts";
 import { bool, fieldNamed, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -15,12 +15,12 @@ import { fieldExpression, indexExpression, withExpression } from "./access.ts";
 import { bindAll } from "./binders.ts";
 import { callExpression } from "./calls.ts";
 import { aggregateExpression, comprehensionExpression } from "./comprehensions.ts";
-import { condition, expression, meet, mismatch, mismatchKind, pair } from "./expected.ts";
+import { condition, expression, itemList, meet, mismatch, mismatchKind, pair } from "./expected.ts";
+import { mapLiteral } from "./map-literals.ts";
 import { sentExpression } from "./messages.ts";
 import { nameExpression } from "./name-expressions.ts";
-import { isOpen } from "./open-types.ts";
 import { binaryExpression, unaryExpression } from "./operators.ts";
-import { caseOf, checkExhaustive, matchPattern } from "./patterns.ts";
+import { caseOf, lowerMatch } from "./patterns.ts";
 
 /** The typed form of `node`; what forms have it made of, they lower through the context, which brings this function. */
 export function lowerExpression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
@@ -66,26 +66,8 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
       meet(context, then, otherwise, "the two branches of `if`", span);
       return { kind: "if", condition: test, then, otherwise, type: join(then.type, otherwise.type), span };
     }
-    case "match": {
-      const subject = expression(context, scope, node.subject);
-      let type: Type = never;
-      const seen = new Set<number | undefined>();
-      const arms: MatchArm<Expr>[] = [];
-      for (const arm of node.arms) {
-        const matched = matchPattern(context, scope, subject, arm.pattern, seen);
-        const body = expression(
-          context,
-          matched.scope,
-          arm.value,
-          expected ?? (type.kind === "never" ? undefined : type),
-        );
-        if (!compatible(type, body.type)) mismatch(context, body, type, "the arms of a `match`");
-        else type = join(type, body.type);
-        arms.push({ caseIndex: matched.caseIndex, binds: matched.binds, body });
-      }
-      checkExhaustive(context, subject, seen, span);
-      return { kind: "match", subject, arms, type, span };
-    }
+    case "match":
+      return matchExpression(context, scope, node, expected);
     case "sent":
       return sentExpression(context, scope, node);
     case "aggregate":
@@ -125,6 +107,8 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
         span,
       };
     }
+    case "map":
+      return mapLiteral(context, scope, node, expected);
     case "setOf":
     case "mapOf":
     case "sequenceOf":
@@ -142,24 +126,22 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
   }
 }
 
-function itemList(
+function matchExpression(
   context: Context,
   scope: Scope,
-  nodes: readonly Expression[],
-  hint: Type | undefined,
-  what: string,
-): { items: Expr[]; type: Type } {
+  node: Extract<Expression, { kind: "match" }>,
+  expected?: Type,
+): Expr {
   let type: Type = never;
-  const known = nodes.find((node) => !isOpen(scope, node));
-  const context_ =
-    hint ?? (known && nodes.some((node) => isOpen(scope, node)) ? expression(context, scope, known).type : undefined);
-  const items = nodes.map((node) => {
-    const item = expression(context, scope, node, context_ ?? (type.kind === "never" ? undefined : type));
-    if (compatible(type, item.type)) type = join(type, item.type);
-    else mismatch(context, item, type, what);
-    return item;
+  return lowerMatch(context, scope, node, {
+    body: ({ value }, inner) => {
+      const body = expression(context, inner, value, expected ?? (type.kind === "never" ? undefined : type));
+      if (compatible(type, body.type)) type = join(type, body.type);
+      else mismatch(context, body, type, "the arms of a `match`");
+      return body;
+    },
+    match: (subject, arms): Expr => ({ kind: "match", subject, arms, type, span: node.span }),
   });
-  return { items, type };
 }
 
 function isExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "is" }>): Expr {
@@ -181,11 +163,13 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
     const caseIndex = variable.type.cases.findIndex((one) => one.name === node.label.text);
     if (caseIndex < 0) continue;
     scope.usage?.variables.add(variable);
-    if (scope.usage) scope.usage.otherPrivate ||= owner.kind !== "self";
-    if (scope.reads === "own" && owner.kind !== "self") {
-      context.report("private-field", node.span, "code can't see where another process stands", {
-        hint: "keep it in a `shared` field",
-      });
+    if (!variable.sharedTask) {
+      const own = owner.kind === "self";
+      if (scope.usage) scope.usage[own ? "ownPrivate" : "otherPrivate"] ??= variable;
+      if (!own && scope.reads === "own")
+        context.report("private-field", node.span, "code can't see where another process stands", {
+          hint: `declare it \`shared task ${variable.name}\``,
+        });
     }
     const read: Expr = { kind: "read", variable, owner, type: variable.type, span: node.span };
     return { kind: "is", operand: read, caseIndex, type: bool, span: node.span };

@@ -97,7 +97,7 @@ export function variableExpression(context: Context, scope: Scope, variable: Var
     }
   } else if (variable.process && variable.storage !== "shared") {
     const own = owner?.kind === "self";
-    if (usage) usage[own ? "ownPrivate" : "otherPrivate"] = true;
+    if (usage) usage[own ? "ownPrivate" : "otherPrivate"] ??= variable;
     if (!own && scope.reads === "own") {
       context.report("private-field", span, `code can't read \`${variable.name}\` of another process`, {
         hint: "send it in a message, or declare the field `shared`",

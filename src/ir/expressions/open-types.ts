@@ -32,6 +32,10 @@ export function isOpen(scope: Scope, node: Expression): boolean {
       return node.items.some((item) => isOpen(scope, item));
     case "record":
       return node.fields.some((field) => isOpen(scope, field.value));
+    case "map":
+      return node.entries.some(({ key, value }) => isOpen(scope, key) || isOpen(scope, value));
+    case "binary":
+      return node.operator === "+" && isOpen(scope, node.right) && isOpen(scope, node.left);
     case "if":
       return isOpen(scope, node.then) && isOpen(scope, node.otherwise);
     default:

@@ -1,5 +1,5 @@
 /** Operators: what they take, and the interval or item type of their result. */
-import type { Span } from "../../source/index.ts";
+import { type Span, spanText } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { ArithmeticOperator, ComparisonOperator, Expr, TemporalOperator } from "../model/model.ts";
 import { compatible, join, showType } from "../model/relations.ts";
@@ -8,7 +8,7 @@ import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { euclidean } from "../program/constants.ts";
-import { condition, expression, meet, mismatchKind, pair, typed } from "./expected.ts";
+import { condition, expression, meet, mismatch, mismatchKind, pair, typed } from "./expected.ts";
 import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
 
 type Binary = Extract<Expression, { kind: "binary" }>;
@@ -54,6 +54,8 @@ export function binaryExpression(context: Context, scope: Scope, node: Binary, e
           : never;
       return { kind: "range", low, high, type: { kind: "set", item }, span };
     }
+    case "+":
+      return plus(context, scope, node, expected);
     default:
       return arithmetic(context, scope, node, node.operator);
   }
@@ -134,6 +136,36 @@ function unionType(left: Type, right: Type): Type {
     return { ...left, item: join(left.item, right.item), max: left.max + right.max };
   if (left.kind === "set" && right.kind === "set") return { kind: "set", item: join(left.item, right.item) };
   return left.kind === "never" ? right : left;
+}
+
+/** Of two integers, or of two sequences. */
+function plus(context: Context, scope: Scope, node: Binary, expected?: Type): Expr {
+  const { span } = node;
+  const sides = pair(context, scope, node.left, node.right, expected?.kind === "seq" ? expected : undefined);
+  if (sides.some(({ type }) => type.kind === "seq")) return concatenation(context, ...sides, span);
+  const [left, right] = sides;
+  for (const side of sides)
+    if (!compatible(integer(0, 0), side.type)) mismatch(context, side, integer(0, 0), "an operand of `+`");
+  return { kind: "arithmetic", operator: "+", left, right, type: interval("+", left.type, right.type), span };
+}
+
+function concatenation(context: Context, left: Expr, right: Expr, span: Span): Expr {
+  if (left.type.kind === "seq" && right.type.kind === "seq" && compatible(left.type, right.type)) {
+    const type: Type = {
+      kind: "seq",
+      item: join(left.type.item, right.type.item),
+      max: left.type.max + right.type.max,
+    };
+    return { kind: "builtin", name: "concat", arguments: [left, right], type, span };
+  }
+  const isItemOf = ({ type }: Expr, item: Expr) => type.kind === "seq" && compatible(type.item, item.type);
+  const item = isItemOf(left, right) ? right : isItemOf(right, left) ? left : undefined;
+  if (!item) meet(context, left, right, "the two sides of `+`", span);
+  else if (item.type.kind !== "never")
+    context.report("type-mismatch", item.span, "`+` joins two sequences, and this is an item", {
+      hint: `one item is \`[${spanText(item.span)}]\``,
+    });
+  return context.poison(span);
 }
 
 function arithmetic(context: Context, scope: Scope, node: Binary, operator: ArithmeticOperator): Expr {

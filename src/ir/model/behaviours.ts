@@ -33,6 +33,8 @@ export interface Fairness {
   /** `p1.eat`, `System`, `deliver Vote (from = s1)`. */
   readonly name: string;
   readonly strength: "weak" | "strong";
+  /** `fair weak model`: ticks are among its steps, but it says nothing about time. */
+  readonly ofModel?: boolean;
   readonly patterns: readonly StepPattern[];
   readonly span: Span;
 }

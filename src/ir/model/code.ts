@@ -3,6 +3,7 @@
  * span that it came from. `model.ts` says how actions use them.
  */
 import type { Span } from "../../source/index.ts";
+import type { BitFunction } from "./bits.ts";
 import type { Action, Binder, Define, Local, Message, Procedure, Variable } from "./declarations.ts";
 import type { Type } from "./types.ts";
 
@@ -202,6 +203,8 @@ type Plain = Typed &
     /** `.name` of a record; of a tuple by position "0", "1", …; `.value` of an option is `valueOf`. */
     | { readonly kind: "field"; readonly record: Expr; readonly name: string }
     | { readonly kind: "valueOf"; readonly option: Expr }
+    /** `.name` of a variant; a model error where the case at hand has no such field. */
+    | { readonly kind: "caseField"; readonly operand: Expr; readonly name: string }
     /** map[key]; seq[i] from 1; bag[item] is its multiplicity. */
     | { readonly kind: "index"; readonly collection: Expr; readonly index: Expr }
     /** seq[low..high], clipped to what is there; empty when low > high. */
@@ -232,6 +235,9 @@ export type Builtin =
   | "head"
   | "last"
   | "tail" // of a sequence; model error on an empty one
+  | "indexOf" // (sequence, item): its first place, from 1; model error if it has none
+  | "concat" // `q + r`
+  | BitFunction // of two integers; model error on a negative one
   | "toSet" // the items of a sequence or bag
   | "append"
   | "insert"

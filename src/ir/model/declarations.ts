@@ -34,6 +34,8 @@ export interface Variable {
     | "over"
     | "pending"
     | "operations";
+  /** Of a control: code of other processes may read it. */
+  readonly sharedTask?: boolean;
   /** `= e` or `in S`, about `self`; reads variables earlier in the initialisation order only. */
   readonly initial: { readonly mode: "value" | "choice"; readonly value: Expr };
   readonly doc?: string;

@@ -1,10 +1,11 @@
 /** Whether evaluating an expression may be a model error, as far as its text and types tell. */
 import { unreachable } from "../../source/index.ts";
+import { isBitFunction } from "./bits.ts";
 import type { ArithmeticOperator, Expr } from "./model.ts";
 import { partsOf } from "./parts.ts";
 import { includes } from "./relations.ts";
 import { cardinality } from "./type-facts.ts";
-import type { Type } from "./types.ts";
+import { fieldNamed, type Type } from "./types.ts";
 
 /** Items that evaluators go through one by one; more are a model error. */
 const mostItems = 2 ** 20;
@@ -33,6 +34,11 @@ export function canFail(expr: Expr): boolean {
     case "enabled":
     case "urgent":
       return true;
+    case "caseField": {
+      const { type } = expr.operand;
+      if (type.kind !== "variant" || type.cases.some(({ fields }) => !fieldNamed(fields, expr.name, 0))) return true;
+      break;
+    }
     case "index":
       if (expr.collection.type.kind !== "map" || !includes(expr.collection.type.key, expr.index.type)) return true;
       break;
@@ -47,7 +53,7 @@ export function canFail(expr: Expr): boolean {
       if (expr.type.kind !== "set" || cardinality(expr.type.item) > mostItems) return true;
       break;
     case "builtin":
-      if (expr.name !== "len" && expr.name !== "isQuorum" && expr.name !== "index" && !isMember(expr)) return true;
+      if (!isTotal(expr)) return true;
       break;
     case "apply":
       if (canFail(expr.define.body)) return true;
@@ -83,6 +89,12 @@ export function canFail(expr: Expr): boolean {
       unreachable(expr);
   }
   return partsOf(expr).some(canFail);
+}
+
+/** Whether the function has a value for all arguments of these types. */
+function isTotal(call: Extract<Expr, { kind: "builtin" }>): boolean {
+  if (isBitFunction(call.name)) return call.arguments.every(({ type }) => type.kind === "int" && type.low >= 0);
+  return ["len", "isQuorum", "index", "concat"].includes(call.name) || isMember(call);
 }
 
 /** The value of an integer that is the same always: written down, or how many values a type has. */

@@ -24,6 +24,7 @@ export function partsOf(expr: Expr): readonly Expr[] {
     case "not":
     case "negate":
     case "is":
+    case "caseField":
     case "old":
       return [expr.operand];
     case "read":

@@ -3,10 +3,10 @@ import type { Variable } from "../model/model.ts";
 
 export interface Usage {
   ghosts: boolean;
-  /** Fields that are not `shared`, of the process that it is about. */
-  ownPrivate: boolean;
+  /** The first field or task that is not `shared`, of the process that it is about. */
+  ownPrivate?: Variable;
   /** … of other processes. */
-  otherPrivate: boolean;
+  otherPrivate?: Variable;
   old: boolean;
   temporal: boolean;
   /** It says what can be reached. */
@@ -16,8 +16,6 @@ export interface Usage {
 
 export const noUsage = (): Usage => ({
   ghosts: false,
-  ownPrivate: false,
-  otherPrivate: false,
   old: false,
   temporal: false,
   reaching: false,

@@ -4,6 +4,7 @@
  */
 import { unreachable } from "../../source/index.ts";
 import type { BinaryOperator, Expression, UnaryOperator } from "../../syntax/tree.ts";
+import { bitwise, isBitFunction } from "../model/bits.ts";
 
 export type Constant = number | boolean;
 
@@ -68,6 +69,7 @@ export function evaluateConstant(node: Expression, names: ConstantNames, depth =
     case "set":
     case "setOf":
     case "record":
+    case "map":
     case "mapOf":
     case "sequence":
     case "sequenceOf":
@@ -89,6 +91,10 @@ function call(
   if (callee.kind !== "name") return undefined;
   const [first] = parameters;
   if (callee.name === "len" && parameters.length === 1 && first?.kind === "name") return names.size(first.name);
+  if (isBitFunction(callee.name) && parameters.length === 2) {
+    const [a, b] = parameters.map(number);
+    return a === undefined || b === undefined ? undefined : bitwise(callee.name, a, b);
+  }
   if (callee.name !== "min" && callee.name !== "max") return undefined;
   const values = parameters.map(number);
   if (values.length === 0 || values.some((item) => item === undefined)) return undefined;

@@ -154,8 +154,8 @@ class Editor {
     const name = partName(part);
     const known = name === undefined ? undefined : findNamed(passages, name, kindOf(part))[0];
     if (!known) passages.push(passageOf(part));
-    // A task is written as always, whether it is new or has new steps only.
-    else if ("kind" in part && part.kind === "task" && kindOf(known.part) === "task")
+    // A task is written as always, whether it is new or has new steps only. To make one `shared` is to replace it.
+    else if ("kind" in part && part.kind === "task" && !part.shared && kindOf(known.part) === "task")
       this.open(passages, "task", { ...part, kind: "open task", edits: [] }, part.steps, owner);
     else this.mistakes.taken(part, known.part, owner);
   }

@@ -34,7 +34,9 @@ export function lowerFairness(context: Context, names: Names, node: FairDeclarat
 /** Time goes on by itself, unless something is said about it. */
 export function fairTime(names: Names, declared: readonly Fairness[]): readonly Fairness[] {
   const ticks = names.actions.filter(({ kind }) => kind === "tick");
-  const isSaid = declared.some(({ patterns }) => patterns.some(({ action }) => action.kind === "tick"));
+  const isSaid = declared.some(
+    ({ patterns, ofModel }) => !ofModel && patterns.some(({ action }) => action.kind === "tick"),
+  );
   const [first] = ticks;
   if (!first || isSaid) return [];
   return [
@@ -42,12 +44,16 @@ export function fairTime(names: Names, declared: readonly Fairness[]): readonly 
   ];
 }
 
+const isModel = (atom: FairAtom): boolean => atom.kind === "name" && !atom.process && atom.name.text === "model";
+
 function conditionsOf(context: Context, names: Names, node: FairDeclaration, target: FairTarget): readonly Fairness[] {
   const atoms = target.atoms.map((atom) => ({ atom, actions: actionsOf(context, names, atom) }));
   const actions = atoms.flatMap((item) => item.actions);
   if (actions.length === 0) return [];
   const isDelivery = atoms.some(({ atom }) => atom.kind === "deliver");
   const name = target.as?.text ?? spanText(target.span).replace(/\s+/g, " ");
+  if (target.atoms.some(isModel))
+    return instancesOf(context, node, target.span, actions, undefined, name).map((one) => ({ ...one, ofModel: true }));
   const kinds = [...new Set(actions.map(({ process }) => process))];
   // A group of steps of one kind of process is a condition for each of its members; of several kinds, one for all.
   const groups =
@@ -146,6 +152,18 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
   if (atom.kind === "name" && !atom.process) {
     const kind = names.kinds.get(name.text);
     const action = names.actionsNamed(name.text).find((candidate) => ownKinds.has(candidate.kind));
+    if (isModel(atom)) {
+      if (kind || action)
+        context.report(
+          "duplicate-name",
+          name.span,
+          `\`model\` is the whole model and ${kind ? "a process" : "an action"}`,
+          {
+            hint: "give that another name, so that it can be said which one is fair",
+          },
+        );
+      return names.actions.filter((one) => ownKinds.has(one.kind) || one.kind === "tick" || one.kind === "round");
+    }
     if (kind && action) {
       context.report("duplicate-name", name.span, `\`${name.text}\` is a process and an action`, {
         hint: "give one of them another name, so that it can be said which one is fair",
@@ -167,6 +185,7 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
       ...names.actions.map((candidate) => candidate.name),
       ...names.kinds.keys(),
       ...Object.keys(environmentKinds),
+      "model",
     ]);
     const hint = near ? { hint: `did you mean \`${near}\`?` } : {};
     context.report("unknown-action", name.span, `there is no action \`${wanted}\` to be fair to`, hint);

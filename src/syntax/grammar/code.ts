@@ -52,7 +52,10 @@ export class CodeGrammar extends StatementGrammar {
         () =>
           this.OR<FieldDeclaration | CodeDeclaration>({
             ERR_MSG: "a field, an action or a handler",
-            DEF: [{ ALT: () => this.SUBRULE(this.field) }, { ALT: () => this.SUBRULE(this.code) }],
+            DEF: [
+              { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
+              { ALT: () => this.SUBRULE(this.code) },
+            ],
           }),
         () => this.declarationStarts(),
       );
@@ -61,6 +64,11 @@ export class CodeGrammar extends StatementGrammar {
     this.CONSUME(RightBrace);
     return { kind: "process", name, alias, range, ordered, body, doc, span: this.spanFrom(first) };
   });
+
+  /** `shared task: T` is a field of that name. */
+  protected seesSharedTask(): boolean {
+    return this.sees(1, keywords.shared) && this.sees(2, keywords.task) && this.sees(3, NameToken);
+  }
 
   protected readonly field = this.RULE("field", (): FieldDeclaration => {
     const doc = this.docHere();
@@ -132,13 +140,22 @@ export class CodeGrammar extends StatementGrammar {
     return guard;
   });
 
+  /** `[bound P]`. */
+  private readonly bound = this.RULE("bound", (): Expression | undefined =>
+    this.OPTION(() => {
+      this.CONSUME(keywords.bound);
+      return this.SUBRULE(this.expression);
+    }),
+  );
+
   private readonly handler = this.RULE("handler", (): CodeDeclaration => {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.on);
     const event = this.SUBRULE(this.event);
     const guard = this.SUBRULE(this.guard);
+    const bound = this.SUBRULE(this.bound);
     const body = this.SUBRULE(this.block);
-    return { kind: "handler", event, guard, body, doc, span: this.spanFrom(first) };
+    return { kind: "handler", event, guard, bound, body, doc, span: this.spanFrom(first) };
   });
 
   protected readonly event = this.RULE(
@@ -178,7 +195,6 @@ export class CodeGrammar extends StatementGrammar {
     const first = this.LA(1);
     let urgent = false;
     let binders: Binder[] = [];
-    let bound: Expression | undefined;
     this.OPTION(() => {
       this.CONSUME(keywords.urgent);
       urgent = true;
@@ -193,10 +209,7 @@ export class CodeGrammar extends StatementGrammar {
       this.CONSUME(RightParen);
     });
     const guard = this.SUBRULE(this.guard);
-    this.OPTION4(() => {
-      this.CONSUME(keywords.bound);
-      bound = this.SUBRULE(this.expression);
-    });
+    const bound = this.SUBRULE(this.bound);
     const body = this.SUBRULE(this.block);
     return { kind: "action", urgent, name, binders, guard, bound, body, doc, span: this.spanFrom(first) };
   });
@@ -204,7 +217,9 @@ export class CodeGrammar extends StatementGrammar {
   private readonly task = this.RULE("task", (): CodeDeclaration => {
     const doc = this.docHere();
     const steps: TaskStep[] = [];
-    const first = this.CONSUME(keywords.task);
+    const first = this.LA(1);
+    const shared = this.OPTION(() => this.CONSUME(keywords.shared)) !== undefined;
+    this.CONSUME(keywords.task);
     const name = this.SUBRULE(this.name);
     this.CONSUME(LeftBrace);
     this.repeatUntil(RightBrace, () => {
@@ -215,7 +230,7 @@ export class CodeGrammar extends StatementGrammar {
       if (step) steps.push(step);
     });
     this.CONSUME(RightBrace);
-    return { kind: "task", name, steps, doc, span: this.spanFrom(first) };
+    return { kind: "task", shared, name, steps, doc, span: this.spanFrom(first) };
   });
 
   protected readonly step = this.RULE("step", (): TaskStep => {

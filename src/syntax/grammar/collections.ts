@@ -1,5 +1,5 @@
 /**
- * The grammar of what stands in brackets: sets, records, sequences, tuples, their comprehensions, messages and settings.
+ * The grammar of what stands in brackets: sets, records, maps, sequences, tuples, their comprehensions, messages and settings.
  * Braces are read alike whatever they hold; what they were is decided at the closing brace.
  */
 import type { IToken, TokenType } from "chevrotain";
@@ -64,13 +64,15 @@ export abstract class CollectionGrammar extends OperatorGrammar {
   readonly pattern = this.RULE("pattern", (): Pattern => {
     const first = this.LA(1);
     const name = this.SUBRULE(this.name);
-    let binds: Name[] | undefined;
+    const inner: Pattern[] = [];
     this.OPTION(() => {
       this.CONSUME(LeftParen);
-      binds = this.SUBRULE(this.names);
+      this.nested(() =>
+        this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => inner.push(this.SUBRULE(this.pattern)), ERR_MSG: "a name" }),
+      );
       this.CONSUME(RightParen);
     });
-    return { name, binds, span: this.spanFrom(first) };
+    return { name, arguments: inner.length > 0 ? inner : undefined, span: this.spanFrom(first) };
   });
 
   readonly messageValue = this.RULE("messageValue", (): MessageValue => {
@@ -165,7 +167,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
     return { key, value };
   });
 
-  /** Which of set, record, and their comprehensions the braces are. */
+  /** Which of set, record, map, and their comprehensions the braces are. */
   private brace(first: IToken, entries: readonly Entry[], comprehension: Comprehension | undefined): Expression {
     const span = this.spanFrom(first);
     const expressionOf = (key: Entry["key"]): Expression =>
@@ -177,6 +179,12 @@ export abstract class CollectionGrammar extends OperatorGrammar {
         ? { kind: "mapOf", key, value: only.value, comprehension, span }
         : { kind: "setOf", value: key, comprehension, span };
     }
+    const pairs = entries.flatMap(({ key, value }) =>
+      value && "kind" in key && key.kind === "sequence" && key.items.length === 1
+        ? [{ key: key.items[0]!, value }]
+        : [],
+    );
+    if (pairs.length > 0 && pairs.length === entries.length) return { kind: "map", entries: pairs, span };
     const fields: { name: Name; value: Expression }[] = [];
     for (const { key, value } of entries) if (!("kind" in key) && value) fields.push({ name: key, value });
     if (fields.length === 0 && entries.every(({ value }) => !value)) {
@@ -190,7 +198,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
         rule: "mixed-braces",
         span: odd.key.span,
         message: "this is neither an element of a set nor a field of a record",
-        expected: "`name: value` for each field, or elements without `:`",
+        expected: "`name: value` for each field, `[key]: value` for each key of a map, or elements without `:`",
         ...(chosen && { hint: "the elements of a set that …: `{ x for x in S where P }`" }),
       });
       if (chosen) return { kind: "set", items: [], span };

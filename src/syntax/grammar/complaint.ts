@@ -74,8 +74,8 @@ function habitOf(token: IToken, previous: IToken, expected: string, rules: reado
   if (image === "[" && expected === "a type") return "a range is `0..3`, a sequence `Seq<T, max>`, a map `Map<K, V>`";
   if (image === "(" && expected === "`to`") return "a message names its fields: `send M { field: e } to p`";
   const within = (rule: string) => rules.slice(-2).includes(rule);
-  if (image === "(" && within("pattern"))
-    return `patterns do not nest: give what is inside a name, \`v\`, and ask \`match v { ${previous.image}(…) … }\` in this arm`;
+  if (/^(?:\d|True$|False$)/.test(image) && within("pattern"))
+    return `a pattern is made of cases and names: give this a name, \`v\`, and ask \`v = ${image}\` in the arm`;
   if (image === "where" && within("braced")) return "the elements of a set that …: `{ x for x in S where P }`";
   if (expected === "`{`" && image === "(" && within("handler"))
     return "a handler reads its message: `on M from p { x := msg.field }`";

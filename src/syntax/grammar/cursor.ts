@@ -267,7 +267,8 @@ export class Cursor extends EmbeddedActionsParser {
       const here = this.depths[this.currIdx + 1] ?? 0;
       if (here < depth) return;
       if (moved && here === depth && this.startsLine(1) && (resumes() || this.alignedWith(first + 1))) return;
-      this.noteSkipped(this.SKIP_TOKEN());
+      this.noteSkipped(this.LA(1));
+      this.SKIP_TOKEN();
       moved = true;
       if (here === depth && this.sees(0, Semicolon)) return;
     }

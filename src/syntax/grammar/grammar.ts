@@ -98,7 +98,7 @@ export class Grammar extends VariantGrammar {
         { ALT: () => this.SUBRULE(this.message) },
         { ALT: () => this.SUBRULE(this.network) },
         { ALT: () => this.SUBRULE(this.property) },
-        { ALT: () => this.SUBRULE(this.field) },
+        { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
         { ALT: () => this.SUBRULE(this.process) },
         { ALT: () => this.SUBRULE(this.code) },
         {

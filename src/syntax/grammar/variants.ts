@@ -82,7 +82,10 @@ export abstract class VariantGrammar extends RunGrammar {
     const first = this.CONSUME(keywords.replace);
     const by = this.OR<FieldDeclaration | CodeDeclaration>({
       ERR_MSG: "a field, an action or a handler",
-      DEF: [{ ALT: () => this.SUBRULE(this.field) }, { ALT: () => this.SUBRULE(this.code) }],
+      DEF: [
+        { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
+        { ALT: () => this.SUBRULE(this.code) },
+      ],
     });
     return this.replacement({ ...by, doc }, this.spanFrom(first));
   });
@@ -172,7 +175,7 @@ export abstract class VariantGrammar extends RunGrammar {
               { ALT: () => this.SUBRULE(this.replacedPart) },
               { ALT: () => this.SUBRULE(this.removal) },
               { ALT: () => this.SUBRULE(this.openedTask) },
-              { ALT: () => this.SUBRULE(this.field) },
+              { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
               { ALT: () => this.SUBRULE(this.code) },
             ],
           }),
@@ -210,7 +213,7 @@ export abstract class VariantGrammar extends RunGrammar {
     this.CONSUME(RightBrace);
     const span = this.spanFrom(first);
     return edits.length === 0
-      ? { kind: "task", name, steps, doc, span }
+      ? { kind: "task", shared: false, name, steps, doc, span }
       : { kind: "open task", name, steps, edits, doc, span };
   });
 }

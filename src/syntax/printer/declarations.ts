@@ -134,7 +134,7 @@ export class DeclarationPrinter extends StatementPrinter {
   private code(d: CodeDeclaration): Doc {
     switch (d.kind) {
       case "handler":
-        return [this.guarded(["on ", this.event(d.event)], d.guard), " ", this.block(d.body)];
+        return [this.guarded(["on ", this.event(d.event)], d.guard, d.bound), " ", this.block(d.body)];
       case "action": {
         const binders = d.binders.length > 0 ? ["(", this.binders(d.binders), ")"] : "";
         const head = [d.urgent ? "urgent action " : "action ", d.name.text, binders];
@@ -146,7 +146,12 @@ export class DeclarationPrinter extends StatementPrinter {
           doc: step.doc,
           print: () => this.step(step),
         }));
-        return ["task ", d.name.text, " ", this.braces(steps, after(d.span, d.name.span.end))];
+        return [
+          d.shared ? "shared task " : "task ",
+          d.name.text,
+          " ",
+          this.braces(steps, after(d.span, d.name.span.end)),
+        ];
       }
       case "procedure":
         return ["procedure ", d.name.text, this.parameters(d.parameters), " ", this.block(d.body)];

@@ -82,6 +82,13 @@ export class ExpressionPrinter extends ListPrinter {
         return this.comprehended("{", e.value, e.comprehension, "}", e.span, true);
       case "sequenceOf":
         return this.comprehended("[", e.value, e.comprehension, "]", e.span, false);
+      case "map": {
+        const entries = e.entries.map(({ key, value }) => ({
+          span: key.span,
+          print: () => ["[", this.inBrackets(key), "]: ", this.expression(value)],
+        }));
+        return this.list("{", entries, "}", e.span, { pad: true });
+      }
       case "mapOf": {
         const print = () => [this.expression(e.key), ": ", this.expression(e.value)];
         const tail = () => this.comprehension(e.comprehension);
@@ -189,7 +196,7 @@ export class ExpressionPrinter extends ListPrinter {
     if (e.kind === "call") return e.arguments.length > 0;
     if (e.kind === "match") return true;
     if (e.kind === "paren") return true;
-    return /^(?:set|record|sequence|setOf|mapOf|sequenceOf|tuple|quantifier)$/.test(e.kind);
+    return /^(?:set|record|map|sequence|setOf|mapOf|sequenceOf|tuple|quantifier)$/.test(e.kind);
   }
 
   /** `head e`, with `e` on the next line when it is too long and does not open with a bracket. */
@@ -235,8 +242,8 @@ export class ExpressionPrinter extends ListPrinter {
     );
   }
 
-  pattern({ name, binds }: Pattern): Doc {
-    return binds ? [name.text, "(", names(binds), ")"] : name.text;
+  pattern({ name, arguments: inner }: Pattern): string {
+    return inner ? `${name.text}(${inner.map((part) => this.pattern(part)).join(", ")})` : name.text;
   }
 
   message({ name, fields, span }: MessageValue): Doc {

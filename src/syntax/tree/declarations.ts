@@ -111,6 +111,7 @@ export interface HandlerDeclaration extends Declared {
   readonly kind: "handler";
   readonly event: HandlerEvent;
   readonly guard?: Expression;
+  readonly bound?: Expression;
   readonly body: Block;
 }
 
@@ -128,6 +129,7 @@ export interface ActionDeclaration extends Declared {
 /** `task t { step a { … } step b when … { … } }`. */
 export interface TaskDeclaration extends Declared {
   readonly kind: "task";
+  readonly shared: boolean;
   readonly name: Name;
   readonly steps: readonly TaskStep[];
 }

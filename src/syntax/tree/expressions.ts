@@ -15,10 +15,10 @@ export interface Comprehension {
   readonly where?: Expression;
 }
 
-/** `Some(v)`, `None` or `_`. */
+/** `Some(Box(w))`, `None`, `w` or `_`. */
 export interface Pattern {
   readonly name: Name;
-  readonly binds?: readonly Name[];
+  readonly arguments?: readonly Pattern[];
   readonly span: Span;
 }
 
@@ -128,6 +128,11 @@ export type Expression =
   | {
       readonly kind: "record";
       readonly fields: readonly { readonly name: Name; readonly value: Expression }[];
+      readonly span: Span;
+    }
+  | {
+      readonly kind: "map";
+      readonly entries: readonly { readonly key: Expression; readonly value: Expression }[];
       readonly span: Span;
     }
   | {

@@ -20,11 +20,14 @@ const inside = (inner: Span, outer: Span) =>
 export function phrase(expression: Expr, scope: Frame, machine: Machine): string {
   const edits: { start: number; end: number; text: string }[] = [];
   const show = shower(machine);
+  // The arm of a nested pattern may stand at several places of the tree.
+  const visited = new Set<Expr>();
   visit(expression);
   return edited(expression.span, edits);
 
   function visit(node: Expr): void {
-    if (!inside(node.span, expression.span)) return;
+    if (!inside(node.span, expression.span) || visited.has(node)) return;
+    visited.add(node);
     if (node.kind === "local") {
       const value = scope.bindings.get(node.local.id);
       // Only where the name itself stands: a desugared node may cover more than it.
