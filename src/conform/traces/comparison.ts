@@ -69,25 +69,29 @@ export class Comparison {
 }
 
 /**
- * In any order: a broadcast of the model has the order of its members. It makes no difference to send what is `kept`;
- * `isCut`: more of them may not have left. Without `show`, nobody reads what differs.
+ * In any order: a broadcast of the model has the order of its members. It makes no difference to send what is `kept`, nor to
+ * send twice what `isForEver`; `isCut`: more of them may not have left. Without `show`, nobody reads what differs.
  */
 export function compareSent(
   sent: readonly Pick<LoggedMessage, "fits" | "text">[] | undefined,
   steps: readonly Step[],
   show: ((envelope: Envelope) => string) | undefined,
-  kept: readonly Envelope[] = [],
+  kept: readonly Envelope[],
+  isForEver: (envelope: Envelope) => boolean,
   isCut = false,
 ): readonly Difference[] {
   if (!sent) return [];
   const isKept = (envelope: Envelope) => kept.some((other) => isSameEnvelope(other, envelope));
   const all = steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
+  const lasting = all.filter(isForEver);
+  const isAgain = (envelope: Envelope, at: number) =>
+    isForEver(envelope) && all.findIndex((other) => isSameEnvelope(other, envelope)) < at;
   // What a line leaves out may be anything, and is rather something new.
-  const rest = all.filter((envelope) => !isKept(envelope));
+  const rest = all.filter((envelope, at) => !isKept(envelope) && !isAgain(envelope, at));
   const strange = sent.filter((message) => {
     const found = rest.findIndex(message.fits);
     if (found >= 0) rest.splice(found, 1);
-    return found < 0 && !kept.some(message.fits);
+    return found < 0 && !kept.some(message.fits) && !lasting.some(message.fits);
   });
   if (strange.length === 0 && (rest.length === 0 || isCut)) return [];
   if (!show) return [{ name: "sent", when: "after", logged: "", model: "" }];

@@ -152,6 +152,7 @@ export class Matcher {
     const comparison = new Comparison(this.machine, this.values, self, overlooked, explained);
     const before = comparison.told(told.pre, state, state, "before");
     const kept = told.further ? keptIn(this.model, state) : [];
+    const isForEver = ({ message }: Envelope) => this.model.networks[message.network]?.discipline === "set";
     const isNews = (envelope: Envelope) => !kept.some((other) => isSameEnvelope(other, envelope));
     const byzantine = byzantineIn(this.model, state);
     const sent = told.sent?.filter(({ to }) => !byzantine.has(this.member(to))).map((view) => this.views.pattern(view));
@@ -195,7 +196,7 @@ export class Matcher {
       ...before,
       ...comparison.told(told.set, state, target, "after"),
       ...comparison.unchanged(told.unchanged, state, target),
-      ...compareSent(sent, steps, explained ? show : undefined, kept, told.further?.isCut),
+      ...compareSent(sent, steps, explained ? show : undefined, kept, isForEver, told.further?.isCut),
     ];
     const agreeing = (some: readonly Explanation[]) =>
       some.filter((way) => {
