@@ -74,6 +74,8 @@ interface Choice {
   readonly only: readonly string[];
   /** Also the properties that the configuration's `checks` leave out. */
   readonly every?: boolean;
+  /** The only one of them that will be evaluated. */
+  readonly judged?: string;
   /** All violations are looked for, not only those that are expected. */
   readonly continue?: boolean;
   /** Whether the caller can go through a family; otherwise naming one is a mistake. */
@@ -208,12 +210,14 @@ function selectFamily(meant: Meant): Phase<Job | Family> {
 function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
   const { path, program, unit, configuration, isStandard, choice } = meant;
   const settings = [...configuration.settings, ...settingsOfMember(member)];
-  const { value: model, diagnostics } = lower(program, unit, override(settings, choice.settings), choice);
+  const wanted = wantedOf(configuration, choice);
+  const judged = choice.judged === undefined ? wanted : [choice.judged];
+  const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || named(name, judged) };
+  const { value: model, diagnostics } = lower(program, unit, override(settings, choice.settings), options);
   if (!model)
     return { diagnostics: blame(diagnostics, choice.settings, () => lower(program, unit, settings).diagnostics) };
   const unknown = choice.only.flatMap((name) => unknownProperty(name, model));
   if (unknown.length > 0) return { diagnostics: unknown };
-  const wanted = wantedOf(configuration, choice);
   const isAsWritten = choice.settings.length === 0;
   const job = {
     path,

@@ -10,6 +10,7 @@
  * - `environment`: faults, time and rounds as hidden variables and ordinary actions;
  * - `code`: statements, and the actions that they are the bodies of;
  * - `properties`: what is claimed of states, steps and behaviours, refinement, fairness, scenarios;
+ * - `histories`: objects, and linearizability as ghosts;
  * - `analysis`: what is found out about a finished model: which orders count, who may stand for whom, what has to be seen.
  */
 
@@ -21,6 +22,8 @@ export { mostComparedRows, nameOfLoop, type OrderProof, proofOfLoop, proofOfRoun
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
 export { isOfSystem } from "./environment/timelock.ts";
+export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instance.ts";
+export { isAboutHistory } from "./histories/unread.ts";
 export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { canFail } from "./model/failing.ts";

@@ -1,7 +1,8 @@
 /**
  * From a unit of a program and settings to the typed model: declare all names, then give every expression its type and
- * every piece of code its action. The passes are listed in `lower`, in the order in which they depend on each other.
+ * every piece of code its action. The passes are listed in `lowerUnit`, in the order in which they depend on each other.
  */
+
 import { closest, type Diagnostic, type Phase, spanText } from "../source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
@@ -16,6 +17,8 @@ import { refuseNamesOfEnvironment } from "./environment/step-names.ts";
 import { elaborateDefine } from "./expressions/defines.ts";
 import { condition } from "./expressions/expected.ts";
 import { lowerExpression } from "./expressions/expressions.ts";
+import { declareHistories } from "./histories/declare-histories.ts";
+import { unreadHistories } from "./histories/unread.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
 import { Context } from "./names/context.ts";
 import { propertyScope } from "./names/scope.ts";
@@ -30,16 +33,28 @@ import { type Claims, citations } from "./properties/properties.ts";
 import { lowerRun } from "./properties/scenarios.ts";
 import { Collection } from "./properties/temporal.ts";
 
-/**
- * The typed model of `unit` under `settings`. With any diagnostic there is no value: a model is whole or not at all.
- * `largeSets`: sets of any size are fine, because nothing will pack the states (the interpreter does not).
- * `given`: the model is what another one refines, and these are that one's types.
- */
-export function lower(
+interface Options {
+  /** Sets of any size are fine, because nothing will pack the states (the interpreter does not). */
+  readonly largeSets?: boolean;
+  /** The model is what another one refines, and these are that one's types. */
+  readonly given?: Given;
+  /** Whether a property will be looked at. In the others, `linearizable` may have lost its monitor, and be false. */
+  readonly looksAt?: (property: string) => boolean;
+}
+
+/** The typed model of `unit` under `settings`. With any diagnostic there is no value: a model is whole or not at all. */
+export function lower(program: Program, unit: Unit, settings: readonly Setting[], options: Options = {}): Phase<Model> {
+  const whole = lowerUnit(program, unit, settings, options, []);
+  const unread = whole.value ? unreadHistories(whole.value, options.looksAt ?? (() => true)) : [];
+  return unread.length === 0 ? whole : lowerUnit(program, unit, settings, options, unread);
+}
+
+function lowerUnit(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { largeSets = false, given }: { readonly largeSets?: boolean; readonly given?: Given } = {},
+  { largeSets = false, given }: Options,
+  unmonitored: readonly string[],
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets);
   const mayChange = adjustable(context, unit.declarations);
@@ -52,8 +67,13 @@ export function lower(
   }
   checkAssumptions(context, unit, declared.names);
   const environment = declareEnvironment(context, declared, chosen, declared.variables.length);
-  const order = initializers(context, unit.kind === "theory", declared, environment.hidden);
-  const variables = [...declared.variables.map(({ variable }) => variable), ...environment.hidden];
+  const firstId = declared.variables.length + environment.hidden.length;
+  const hidden = [
+    ...environment.hidden,
+    ...declareHistories(context, program, unit, declared.names, firstId, unmonitored),
+  ];
+  const order = initializers(context, unit.kind === "theory", declared, hidden);
+  const variables = [...declared.variables.map(({ variable }) => variable), ...hidden];
   const actions = lowerActions(context, unit, declared, environment, order);
   const claims: Claims = { properties: [], temporal: new Collection(context), fairness: [], unchecked: [] };
   const exceptions: Exception[] = [];
@@ -92,6 +112,7 @@ export function lower(
     unchecked: claims.unchecked,
     exceptions,
     removed: removals(variant?.passages ?? []),
+    histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
     runs: given ? [] : lowerRuns(context, program, unit, declared, settings),
   };
   elaborateUnused(context, declared);

@@ -107,7 +107,6 @@ function mentionedBy(actions: readonly Action[]) {
     looksFurther ||= rounds !== undefined;
     eachRead([conditions, guard, bound, parameters, body], reader);
     eachStatement(body, (statement) => {
-      if (statement.kind === "invoke" || statement.kind === "respond") looksFurther = true;
       if (statement.kind === "send" && statement.from.kind !== "self") looksFurther = true;
       if (statement.kind !== "assign") return;
       const { root, path } = statement.place;

@@ -27,6 +27,7 @@ const formerWords: Readonly<Record<string, Former>> = {
     place: /^a declaration$|`\)`/,
     hint: "settings stand in a check: `check NAME { partition.total = 1 } expect …`",
   },
+  at: { place: /^a declaration$/, hint: "leave out `at most`: a history needs no limit, and `bound` limits an action" },
   bounded: { place: /`holds`/, hint: "write `holds`: the verdict says what the bounds have cut" },
   // Read as a name that is assigned: what is noticed is the one behind it.
   var: {

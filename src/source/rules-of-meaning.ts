@@ -190,10 +190,15 @@ export const rulesOfMeaning = {
     explanation:
       "A behaviour may pause: a step that changes nothing can be put in anywhere, and no property may notice. So `taken` is said where such a step makes no difference.\n\n    ◇ (taken(commit) ∧ ready)      // once, such a step is taken\n    □ (taken(commit) → ready)      // whenever it is taken\n    waiting until taken(commit)",
   },
+  object: {
+    title: "An object is no sequential specification that can be run",
+    explanation:
+      "An `object` says what clients believe they use. Each operation has one outcome, which depends on the object's fields and on its arguments only; `require` says that it can't be done now. In a model, its ranges and capacities have to be small.\n\n    history ops: Queue by Client with { Capacity = 2 }",
+  },
   temporal: {
     title: "A formula about behaviours stands where one about states should",
     explanation:
-      "`□`, `◇`, `⇝`, `until`, `taken` and what histories satisfy speak about whole behaviours: write them in a `property`, or in an `axiom` of a theory. An invariant is a formula about one state and needs no `□`.",
+      "`□`, `◇`, `⇝`, `until` and `taken` speak about whole behaviours: write them in a `property`, or in an `axiom` of a theory. An invariant is a formula about one state and needs no `□`.",
   },
   "temporal-size": {
     title: "A formula about behaviours would have to be repeated too often",

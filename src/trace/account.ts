@@ -2,6 +2,7 @@
  * Everything there is to say about one finding, as data: the story of its trace, why the property fails, what blocks each
  * action of a deadlock, the expression of a model error with its values. Reports only lay it out.
  */
+
 import type { Machine } from "../interpreter/index.ts";
 import type { Citation, Property, TemporalProperty } from "../ir/index.ts";
 import { type Span, spanText, unreachable } from "../source/index.ts";
@@ -10,6 +11,7 @@ import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behavio
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { explain, type Reason } from "./explain.ts";
+import { type Unexplained, unexplainedIn, withoutMonitor } from "./histories/unexplained.ts";
 import { type ImageAccount, imageOf } from "./image.ts";
 import { failedRow, type Row, type Story, tell } from "./story.ts";
 import { oneLine } from "./text/expressions.ts";
@@ -28,6 +30,8 @@ export interface Account {
   readonly steps?: number;
   readonly story?: Story;
   readonly reason?: Reason;
+  /** Why a history that the property is about is not linearizable. */
+  readonly unexplained?: Unexplained;
   /** How the step looks to the model that is refined. */
   readonly image?: ImageAccount;
   /** What the model that is refined would have to do. */
@@ -59,6 +63,7 @@ export function account(finding: Finding, machine: Machine): Account {
       return {
         ...about(finding.property, "violated"),
         ...told(finding.trace, machine),
+        unexplained: unexplainedIn(finding.property, finding.trace, machine),
         ...(finding.property.kind === "refinement"
           ? { image: imageOf(finding.property, finding.trace, machine) }
           : {
@@ -87,6 +92,7 @@ export function account(finding: Finding, machine: Machine): Account {
         ...about(finding.property, finding.property.kind === "possible" ? "is so in this behaviour" : "violated"),
         ...(finding.property.kind === "possible" ? { isGood: true } : {}),
         ...told(finding.trace, machine),
+        unexplained: unexplainedIn(finding.property, finding.trace, machine),
         ...(finding.trace.loop === undefined
           ? { unreached: formulaText(finding.property), isBeginning: finding.property.kind !== "invariant" }
           : { lasso: onLoop(finding.trace, machine) }),
@@ -112,7 +118,8 @@ export function account(finding: Finding, machine: Machine): Account {
         }),
       };
     case "error": {
-      const { failure, trace } = finding;
+      const { trace } = finding;
+      const failure = withoutMonitor(finding.failure, machine.model);
       const story = trace && tell(trace, machine);
       const extra: readonly Row[] =
         trace && finding.label ? [failedRow(trace.steps.length + 1, finding.label, lastState(trace), machine)] : [];
@@ -170,15 +177,17 @@ const mostValues = 6;
 function changing(trace: Trace, start: number, machine: Machine): readonly string[] {
   const show = shower(machine);
   const states = trace.steps.slice(start).map(({ target }) => target);
-  return trace.model.variables.flatMap((variable) =>
-    (variable.process?.members ?? [undefined]).flatMap((owner) => {
-      const shown = [...new Set(states.map((state) => show(state.get(variable, owner), variable.type)))];
-      if (shown.length < 2) return [];
-      const name = owner === undefined ? variable.name : `${owner}.${variable.name}`;
-      const values = shown.slice(0, mostValues).join(", ");
-      return [`${name}: ${values}${shown.length > mostValues ? ", …" : ""}`];
-    }),
-  );
+  return trace.model.variables
+    .filter(({ role }) => role !== "monitor")
+    .flatMap((variable) =>
+      (variable.process?.members ?? [undefined]).flatMap((owner) => {
+        const shown = [...new Set(states.map((state) => show(state.get(variable, owner), variable.type)))];
+        if (shown.length < 2) return [];
+        const name = owner === undefined ? variable.name : `${owner}.${variable.name}`;
+        const values = shown.slice(0, mostValues).join(", ");
+        return [`${name}: ${values}${shown.length > mostValues ? ", …" : ""}`];
+      }),
+    );
 }
 
 function about(property: Property | TemporalProperty, what: string): Pick<Account, "title" | "span" | "cites"> {

@@ -99,6 +99,7 @@ class Survey {
     };
     switch (statement.kind) {
       case "assign":
+        return statement.place.root.variable.role === "monitor" ? [] : of(statement.value);
       case "let":
         return of(statement.value);
       case "if":
@@ -124,8 +125,6 @@ class Survey {
         this.#follow(statement.procedure);
         return of(...statement.arguments);
       case "leave":
-      case "invoke":
-      case "respond":
         return [];
       default:
         return unreachable(statement);

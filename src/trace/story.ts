@@ -2,17 +2,20 @@
  * A trace as rows for people: who, what, what changed, which messages; and states as lists of values. The layout on a
  * terminal or in a page is report's business.
  */
+
 import {
   type Envelope,
   ImmutableSet,
   type Label,
   type Machine,
+  type MapValue,
   type State,
   type Step,
   type Value,
 } from "../interpreter/index.ts";
 import type { Variable } from "../ir/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
+import { eventsOf } from "./histories/events.ts";
 import { isVariant, stateChanges, timerText } from "./text/changes.ts";
 import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
 import { shower } from "./text/show.ts";
@@ -24,6 +27,8 @@ export interface Row {
   readonly action: string;
   readonly changes: readonly string[];
   readonly messages: readonly Dispatch[];
+  /** What clients ask for and are told in it. */
+  readonly history?: readonly string[];
   /** The state after the step. */
   readonly state: Snapshot;
 }
@@ -56,6 +61,7 @@ export function tell(trace: Trace, machine: Machine): Story {
       state: snapshot(trace.initial, machine),
     });
   }
+  const events = eventsOf(trace, machine);
   trace.steps.forEach((step, index) => {
     const before = stateAt(trace, index);
     rows.push({
@@ -64,6 +70,7 @@ export function tell(trace: Trace, machine: Machine): Story {
       action: actionText(step.label, show),
       changes: stateChanges(trace.model, before, step.target, step.label.self, show),
       messages: dispatches(step.label, step.sent, show),
+      history: events.filter((event) => event.step === index + 1).map(({ text }) => text),
       state: snapshot(step.target, machine),
     });
   });
@@ -122,7 +129,10 @@ function valueText(variable: Variable, value: Value, machine: Machine): string |
   switch (variable.role) {
     case "budget":
     case "over":
+    case "monitor":
       return undefined;
+    case "pending":
+      return waiting(value, machine);
     case "up":
       return value === true ? undefined : "down";
     case "paused":
@@ -138,6 +148,16 @@ function valueText(variable: Variable, value: Value, machine: Machine): string |
     default:
       return `${variable.name} = ${shower(machine)(value, variable.type)}`;
   }
+}
+
+/** Of a process, or of all clients where they are none. */
+function waiting(pending: Value, machine: Machine): string | undefined {
+  if (typeof pending === "boolean") return pending ? "waits for an answer" : undefined;
+  const clients = (pending as MapValue).entries
+    .filter((isOpen) => isOpen)
+    .keySeq()
+    .toSet();
+  return clients.isEmpty() ? undefined : `not answered: ${machine.show(clients)}`;
 }
 
 /** Messages in flight; the receivers of the same message share an arrow. */

@@ -7,7 +7,7 @@ import { parse, type Unit } from "../../src/syntax/index.ts";
 import { root, textUnitOf, unitOf } from "../models/model.ts";
 import { createFakeHost } from "./fake-host.ts";
 
-const folders = ["models", "models/known-bugs", "spec"];
+const folders = ["models", "models/known-bugs", "spec", "spec/objects"];
 const files = new Map(
   folders.flatMap((folder) =>
     readdirSync(join(root, folder))

@@ -364,10 +364,11 @@ const others: readonly string[] = [
   ),
   // A history.
   `model M object Register { state value: 0..1 = 0 op write(v: 0..1) { value := v } op read(): 0..1 { return value } }
-    history ops: Register by C at most 2 state r: 0..1 = 0
+    history ops: Register by C state r: 0..1 = 0 invariant One: linearizable(ops)
     process C as c[1..2] { shared busy: Bool = False
       action write(v in 0..1) when idle(ops, self) { invoke ops.write(v) r := v busy := True }
-      action finish when not idle(ops, self) and busy { respond ops busy := False } } terminal when True`,
+      action finish when not idle(ops, self) and busy { respond ops busy := False }
+      action read when idle(ops, self) { invoke ops.read() respond ops with r } } terminal when True`,
   // Arguments that say nothing of what they could hold.
   `model M type R = { a: 0..1 } type O = Option<{ a: 0..1 }> type S = Seq<{ a: 0..1 }, 2> state n: 0..2 = 0
     define d(c: O) = match c { None: True, Some(x): x.a = 0 }

@@ -183,5 +183,5 @@ function operation(hand: Hand, scope: Scope): Lines | undefined {
   if (!history || history.by !== scope.self || scope.mode !== "code") return undefined;
   const invoke = dice.one(["read()", `write(${stored(hand, 0, 1, scope, 1)})`]);
   if (dice.chance(50)) return braced(`if idle(${history.name}, self)`, [`invoke ${history.name}.${invoke}`]);
-  return braced(`if not idle(${history.name}, self)`, [`respond ${history.name}${dice.chance(50) ? " with 0" : ""}`]);
+  return braced(`if not idle(${history.name}, self)`, [`respond ${history.name} with ${dice.chance(50) ? 0 : 1}`]);
 }

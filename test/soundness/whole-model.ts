@@ -79,14 +79,14 @@ function writeModel(dice: Dice): string {
 function declareHistory({ dice, world }: Hand): string[] {
   const by = dice.one(world.kinds);
   world.history = { name: world.fresh("ops"), by };
-  const most = dice.between(1, 3);
   return [
     "object Cell {",
     "  state cell: 0..1 = 0",
     "  op read(): 0..1 { return cell }",
     "  op write(to_: 0..1) { cell := to_ }",
     "}",
-    `history ${world.history.name}: Cell by ${by.members.name} at most ${most}`,
+    `history ${world.history.name}: Cell by ${by.members.name}`,
+    ...(dice.chance(70) ? [`invariant ${world.fresh("Linear")}: linearizable(${world.history.name})`] : []),
   ];
 }
 

@@ -304,7 +304,7 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
     doc,
     span,
   }),
-  fc.record({ kind: kind("history"), name, object: name, by: name, atMost: optional(expression), doc, span }),
+  fc.record({ kind: kind("history"), name, object: name, by: name, settings: optional(settings), doc, span }),
   fc.record({
     kind: kind("check"),
     name,

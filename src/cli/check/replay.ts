@@ -51,6 +51,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     all: false,
     only: [],
     every: true,
+    judged: origin.property,
     settings: settings.value,
     model: origin.model,
   });

@@ -37,7 +37,9 @@ export async function traceTheories(
   context: CommandContext,
 ): Promise<Phase<readonly TracedTheory[]>> {
   const theories = paths.flatMap((path) =>
-    (library.open(path)?.units ?? []).flatMap((unit) => (unit.kind === "theory" ? [{ path, unit }] : [])),
+    (library.open(path)?.units ?? []).flatMap((unit) =>
+      unit.kind === "theory" && !isOnlyObject(unit) ? [{ path, unit }] : [],
+    ),
   );
   const expanded = expandPaths(context.host, folders);
   const diagnostics: Diagnostic[] = [...expanded.diagnostics];
@@ -103,3 +105,7 @@ function traced({ path, unit }: Theory, claims: ReadonlyMap<PropertyDeclaration,
 }
 
 const lineOf = ({ source, start }: Span): number => positionAt(source, start).line;
+
+/** It has nothing for a model to satisfy. */
+const isOnlyObject = ({ declarations }: Unit): boolean =>
+  declarations.some(({ kind }) => kind === "object") && declarations.every(({ kind }) => kind !== "property");

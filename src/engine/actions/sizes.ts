@@ -67,10 +67,7 @@ function sizeOfStatement(statement: Stmt): number {
       return all([statement.condition]);
     case "call":
       return all(statement.arguments) + sizeOfStatements(statement.procedure.body);
-    case "invoke":
-      return 10;
     case "leave":
-    case "respond":
       return 2;
   }
 }

@@ -8,8 +8,8 @@ import { evaluate, holds } from "../code/evaluate.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";
 import { touch } from "../code/touched.ts";
-import { cellOf, constant, fromLocal, hold, keep, scalar, stored } from "../code/values.ts";
-import { placeOf, variableAt, writePath } from "../expressions/access.ts";
+import { cellOf, fromLocal, hold, keep, stored } from "../code/values.ts";
+import { variableAt, writePath } from "../expressions/access.ts";
 import { bindArm, selectArm } from "../expressions/branching.ts";
 import { eachAssignment } from "../expressions/comprehensions.ts";
 import { asParameter, convertInto } from "../values/conversion.ts";
@@ -75,10 +75,6 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
     }
     case "leave":
       return jump(flow.leave);
-    case "invoke":
-      return invoke(statement, scope, flow);
-    case "respond":
-      return assign(statement.pending, constant({ kind: "bool" }, 0), scope);
     default:
       return unreachable(statement);
   }
@@ -185,32 +181,4 @@ function seePick(statement: Extract<Stmt, { kind: "pick" }>, ways: number, { uni
   const several = see(unit, ({ picks }) => picks.get(statement)?.several);
   const reached = see(unit, ({ picks }) => picks.get(statement)?.reached);
   return reached.length === 0 ? [] : [reached, when(i32.gtS(local.get(ways), i32.const(1)), several)];
-}
-
-function invoke(statement: Extract<Stmt, { kind: "invoke" }>, scope: Scope, flow: Flow): Code {
-  const { count, most, pending } = statement;
-  const start = assign(pending, constant({ kind: "bool" }, 1), scope);
-  if (!count) return start;
-  const found = valueAt(count, scope);
-  const over = most === undefined ? [] : jumpIf(i32.geS(cellOf(found.value), i32.const(most)), flow.cut);
-  // Below `most`, or without one within what the count's type has room for.
-  const more = scalar({ kind: "int", low: 0, high: 2 ** 31 - 1 }, i32.add(cellOf(found.value), i32.const(1)));
-  return [found.before, over, assign(count, more, scope), start];
-}
-
-/** The value at a place, held. */
-function valueAt(place: Place, scope: Scope): { readonly before: Code; readonly value: Value } {
-  const { routine } = scope;
-  const owner = place.root.owner && hold(routine, evaluate(place.root.owner, scope));
-  const { before, at } = variableAt(place.root.variable, owner?.value, scope);
-  const whole: Extract<Value, { form: "stored" }> = {
-    form: "stored",
-    type: place.root.variable.type,
-    before: [],
-    at,
-    changes: true,
-  };
-  const found = placeOf(whole, place.path, scope);
-  const held = hold(routine, scalar(found.type, i32.load(found.at.base, found.at.offset)));
-  return { before: [owner?.before ?? [], before, found.before, held.before], value: held.value };
 }

@@ -10,7 +10,7 @@ import { assignments, bind } from "../expressions/bind.ts";
 import { store } from "../expressions/checked.ts";
 import { contributions } from "../expressions/contributions.ts";
 import { matchArm } from "../expressions/match.ts";
-import { change, follow } from "../expressions/paths.ts";
+import { change } from "../expressions/paths.ts";
 import { evaluate, holds, type Scope } from "../expressions/scope.ts";
 import { ModelFailure } from "../states/failure.ts";
 import { send } from "../states/network.ts";
@@ -67,11 +67,6 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
     }
     case "leave":
       return "leave";
-    case "invoke":
-      return invoke(statement, scope, branch);
-    case "respond":
-      assign(statement.pending, false, scope, branch);
-      return "next";
     default:
       return unreachable(statement);
   }
@@ -86,12 +81,6 @@ function assign({ root, path }: Place, value: Value, scope: Scope, branch: Branc
   const owner = root.owner && (evaluate(root.owner, scope) as string);
   const slot = scope.universe.slot(root.variable, owner);
   branch.slots[slot] = path.length === 0 ? value : change(branch.slots[slot]!, path, value, scope);
-}
-
-/** The value at a place. */
-function valueAt({ root, path }: Place, scope: Scope): Value {
-  const owner = root.owner && (evaluate(root.owner, scope) as string);
-  return follow(scope.view.slots[scope.universe.slot(root.variable, owner)]!, path, scope);
 }
 
 function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch: Branch): Flow {
@@ -144,15 +133,4 @@ function sendAll(statement: Extract<Stmt, { kind: "send" }>, scope: Scope, branc
     typeof to === "string" ? [to] : scope.universe.order.items(to as ImmutableSet<Value>)
   ) as readonly string[];
   return send(scope.universe, branch, message, from, receivers, List(fields), statement.span);
-}
-
-function invoke(statement: Extract<Stmt, { kind: "invoke" }>, scope: Scope, branch: Branch): Flow {
-  const { count, most } = statement;
-  if (count) {
-    const invoked = valueAt(count, scope) as number;
-    if (most !== undefined && invoked >= most) return "cut";
-    assign(count, invoked + 1, scope, branch);
-  }
-  assign(statement.pending, true, scope, branch);
-  return "next";
 }

@@ -81,7 +81,7 @@ export interface Expansion {
   readonly failures: readonly { readonly label: Label; readonly failure: Failure }[];
   /** The steps that were not taken because a bound cut them, as far as they had come. */
   readonly cuts: readonly Label[];
-  /** How many branches a bound, a capacity with `overflow bound`, or a history's maximum has cut. */
+  /** How many branches a bound or a capacity with `overflow bound` has cut. */
   readonly cut: number;
   /** Nothing that counts against a deadlock is enabled or cut (see semantics.md, Deadlock and time). */
   readonly deadlocked: boolean;

@@ -7,8 +7,10 @@
  * language. So those three are looked for, in everything that initial states and steps are made of and in the properties
  * that are looked at. Then renaming turns behaviours into behaviours, and a property is as true of a state as of its images.
  */
+
 import type { Span } from "../../source/index.ts";
 import type { Action, Expr, Model, Property } from "../model/model.ts";
+import { type ModelNode, nodesOf } from "../model/nodes.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Loop } from "./independence.ts";
 import { type NamedOrder, namedOrderOf } from "./row-order.ts";
@@ -114,7 +116,7 @@ const rowsIn = (node: object, model: Model): NamedOrder | undefined =>
   isLoop(node) || isAction(node) ? namedOrderOf(node, model) : undefined;
 
 /** Whether these are among the members that a loop or a round goes through in an order that only names give. */
-function goesThrough(node: Node, members: readonly string[]): boolean {
+function goesThrough(node: ModelNode, members: readonly string[]): boolean {
   if (!isAction(node)) return bindsUnordered(node, members);
   return (node.rounds ?? []).some(({ process }) => process.members.some((one) => members.includes(one)));
 }
@@ -141,7 +143,7 @@ export function asymmetryOf(
 }
 
 /** Whether a sequence or a loop goes through something in an order that only names give. */
-function bindsUnordered(node: Node, members: readonly string[]): boolean {
+function bindsUnordered(node: ModelNode, members: readonly string[]): boolean {
   const { binders } = node as unknown as Extract<Expr, { kind: "sequenceOf" }>;
   return binders.some(
     ({ domain, local }) =>
@@ -151,20 +153,4 @@ function bindsUnordered(node: Node, members: readonly string[]): boolean {
           Array.isArray(type.members) && (type.members as readonly string[]).some((one) => members.includes(one)),
       ),
   );
-}
-
-type Node = Readonly<Record<string, unknown>>;
-
-/** Every object that hangs together with `start`, each once, whatever its shape: what is new in the model is not forgotten. */
-function* nodesOf(start: unknown): Generator<Node> {
-  const seen = new Set<object>();
-  const waiting: unknown[] = [start];
-  while (waiting.length > 0) {
-    const value = waiting.pop();
-    if (typeof value !== "object" || value === null || seen.has(value)) continue;
-    seen.add(value);
-    if (!Array.isArray(value)) yield value as Node;
-    const keys = Object.keys(value);
-    for (let at = keys.length - 1; at >= 0; at--) if (keys[at] !== "span") waiting.push((value as Node)[keys[at]!]);
-  }
 }

@@ -1,11 +1,11 @@
-/** Statements that change a place: assignment, insert/remove/append, timers, and operations of a history. */
+/** Statements that change a place: assignment, insert/remove/append, and timers. */
 import { type Span, spanText } from "../../source/index.ts";
 import type { Expression, Statement } from "../../syntax/tree.ts";
 import { stepInto } from "../expressions/access.ts";
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { interval } from "../expressions/operators.ts";
 import { literalOf } from "../model/builders.ts";
-import type { Builtin, Expr, PathStep, Place, Stmt, Variable } from "../model/model.ts";
+import type { Builtin, Expr, PathStep, Place, Stmt } from "../model/model.ts";
 import { includes, join } from "../model/relations.ts";
 import { integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -227,79 +227,4 @@ export function resetTimer(
       span: node.span,
     },
   ];
-}
-
-/** `invoke ops.write(x) by c` and `respond ops with v by c`: a client has at most one operation at a time. */
-export function operation(
-  context: Context,
-  scope: Scope,
-  node: Extract<Statement, { kind: "invoke" | "respond" }>,
-): Stmt[] {
-  const { span } = node;
-  const entry = scope.names.histories.get(node.history.text);
-  if (!entry?.pending || !entry.by) {
-    if (!entry) context.report("unknown-name", node.history.span, `there is no history \`${node.history.text}\``);
-    return [];
-  }
-  const by: Type = { kind: "process", kinds: [entry.by] };
-  const own: Expr | undefined = scope.self && { kind: "self", type: { kind: "process", kinds: [scope.self] }, span };
-  const client = node.by ? typed(context, scope, node.by, by, "the client") : own;
-  if (!client || (!node.by && scope.self !== entry.by)) {
-    context.report("type-mismatch", span, `operations of \`${node.history.text}\` belong to ${entry.by.name}`, {
-      hint: "say whose operation it is: `by c`",
-    });
-    return [];
-  }
-  const at = (variable: Variable, owner: Expr | undefined): Place => ({
-    root: { variable, owner },
-    path: [],
-    type: variable.type,
-    span,
-  });
-  const pending = at(entry.pending, client);
-  const isPending: Expr = { kind: "read", variable: entry.pending, owner: client, type: entry.pending.type, span };
-  if (node.kind === "respond") {
-    if (node.value) expression(context, scope, node.value);
-    const why = `nothing to respond to: no operation of \`${node.history.text}\` is pending`;
-    return [
-      { kind: "assert", condition: isPending, why, span },
-      { kind: "respond", pending, history: node.history.text, span },
-    ];
-  }
-  checkOperation(context, scope, node, entry.object);
-  const count = entry.count && at(entry.count.variable, undefined);
-  const why = `one operation at a time: an operation of \`${node.history.text}\` is pending already`;
-  return [
-    { kind: "assert", condition: { kind: "not", operand: isPending, type: isPending.type, span }, why, span },
-    { kind: "invoke", pending, count, most: entry.count?.most, history: node.history.text, span },
-  ];
-}
-
-function checkOperation(
-  context: Context,
-  scope: Scope,
-  node: Extract<Statement, { kind: "invoke" }>,
-  object:
-    | {
-        readonly operations: readonly {
-          readonly name: { readonly text: string };
-          readonly parameters: readonly unknown[];
-        }[];
-      }
-    | undefined,
-): void {
-  const operations = object?.operations ?? [];
-  const found = operations.find((candidate) => candidate.name.text === node.operation.text);
-  for (const argument of node.arguments) expression(context, scope, argument);
-  if (!found) {
-    context.report("unknown-name", node.operation.span, `the object has no operation \`${node.operation.text}\``, {
-      expected: operations.map((one) => one.name.text).join(", "),
-    });
-  } else if (found.parameters.length !== node.arguments.length) {
-    context.report(
-      "argument-count",
-      node.span,
-      `\`${node.operation.text}\` takes ${found.parameters.length} arguments, not ${node.arguments.length}`,
-    );
-  }
 }

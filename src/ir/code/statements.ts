@@ -2,13 +2,15 @@
  * Statements: the code of actions, handlers, steps and procedures. A block becomes a list of typed statements; names that
  * `let` and a `pick` without a body introduce stay in scope to its end.
  */
+
 import { unreachable } from "../../source/index.ts";
 import type { Block, Statement } from "../../syntax/tree.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { argument } from "../expressions/defines.ts";
-import { coerce, condition, expression, mismatch, typed } from "../expressions/expected.ts";
+import { coerce, condition, expression, typed } from "../expressions/expected.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
 import { lowerMatch } from "../expressions/patterns.ts";
+import { assignment } from "../model/builders.ts";
 import type { Expr, Message, Stmt, Variable } from "../model/model.ts";
 import { compatible, includes } from "../model/relations.ts";
 import { hasInterchangeable } from "../model/type-facts.ts";
@@ -16,15 +18,16 @@ import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
-import { assign, changeCollection, operation, resetTimer } from "./assignments.ts";
+import { assign, changeCollection, resetTimer } from "./assignments.ts";
+import { operation } from "./operations.ts";
 import { elaborateProcedure } from "./procedures.ts";
 
 /** What a piece of code may do besides computing. */
 export interface CodeKind {
   /** The control of the task whose step this is: `goto` names one of its steps. */
   readonly control?: Variable;
-  /** `return` has a value: in an object's operation. */
-  readonly result?: Type;
+  /** Where `return` puts its value: in an object's operation. */
+  readonly result?: Variable;
   /** Called with every message that is sent, to see that somebody receives it. */
   readonly sends?: (message: Message) => void;
 }
@@ -281,15 +284,18 @@ export function moveControl(control: Variable, caseIndex: number, scope: Scope, 
 }
 
 function leave(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "return" }>): Stmt[] {
-  if (node.value) {
-    if (code.result) {
-      const value = expression(context, scope, node.value, code.result);
-      if (!compatible(code.result, value.type)) mismatch(context, value, code.result, "what is returned");
-    } else {
-      context.report("return-value", node.span, "nothing can be returned here", {
-        hint: "a `define` has a value; procedures have effects",
-      });
-    }
+  const { result } = code;
+  if (node.value && result) {
+    const value = expression(context, scope, node.value, result.type);
+    const stored = coerce(context, value, result.type, "what is returned", includes(result.type, value.type));
+    return [assignment(result, undefined, stored, node.span), { kind: "leave", span: node.span }];
+  }
+  if (result) {
+    context.report("return-value", node.span, "this operation has a result", { expected: "`return …`" });
+  } else if (node.value) {
+    context.report("return-value", node.span, "nothing can be returned here", {
+      hint: "a `define` has a value; procedures have effects",
+    });
   } else if (code.control) {
     context.report("return-value", node.span, "a step of a task ends with `goto` or at its end, not with `return`");
   }

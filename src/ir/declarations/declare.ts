@@ -71,15 +71,6 @@ export function declare(
   for (const node of unit.declarations) {
     if (node.kind === "field") field(node, undefined);
     if (isCode(node)) code.push({ node });
-    if (node.kind === "history") {
-      names.histories.set(node.name.text, {
-        node,
-        object: unit.declarations.find(
-          (other) => other.kind === "object" && other.name.text === node.object.text,
-        ) as never,
-        by: names.kinds.get(node.by.text),
-      });
-    }
   }
   for (const { node, kind } of processes) {
     for (const inner of node.body) {

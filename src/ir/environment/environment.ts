@@ -102,7 +102,6 @@ export function declareEnvironment(
   }
   declareRounds(names, add, value);
   declareControls(declared, add);
-  declareHistories(context, names, add, value);
   return { plans, faults: plans.map(describe), hidden };
 }
 
@@ -290,24 +289,5 @@ function declareControls(declared: Declared, add: Add): void {
     variable.sharedTask = node.shared;
     const { controls } = declared.names.hidden;
     controls.set(kind, [...(controls.get(kind) ?? []), variable]);
-  }
-}
-
-function declareHistories(context: Context, names: Names, add: Add, value: ValueOf): void {
-  for (const entry of names.histories.values()) {
-    const { node } = entry;
-    if (!entry.by) context.report("unknown-name", node.by.span, `there is no process \`${node.by.text}\``);
-    if (!entry.object) context.report("unknown-name", node.object.span, `there is no object \`${node.object.text}\``);
-    if (!entry.by) continue;
-    entry.pending = add(node.name.text, bool, "pending", value(false, node.span), node.span, entry.by);
-    if (!node.atMost) continue;
-    const most = evaluateConstant(node.atMost, names);
-    if (typeof most !== "number")
-      context.report("constant-expected", node.atMost.span, "the number of operations must be a constant integer");
-    else
-      entry.count = {
-        variable: add(`${node.name.text}.operations`, integer(0, most), "operations", value(0, node.span), node.span),
-        most,
-      };
   }
 }

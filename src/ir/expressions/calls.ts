@@ -1,12 +1,15 @@
 /** Calls: constructors with arguments, defines, and the built-in functions. */
+
 import { closest, habitHint, type Span } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
+import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Builtin, Expr } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import { isOrderedType, sizeOf } from "../model/type-facts.ts";
 import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import type { HistoryEntry } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { actionReference } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
@@ -219,38 +222,48 @@ function about(answer: (context: Context, scope: Scope, process: Expr, span: Spa
   };
 }
 
-const historyPredicate: BuiltIn = (context, scope, node) => {
-  const [only] = node.arguments;
-  if (!scope.temporal)
-    context.report("temporal", node.span, "what a history satisfies is no state formula", {
-      hint: "write it in an `invariant` of its own or in a `property`",
-    });
-  if (scope.usage) scope.usage.temporal = true;
-  if (only?.kind !== "name" || !scope.names.histories.has(only.name)) {
-    context.report("unknown-name", only?.span ?? node.span, "this is no history", {
-      expected: [...scope.names.histories.keys()].join(", ") || "a declared `history`",
-    });
-  }
-  return { kind: "temporal", operator: "history", operands: [], type: bool, span: node.span };
+/** The history that a call names first; undefined after a mistake, here or in its declaration. */
+function historyIn(context: Context, { names }: Scope, node: Call): HistoryEntry | undefined {
+  const [first = node] = node.arguments;
+  if (first.kind === "name" && names.histories.has(first.name)) return names.histories.get(first.name);
+  context.report("unknown-name", first.span, "this is no history", {
+    expected: [...names.histories.keys()].join(", ") || "a declared `history`",
+  });
+  return undefined;
+}
+
+/** Some way explains it. Without its monitor it is false, so that nothing can hold by an oversight. */
+const linearizable: BuiltIn = (context, scope, node) => {
+  const { span } = node;
+  if (node.arguments.length !== 1) return wrongCount(context, node, "a history");
+  const entry = historyIn(context, scope, node);
+  if (!entry) return context.poison(span);
+  if (!scope.ghosts)
+    context.report("ghost-read", span, "only properties and ghosts know whether a history is linearizable");
+  if (scope.usage) scope.usage.ghosts = true;
+  const { monitor, history } = entry;
+  const domain: Expr = monitor
+    ? readOf(monitor.ways, undefined, span)
+    : { kind: "domain", of: bool, type: { kind: "set", item: bool }, span };
+  const body = literalOf(monitor !== undefined, span);
+  return {
+    kind: "quantifier",
+    quantifier: "exists",
+    binders: [{ local: history.witness, domain }],
+    body,
+    type: bool,
+    span,
+  };
 };
 
-/** `idle(ops, c)` and `pending(ops, c)`. */
-function operationState(pending: boolean): BuiltIn {
-  return (context, scope, node) => {
-    const [history, client] = node.arguments;
-    const entry = history?.kind === "name" ? scope.names.histories.get(history.name) : undefined;
-    if (!entry?.pending || !entry.by || !client || node.arguments.length > 2) {
-      if (!entry)
-        context.report("unknown-name", history?.span ?? node.span, "this is no history", {
-          expected: "a declared `history` and one of its clients",
-        });
-      return entry ? wrongCount(context, node, "a history and a client") : context.poison(node.span);
-    }
-    const owner = typed(context, scope, client, { kind: "process", kinds: [entry.by] }, "the client");
-    const read: Expr = { kind: "read", variable: entry.pending, owner, type: bool, span: node.span };
-    return pending ? read : { kind: "not", operand: read, type: bool, span: node.span };
-  };
-}
+const idle: BuiltIn = (context, scope, node) => {
+  const [, client, more] = node.arguments;
+  if (!client || more) return wrongCount(context, node, "a history and a client");
+  const entry = historyIn(context, scope, node);
+  if (!entry) return context.poison(node.span);
+  const owner = typed(context, scope, client, entry.by, "the client");
+  return negation(readFor(entry.pending, owner, node.span), node.span);
+};
 
 const taken: BuiltIn = (context, scope, node) => {
   if (node.arguments.length === 0) return wrongCount(context, node, "taken(action)");
@@ -320,10 +333,8 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   running: timerState("running"),
   expired: timerState("expired"),
   inbox: inboxExpression,
-  idle: operationState(false),
-  linearizable: historyPredicate,
-  readYourWrites: historyPredicate,
-  monotonicReads: historyPredicate,
+  idle,
+  linearizable,
   taken,
   enabled,
   canReach,

@@ -23,7 +23,7 @@ export function elaborateDefine(context: Context, names: Names, entry: DefineEnt
   entry.state = "busy";
   const usage = noUsage();
   let scope: Scope = {
-    names,
+    names: names.outer ?? names,
     self: entry.process,
     reads: "everything",
     ghosts: true,

@@ -89,3 +89,26 @@ export const readOf = (variable: Variable, owner: Expr | undefined, span: Span):
   type: variable.type,
   span,
 });
+
+/** What a variable holds for one client of a history: it is a field of processes, or else a map. */
+export function readFor(variable: Variable, client: Expr, span: Span): Expr {
+  if (variable.type.kind !== "map") return readOf(variable, client, span);
+  return {
+    kind: "index",
+    collection: readOf(variable, undefined, span),
+    index: client,
+    type: variable.type.value,
+    span,
+  };
+}
+
+export function assignFor(variable: Variable, client: Expr, value: Expr, span: Span): Stmt {
+  if (variable.type.kind !== "map") return assignment(variable, client, value, span);
+  const place: Place = {
+    root: { variable },
+    path: [{ kind: "index", index: client, span }],
+    type: variable.type.value,
+    span,
+  };
+  return { kind: "assign", place, value, span };
+}

@@ -70,17 +70,7 @@ export type Stmt =
   /** Runs the procedure's body with parameters bound; `leave` in it ends the procedure only. */
   | { readonly kind: "call"; readonly procedure: Procedure; readonly arguments: readonly Expr[]; readonly span: Span }
   /** Ends the innermost procedure, or the step. */
-  | { readonly kind: "leave"; readonly span: Span }
-  /** An operation starts or ends: `pending` of the history's client is set or cleared; starting past the maximum is cut. */
-  | {
-      readonly kind: "invoke";
-      readonly pending: Place;
-      readonly count?: Place;
-      readonly most?: number;
-      readonly history: string;
-      readonly span: Span;
-    }
-  | { readonly kind: "respond"; readonly pending: Place; readonly history: string; readonly span: Span };
+  | { readonly kind: "leave"; readonly span: Span };
 
 /** `caseIndex` into the cases of the subject's type (options: 0 None, 1 Some); undefined for `_`. `_` binds undefined. */
 export interface MatchArm<T> {
@@ -96,8 +86,7 @@ export type ComparisonOperator = "=" | "!=" | "<" | "<=" | ">" | ">="; // < also
 export type SetOperator = "in" | "notin" | "subset" | "union" | "intersect" | "minus"; // bags: union adds, minus subtracts
 export type LogicOperator = "and" | "or" | "implies" | "iff"; // short-circuit, left to right
 
-/** `history` (a predicate of a history) is not lowered to formulas. */
-export type TemporalOperator = "always" | "eventually" | "until" | "leadsto" | "canReach" | "history";
+export type TemporalOperator = "always" | "eventually" | "until" | "leadsto" | "canReach";
 
 /** Actions by name, known once all are lowered; of one member if `process` is given. */
 export interface ActionReference {

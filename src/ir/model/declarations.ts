@@ -18,8 +18,8 @@ export interface Variable {
    * What it is for: written by the user ("field"), or hidden. Timers hold an option of the remaining ticks (None:
    * stopped, Some(0): expired); controls hold the step of a task, a variant with a last case `done`. `up` and `paused`
    * are booleans of a process; `byzantine` and `side` (one side of a partition) are sets of processes; a `budget` counts
-   * what a fault has used; `round` is the next round to run, `over` that the last one has run; `pending` and
-   * `operations` belong to a history.
+   * what a fault has used; `round` is the next round to run, `over` that the last one has run; `pending` says that a
+   * client has an operation of a history open, and the ghosts of its `monitor` whether that is linearizable.
    */
   readonly role:
     | "field"
@@ -33,7 +33,7 @@ export interface Variable {
     | "round"
     | "over"
     | "pending"
-    | "operations";
+    | "monitor";
   /** Of a control: code of other processes may read it. */
   readonly sharedTask?: boolean;
   /** `= e` or `in S`, about `self`; reads variables earlier in the initialisation order only. */

@@ -45,13 +45,6 @@ function inDefine(define: Define, known: WeakMap<Define, boolean>, isSo: (expr: 
   return answer;
 }
 
-/** Whether it is about a history: no formula of linear time. */
-export function isBeyondTime(expr: Expr): boolean {
-  if (expr.kind === "temporal" && expr.operator === "history") return true;
-  if (expr.kind === "apply" && isBeyondTime(expr.define.body)) return true;
-  return partsOf(expr).some(isBeyondTime);
-}
-
 /** The names in an expression, by id, also those that it binds itself: names are unique in a model. */
 export function mentionedLocals(expr: Expr): ReadonlySet<number> {
   const found = new Set<number>();

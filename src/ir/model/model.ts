@@ -8,15 +8,18 @@
  * parameters and, for a handler, an envelope. It is enabled when `conditions` and `guard` hold and at least one branch of
  * `body` completes; each completed branch is one step. Statements run in order on the branch's own copy of the state.
  */
+
 import type { Span } from "../../source/index.ts";
 import type { Behaviours } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
 import type { Action, Citation, Message, Variable } from "./declarations.ts";
+import type { ModelHistory } from "./histories.ts";
 import type { ProcessKind } from "./types.ts";
 
 export type * from "./behaviours.ts";
 export type * from "./code.ts";
 export type * from "./declarations.ts";
+export type * from "./histories.ts";
 
 export interface Model {
   readonly name: string;
@@ -53,6 +56,7 @@ export interface Model {
   readonly exceptions: readonly Exception[];
   /** What a variant leaves out of its base, with its reason: shown with every verdict, too. */
   readonly removed: readonly Removed[];
+  readonly histories: readonly ModelHistory[];
   readonly runs: readonly Run[];
 }
 

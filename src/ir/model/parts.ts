@@ -100,8 +100,6 @@ export function blocksOf(statement: Stmt): readonly (readonly Stmt[])[] {
     case "require":
     case "assert":
     case "leave":
-    case "invoke":
-    case "respond":
       return [];
   }
 }

@@ -3,15 +3,20 @@
  * on demand, because they may be declared in any order; defines are elaborated on demand by `defines.ts`.
  */
 import type { Span } from "../../source/index.ts";
+import type { DefineDeclaration, Expression, Name, ProcedureDeclaration } from "../../syntax/tree.ts";
 import type {
-  DefineDeclaration,
-  Expression,
-  HistoryDeclaration,
-  Name,
-  ObjectDeclaration,
-  ProcedureDeclaration,
-} from "../../syntax/tree.ts";
-import type { Action, Define, Expr, Local, Message, Network, Procedure, Variable } from "../model/model.ts";
+  Action,
+  ClientEvent,
+  Define,
+  Expr,
+  Local,
+  Message,
+  ModelHistory,
+  Network,
+  Procedure,
+  Stmt,
+  Variable,
+} from "../model/model.ts";
 import type { ProcessKind, ProcessType, SymmetricType, Type, VariantType } from "../model/types.ts";
 import type { Constant, ConstantNames } from "../program/constants.ts";
 import type { Usage } from "./usage.ts";
@@ -37,12 +42,21 @@ interface SymbolEntry {
   readonly arguments: readonly Local[];
 }
 
-interface HistoryEntry {
-  readonly node: HistoryDeclaration;
-  readonly object: ObjectDeclaration | undefined;
-  readonly by: ProcessKind | undefined;
-  pending?: Variable;
-  count?: { readonly variable: Variable; readonly most: number };
+export interface HistoryEntry {
+  readonly history: ModelHistory & { readonly events: Map<Stmt, ClientEvent> };
+  /** Its clients: processes, or any other names. */
+  readonly by: Type;
+  readonly call: VariantType;
+  /** The names of all operations of its object. */
+  readonly offered: readonly string[];
+  /** Whether a client has an operation open. */
+  readonly pending: Variable;
+  readonly monitor?: Monitor;
+}
+
+/** The ghosts that decide whether a history is linearizable, and the statements that tell them of an event. */
+export interface Monitor extends Record<ClientEvent["kind"], (event: ClientEvent, span: Span) => readonly Stmt[]> {
+  readonly ways: Variable;
 }
 
 /** Hidden variables of the environment, which `up(p)` and its like read. */
@@ -84,7 +98,10 @@ export class Names implements ConstantNames {
   indices: readonly Local[] = [];
   readonly messages = new Map<string, Message>();
   readonly networks: Network[] = [];
-  readonly histories = new Map<string, HistoryEntry>();
+  /** Without an entry where the declaration has a mistake. */
+  readonly histories = new Map<string, HistoryEntry | undefined>();
+  /** In an object: the tables around it, which are those of defines. */
+  readonly outer?: Names;
   /** Faults that are declared or set, also those whose budget is 0. */
   readonly faults = new Set<string>();
   readonly hidden: Hidden = { up: new Map(), paused: new Map(), controls: new Map(), crashes: false };
@@ -95,9 +112,9 @@ export class Names implements ConstantNames {
     this.unit = unit;
   }
 
-  /** The same tables, with variables of its own on top: the fields of an object. */
-  extended(): Names {
-    return Object.assign(Object.create(this) as Names, { variables: new Map(this.variables) });
+  /** The same tables with other variables: the fields of an object. */
+  inObject(): Names {
+    return Object.assign(Object.create(this) as Names, { variables: new Map(), outer: this });
   }
 
   /** Those of all processes and of the model. */

@@ -19,7 +19,7 @@ export interface Scope {
   readonly ghosts: boolean;
   /** `old` has a meaning: in a step. */
   readonly old: boolean;
-  /** Temporal operators and history predicates are allowed. */
+  /** Temporal operators are allowed. */
   readonly temporal: boolean;
   /** `canReach` is allowed, also where temporal operators are not. */
   readonly reaching?: boolean;

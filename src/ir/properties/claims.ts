@@ -1,13 +1,10 @@
 /** What a unit claims: properties, theories that it satisfies, fairness, refinements and histories. */
 import type { Span } from "../../source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
-import { block } from "../code/statements.ts";
-import { type Declared, declareField } from "../declarations/declare.ts";
+import type { Declared } from "../declarations/declare.ts";
 import type { Exception, Fairness } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
-import { codeScope, declareLocal } from "../names/scope.ts";
-import { resolveType } from "../names/type-nodes.ts";
 import type { Program } from "../program/program.ts";
 import { fairTime, lowerFairness } from "./fairness.ts";
 import { type Claims, lowerProperty, lowerSatisfies } from "./properties.ts";
@@ -41,8 +38,6 @@ export function lowerClaims(
       );
     } else if (node.kind === "refines") {
       lowerRefinement(context, program, names, node, claims, lowerModel);
-    } else if (node.kind === "object") {
-      lowerObject(context, declared, node);
     }
   }
   claims.fairness.push(...lowerFairnessOf(context, unit, names));
@@ -70,27 +65,4 @@ export function lowerClaims(
 export function lowerFairnessOf(context: Context, unit: Unit, names: Names): readonly Fairness[] {
   const own = unit.declarations.flatMap((node) => (node.kind === "fair" ? lowerFairness(context, names, node) : []));
   return [...own, ...fairTime(names, own)];
-}
-
-/** Objects specify histories: their operations are typed here and executed by the histories' monitor. */
-function lowerObject(
-  context: Context,
-  { names }: Declared,
-  node: Extract<Unit["declarations"][number], { kind: "object" }>,
-): void {
-  const inner = names.extended();
-  for (const field of node.fields) declareField(context, inner, field, undefined, 0);
-  for (const operation of node.operations) {
-    let scope = codeScope(inner, undefined);
-    for (const parameter of operation.parameters) {
-      scope = declareLocal(
-        context,
-        scope,
-        parameter.name,
-        context.local(parameter.name.text, resolveType(context, inner, parameter.type, parameter.name.text)),
-      );
-    }
-    const result = operation.result && resolveType(context, inner, operation.result, operation.name.text);
-    block(context, { result }, scope, operation.body);
-  }
 }

@@ -5,7 +5,6 @@ import { declare } from "../declarations/declare.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { condition, typed } from "../expressions/expected.ts";
 import type { Fairness, TemporalProperty } from "../model/behaviours.ts";
-import { isBeyondTime } from "../model/mentions.ts";
 import type { Binder, Citation, Define, Expr, Property, Unchecked } from "../model/model.ts";
 import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -27,25 +26,14 @@ export interface Claims {
 export const citations = (cites: readonly Cites[]): Citation[] =>
   cites.map((one) => ({ texts: one.texts.map((text) => text.value) }));
 
-/** A formula of states may turn out to speak about histories: then it is checked for its types only. */
 function formulaOf(
   context: Context,
   scope: Scope,
   node: Expression,
 ): { formula: Expr; temporal: boolean; reaching: boolean } {
   const usage = noUsage();
-  const formula = condition(context, { ...scope, usage, temporal: scope.temporal || mentionsHistory(node) }, node);
+  const formula = condition(context, { ...scope, usage }, node);
   return { formula, temporal: usage.temporal, reaching: usage.reaching };
-}
-
-/** A call of a history's predicate at the top of the formula or under its conjunctions. */
-function mentionsHistory(node: Expression): boolean {
-  if (node.kind === "call")
-    return (
-      node.callee.kind === "name" && ["linearizable", "readYourWrites", "monotonicReads"].includes(node.callee.name)
-    );
-  if (node.kind === "paren") return mentionsHistory(node.inner);
-  return node.kind === "junction" && node.items.some(mentionsHistory);
 }
 
 export function lowerProperty(
@@ -76,8 +64,7 @@ export function lowerProperty(
     // What is not understood is not taken apart.
     if (context.diagnostics.length > mistakes) later(kindOf(form));
     else behaviour(claims, { name, kind: kindOf(form), cites, span, theory: theory?.name }, whole(formula));
-  } else if (temporal) later("history");
-  else if (reaching && context.diagnostics.length === mistakes) {
+  } else if (reaching && context.diagnostics.length === mistakes) {
     const always: Expr = { kind: "temporal", operator: "always", operands: [whole(formula)], type: bool, span };
     behaviour(claims, { name, kind: "invariant", cites, span, theory: theory?.name }, always);
   } else
@@ -93,11 +80,8 @@ export function lowerProperty(
 const kindOf = (form: PropertyDeclaration["form"]): "property" | "possible" | "liveness axiom" =>
   form === "possible" || form === "property" ? form : "liveness axiom";
 
-/** A property of behaviours; what is no formula of linear time is left for those who know about it. */
 function behaviour(claims: Claims, property: Omit<TemporalProperty, "formula" | "antecedents">, formula: Expr): void {
-  const { name, span } = property;
-  if (isBeyondTime(formula)) claims.unchecked.push({ name, kind: "history", span });
-  else claims.temporal.properties.push({ ...property, ...claims.temporal.formula(formula) });
+  claims.temporal.properties.push({ ...property, ...claims.temporal.formula(formula) });
 }
 
 // ----------------------------------------------------------------------------------------------------- satisfaction

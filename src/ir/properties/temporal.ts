@@ -156,9 +156,6 @@ export class Collection {
       }
       case "canReach":
         return left ? this.#reach(this.#lower(left, names, { under: "nothing", positive: true })) : constant(true);
-      case "history":
-        this.#context.report("temporal", expr.span, "this can't stand in a formula about behaviours yet");
-        return constant(true);
     }
   }
 

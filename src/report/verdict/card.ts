@@ -22,7 +22,10 @@ export function card(account: Account, options: CardOptions): string {
   if (account.image) lines.push(...imageLines(account.image, options));
   if (account.owed) lines.push(...owedLines(account.owed, options));
   if (account.failure) lines.push(...failure(account.failure, options));
-  if (account.reason) lines.push(...why(account.reason, options));
+  if (account.unexplained) {
+    lines.push(...labelled("why", account.unexplained.why, width, paint.strong));
+    lines.push(...labelled("before", account.unexplained.before, width, paint.faint));
+  } else if (account.reason) lines.push(...why(account.reason, options));
   if (account.unreached) lines.push(...labelled("wanted", account.unreached, width, paint.strong));
   if (account.isBeginning) {
     const text = account.isGood ? "it is so, whatever follows" : "it can't be so any more, whatever follows";
@@ -65,12 +68,14 @@ function steps(story: Story, options: CardOptions): readonly string[] {
     0,
     ...story.rows.flatMap((row) => row.messages.map((message) => displayWidth(message.text))),
   );
-  const beside = withMessages && (width >= 110 || longest <= 26);
+  const withHistory = story.rows.some((row) => row.history?.length);
+  const beside = withMessages && (withHistory ? width >= 140 : width >= 110 || longest <= 26);
   const faint = (text: string): Cell => ({ pieces: [text], paint: paint.faint });
   const header: Line = [
     faint("#"),
     faint("process"),
     faint("action"),
+    ...(withHistory ? [faint("history")] : []),
     faint(beside || !withMessages ? "what changed" : "what changed, messages"),
     ...(beside ? [faint("messages")] : []),
   ];
@@ -81,6 +86,7 @@ function steps(story: Story, options: CardOptions): readonly string[] {
       { pieces: [String(row.number)], paint: paint.faint },
       { pieces: [row.process] },
       { pieces: [row.action], paint: paint.strong, most: width < 110 ? 22 : 60 },
+      ...(withHistory ? [{ pieces: row.history ?? [], stacked: true, most: width < 110 ? 20 : 40 }] : []),
     ];
     return beside
       ? [...start, { pieces: changes }, { pieces: messages, stacked: true, paint: paint.message }]

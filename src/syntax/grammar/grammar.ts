@@ -313,7 +313,7 @@ export class Grammar extends VariantGrammar {
 
   private readonly history = this.RULE("history", (): Declaration => {
     const doc = this.docHere();
-    let atMost: Expression | undefined;
+    let settings: Setting[] | undefined;
     const first = this.CONSUME(keywords.history);
     const name = this.SUBRULE(this.name);
     this.CONSUME(Colon);
@@ -321,11 +321,10 @@ export class Grammar extends VariantGrammar {
     this.CONSUME(keywords.by);
     const by = this.SUBRULE3(this.name);
     this.OPTION(() => {
-      this.CONSUME(keywords.at);
-      this.CONSUME(keywords.most);
-      atMost = this.SUBRULE(this.expression);
+      this.CONSUME(keywords.with);
+      settings = this.SUBRULE(this.settings);
     });
-    return { kind: "history", name, object, by, atMost, doc, span: this.spanFrom(first) };
+    return { kind: "history", name, object, by, settings, doc, span: this.spanFrom(first) };
   });
 
   constructor() {

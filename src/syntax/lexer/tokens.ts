@@ -76,7 +76,6 @@ const contextualWords = [
   "object",
   "op",
   "history",
-  "most",
   "check",
   "checks",
   "expect",

@@ -74,8 +74,8 @@ export class DeclarationPrinter extends StatementPrinter {
       case "object":
         return this.object(d);
       case "history": {
-        const most = d.atMost ? [" at most ", this.expression(d.atMost)] : "";
-        return ["history ", d.name.text, ": ", d.object.text, " by ", d.by.text, most];
+        const settings = d.settings ? [" with ", this.settings(d.settings, { ...d.span, start: d.by.span.end })] : "";
+        return ["history ", d.name.text, ": ", d.object.text, " by ", d.by.text, settings];
       }
       case "check": {
         const { family } = d;

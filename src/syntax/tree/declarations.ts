@@ -228,13 +228,13 @@ export interface ObjectDeclaration extends Declared {
   }[];
 }
 
-/** `history ops: Register by Client at most 4`. */
+/** `history ops: Queue by Client with { Capacity = 2 }`. */
 export interface HistoryDeclaration extends Declared {
   readonly kind: "history";
   readonly name: Name;
   readonly object: Name;
   readonly by: Name;
-  readonly atMost?: Expression;
+  readonly settings?: readonly Setting[];
 }
 
 export type ExpectedOutcome =

@@ -51,6 +51,8 @@ function variableChanges(
   switch (variable.role) {
     case "budget":
     case "over":
+    case "pending":
+    case "monitor":
       return [];
     case "up":
       return [`${whose === "" ? "" : `${whose} `}${after === true ? "comes up" : "goes down"}`];

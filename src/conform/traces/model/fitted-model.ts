@@ -3,7 +3,7 @@
  * needs, its faults those that the log tells of. How large the bounds must be shows when a value does not fit: then they
  * grow, and the search begins again.
  */
-import { lower, type Model, type Program, settingName } from "../../../ir/index.ts";
+import { isAboutHistory, lower, type Model, type Program, settingName } from "../../../ir/index.ts";
 import type { Json } from "../../../log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../source/index.ts";
 import { type Declaration, readSettings, type Setting, type Unit } from "../../../syntax/index.ts";
@@ -65,10 +65,14 @@ export class ModelFitter {
   build(): Phase<FittedModel> {
     const lifted = [...this.bounds].map(([name, to]) => ({ name, from: this.before.get(name) ?? to, to }));
     const settings = [...this.fixed, ...parsed(lifted.map(({ name, to }) => `${name} = ${to}`))];
-    const { value, diagnostics } = lower(this.program, this.unit, settings, { largeSets: true });
+    const { value, diagnostics } = lower(this.program, this.unit, settings, { largeSets: true, looksAt: () => false });
     if (!value) return { diagnostics };
     const grown = lifted.filter(({ from, to }) => from !== to);
-    const whole = withoutBounds(value);
+    // A monitor is for a few clients and values: the operations of a log are for `check history`.
+    const properties = value.properties.filter(
+      (one) => !value.histories.some((history) => isAboutHistory(one, history, value)),
+    );
+    const whole = withoutBounds({ ...value, properties });
     return { value: { whole, lean: leanModel(whole), budgets: this.budgets, lifted: grown }, diagnostics };
   }
 

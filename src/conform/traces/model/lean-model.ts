@@ -45,8 +45,22 @@ export function withoutGhosts(model: Model): Model {
   return isRead ? model : without(model, ghosts);
 }
 
-/** Without these variables, and without what is only about properties. */
+/** Without these variables; nor is it remembered who waits for an answer, where no step that is left depends on it. */
 function without(model: Model, dropped: ReadonlySet<Variable>): Model {
+  const pending = model.variables.filter(({ role }) => role === "pending");
+  const lean = dropping(model, new Set([...dropped, ...pending]));
+  if (pending.length === 0) return lean;
+  const read = variablesOf([
+    lean.actions,
+    lean.constraints,
+    lean.initially,
+    lean.variables.map(({ initial }) => initial),
+  ]);
+  return pending.some((variable) => read.has(variable)) ? dropping(model, dropped) : lean;
+}
+
+/** Without these variables, and without what is only about properties. */
+function dropping(model: Model, dropped: ReadonlySet<Variable>): Model {
   const strip = stripper(dropped);
   const kept = (variable: Variable) => !dropped.has(variable);
   return {
@@ -60,6 +74,7 @@ function without(model: Model, dropped: ReadonlySet<Variable>): Model {
     })),
     properties: [],
     terminal: [],
+    histories: [],
     runs: [],
   };
 }
@@ -77,8 +92,7 @@ const isBudget = ({ kind }: Action, condition: Expr): boolean =>
 function unneeded(model: Model): ReadonlySet<Variable> {
   const dropped = new Set(
     model.variables.filter(
-      ({ storage, role, process }) =>
-        storage === "ghost" || role === "budget" || role === "operations" || (!process && role === "field"),
+      ({ storage, role, process }) => storage === "ghost" || role === "budget" || (!process && role === "field"),
     ),
   );
   eachRead(model.initially, { read: (variable) => dropped.delete(variable), peek: () => {} });
@@ -169,8 +183,6 @@ function stripper(dropped: ReadonlySet<Variable>): (statements: readonly Stmt[])
           const procedure = stripProcedure(statement.procedure);
           return procedure.body.length === 0 ? [] : [{ ...statement, procedure }];
         }
-        case "invoke":
-          return [{ ...statement, count: undefined, most: undefined }];
         default:
           return [statement];
       }

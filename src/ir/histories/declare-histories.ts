@@ -1,0 +1,115 @@
+/**
+ * Histories are written out as hidden variables before any code is looked at: for each client whether an operation is open, which
+ * `idle` asks, and the ghosts of a monitor. `code/operations.ts` makes the statements that change them.
+ */
+import { type HistoryDeclaration, nodesIn, type Statement, type Unit } from "../../syntax/tree.ts";
+import { literalOf } from "../model/builders.ts";
+import type { Expr, TypedObject, Variable } from "../model/model.ts";
+import { cardinality } from "../model/type-facts.ts";
+import type { Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { HistoryEntry, Names } from "../names/names.ts";
+import { constantSize } from "../names/type-nodes.ts";
+import type { Program } from "../program/program.ts";
+import { declaredTwice } from "../program/reporter.ts";
+import { objectOfHistory, objectsIn, settingsOfHistory } from "./instance.ts";
+import { monitorOf, wayType } from "./monitor.ts";
+import { typeObject } from "./object.ts";
+import { performOf, signatureOf } from "./perform.ts";
+import { Terms } from "./terms.ts";
+
+/** Of what an object holds, and of its calls and results: beyond it, somebody has forgotten to say how large they get. */
+const mostValues = 2 ** 48;
+const mostClients = 2 ** 16;
+
+/** The hidden variables, numbered from `firstId`. `unmonitored`: histories whose `linearizable` nobody will look at. */
+export function declareHistories(
+  context: Context,
+  program: Program,
+  unit: Unit,
+  names: Names,
+  firstId: number,
+  unmonitored: readonly string[],
+): readonly Variable[] {
+  const variables: Variable[] = [];
+  const add = (role: "pending" | "monitor", name: string, first: Expr, clients?: Type): Variable => {
+    const process = clients?.kind === "process" ? clients.kinds[0] : undefined;
+    const value = clients && !process ? new Terms(context, first.span).forEach(clients, first) : first;
+    const storage = role === "monitor" ? "ghost" : "state";
+    const { type, span } = value;
+    variables.push({
+      id: firstId + variables.length,
+      name,
+      process,
+      type,
+      storage,
+      role,
+      initial: { mode: "value", value },
+      span,
+    });
+    return variables.at(-1)!;
+  };
+
+  const declareHistory = (node: HistoryDeclaration): HistoryEntry | undefined => {
+    const { span } = node;
+    const name = node.name.text;
+    const mistakes = context.diagnostics.length;
+    const by = names.resolve(node.by);
+    if (!by) context.report("unknown-name", node.by.span, `there is no process or type \`${node.by.text}\``);
+    else if (cardinality(by) > mostClients)
+      context.report("too-many-members", node.by.span, `a history has at most ${mostClients} clients`);
+    const whole = by && objectOfHistory(context, program, unit, names, node);
+    if (!by || !whole || context.diagnostics.length > mistakes) return undefined;
+    const object = invokedPart(whole, name, unit);
+    const signature = signatureOf(object);
+    const { holds, call, effect } = signature;
+    if (!context.largeSets && [holds, call, effect].some((type) => cardinality(type) > mostValues)) {
+      context.report("object", span, `too many histories of \`${object.name}\`: it needs small ranges and capacities`, {
+        hint: "the parameters of an object's file are set like this: `with { Capacity = 2 }`",
+        related: [{ span: object.span, message: "the object" }],
+      });
+      return undefined;
+    }
+    const terms = new Terms(context, span);
+    const initial = terms.as(
+      holds,
+      terms.record(Object.fromEntries(object.fields.map((one) => [one.name, one.initial.value]))),
+    );
+    const perform = performOf(terms, object, signature);
+    const history = {
+      name,
+      object,
+      initial,
+      perform,
+      witness: context.local("way", wayType(signature, by)),
+      events: new Map(),
+      span,
+    };
+    const pending = add("pending", name, literalOf(false, span), by);
+    const said = settingsOfHistory(node).get("ways");
+    const room = said && Math.max(1, constantSize(context, names, said, "the number of ways") ?? 1);
+    const monitor = unmonitored.includes(name)
+      ? undefined
+      : monitorOf(terms, history, signature, by, room, (part, ...rest) => add("monitor", `${name}.${part}`, ...rest));
+    return { history, by, call, offered: whole.operations.map((one) => one.name), pending, monitor };
+  };
+
+  const nodes = unit.declarations.filter((node) => node.kind === "history");
+  for (const node of nodes) {
+    if (names.histories.has(node.name.text)) declaredTwice(context, node.name);
+    names.histories.set(node.name.text, declareHistory(node));
+  }
+  // Mistakes in an object that nothing uses are mistakes all the same.
+  for (const { node } of objectsIn([unit]))
+    if (!nodes.some(({ object }) => object.text === node.name.text)) typeObject(context, names, node);
+  return variables;
+}
+
+/** Operations that nobody invokes would only make states larger. */
+function invokedPart(object: TypedObject, history: string, unit: Unit): TypedObject {
+  const invoked = (nodesIn(unit.declarations) as readonly Statement[]).flatMap((node) =>
+    node.kind === "invoke" && node.history.text === history ? [node.operation.text] : [],
+  );
+  const operations = object.operations.filter(({ name }) => invoked.includes(name));
+  return operations.length > 0 ? { ...object, operations } : object;
+}
