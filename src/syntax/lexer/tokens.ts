@@ -8,8 +8,9 @@ import type { Source, Span } from "../../source/index.ts";
 import { mistakenSigns } from "./mistakes.ts";
 import { level, type Operator, operators } from "./operators.ts";
 
+/** Who belongs to a category is worked out once, by the parser: `createToken` would do it again for each new member. */
 function category(name: string, ...categories: TokenType[]): TokenType {
-  return createToken({ name, pattern: Lexer.NA, categories });
+  return Object.assign(createToken({ name, pattern: Lexer.NA }), { CATEGORIES: categories });
 }
 
 /** Any word at all: what stands after `.` and names a field. */
