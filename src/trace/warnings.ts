@@ -4,7 +4,7 @@
  * everything was looked at, for of the rest nobody knows.
  */
 import type { Machine, State } from "../interpreter/index.ts";
-import { type Action, coverageMarksOf, type Expr, isFixed, type Model } from "../ir/index.ts";
+import { type Action, conjunctsOf, coverageMarksOf, type Expr, isFixed, type Model } from "../ir/index.ts";
 import type { Diagnostic, Span } from "../source/index.ts";
 import type { Verdict } from "./verdict.ts";
 
@@ -185,12 +185,6 @@ function grouped(conditions: readonly string[]): readonly string[] {
     owners.set(what ?? condition, [...(owners.get(what ?? condition) ?? []), ...(owner === undefined ? [] : [owner])]);
   }
   return [...owners].map(([what, members]) => (members.length === 0 ? what : `${what} of ${members.join(", ")}`));
-}
-
-/** A guard as what must hold one after the other. */
-function conjunctsOf(guard: Expr | undefined): readonly Expr[] {
-  if (!guard) return [];
-  return guard.kind === "logic" && guard.operator === "and" ? guard.operands.flatMap(conjunctsOf) : [guard];
 }
 
 function inSource(left: Span | undefined, right: Span | undefined): number {

@@ -5,7 +5,7 @@
  * before there are any parameters: `when busy and …` costs nothing while nobody is busy.
  */
 import { Map as ImmutableMap, List } from "immutable";
-import { type Action, type Expr, mentions } from "../../ir/index.ts";
+import { type Action, conjunctsOf, type Expr, mentions } from "../../ir/index.ts";
 import { type Span, spanText } from "../../source/index.ts";
 import { assignments, bind, itemsOf } from "../expressions/bind.ts";
 import { contains } from "../expressions/operators.ts";
@@ -191,12 +191,6 @@ function makePlan({ parameters, receives, conditions, guard }: Action): Plan {
     early: [...hidden.filter((requirement) => !depends(requirement)), ...conjuncts.slice(0, leading)],
     late: [...hidden.filter(depends), ...conjuncts.slice(leading)],
   };
-}
-
-/** A guard as what must hold one after the other. */
-function conjunctsOf(guard: Expr | undefined): readonly Expr[] {
-  if (!guard) return [];
-  return guard.kind === "logic" && guard.operator === "and" ? guard.operands.flatMap(conjunctsOf) : [guard];
 }
 
 function judge(requirements: readonly Requirement[], bound: Expr | undefined, scope: Scope): Standing {

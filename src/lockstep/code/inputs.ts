@@ -1,7 +1,7 @@
 /** What may come to a node at any moment: the model's actions that are no handlers, as inputs with every value of their parameters. */
 import { type AskedAction, Misread } from "../../conform/index.ts";
 import type { Machine, State, Value } from "../../interpreter/index.ts";
-import { type Action, type Expr, isFixed, partsOf, type Type, type Variable } from "../../ir/index.ts";
+import { type Action, conjunctsOf, type Expr, isFixed, partsOf, type Type, type Variable } from "../../ir/index.ts";
 import { dataText, type TypedData } from "../../runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";
@@ -102,11 +102,6 @@ function outsideOf(action: Action): readonly Expr[] {
   known.set(action, found);
   return found;
 }
-
-const conjunctsOf = (guard: Expr | undefined): readonly Expr[] => {
-  if (!guard) return [];
-  return guard.kind === "logic" && guard.operator === "and" ? guard.operands.flatMap(conjunctsOf) : [guard];
-};
 
 const outside: ReadonlySet<Variable["role"]> = new Set(["up", "paused", "side", "byzantine"]);
 
