@@ -73,6 +73,9 @@ export default {
   // What clients see of it: register, kv, queue, lock or counter. Finds histories that are not linearizable.
   // object: "lock",
 
+  // Where only some parameters of the model promise that.
+  // linearizable: ({ Clients }) => Clients < 10,
+
   // Milliseconds of timers, by name: a step says `later: { type: "lease", after: "lease" }`, and `step` gets `{ type: "lease" }` then.
   // waits: { lease: [1000, 2000] },
 

@@ -3,7 +3,7 @@ export { accountOfParting, type PartingAccount } from "./account.ts";
 export { Calls } from "./code/calls.ts";
 export { actionInputs } from "./code/inputs.ts";
 export { conspiraciesOf, corrupted, problemWithLiars, processesOf } from "./code/liars.ts";
-export { type Membership, nodesOf } from "./code/membership.ts";
+export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";
 export { type Conversation, endProgram, programProcess, type Reply } from "./code/program.ts";
 export { Values } from "./code/values.ts";

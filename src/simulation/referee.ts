@@ -1,5 +1,5 @@
 /** Holds every step of a run to the rules of its protocol, and remembers the first one that is broken. */
-import type { Call, Protocol } from "../lockstep/index.ts";
+import type { Call, Me, Protocol } from "../lockstep/index.ts";
 import { Complaint, type Self, type StepCall } from "../runtime/index.ts";
 
 export interface BrokenRule {
@@ -23,10 +23,10 @@ export class Referee {
   private readonly properties: ReturnType<NonNullable<Protocol["properties"]>>;
   private readonly now: () => number;
 
-  constructor({ contract, timing, properties }: Protocol, now: () => number) {
+  constructor({ contract, timing, properties }: Protocol, parameters: Me["parameters"], now: () => number) {
     this.contract = contract ?? {};
     this.timing = timing?.(now) ?? {};
-    this.properties = properties?.() ?? {};
+    this.properties = properties?.(parameters) ?? {};
     this.now = now;
   }
 

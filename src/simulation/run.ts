@@ -2,7 +2,7 @@
  * One simulated run: all nodes and clients of a protocol in one process, in virtual time. Its seed and its plan determine all
  * that happens, so that a run which shows a mistake can be had again. The first rule that is broken ends it.
  */
-import { corrupted, type Protocol, processesOf } from "../lockstep/index.ts";
+import { corrupted, type Me, type Protocol, processesOf } from "../lockstep/index.ts";
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../log/index.ts";
 import { Complaint, type Outgoing, type TypedData, viewOf, waitOf } from "../runtime/index.ts";
 import { Agenda } from "./agenda.ts";
@@ -23,6 +23,7 @@ import { ToldClients } from "./told-clients.ts";
 /** What is simulated, the same in every run. */
 export interface Scene {
   readonly protocol: Protocol;
+  readonly parameters: Me["parameters"];
   readonly nodes: readonly NodePlan[];
   readonly hazards: Hazards;
   /** Which nodes may be byzantine together, where the model has that fault. */
@@ -108,7 +109,7 @@ class Simulation implements NodeWorld {
       this.lies(node.me.name) ? corrupted(node, protocol, liars![node.me.name]!) : node,
     );
     this.log = write && createTraceLog(liars ? { ...scene.header, byzantine } : scene.header, write);
-    this.referee = new Referee(protocol, () => this.agenda.now);
+    this.referee = new Referee(protocol, scene.parameters, () => this.agenda.now);
     const [first] = scene.nodes;
     if (this.log && first && scene.tellsClients)
       this.toldClients = new ToldClients(this.log, scene.header.nodes, first.names.messages);
@@ -193,7 +194,8 @@ class Simulation implements NodeWorld {
   }
 
   private judgeHistory(): HistoryFault | undefined {
-    const { object, workload } = this.scene.protocol;
+    const { object, workload, linearizable } = this.scene.protocol;
+    if (linearizable?.(this.scene.parameters) === false) return undefined;
     if (this.referee.violation || !object || !workload) return undefined;
     const fault = faultOfHistory(object, this.operations);
     if (fault) this.referee.broken("history", object, fault.why, fault.about, fault.at);

@@ -13,6 +13,7 @@ import {
   modelNamesOf,
   nodesOf,
   type Protocol,
+  parametersOf,
   sendersOf,
   traceHeaderOf,
   Values,
@@ -101,6 +102,7 @@ export function sceneOf(protocol: Protocol, { model, bounding }: Models): Scene 
     scale: 1,
     queues: new Map(queues),
     inputs: inputsOf(protocol, model),
+    parameters: parametersOf(model),
     header: { ...header, nodes: header.nodes.filter((node) => !clients.includes(node)) },
     // What clients send is in no order, and says nothing of a process that its node is.
     tellsClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),

@@ -9,6 +9,7 @@ import {
   effectsOf,
   type Parting,
   type Protocol,
+  parametersOf,
   type Share,
   type Sides,
   type StatePair,
@@ -67,7 +68,7 @@ export class ModelWalk {
     this.play = play;
     this.show = shower(sides.model.machine);
     // The contract is looked at in all steps that are possible, and not only in those that are taken.
-    this.referee = new Referee({ ...protocol, contract: {} }, () => this.now);
+    this.referee = new Referee({ ...protocol, contract: {} }, parametersOf(sides.model.machine.model), () => this.now);
   }
 
   /** A random way. */

@@ -99,3 +99,15 @@ describe("a failing run", () => {
     expect(JSON.stringify(failure?.account)).toContain("comes back");
   });
 });
+
+it("judges histories only with parameters that promise them", () => {
+  const deaf: Protocol = {
+    ...register,
+    *workload({ kind }) {
+      yield { request: { type: "read" }, within: 1 };
+      return kind === "read" ? "never written" : true;
+    },
+  };
+  expect(broken({ ...deaf, linearizable: ({ Replicas }) => Replicas > 1 }, 1)).toContain("no order");
+  expect(broken({ ...deaf, linearizable: ({ Replicas }) => Replicas === 1 }, 1)).toBe("nothing was found");
+});

@@ -5,6 +5,8 @@ export interface LoadResult {
   readonly done: number;
   /** Operations that clients gave up: they may have happened. */
   readonly unknown: number;
+  /** Operations for which the workload asked nobody. */
+  readonly passed: number;
   /** Operations that were not begun. */
   readonly left: number;
   /** Why: nobody has answered for as long as a client waits. Otherwise there were no more clients. */
@@ -17,15 +19,16 @@ export async function runLoad(
   workers: readonly Worker[],
   hire: () => Worker | undefined,
 ): Promise<LoadResult> {
-  let [left, done, unknown, isVain] = [operations, 0, 0, false];
+  let [left, done, unknown, passed, isVain] = [operations, 0, 0, 0, false];
   const work = async (first: Worker) => {
     for (let worker: Worker | undefined = first; worker && left > 0 && !isVain; ) {
       left--;
       const before = done;
-      if ((await worker.perform()) === undefined) {
+      if ((await worker.perform()) !== undefined) done++;
+      else if (worker.isSpent) {
         unknown++;
         isVain ||= done === before;
-      } else done++;
+      } else passed++;
       if (worker.isSpent && left > 0 && !isVain) worker = hire();
     }
   };
@@ -39,5 +42,5 @@ export async function runLoad(
     ),
   );
   for (const end of ends) if (end.status === "rejected") throw end.reason;
-  return { done, unknown, left, isVain };
+  return { done, unknown, passed, left, isVain };
 }

@@ -100,6 +100,8 @@ class SystemShell implements Shell {
     const worker = operation ? this.crew.oneFor(operation) : this.crew.hire();
     if (!worker) return this.refuse(1, 0);
     const result = await worker.perform(operation);
+    if (result === undefined && !worker.isSpent)
+      return { lines: ["the workload passes this operation over: nobody was asked"], mistaken: true };
     return result === undefined
       ? { lines: ["nobody answered: it may have happened, or not"], unknown: true }
       : { lines: [resultText(result)] };
@@ -111,13 +113,14 @@ class SystemShell implements Shell {
     if (room < (clients ?? 1)) return this.refuse(clients ?? 1, room);
     const from = performance.now();
     const workers = this.crew.several(clients ?? Math.min(usualClients, room));
-    const { done, unknown, left, isVain } = await runLoad(operations, workers, () => this.crew.hire());
+    const { done, unknown, passed, left, isVain } = await runLoad(operations, workers, () => this.crew.hire());
     const seconds = (performance.now() - from) / 1000;
     const why = isVain ? "nobody answers any more" : `no client is left: ${this.names.remedy}`;
     const rest = left === 0 ? "" : `, ${left} not begun because ${why}`;
+    const others = passed === 0 ? "" : `, ${passed} passed over by the workload`;
     const rate = Math.round(done / seconds);
     return {
-      lines: [`${done} done, ${unknown} unknown${rest}, in ${seconds.toFixed(1)} s: ${rate} a second`],
+      lines: [`${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} a second`],
       unknown: unknown > 0,
     };
   }

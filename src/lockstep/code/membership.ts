@@ -11,7 +11,7 @@ export interface Membership {
 /** In the order of the model's kinds. Where some kinds have fewer processes, the last nodes are of the others only. */
 export function nodesOf(model: Model, processes: Processes): readonly Membership[] {
   const kinds = model.processes;
-  const parameters = Object.fromEntries(model.parameters.map(({ name, shown }) => [name, constantOf(shown)]));
+  const parameters = parametersOf(model);
   const nodes = Object.fromEntries(kinds.map(({ name, members }) => [name, members]));
   return kinds.flatMap(({ name: code }) => {
     const process = processes[code];
@@ -27,6 +27,9 @@ export function nodesOf(model: Model, processes: Processes): readonly Membership
     });
   });
 }
+
+export const parametersOf = (model: Model): Me["parameters"] =>
+  Object.fromEntries(model.parameters.map(({ name, shown }) => [name, constantOf(shown)]));
 
 /** The value of a parameter, as code and traces have it. */
 export function constantOf(shown: string): number | boolean | string {

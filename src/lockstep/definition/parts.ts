@@ -47,6 +47,7 @@ export const protocolParts: { readonly [name in keyof Required<Protocol>]: Part 
     isRight: (value) => ["register", "kv", "queue", "lock", "counter"].includes(value as string),
     what: "register, kv, queue, lock or counter",
   },
+  linearizable: { isRight: isFunction, what: "a function of the model's parameters" },
   waits: { isRight: isRecord, what: "an object of ranges in milliseconds: `{ patience: [150, 300] }`" },
   longestDelay: { isRight: (value) => typeof value === "number" && value >= 100, what: "100 milliseconds or more" },
   timing: { isRight: isFunction, what: "a function" },

@@ -25,6 +25,6 @@ const raftCompaction: Protocol = {
   within,
   contract: { ...contractOf(dues), ...contract },
   timing: timingOf(dues),
-  properties: () => ({ ...raft.properties!(), ...properties() }),
+  properties: (parameters) => ({ ...raft.properties!(parameters), ...properties() }),
 };
 export default raftCompaction;

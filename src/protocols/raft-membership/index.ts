@@ -41,9 +41,9 @@ const raftMembership: Protocol = {
   workload,
   waits,
   timing: timingOf(dues, waits),
-  properties() {
+  properties(parameters) {
     // A majority of all servers means nothing here.
-    const { CommittedEntriesStay: _, ...figure3 } = raft.properties!();
+    const { CommittedEntriesStay: _, ...figure3 } = raft.properties!(parameters);
     return figure3;
   },
 };

@@ -41,6 +41,6 @@ const both: Protocol = {
   workload,
   waits,
   timing: timingOf(dues, waits),
-  properties: () => ({ ...membership.properties!(), ...properties() }),
+  properties: (parameters) => ({ ...membership.properties!(parameters), ...properties() }),
 };
 export default both;
