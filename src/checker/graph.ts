@@ -43,7 +43,7 @@ export interface ImagedGraph extends BuiltGraph<State> {
 const guesses = { first: 32, growth: 4 };
 
 /** Workers join after so many states; each has room for so many successors of a chunk, and takes about so much memory. */
-const helping = { from: 20_000, successors: 2 ** 16, bytes: 2 ** 25 };
+const helping = { from: 20_000, successors: 2 ** 16, bytes: 2 ** 26 };
 
 /** "memory": it would take more than it may. Undefined when the caller wanted it to stop. */
 export async function writeGraph(

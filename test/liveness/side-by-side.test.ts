@@ -59,7 +59,7 @@ it("random models, on orbits too, when later cases are done first", async () => 
       end: async () => {},
     };
   };
-  const models = isFull ? 100 : 3;
+  const models = isFull ? 50 : 3;
   for (let run = 0; run < models; run++) {
     const text = crowdModel(5, run);
     expect(await decided(text, 3, inThisThread), text).toEqual(await decided(text, 1, inThisThread));

@@ -55,6 +55,13 @@ export class NumberedRows {
     return this.#size - 1;
   }
 
+  /** The same for rows that lie behind each other. */
+  numbersOf(words: Uint32Array): Uint32Array {
+    const numbers = new Uint32Array(words.length / this.#width);
+    for (let at = 0; at < numbers.length; at++) numbers[at] = this.numberOf(words, at * this.#width);
+    return numbers;
+  }
+
   #find(words: Uint32Array, from: number): number {
     const mask = this.#table.length - 1;
     for (let slot = hash(words, from, this.#width) & mask; ; slot = (slot + 1) & mask) {

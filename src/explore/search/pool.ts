@@ -11,8 +11,8 @@ export class Pool<Order, Report> {
   readonly #members: readonly { readonly worker: Worker<Order, Report>; readonly waiting: Waiting<Report>[] }[];
   #failure: Error | undefined;
 
-  constructor(size: number, start: () => Worker<Order, Report>) {
-    this.#members = Array.from({ length: size }, () => ({ worker: start(), waiting: [] }));
+  constructor(size: number, start: (position: number) => Worker<Order, Report>) {
+    this.#members = Array.from({ length: size }, (_none, at) => ({ worker: start(at), waiting: [] }));
     for (const { worker, waiting } of this.#members) {
       worker.onReport((report) => waiting.shift()?.resolve(report));
       worker.onEnd((reason) => {

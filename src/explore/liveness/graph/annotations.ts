@@ -30,14 +30,12 @@ export class Annotations {
     this.#members = shape.members;
   }
 
-  /** Of the one that starts at `from`. */
-  numberOf(words: Uint32Array, from: number): number {
-    const number = this.rows.numberOf(words, from);
-    if (number < this.#renames.length) return number;
-    let fixed = 0;
-    while (fixed < this.#members && words[from + fixed] === fixed) fixed += 1;
-    this.#renames.push(fixed < this.#members);
-    return number;
+  /** Of those that lie behind each other. */
+  numbersOf(words: Uint32Array): Uint32Array {
+    const numbers = this.rows.numbersOf(words);
+    while (this.#renames.length < this.rows.size)
+      this.#renames.push(this.renaming(this.#renames.length).some((image, member) => image !== member));
+    return numbers;
   }
 
   renaming(annotation: number): Permutation {

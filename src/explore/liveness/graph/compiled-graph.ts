@@ -62,17 +62,19 @@ export async function writeCompiledGraph<State>(
 }
 
 class Writing<State> {
-  pool: Pool<Uint32Array, Expanded> | undefined;
+  pool: Pool<Uint32Array, Expanded | undefined> | undefined;
   readonly #engine: GraphEngine<State>;
   readonly #draft: GraphDraft;
   readonly #seed: number;
   readonly #instance: GraphInstance;
   /** States that have numbers and are not expanded, in order: those that workers have, then the others. */
-  readonly #shared: { readonly chunk: Uint32Array; readonly expanded: Promise<Expanded> }[] = [];
+  readonly #shared: { readonly chunk: Uint32Array; readonly expanded: Promise<Expanded | undefined> }[] = [];
   readonly #queue: Uint32Array[] = [];
   #queuedWords = 0;
   /** Words of predicates that were written. */
   #atomWords = 0;
+  /** By worker, and by its number for an annotation: that of the graph. */
+  readonly #annotationNumbers: number[][] = [];
 
   constructor(engine: GraphEngine<State>, draft: GraphDraft, seed: number) {
     this.#engine = engine;
@@ -81,7 +83,7 @@ class Writing<State> {
     this.#instance = new GraphInstance(engine.assembly, seed, (piece) => {
       if (piece.states.length > 0) this.#queue.push(piece.states.slice());
       this.#queuedWords += piece.states.length;
-      this.#write(piece);
+      this.#write(piece, engine.annotations?.numbersOf(piece.annotations) ?? []);
     });
   }
 
@@ -96,8 +98,8 @@ class Writing<State> {
     for (let count = 1; this.#queuedWords + this.#shared.length > 0; count++) {
       this.#shareOut();
       const shared = this.#shared.shift();
-      const pieces = shared && (await shared.expanded);
-      if (pieces) this.#adopt(pieces);
+      const expanded = shared && (await shared.expanded);
+      if (expanded) this.#adopt(expanded);
       else instance.expand(shared?.chunk ?? this.#nextChunk());
       if (instance.crowded !== undefined) return { kind: "crowded", crowded: instance.crowded };
       if (instance.namesMatter) return { kind: "names matter" };
@@ -120,7 +122,7 @@ class Writing<State> {
     ) {
       if (!this.pool) {
         const task = { kind: "graph", assembly: help.assemble(), seed: this.#seed } as const;
-        this.pool = new Pool(help.workers, () => help.start(task));
+        this.pool = new Pool(help.workers, (worker) => help.start({ ...task, worker }));
       }
       const chunk = this.#nextChunk();
       this.#shared.push({ chunk, expanded: this.pool.ask(chunk) });
@@ -141,7 +143,10 @@ class Writing<State> {
   }
 
   /** What a worker has written, with the graph's numbers in place of its own. */
-  #adopt(pieces: readonly GraphPiece[]): void {
+  #adopt({ worker, pieces, rows, firstRow }: Expanded): void {
+    if (firstRow === 0) this.#annotationNumbers[worker] = [];
+    const ofRows = this.#annotationNumbers[worker]!;
+    for (const number of this.#engine.annotations?.numbersOf(rows) ?? []) ofRows.push(number);
     const { shift, wide } = this.#draft;
     const mask = 2 ** shift - 1;
     const words = pieces.reduce((sum, { states }) => sum + states.length, 0);
@@ -151,16 +156,17 @@ class Writing<State> {
       const given = this.#instance.enter(piece.states);
       numbers.set(given, known);
       known += given.length;
-      const { steps } = piece;
+      const { steps, annotations } = piece;
       for (let at = 0; at < steps.length; at += wide ? 2 : 1) {
         const step = steps[at] as number;
         steps[at] = ((numbers[step >>> shift] as number) << shift) | (step & mask);
       }
-      this.#write(piece);
+      for (let at = 0; at < annotations.length; at++) annotations[at] = ofRows[annotations[at] as number] as number;
+      this.#write(piece, annotations);
     }
   }
 
-  #write({ steps, starts, atoms, annotations, rowOfStep }: GraphPiece): void {
+  #write({ steps, starts, atoms }: GraphPiece, annotations: ArrayLike<number>): void {
     const draft = this.#draft;
     const stepWords = draft.wide ? 2 : 1;
     const [before, count] = [draft.stepCount, steps.length / stepWords];
@@ -175,13 +181,7 @@ class Writing<State> {
         wide[before + at] = steps[2 * at + 1] as number;
       }
     }
-    const width = this.#engine.assembly.places.annotations?.width ?? 0;
-    if (orbits) {
-      const numbers = new Uint32Array(annotations.length / width);
-      for (let row = 0; row < numbers.length; row++)
-        numbers[row] = orbits.annotations.numberOf(annotations, row * width);
-      orbits.ofStep.set(rowOfStep?.map((row) => numbers[row] as number) ?? numbers, before);
-    }
+    orbits?.ofStep.set(annotations, before);
     draft.atoms.set(atoms, draft.atomWords + this.#atomWords);
     this.#atomWords += atoms.length;
   }

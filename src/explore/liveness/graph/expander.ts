@@ -11,12 +11,30 @@ export interface GraphTask {
   /** With a table for the successors of one chunk. */
   readonly assembly: GraphAssembly;
   readonly seed: number;
+  /** Which of the workers it is. */
+  readonly worker: number;
 }
 
-/** Undefined: something unusual has happened, and who has asked is to see for itself. */
-export type Expanded = readonly GraphPiece[] | undefined;
+/**
+ * A worker numbers annotations itself and tells each once: to look one up for each step would keep whoever collects them busier
+ * than all workers.
+ */
+export interface Expanded {
+  readonly worker: number;
+  /** With the worker's number for each annotation. */
+  readonly pieces: readonly GraphPiece[];
+  /** The annotations that have its numbers from `firstRow` on. */
+  readonly rows: Uint32Array;
+  readonly firstRow: number;
+}
 
-export function beginExpanding({ assembly, seed }: GraphTask): (chunk: Uint32Array) => Expanded {
+/** With more words of annotations, a worker begins to number them anew. */
+const mostWords = 2 ** 22;
+
+/** Undefined: something unusual has happened, and who has asked is to see for itself. */
+export function beginExpanding({ assembly, seed, worker }: GraphTask): (chunk: Uint32Array) => Expanded | undefined {
+  const width = assembly.places.annotations?.width ?? 1;
+  let rows = new NumberedRows(width);
   const pieces: GraphPiece[] = [];
   const keep = ({ states, steps, starts, atoms, annotations }: GraphPiece) =>
     pieces.push({
@@ -24,27 +42,23 @@ export function beginExpanding({ assembly, seed }: GraphTask): (chunk: Uint32Arr
       steps: steps.slice(),
       starts,
       atoms: atoms.slice(),
-      ...eachOnce(annotations, assembly.places.annotations?.width ?? 1),
+      annotations: rows.numbersOf(annotations),
     });
   let instance = new GraphInstance(assembly, seed, keep);
   return (chunk) => {
+    if (rows.words.length > mostWords) rows = new NumberedRows(width);
+    const firstRow = rows.size;
     try {
       instance.forget();
       instance.expand(chunk);
-      if (instance.crowded === undefined && !instance.hasFailed && !instance.namesMatter) return pieces.splice(0);
+      if (instance.crowded === undefined && !instance.hasFailed && !instance.namesMatter)
+        return { worker, pieces: pieces.splice(0), rows: rows.words.slice(firstRow * width), firstRow };
     } catch (error) {
       if (!(error instanceof Larger)) throw error;
     }
     pieces.length = 0;
+    rows = new NumberedRows(width);
     instance = new GraphInstance(assembly, seed, keep);
     return undefined;
   };
-}
-
-/** Looking a row up for each step would keep the one who collects them busier than all workers. */
-function eachOnce(words: Uint32Array, width: number): Pick<GraphPiece, "annotations" | "rowOfStep"> {
-  const rows = new NumberedRows(width);
-  const rowOfStep = new Uint32Array(words.length / width);
-  for (let at = 0; at < rowOfStep.length; at++) rowOfStep[at] = rows.numberOf(words, at * width);
-  return { annotations: rows.words.slice(), rowOfStep };
 }

@@ -7,9 +7,8 @@ import type { RecordedPiece } from "./recording.ts";
 export interface GraphPiece extends RecordedPiece {
   /** Those that have got the next numbers. */
   readonly states: Uint32Array;
-  /** A row for each step; or, with `rowOfStep`, each row once. */
+  /** One for each step. */
   readonly annotations: Uint32Array;
-  readonly rowOfStep?: Uint32Array;
 }
 
 /** There are more states than the module was made for: thrown through the generated code, whose table would fill up. */

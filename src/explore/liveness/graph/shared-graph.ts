@@ -28,7 +28,7 @@ export function receiveGraph({ orbits, ...graph }: SharedGraph): StateGraph {
   if (!orbits) return new StateGraph(graph, graph);
   const { ofStep, shape, words } = orbits;
   const annotations = new Annotations(shape);
-  for (let from = 0; from < words.length; from += shape.width) annotations.numberOf(words, from);
+  annotations.numbersOf(words);
   return new StateGraph({ ...graph, orbits: { ofStep, annotations } }, graph);
 }
 
