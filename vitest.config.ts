@@ -1,6 +1,22 @@
-import { configDefaults, defineConfig } from "vitest/config";
+import { configDefaults, defineConfig, type Plugin } from "vitest/config";
+
+/**
+ * Vitest reads an import through a getter each time it is used, and through one more for each `index.ts` on the way. No export of
+ * ours is ever assigned to, so a module that has run may have values in their place. As a prototype, V8 takes them for constants.
+ */
+const constantExports: Plugin = {
+  name: "constant exports",
+  transform(code, id) {
+    if (!id.startsWith(`${import.meta.dirname}/src/`)) return undefined;
+    const settle = `for (const [name, value] of Object.entries(__vite_ssr_exports__))
+      Object.defineProperty(__vite_ssr_exports__, name, { value });
+    for (const _ in Object.create(__vite_ssr_exports__));`;
+    return { code: `${code}\n${settle}`, map: null };
+  },
+};
 
 export default defineConfig({
+  plugins: [constantExports],
   // As `paths` in tsconfig.json.
   resolve: {
     alias: [
@@ -13,6 +29,8 @@ export default defineConfig({
     exclude: [...configDefaults.exclude, "examples/**"],
     // A worker imports the checker once, and not again for each file: no test leaves anything behind in its modules.
     isolate: false,
+    // Packages are imported as Node does it, and not through a proxy.
+    deps: { interopDefault: false },
     setupFiles: ["./test/seed.ts"],
     reporters: process.env.CI ? ["default", "./test/dearest-files.ts"] : ["default"],
     // What was transformed once is read from `node_modules` by the next run.
