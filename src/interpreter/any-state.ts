@@ -132,7 +132,10 @@ class Anything {
         slots.set(slot, value);
         return value;
       }),
-      networks: listOf((network) =>
+      networks: listOf(() => {
+        throw new TooMuch();
+      }),
+      parcelsOf: ({ network }) =>
         onlySome((matches) =>
           this.#parcels(network).some((item) => {
             if (!matches(item)) return false;
@@ -141,7 +144,6 @@ class Anything {
             return isThere;
           }),
         ),
-      ),
     };
   }
 

@@ -97,7 +97,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
       (self === undefined || self === label.self) &&
       where.every(({ local, value }) => {
         // It reads no state.
-        const wanted = evaluate(value, new Scope(evaluator, { slots: [], networks: [] }));
+        const wanted = evaluate(value, new Scope(evaluator, new StoredState(universe, [], [])));
         const at = action.parameters.findIndex((parameter) => parameter.local === local);
         return is(wanted, at < 0 ? label.envelope?.from : label.parameters[at]?.value);
       }),

@@ -36,7 +36,7 @@ function compute(expr: Expr, scope: Scope): Value {
   switch (expr.kind) {
     case "local": {
       const value = scope.locals.get(expr.local.id);
-      assert(value !== undefined, `${expr.local.name} has no value`);
+      if (value === undefined) throw new InternalError(`${expr.local.name} has no value`);
       return value;
     }
     case "read": {

@@ -147,6 +147,7 @@ function lowerRuns(
   { names }: Declared,
   settings: readonly Setting[],
 ): readonly Run[] {
+  let asWritten: readonly Diagnostic[] | undefined;
   return unit.declarations.flatMap((node) => {
     if (node.kind !== "run") return [];
     const before = context.diagnostics.length;
@@ -154,7 +155,8 @@ function lowerRuns(
     if (settings.length === 0 || context.diagnostics.length === before) return [run];
     context.takeBack(before);
     const within = ({ span }: Diagnostic) => span && span.start >= node.span.start && span.end <= node.span.end;
-    context.diagnostics.push(...lower(program, unit, []).diagnostics.filter(within));
+    asWritten ??= lower(program, unit, []).diagnostics;
+    context.diagnostics.push(...asWritten.filter(within));
     return [];
   });
 }

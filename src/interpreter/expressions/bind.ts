@@ -29,7 +29,9 @@ export function integersOf(expr: Extract<Expr, { kind: "range" }>, scope: Scope)
       ...contributions(expr.low, scope),
       ...contributions(expr.high, scope),
     ]);
-  return Array.from({ length: Math.max(0, count) }, (_, offset) => low + offset);
+  const integers: number[] = [];
+  for (let offset = 0; offset < count; offset++) integers.push(low + offset);
+  return integers;
 }
 
 /** Calls `visit` with the names bound to every assignment that satisfies `where`, until it returns true; whether it did. */

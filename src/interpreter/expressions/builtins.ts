@@ -68,7 +68,7 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
         )
       );
     case "toSet":
-      return ImmutableSet(scope.universe.order.items(first));
+      return scope.universe.order.setOf(first);
     case "append":
     case "insert":
       return add(first, second);

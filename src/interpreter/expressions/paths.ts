@@ -4,7 +4,7 @@
  */
 import { type Map as ImmutableMap, List } from "immutable";
 import type { Expr, PathStep } from "../../ir/index.ts";
-import { assert, type Span, spanText } from "../../source/index.ts";
+import { InternalError, type Span, spanText } from "../../source/index.ts";
 import { fail, type ShownValue } from "../states/failure.ts";
 import { type CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
 import { contributions } from "./contributions.ts";
@@ -12,7 +12,7 @@ import { evaluate, type Scope } from "./scope.ts";
 
 export function fieldOf(value: Value, name: string): Value {
   const part = List.isList(value) ? value.get(Number(name)) : (value as ImmutableMap<string, Value>).get(name);
-  assert(part !== undefined, `no field ${name}`);
+  if (part === undefined) throw new InternalError(`no field ${name}`);
   return part;
 }
 

@@ -209,30 +209,13 @@ interface Pattern {
   readonly to?: string;
 }
 
-/** A set is sorted by message first, and after a long run it is large. */
-function ofMessage({ networks }: View, { message: { id, network } }: Pattern): readonly Parcel[] {
-  const parcels = networks[network]!;
-  // That of a state which is made up as it is asked is no list, and has nothing but `some`.
-  if (!Array.isArray(parcels)) return parcels;
-  const startOf = (wanted: number) => {
-    let [low, high] = [0, parcels.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (parcels[middle]!.envelope.message.id < wanted) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
-  return parcels.slice(startOf(id), startOf(id + 1));
-}
-
 /** Whether an envelope like this was sent, or may be claimed to have been by a byzantine sender. */
 export function wasSent(universe: Universe, view: View, pattern: Pattern): boolean {
   const isWellTyped = (field: Value | undefined, at: number) =>
     field === undefined || !misfit(pattern.message.fields[at]!.type, field, universe.order);
   return (
     (mayBeForged(universe, view, pattern) && pattern.fields.every(isWellTyped)) ||
-    ofMessage(view, pattern).some(isLike(pattern))
+    view.parcelsOf(pattern.message).some(isLike(pattern))
   );
 }
 
@@ -241,7 +224,7 @@ export const mayBeForged = (universe: Universe, view: View, { message, from }: P
   forgersOf(universe, view, message).some((member) => from === undefined || from === member);
 
 export const sentLike = (view: View, pattern: Pattern): readonly Parcel[] =>
-  ofMessage(view, pattern).filter(isLike(pattern));
+  view.parcelsOf(pattern.message).filter(isLike(pattern));
 
 const isLike =
   ({ message, fields, from, to }: Pattern) =>

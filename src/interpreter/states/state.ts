@@ -22,6 +22,24 @@ export interface View {
   readonly slots: readonly Value[];
   /** By the network's number; ordered as `network.ts` says. */
   readonly networks: readonly (readonly Parcel[])[];
+  /** Those of one message, whose network is a set. */
+  parcelsOf(message: Message): readonly Parcel[];
+}
+
+/** A set is sorted by message first, and after a long run it is large. */
+function parcelsIn({ networks }: View, { id, network }: Message): readonly Parcel[] {
+  const parcels = networks[network]!;
+  const startOf = (wanted: number) => {
+    let low = 0;
+    let high = parcels.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (parcels[middle]!.envelope.message.id < wanted) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  };
+  return parcels.slice(startOf(id), startOf(id + 1));
 }
 
 export class StoredState implements State, View {
@@ -42,6 +60,10 @@ export class StoredState implements State, View {
   envelopes(network: number): readonly Parcel[] {
     return this.networks[network] ?? [];
   }
+
+  parcelsOf(message: Message): readonly Parcel[] {
+    return parcelsIn(this, message);
+  }
 }
 
 /** One run of an action: its copy of the state, and what happened on the way. */
@@ -54,10 +76,14 @@ export class Branch implements View {
   /** Why it is blocked, once it is. */
   blocked?: { readonly reason: string; readonly span: Span };
 
-  constructor(from: View, choices: Choices) {
+  constructor(from: Pick<View, "slots" | "networks">, choices: Choices) {
     this.slots = from.slots.slice();
     this.networks = from.networks.slice();
     this.choices = choices;
+  }
+
+  parcelsOf(message: Message): readonly Parcel[] {
+    return parcelsIn(this, message);
   }
 }
 

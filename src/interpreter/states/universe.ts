@@ -11,7 +11,7 @@ import {
   type Type,
   type Variable,
 } from "../../ir/index.ts";
-import { assert, type Span } from "../../source/index.ts";
+import { assert, InternalError, type Span } from "../../source/index.ts";
 import { enumerate, mostValues } from "../values/domains.ts";
 import { Order } from "../values/order.ts";
 import type { Value } from "../values/values.ts";
@@ -57,7 +57,7 @@ export class Universe {
   slot(variable: Variable, owner: string | undefined): number {
     const slots = this.#slots.get(variable.id);
     const slot = typeof slots === "object" && owner !== undefined ? slots.get(owner) : slots;
-    assert(typeof slot === "number", `no slot for ${variable.name} of ${owner ?? "the model"}`);
+    if (typeof slot !== "number") throw new InternalError(`no slot for ${variable.name} of ${owner ?? "the model"}`);
     return slot;
   }
 
@@ -103,7 +103,9 @@ function symmetricTypes(model: Model): readonly SymmetricType[] {
     seen.add(part);
     if ("kind" in part && part.kind === "symmetric") found.push(part as SymmetricType);
     // Reversed, so that what is declared first is also met first.
-    for (const [name, inner] of Object.entries(part).reverse()) if (name !== "span") waiting.push(inner);
+    const inner = Array.isArray(part) ? part : Object.values(part);
+    const { span } = part as { readonly span?: Span };
+    for (let at = inner.length - 1; at >= 0; at--) if (inner[at] !== span) waiting.push(inner[at]);
   }
   return found;
 }

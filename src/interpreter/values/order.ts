@@ -12,6 +12,8 @@ import { CaseValue, MapOrBag, type Value } from "./values.ts";
 export class Order {
   readonly #ranks: ReadonlyMap<string, number>;
   readonly #items = new WeakMap<object, readonly Value[]>();
+  readonly #parts = new WeakMap<object, readonly Value[]>();
+  readonly #sets = new WeakMap<object, ImmutableSet<Value>>();
   readonly #texts = new WeakMap<object, string>();
 
   /** `ranks`: the place of every member of every process kind and symmetric type. */
@@ -29,7 +31,7 @@ export class Order {
       const other = right as CaseValue;
       return left.index - other.index || this.#compareItems(left.arguments.toArray(), other.arguments.toArray());
     }
-    return this.#compareItems(this.#flatten(left), this.#flatten(right));
+    return this.#compareItems(this.#partsOf(left), this.#partsOf(right));
   };
 
   #compareItems(left: readonly Value[], right: readonly Value[]): number {
@@ -42,6 +44,15 @@ export class Order {
   }
 
   /** What a collection consists of, in the order that compares it. */
+  #partsOf(value: Value): readonly Value[] {
+    let parts = this.#parts.get(value as object);
+    if (!parts) {
+      parts = this.#flatten(value);
+      this.#parts.set(value as object, parts);
+    }
+    return parts;
+  }
+
   #flatten(value: Value): readonly Value[] {
     if (value instanceof MapOrBag && value.kind === "map") {
       return this.items(value).flatMap((key) => [key, value.entries.get(key)!]);
@@ -62,6 +73,13 @@ export class Order {
       this.#items.set(value, items);
     }
     return items;
+  }
+
+  /** The same as a set: a property may ask that of one long log for each of its entries. */
+  setOf(value: Value): ImmutableSet<Value> {
+    const set = this.#sets.get(value as object) ?? ImmutableSet(this.items(value));
+    this.#sets.set(value as object, set);
+    return set;
   }
 
   #listItems(value: Value): readonly Value[] {

@@ -3,7 +3,7 @@
  * record. They carry `equals` and `hashCode`, so that Immutable's own collections compare them by what they contain.
  * Everything here is about one value; what needs the model (the order of members) is in `order.ts`.
  */
-import { hash, type Map as ImmutableMap, type Set as ImmutableSet, is, List } from "immutable";
+import { hash, type Map as ImmutableMap, type Set as ImmutableSet, List } from "immutable";
 
 /** A member of a process kind or symmetric type is its name. */
 export type Value =
@@ -49,7 +49,10 @@ export class CaseValue implements Variant {
 
   equals(other: unknown): boolean {
     if (this === other) return true;
-    return other instanceof CaseValue && other.tag === this.tag && other.arguments.equals(this.arguments);
+    if (!(other instanceof CaseValue) || other.tag !== this.tag) return false;
+    const { size } = this.arguments;
+    for (let at = 0; at < size; at++) if (!equal(this.arguments.get(at)!, other.arguments.get(at)!)) return false;
+    return other.arguments.size === size;
   }
 
   hashCode(): number {
@@ -99,5 +102,5 @@ export const bagValue = (entries: ImmutableMap<Value, Value>): MapOrBag => new M
 
 /** Whether two values of one type are the same. */
 export function equal(left: Value, right: Value): boolean {
-  return left === right || (typeof left === "object" && is(left, right));
+  return left === right || (typeof left === "object" && left.equals(right));
 }
