@@ -68,11 +68,19 @@ interface Opened {
   readonly isCalm: (target: State) => boolean;
 }
 
-/** Messages that the network has for ever: code may send them again, which makes no difference. */
-export const keptIn = ({ networks }: Model, state: State): readonly Envelope[] =>
-  networks
-    .filter(({ discipline }) => discipline === "set")
-    .flatMap(({ id }) => state.envelopes(id).map(({ envelope }) => envelope));
+/** Whether the network has such a message for ever: code may send it again, which makes no difference. */
+export type Keeps = (wanted: Envelope | Pick<LoggedMessage, "message" | "fits">) => boolean;
+
+export const keptIn =
+  ({ networks }: Model, state: State): Keeps =>
+  (wanted) => {
+    const { id, network } = wanted.message;
+    const fits = "fits" in wanted ? wanted.fits : (other: Envelope) => isSameEnvelope(other, wanted);
+    return (
+      networks[network]?.discipline === "set" &&
+      state.envelopes(network).some(({ envelope }) => envelope.message.id === id && fits(envelope))
+    );
+  };
 
 export const isSameEnvelope = (one: Envelope, other: Envelope): boolean =>
   one.message.id === other.message.id &&
@@ -135,7 +143,8 @@ function follow(
           .map((step): Explanation => ({ steps: [...steps, step], target: step.target }));
       }),
     );
-    layer = [...new Map(next.map((way) => [machine.key(way.target), way])).values()];
+    // The key of a state is as long as all its logs.
+    layer = next.length < 2 ? next : [...new Map(next.map((way) => [machine.key(way.target), way])).values()];
   }
   if (found.length === 0 || hidesSome) refusals.push(...refused);
   return found;

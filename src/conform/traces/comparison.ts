@@ -3,7 +3,7 @@ import type { Envelope, Machine, State, Step, Value } from "../../interpreter/in
 import { equal } from "../../interpreter/index.ts";
 import type { Variable } from "../../ir/index.ts";
 import type { Json } from "../../log/index.ts";
-import { isSameEnvelope } from "./code-steps.ts";
+import { isSameEnvelope, type Keeps } from "./code-steps.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import type { ValueReader } from "./values.ts";
 
@@ -69,29 +69,28 @@ export class Comparison {
 }
 
 /**
- * In any order: a broadcast of the model has the order of its members. It makes no difference to send what is `kept`, nor to
+ * In any order: a broadcast of the model has the order of its members. It makes no difference to send what the network `keeps`, nor to
  * send twice what `isForEver`; `isCut`: more of them may not have left. Without `show`, nobody reads what differs.
  */
 export function compareSent(
-  sent: readonly Pick<LoggedMessage, "fits" | "text">[] | undefined,
+  sent: readonly LoggedMessage[] | undefined,
   steps: readonly Step[],
   show: ((envelope: Envelope) => string) | undefined,
-  kept: readonly Envelope[],
+  keeps: Keeps,
   isForEver: (envelope: Envelope) => boolean,
   isCut = false,
 ): readonly Difference[] {
   if (!sent) return [];
-  const isKept = (envelope: Envelope) => kept.some((other) => isSameEnvelope(other, envelope));
   const all = steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
   const lasting = all.filter(isForEver);
   const isAgain = (envelope: Envelope, at: number) =>
     isForEver(envelope) && all.findIndex((other) => isSameEnvelope(other, envelope)) < at;
   // What a line leaves out may be anything, and is rather something new.
-  const rest = all.filter((envelope, at) => !isKept(envelope) && !isAgain(envelope, at));
+  const rest = all.filter((envelope, at) => !keeps(envelope) && !isAgain(envelope, at));
   const strange = sent.filter((message) => {
     const found = rest.findIndex(message.fits);
     if (found >= 0) rest.splice(found, 1);
-    return found < 0 && !kept.some(message.fits) && !lasting.some(message.fits);
+    return found < 0 && !keeps(message) && !lasting.some(message.fits);
   });
   if (strange.length === 0 && (rest.length === 0 || isCut)) return [];
   if (!show) return [{ name: "sent", when: "after", logged: "", model: "" }];

@@ -15,7 +15,7 @@ import {
 } from "../../log/index.ts";
 import { type AskedAction, parametersMeant, parametersTold } from "./asked-action.ts";
 import { byzantineIn, isForged } from "./byzantine.ts";
-import { type Explanation, type Further, followCode, furtherOf, isSameEnvelope, keptIn } from "./code-steps.ts";
+import { type Explanation, type Further, followCode, furtherOf, keptIn } from "./code-steps.ts";
 import { Comparison, compareSent, type Difference, type Overlooked } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
 import { MessageViews } from "./message-views.ts";
@@ -151,9 +151,9 @@ export class Matcher {
     const refusals: Refusal[] = [];
     const comparison = new Comparison(this.machine, this.values, self, overlooked, explained);
     const before = comparison.told(told.pre, state, state, "before");
-    const kept = told.further ? keptIn(this.model, state) : [];
+    const keeps = told.further ? keptIn(this.model, state) : () => false;
     const isForEver = ({ message }: Envelope) => this.model.networks[message.network]?.discipline === "set";
-    const isNews = (envelope: Envelope) => !kept.some((other) => isSameEnvelope(other, envelope));
+    const isNews = (envelope: Envelope) => !keeps(envelope);
     const byzantine = byzantineIn(this.model, state);
     const sent = told.sent?.filter(({ to }) => !byzantine.has(this.member(to))).map((view) => this.views.pattern(view));
     let ways: Explanation[] = [{ steps: [], target: state }];
@@ -196,7 +196,7 @@ export class Matcher {
       ...before,
       ...comparison.told(told.set, state, target, "after"),
       ...comparison.unchanged(told.unchanged, state, target),
-      ...compareSent(sent, steps, explained ? show : undefined, kept, isForEver, told.further?.isCut),
+      ...compareSent(sent, steps, explained ? show : undefined, keeps, isForEver, told.further?.isCut),
     ];
     const agreeing = (some: readonly Explanation[]) =>
       some.filter((way) => {
@@ -209,7 +209,7 @@ export class Matcher {
       (isLie || told.further?.isFree === true) &&
       pattern !== undefined &&
       this.member(told.received?.to ?? "") === self &&
-      (isLie || kept.some((envelope) => pattern.fits(envelope) && received(envelope)));
+      (isLie || keeps({ message: pattern.message, fits: (envelope) => pattern.fits(envelope) && received(envelope) }));
     const explanations = told.further
       ? followCode(
           this.machine,

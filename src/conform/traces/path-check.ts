@@ -16,6 +16,7 @@ import {
 } from "../../interpreter/index.ts";
 import type { Model, Property, Variable } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
+import { defaultLimits } from "./attempt.ts";
 import { isSameEnvelope } from "./code-steps.ts";
 import type { LogPosition } from "./log-position.ts";
 import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
@@ -32,6 +33,8 @@ export interface PathReport {
   readonly states: number;
   /** By property: states in which it was looked at. */
   readonly looked: ReadonlyMap<string, number>;
+  /** Properties that cost too much even in the last state alone. */
+  readonly abandoned: readonly string[];
   readonly broken?: BrokenProperty;
   /** What the model assumes of its environment only (how many are down at once, say), and where that ended. */
   readonly assumptions: ReadonlyMap<string, LogPosition | undefined>;
@@ -56,6 +59,8 @@ interface Watched {
   current: boolean;
 }
 
+class TooExpensive extends Error {}
+
 export class PathCheck {
   private readonly model: Model;
   private readonly machine: Machine;
@@ -65,6 +70,9 @@ export class PathCheck {
   private readonly expected: number;
   private readonly real: ReadonlySet<string>;
   private work = 0;
+  /** At so much work, the evaluation that is under way is broken off. */
+  private deadline = Infinity;
+  private readonly abandoned: string[] = [];
   private states = 0;
   private state: State | undefined;
   private broken: BrokenProperty | undefined;
@@ -78,7 +86,7 @@ export class PathCheck {
     this.expected = Math.max(1, expected);
     this.real = real;
     const count = () => {
-      this.work += 1;
+      if (++this.work > this.deadline) throw new TooExpensive();
     };
     this.machine = createMachine(model, { evaluated: count, executed: () => {} });
     this.watched = model.properties
@@ -106,10 +114,19 @@ export class PathCheck {
   }
 
   report(): PathReport {
-    const { states, broken, taken, failed, assumptions } = this;
+    const { states, broken, taken, failed, assumptions, abandoned } = this;
     const looked = new Map(this.watched.map((one) => [one.property.name, one.looked]));
     const cost = this.watched.reduce((sum, one) => sum + one.work, 0);
-    return { states, looked, cost, taken, assumptions, ...(broken ? { broken } : {}), ...(failed ? { failed } : {}) };
+    return {
+      states,
+      looked,
+      abandoned,
+      cost,
+      taken,
+      assumptions,
+      ...(broken ? { broken } : {}),
+      ...(failed ? { failed } : {}),
+    };
   }
 
   private same(lean: State, state: State, variables: readonly Variable[]): boolean {
@@ -156,26 +173,21 @@ export class PathCheck {
       if (this.broken) return;
       if (this.assumptions.has(one.property.name)) continue;
       const known = this.holdsStill(one, before, state);
-      one.current = known || one.work <= share;
+      const began = this.work;
+      one.current = known || (one.work <= share && this.evaluate(one, state, before, place));
+      one.work += this.work - began;
       if (one.current) one.looked += 1;
-      if (one.current && !known) one.work += this.costOf(() => this.evaluate(one, state, before, place));
     }
   }
 
-  private costOf(run: () => void): number {
-    const before = this.work;
-    run();
-    return this.work - before;
-  }
-
-  /** The last state is looked at whatever it costs. */
+  /** The last state is looked at also when the work is used up. */
   finish(place: LogPosition | undefined): void {
     for (const one of this.watched) {
       if (!this.state || this.broken) return;
       if (one.current || one.property.kind === "step invariant" || this.assumptions.has(one.property.name)) continue;
-      one.looked += 1;
-      one.current = true;
-      this.evaluate(one, this.state, undefined, place);
+      one.current = this.evaluate(one, this.state, undefined, place);
+      if (one.current) one.looked += 1;
+      else this.abandoned.push(one.property.name);
     }
   }
 
@@ -185,16 +197,26 @@ export class PathCheck {
     return (property.kind === "step invariant" || current) && !further && this.unchanged(reads, before, state);
   }
 
+  /** Whether it has come to an end: one that compares all entries of a long log with each other would take hours. */
   private evaluate(
     { property, assumed }: Watched,
     state: State,
     before: State | undefined,
     place: LogPosition | undefined,
-  ): void {
-    const result = this.machine.property(property, state, before);
-    if ("value" in result && result.value) return;
-    if (assumed) this.assumptions.set(property.name, place);
-    else this.broken = { property, place, ...("failure" in result ? { failure: result.failure } : {}) };
+  ): boolean {
+    this.deadline = this.work + Math.max(this.mostWork, defaultLimits.work);
+    try {
+      const result = this.machine.property(property, state, before);
+      if ("value" in result && result.value) return true;
+      if (assumed) this.assumptions.set(property.name, place);
+      else this.broken = { property, place, ...("failure" in result ? { failure: result.failure } : {}) };
+      return true;
+    } catch (problem) {
+      if (problem instanceof TooExpensive) return false;
+      throw problem;
+    } finally {
+      this.deadline = Infinity;
+    }
   }
 
   private unchanged(reads: readonly Variable[], before: State, after: State): boolean {

@@ -201,9 +201,11 @@ function noteLines({ conformance, mapping }: ConformanceAccount): readonly strin
       `${plural(looked, "property", "properties")} ${looked === 1 ? "holds" : "hold"} in all ${plural(path.states, "state")} of the path`,
     );
   const rest = partly.filter(({ name }) => !path.assumptions.has(name));
+  const last =
+    path.abandoned.length === 0 ? "the last among them" : `the last among them except for ${path.abandoned.join(", ")}`;
   if (rest.length > 0 && path.states > 0)
     notes.push(
-      `looked at in some states only, the last among them, because --work is used up: ${rest.map(({ name, states }) => `${name} (${count(states)})`).join(", ")}`,
+      `looked at in some states only, ${last}, because --work is used up: ${rest.map(({ name, states }) => `${name} (${count(states)})`).join(", ")}`,
     );
   else if (path.cost > muchWork)
     notes.push(
