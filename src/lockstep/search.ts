@@ -4,7 +4,7 @@
  */
 import { Complaint } from "../runtime/index.ts";
 import { Calls } from "./code/calls.ts";
-import { cargoTexts } from "./code/cargo.ts";
+import { CargoKeys } from "./code/cargo.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { Report } from "./definition/process.ts";
 import type { Protocol } from "./definition/protocol.ts";
@@ -53,6 +53,7 @@ class PairSearch {
   private readonly pairs: StatePair[] = [];
   private readonly known = new Set<string>();
   private readonly taken = new Set<string>();
+  private readonly cargoKeys = new CargoKeys();
   private steps = 0;
   private cut = 0;
   private unsent = 0;
@@ -168,7 +169,7 @@ class PairSearch {
     const { model } = this.search;
     const key = [
       pair.waiting.join(),
-      ...cargoTexts(pair.cargo),
+      this.cargoKeys.of(pair.cargo),
       ...pair.nodes.map(({ id }) => id),
       ...pair.states.map((state) => model.sight.key(state)).sort(),
     ].join("\n");

@@ -61,7 +61,7 @@ export class Standstills {
     const { nodes, model } = this.sides;
     const [state] = pair.states;
     const envelopes = model.machine.model.networks.flatMap(({ id }) =>
-      state!.envelopes(id).flatMap(({ envelope, count }) => Array.from({ length: count }, () => envelope)),
+      state!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
     );
     return {
       nodes: nodes.map((node, at) => this.calls.nodeOf(node, pair.nodes[at]!)),

@@ -205,7 +205,7 @@ export class Successors {
   private *take(pair: StatePair, at: number, input: Input, opening: Opening): Generator<Successor> {
     const node = this.sides.nodes[at]!;
     const received = typeof opening === "object" ? opening.envelope : undefined;
-    const happening: CodeHappening = { kind: "code", node, input, opening, ...(received ? { received } : {}) };
+    const happening: CodeHappening = { kind: "code", node, input, opening, received };
     try {
       const taken = this.sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.sides, pair));
       const whole = this.whole(pair, at, happening, taken);
@@ -231,7 +231,7 @@ export class Successors {
   ): readonly Successor[] {
     const { model } = this.sides;
     const { node, opening, received } = plain;
-    const happening = { ...plain, deed: whole };
+    const happening = { deed: whole, ...plain };
     const isIdle = isSame && opening !== "restart";
     if (isIdle && (!received || model.isUnmoved(pair.states[0]!, received))) return [{ kind: "nothing", happening }];
     const standing = standingOf(this.sides, pair, at, whole.after);
@@ -293,7 +293,7 @@ export class Successors {
           return { found: [], why: isCut ? "cut" : "parting" };
         };
         const ruling = this.precedents.rule(part, query, pair.states, find);
-        yield* this.ruled(pair, at, { ...plain, deed: part }, ruling);
+        yield* this.ruled(pair, at, { deed: part, ...plain }, ruling);
       }
   }
 
@@ -364,7 +364,7 @@ function isActive(successor: Successor, at: number, before: NodeState, isForced:
   return isForced && successor.pair.nodes[at] !== before;
 }
 
-type CodeHappening = Happening & { readonly kind: "code" };
+type CodeHappening = Omit<Extract<Happening, { kind: "code" }>, "deed">;
 
 const startedIn = (pair: StatePair, at: number): StatePair => ({
   ...pair,

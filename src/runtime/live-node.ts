@@ -86,6 +86,8 @@ export class LiveNode {
   private readonly senders: ReadonlyMap<string, string>;
   private memory: unknown;
   private disk: DiskData = {};
+  /** Of the last call, which is carried out next as a rule. */
+  private asked: { readonly steps: readonly object[]; readonly parts: readonly (readonly StepPart[])[] } | undefined;
 
   constructor(
     code: Code,
@@ -118,9 +120,7 @@ export class LiveNode {
     const answer = this.guarded("step", input, () => this.code.step(before as never, input as never, me as never));
     const steps = stepsOf(answer) as readonly object[];
     // Nothing of a call is done when something in it is no step.
-    for (const step of steps)
-      if (partsOfStep(step, me.name).some(({ kind }) => kind === "share"))
-        throw new Complaint(`${me.name} writes to memory that others read (\`share\`), and nodes that run have none`);
+    this.asked = { steps, parts: this.partsOf(steps) };
     const last = steps.findLast((step) => isRecord(step) && step.state !== undefined);
     return { me, before, input, steps, after: isRecord(last) ? last.state : before };
   }
@@ -134,20 +134,32 @@ export class LiveNode {
     return { happened: true, unsent: [] };
   }
 
+  private partsOf(steps: readonly object[]): readonly (readonly StepPart[])[] {
+    if (steps === this.asked?.steps) return this.asked.parts;
+    const { name } = this.me;
+    const all = steps.map((step) => partsOfStep(step, name));
+    if (all.some((parts) => parts.some(({ kind }) => kind === "share")))
+      throw new Complaint(`${name} writes to memory that others read (\`share\`), and nodes that run have none`);
+    return all;
+  }
+
   /** Its steps, each with its line for the trace. All but the last line say that the call goes on. */
   private prepare({ input, steps, before }: StepCall, isMessage: boolean): readonly PreparedStep[] {
-    const { me, names } = this;
+    const { names } = this;
+    const all = this.partsOf(steps);
     let memory = before;
     // An input that does nothing may be a step of the model all the same: it takes the message.
     const prepared = (steps.length === 0 ? [{}] : steps).map((step, at): PreparedStep => {
-      const parts = partsOfStep(step, me.name);
-      const outgoing = parts.flatMap((part) => (part.kind === "send" ? this.outgoing(part.message) : []));
+      const parts = all[at] ?? [];
+      const outgoing: Outgoing[] = [];
+      for (const part of parts) if (part.kind === "send") outgoing.push(...this.outgoing(part.message));
       const was = memory;
       for (const part of parts) if (part.kind === "state") memory = part.state;
       const cause = at === 0 ? { input, isMessage } : undefined;
       const happened = { shows: this.code.shows, cause, step, before: was, after: memory, outgoing };
       return { parts, outgoing, memory, notes: names ? notesOfStep(names, happened) : [] };
     });
+    if (prepared.length === 1) return prepared;
     const goesOn = ({ node }: TraceNote, at: number) =>
       prepared.slice(at + 1).some(({ notes }) => notes.some((later) => later.node === node));
     return prepared.map((step, at) => ({
@@ -184,11 +196,12 @@ export class LiveNode {
     const { me, senders } = this;
     const isOwn = typeof message.from === "string" && Object.values(me.names).includes(message.from);
     const from = isOwn ? (message.from as string) : (senders.get(message.type as string) ?? me.name);
+    // Spread and then added to, each message would be an object of a shape of its own, which slows all who read it.
+    const sent = Object.assign(message as TypedData, { from });
     return receivers.map((receiver) => {
       if (typeof receiver !== "string")
         throw new Complaint(`${from} sends ${message.type} to ${dataText(receiver, "`to`")}, which is no name`);
-      // Spread and then added to, each message would be an object of a shape of its own, which slows all who read it.
-      return { to: receiver, message: Object.assign({}, message as TypedData, { from }) };
+      return { to: receiver, message: sent };
     });
   }
 

@@ -23,6 +23,9 @@ export const complaintOf = (node: string, thrown: unknown, call: string): Compla
 /** Deeper than any data, but for what contains itself. */
 const mostDepth = 100;
 
+/** Most texts are names, for which `JSON.stringify` takes long. */
+const needsEscape = /[^ !#-[\]-~]/;
+
 /** Where something lies in data: written out only for a complaint. */
 type Place = string | { readonly within: Place; readonly at: unknown };
 
@@ -39,7 +42,7 @@ export const writtenText = (data: unknown, what: string): string => textOf(data,
 function textOf(data: unknown, place: Place, depth: number, isSorted: boolean): string {
   switch (typeof data) {
     case "string":
-      return JSON.stringify(data);
+      return needsEscape.test(data) ? JSON.stringify(data) : `"${data}"`;
     case "number":
       return String(data + 0);
     case "bigint":
@@ -59,25 +62,42 @@ function objectText(data: object, place: Place, depth: number, isSorted: boolean
   const text = (item: unknown, at: unknown) => textOf(item, { within: place, at }, depth, isSorted);
   const listed = (texts: readonly string[]) => (isSorted ? texts.toSorted() : texts).join(", ");
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
+  if (isPlain(data)) return fieldsText(data, place, depth, isSorted);
   if (data instanceof Set) return `Set {${listed([...data].map(text))}}`;
   if (data instanceof Map)
     return `Map {${listed([...data].map(([key, item]) => `${text(key, "key")}: ${text(item, key)}`))}}`;
   if (data instanceof Promise)
     throw new Complaint(`${placeText(place)} is a promise: a step says at once what it does`);
-  if (!isPlain(data)) return instanceText(data, place, depth, isSorted);
+  return instanceText(data, place, depth, isSorted);
+}
+
+function fieldsText(data: object, place: Place, depth: number, isSorted: boolean): string {
   const names = Object.keys(data);
   let fields = "";
-  for (const name of isSorted ? names.sort() : names) {
+  for (const name of isSorted ? sorted(names) : names) {
     const item = (data as { readonly [name: string]: unknown })[name];
-    if (item !== undefined) fields += `${fields === "" ? "" : ", "}${name}: ${text(item, name)}`;
+    if (item !== undefined)
+      fields += `${fields === "" ? "" : ", "}${name}: ${textOf(item, { within: place, at: name }, depth, isSorted)}`;
   }
   return fields === "" ? "{}" : `{ ${fields} }`;
+}
+
+/** In place. Of a few names, insertion sort is done before the built-in one has begun. */
+function sorted(names: string[]): readonly string[] {
+  if (names.length > 24) return names.sort();
+  for (let next = 1; next < names.length; next++) {
+    const name = names[next]!;
+    let at = next;
+    for (; at > 0 && names[at - 1]! > name; at--) names[at] = names[at - 1]!;
+    names[at] = name;
+  }
+  return names;
 }
 
 /** Whatever realm it comes from: test runners have several. */
 export function isPlain(data: object): boolean {
   const prototype = Object.getPrototypeOf(data) as object | null;
-  return prototype === null || Object.getPrototypeOf(prototype) === null;
+  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 /** What private fields hold, nobody sees: two instances that differ in them must not be taken for equal. */

@@ -14,12 +14,13 @@ export class Agenda {
   /** Whole milliseconds: a timer takes exactly as long as it says. */
   after(delay: number, happen: () => void): void {
     const { heap } = this;
-    let place = heap.push({ time: this.now + Math.ceil(delay), order: this.entered++, happen }) - 1;
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
-      if (!this.swapIfLater(parent, place)) break;
+    const entered = { time: this.now + Math.ceil(delay), order: this.entered++, happen };
+    let place = heap.length;
+    for (let parent = (place - 1) >> 1; place > 0 && isLater(heap[parent]!, entered); parent = (place - 1) >> 1) {
+      heap[place] = heap[parent]!;
       place = parent;
     }
+    heap[place] = entered;
   }
 
   /** Advances the time to the next appointment, unless that is after `end`, and lets it happen. */
@@ -27,31 +28,20 @@ export class Agenda {
     const { heap } = this;
     const first = heap[0];
     if (!first || first.time > end) return false;
-    const last = heap.pop();
-    if (last && last !== first) {
-      heap[0] = last;
-      for (let place = 0; ; ) {
-        const left = 2 * place + 1;
-        if (left >= heap.length) break;
-        const child = left + 1 < heap.length && this.isLater(left, left + 1) ? left + 1 : left;
-        if (!this.swapIfLater(place, child)) break;
-        place = child;
-      }
+    const last = heap.pop()!;
+    let place = 0;
+    for (let left = 1; left < heap.length; left = 2 * place + 1) {
+      const child = left + 1 < heap.length && isLater(heap[left]!, heap[left + 1]!) ? left + 1 : left;
+      if (!isLater(last, heap[child]!)) break;
+      heap[place] = heap[child]!;
+      place = child;
     }
+    if (last !== first) heap[place] = last;
     this.now = first.time;
     first.happen();
     return true;
   }
-
-  private isLater(one: number, other: number): boolean {
-    const [a, b] = [this.heap[one], this.heap[other]];
-    return a !== undefined && b !== undefined && (a.time > b.time || (a.time === b.time && a.order > b.order));
-  }
-
-  private swapIfLater(upper: number, lower: number): boolean {
-    if (!this.isLater(upper, lower)) return false;
-    const [a, b] = [this.heap[upper], this.heap[lower]];
-    if (a && b) [this.heap[upper], this.heap[lower]] = [b, a];
-    return true;
-  }
 }
+
+const isLater = (one: Appointment, other: Appointment): boolean =>
+  one.time > other.time || (one.time === other.time && one.order > other.order);

@@ -47,6 +47,11 @@ export class GoalSeeker {
     if (request && !request.once && (goal?.isAnswer?.(message, request) ?? true)) this.goOn();
   }
 
+  /** Asked after everything that happens, so the states are looked at last. */
+  isReached(states: ReadonlyMap<string, unknown>): boolean {
+    return !this.goal?.requests?.[this.request] && this.missing(states) === undefined;
+  }
+
   /** What is still to be done. */
   missing(states: ReadonlyMap<string, unknown>): string | undefined {
     const { goal } = this;

@@ -12,21 +12,21 @@ export interface BrokenRule {
   readonly about: readonly number[];
 }
 
-type Rules = { readonly [rule: string]: (call: Call) => string | undefined };
+type Rules<About> = readonly (readonly [rule: string, check: (about: About) => string | undefined])[];
 
 export class Referee {
   violation: BrokenRule | undefined;
   /** Of the nodes that are up. */
   readonly states = new Map<string, unknown>();
-  private readonly contract: Rules;
-  private readonly timing: Rules;
-  private readonly properties: ReturnType<NonNullable<Protocol["properties"]>>;
+  private readonly contract: Rules<Call>;
+  private readonly timing: Rules<Call>;
+  private readonly properties: Rules<Referee["states"]>;
   private readonly now: () => number;
 
   constructor({ contract, timing, properties }: Protocol, parameters: Me["parameters"], now: () => number) {
-    this.contract = contract ?? {};
-    this.timing = timing?.(now) ?? {};
-    this.properties = properties?.(parameters) ?? {};
+    this.contract = Object.entries(contract ?? {});
+    this.timing = Object.entries(timing?.(now) ?? {});
+    this.properties = Object.entries(properties?.(parameters) ?? {});
     this.now = now;
   }
 
@@ -44,10 +44,7 @@ export class Referee {
     const { me, after } = call;
     if (this.states.get(me.name) === after && this.states.has(me.name)) return;
     this.states.set(me.name, after);
-    for (const [rule, holds] of Object.entries(this.properties)) {
-      const why = judged(rule, () => holds(this.states));
-      if (why !== undefined) this.broken("property", rule, why, [occurrence]);
-    }
+    this.check("property", this.properties, this.states, occurrence);
   }
 
   down(node: string): void {
@@ -59,9 +56,9 @@ export class Referee {
     this.check("timing", this.timing, call, occurrence);
   }
 
-  private check(kind: "contract" | "timing", rules: Rules, call: Call, occurrence: number): void {
-    for (const rule in rules) {
-      const why = judged(rule, () => rules[rule]?.(call));
+  private check<About>(kind: BrokenRule["kind"], rules: Rules<About>, about: About, occurrence: number): void {
+    for (const [rule, check] of rules) {
+      const why = judged(rule, () => check?.(about));
       if (why !== undefined) this.broken(kind, rule, why, [occurrence]);
     }
   }

@@ -190,7 +190,7 @@ class Simulation implements NodeWorld {
 
   /** Nothing that is still to come could show anything. */
   private get isDone(): boolean {
-    return !this.isStormy && this.clients.areDone && this.goal.missing(this.referee.states) === undefined;
+    return !this.isStormy && this.clients.areDone && this.goal.isReached(this.referee.states);
   }
 
   private judgeHistory(): HistoryFault | undefined {
@@ -235,7 +235,7 @@ class Simulation implements NodeWorld {
 
   send(outgoing: Outgoing, { number: cause, who }: Occurrence): void {
     if (this.called.has(outgoing.to)) {
-      this.network.send({ clock: this.log?.clockOf(who), cause, ...outgoing });
+      this.network.send({ clock: this.log?.clockOf(who), cause, to: outgoing.to, message: outgoing.message });
       return;
     }
     const clock = this.log?.clockOf(who) ?? {};
@@ -249,7 +249,7 @@ class Simulation implements NodeWorld {
 
   private deliver(flight: InFlight): void {
     const node = this.node(flight.to);
-    const isSeveral = Object.keys(node.plan.me.names).length > 1;
+    const isSeveral = node.plan.names.parts.length > 1;
     node.take(isSeveral ? Object.assign({}, flight.message, { to: flight.to }) : flight.message, flight);
   }
 

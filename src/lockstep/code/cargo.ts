@@ -11,7 +11,7 @@ export type Cargo = ReadonlyMap<string, Content> | undefined;
 /** When these have been sent, and the model has come to this state. */
 export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: State, mail: Mail): Cargo {
   if (!before && !sent.some(({ content }) => content)) return undefined;
-  const cargo = new Map(before);
+  let cargo = before ?? new Map<string, Content>();
   for (const envelope of sent) {
     const { content, from, message } = envelope;
     if (!content) continue;
@@ -23,16 +23,36 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
         `other  ${content.text}`,
         "why    the model says which one arrives: it needs a field that tells them apart",
       ]);
-    cargo.set(text, content);
+    if (!cargo.has(text) && !mail.byzantine(state).has(envelope.to)) cargo = new Map(cargo).set(text, content);
   }
-  const inFlight = mail.inFlight(state);
-  const left = [...cargo].filter(([text]) => inFlight.includes(text));
+  if (cargo === before && mail.keepsAll) return before;
+  const inFlight = new Set(mail.inFlight(state));
+  const left = [...cargo].filter(([text]) => inFlight.has(text));
   return left.length > 0 ? new Map(left) : undefined;
 }
 
-/** Equal for equal cargo. */
-export const cargoTexts = (cargo: Cargo): readonly string[] =>
-  [...(cargo ?? [])].map(([message, { text }]) => `${message} ${text}`).sort();
+/** Equal for equal cargo. Its texts are long, and most steps leave it as it is. */
+export class CargoKeys {
+  private readonly keys = new WeakMap<object, string>();
+  private readonly numbers = new Map<string, number>();
+
+  of(cargo: Cargo): string {
+    if (!cargo) return "";
+    const key =
+      this.keys.get(cargo) ??
+      [...cargo]
+        .map(([message, { text }]) => `${this.numberOf(message)}:${this.numberOf(text)}`)
+        .sort()
+        .join();
+    this.keys.set(cargo, key);
+    return key;
+  }
+
+  private numberOf(text: string): number {
+    if (!this.numbers.has(text)) this.numbers.set(text, this.numbers.size);
+    return this.numbers.get(text)!;
+  }
+}
 
 /** Messages as nodes get them. Of equal ones in flight there are few, and each is one object. */
 export class ArrivingInputs {

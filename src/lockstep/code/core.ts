@@ -13,6 +13,7 @@ import {
   writtenText,
 } from "../../runtime/index.ts";
 import type { Me, Processes, Step } from "../definition/process.ts";
+import { Imprint } from "./imprint.ts";
 import { endProgram } from "./program.ts";
 import { elsewhere, rearranged } from "./surroundings.ts";
 
@@ -34,7 +35,9 @@ export class Core {
   tellsOrder = false;
   /** Answers by what was given: to `recover` one thing, to `step` two. */
   private readonly known = new Map<string, Map<string, unknown>>();
-  private readonly texts = new WeakMap<object, string>();
+  private readonly imprints = new WeakMap<object, Imprint>();
+  /** A state is given with many inputs, and has most of its parts in common with others. */
+  private readonly rearrangements = new WeakMap<object, object>();
   private readonly calls: ((turn: number) => void)[] = [];
 
   constructor(process: Processes[string], me: Me) {
@@ -69,16 +72,19 @@ export class Core {
 
   /** Equal for data that are the same to the code. */
   textOf(data: unknown, what: string): string {
-    const text = this.knownText(data, what);
+    const text = this.imprintOf(data, what).text;
     return this.tellsOrder ? `${text} ${writtenText(data, what)}` : text;
   }
 
   /** The same objects come again and again. Each call makes sure that they have not been changed since. */
-  private knownText(data: unknown, what: string): string {
-    if (typeof data !== "object" || data === null) return dataText(data, what);
-    const text = this.texts.get(data) ?? dataText(data, what);
-    this.texts.set(data, text);
-    return text;
+  private imprintOf(data: unknown, what: string): Imprint {
+    if (typeof data !== "object" || data === null) return new Imprint(data, what);
+    let imprint = this.imprints.get(data);
+    if (!imprint) {
+      imprint = new Imprint(data, what);
+      this.imprints.set(data, imprint);
+    }
+    return imprint;
   }
 
   private call(name: "recover" | "step", given: readonly unknown[]): unknown {
@@ -88,7 +94,8 @@ export class Core {
     this.known.set(first, known);
     if (known.has(second)) return known.get(second);
     const { process, me } = this;
-    const texts = given.map((one) => this.knownText(one, "an argument"));
+    const imprints = given.map((one) => this.imprintOf(one, "an argument"));
+    const texts = imprints.map(({ text }) => text);
     const textOf = (all: readonly string[]) => `${name}(${all.join(", ")})`;
     const ask = (data: readonly unknown[]): unknown => {
       try {
@@ -99,33 +106,29 @@ export class Core {
     };
     const answer = ask(given);
     const refuseChanges = () => {
-      const asked = given.map((one) => dataText(one, "an argument"));
-      if (asked.some((text, at) => text !== texts[at]))
+      if (!imprints.every((imprint, at) => imprint.fits(given[at])))
         throw new NoFunction(`${me.name} changes its arguments, where it has to return something new`, [
           `call   ${textOf(texts)}`,
-          `after  ${textOf(asked)}`,
+          `after  ${textOf(given.map((one) => dataText(one, "an argument")))}`,
         ]);
     };
     refuseChanges();
     const what = `what \`${name}\` returns`;
-    const answered = dataText(answer, what);
+    const answered = new Imprint(answer, what);
     const again = (turn: number) => {
       // Another call may have changed what this one was given.
       if (turn > 0) refuseChanges();
-      const other = dataText(
-        elsewhere(turn, () => ask(given)),
-        what,
-      );
-      if (other !== answered)
+      const other = elsewhere(turn, () => ask(given));
+      if (!answered.fits(other))
         throw new NoFunction(`${me.name} is no function: it answers the same call differently`, [
           `call   ${textOf(texts)}`,
-          `first  ${answered}`,
-          `then   ${other}`,
+          `first  ${answered.text}`,
+          `then   ${dataText(other, what)}`,
           "why    it reads a clock or a random number, or keeps something outside of its state",
         ]);
     };
     again(0);
-    this.tellsOrder ||= dataText(ask(rearranged(given) as readonly unknown[]), what) !== answered;
+    this.tellsOrder ||= !answered.fits(ask(given.map((one) => rearranged(one, this.rearrangements))));
     if (this.calls.length < mostRepeated) this.calls.push(again);
     known.set(second, answer);
     return answer;

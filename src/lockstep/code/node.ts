@@ -276,7 +276,7 @@ export class CodeNode {
   }
 
   private once(text: string, create: () => Omit<NodeState, "id">): NodeState {
-    const state = this.known.get(text) ?? { ...create(), id: this.known.size };
+    const state = this.known.get(text) ?? Object.assign(create(), { id: this.known.size });
     this.known.set(text, state);
     return state;
   }

@@ -30,7 +30,7 @@ export function elsewhere<Answer>(turn: number, call: () => Answer): Answer {
 }
 
 /** Equal data, written in another order: fields of objects, entries of maps and members of sets have none. */
-export function rearranged(data: unknown, known = new Map<unknown, unknown>()): unknown {
+export function rearranged(data: unknown, known: WeakMap<object, object> = new Map()): unknown {
   if (typeof data !== "object" || data === null) return data;
   if (known.has(data)) return known.get(data);
   const copy = emptyLike(data);

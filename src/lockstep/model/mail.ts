@@ -13,6 +13,8 @@ import type { Expr, Message } from "../../ir/index.ts";
 const nobody = ImmutableSet<Value>();
 
 export class Mail {
+  /** Whether nothing that was sent is ever gone. */
+  readonly keepsAll: boolean;
   private readonly machine: Machine;
   private readonly texts = new WeakMap<State, readonly string[]>();
   private readonly envelopeTexts = new WeakMap<Envelope, string>();
@@ -21,6 +23,8 @@ export class Mail {
 
   constructor(machine: Machine) {
     this.machine = machine;
+    const { networks, actions } = machine.model;
+    this.keepsAll = networks.every(({ discipline }) => discipline === "set") && !actions.some(({ befalls }) => befalls);
   }
 
   /** Messages to these processes that may arrive now, each once: also those that a byzantine process may have made up. */
@@ -112,10 +116,11 @@ export class Mail {
   inFlight(state: State): readonly string[] {
     let texts = this.texts.get(state);
     if (!texts) {
-      const all = this.machine.model.networks.flatMap(({ id }) => state.envelopes(id));
-      texts = this.arranged(
-        all.flatMap(({ envelope, count }) => Array.from({ length: count }, () => this.textOf(envelope))),
-      );
+      const all: string[] = [];
+      for (const { id } of this.machine.model.networks)
+        for (const { envelope, count } of state.envelopes(id))
+          for (let copy = 0; copy < count; copy++) all.push(this.textOf(envelope));
+      texts = this.arranged(all);
       this.texts.set(state, texts);
     }
     return texts;
@@ -188,6 +193,7 @@ export class Mail {
   }
 
   private arranged(texts: readonly string[]): readonly string[] {
+    if (!texts.some((text) => text.startsWith("#"))) return texts.toSorted();
     const place = (text: string) => (text.startsWith("#") ? (/^#\d+ \S+/.exec(text)?.[0] ?? text) : text);
     return [...texts].sort((a, b) => (place(a) < place(b) ? -1 : place(a) > place(b) ? 1 : 0));
   }
