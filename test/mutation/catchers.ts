@@ -116,8 +116,9 @@ export const catchers: readonly Catcher[] = [
 export async function isCaught(load: () => Promise<Protocol>, name: string): Promise<boolean> {
   try {
     const protocol = await load();
-    for (const effort of [glanceOf(usualEffort), usualEffort])
-      for (const { examine } of catchers) if ((await examine(protocol, name, effort)) !== undefined) return true;
+    // Nobody asks who has found it: all watch the same runs, and the dearest looks last.
+    for (const { examine } of [inRuns("", "properties", "goal", "contract", "timing"), lockStep, traces])
+      if ((await examine(protocol, name, usualEffort)) !== undefined) return true;
     return false;
   } catch {
     return true;

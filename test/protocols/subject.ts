@@ -51,6 +51,8 @@ export interface Mistake {
   readonly by?: "simulation" | "both";
   /** The place among `searches` of one that finds it: that saves trying them in turn. */
   readonly search?: number;
+  /** Likewise a seed whose run finds it. */
+  readonly seed?: number;
   /** What lock-step misses in the end, when nobody looks at the contract. */
   readonly lacks?: string;
 }

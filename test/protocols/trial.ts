@@ -7,6 +7,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
+import { Range } from "immutable";
 import { lockstep, type Protocol, simulate } from "lockstep";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { bundleProgram } from "../cluster/program.ts";
@@ -15,8 +16,8 @@ import { isCaught, verdictsOfTraces } from "../mutation/catchers.ts";
 import { load, loadEdited } from "../mutation/load.ts";
 import { mutantsOf, sampleOf } from "../mutation/mutants.ts";
 import { isFull } from "../sample.ts";
-import { modelPathOf } from "../simulation/simulators.ts";
-import type { Subject } from "./subject.ts";
+import { modelPathOf, simulatorIn } from "../simulation/simulators.ts";
+import type { Settings, Subject } from "./subject.ts";
 import { explained, subjects } from "./subjects.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
@@ -32,6 +33,18 @@ async function firstCard<Item>(items: readonly Item[], attempt: (item: Item) => 
   } catch (problem) {
     return (problem as Error).message.replace(/\s+/g, " ");
   }
+}
+
+function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds: readonly number[]) {
+  for (const runs of clusters) {
+    const tried = { ...protocol, runs };
+    const simulator = simulatorIn(tried);
+    for (const seed of seeds) {
+      const { violation } = simulator.run(seed);
+      if (violation) return { tried, seed, text: `${violation.rule} ${violation.why}` };
+    }
+  }
+  return undefined;
 }
 
 export async function trial(name: string): Promise<void> {
@@ -79,11 +92,22 @@ export async function trial(name: string): Promise<void> {
       const edited = edits ? await loadEdited(root, name, edits) : protocol;
       const wrong = { ...edited, processes: { ...edited.processes, ...processes } };
       const inLockStep = (tried: Protocol) => firstCard(searches.slice(mistake.search), (one) => search(tried, one));
-      const inRuns = () => firstCard(clusters, (runs) => simulate({ ...wrong, runs }, { seeds: Math.max(seeds, 200) }));
-      const card = await (by === "simulation" ? inRuns() : inLockStep(wrong));
-      expect(card).toContain("✗");
-      expect(card).toContain(shows);
-      if (by === "both" && isFull) expect(await inRuns()).toContain("✗");
+      if (by !== "simulation") {
+        const card = await inLockStep(wrong);
+        expect(card).toContain("✗");
+        expect(card).toContain(shows);
+      }
+      if (by === "simulation" || (by === "both" && isFull)) {
+        const found = firstViolation(
+          wrong,
+          clusters,
+          [mistake.seed ?? [], ...Range(1, Math.max(seeds, 200) + 1)].flat(),
+        );
+        expect(found, "a run that breaks a rule").toBeDefined();
+        // For its card a run is shortened, which takes hundreds of runs more.
+        if (by === "simulation" && !found!.text.includes(shows))
+          expect(await firstCard([found!], ({ tried, seed }) => simulate(tried, { seed, seeds: 1 }))).toContain(shows);
+      }
       if (lacks !== undefined) expect(await inLockStep({ ...wrong, contract: {} })).toContain(lacks);
     });
 

@@ -19,7 +19,7 @@ export const above = <Item>(low: number, items: Numbered<Item>): Numbered<Item> 
 
 export function multicast({ state, me, update, send }: Turning, message: Message): void {
   update({ outbox: [...state.outbox, message] });
-  send({ ...message, to: me.peers });
+  send({ to: me.peers, ...message });
 }
 
 export function logVote(turn: Turning, type: Vote, sequence: number, from: string, signature: string): void {

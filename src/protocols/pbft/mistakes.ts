@@ -11,6 +11,7 @@ export const mistakes = {
     edits: [["service.ts", " || outcomeSince(service, request)", ""]],
     shows: "ExecutedOnce",
     by: "simulation",
+    seed: 16,
   },
   "a request that comes again is not answered again": {
     rule: "§4.1",
@@ -91,12 +92,13 @@ export const mistakes = {
     edits: [["view-change.ts", " && change.stable <= state.checkpoint.sequence", ""]],
     shows: "min-s",
     by: "simulation",
+    seed: 9,
   },
   "the null request takes the place of what has prepared": {
     rule: "§4.4, step 2, case 1",
     edits: [["view-change.ts", "latest?.request ?? nullRequest", "nullRequest"]],
     shows: "NullRequest",
-    search: 4,
+    search: 5,
   },
   "a gap is left open": {
     rule: "§4.4, step 2, case 2",
@@ -109,6 +111,7 @@ export const mistakes = {
     ],
     shows: "client waits for replies",
     by: "simulation",
+    seed: 5,
   },
   "a backup believes the order of a new view": {
     rule: "§4.4",

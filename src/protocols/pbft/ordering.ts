@@ -14,7 +14,7 @@ import {
   votesFor,
 } from "./log.ts";
 import { apply, type Outcome, outcomeSince, type Request } from "./service.ts";
-import { sign } from "./signatures.ts";
+import { isSigned, sign } from "./signatures.ts";
 import type { Duty, Replica, SignedRequest, Turning } from "./types.ts";
 
 export const ordering: Rules<Replica> = {
@@ -116,7 +116,7 @@ export function vote(turn: Turning, type: "Prepare" | "Commit", sequence: number
 const isPrepared = ({ state }: Turning, sequence: number): boolean => state.prepared[sequence]?.view === state.view;
 
 const isAuthentic = ({ me }: Turning, { request, signature }: SignedRequest): boolean =>
-  signature === sign(me.nodes.Client[0], [request]);
+  isSigned(signature, me.nodes.Client[0], [request]);
 
 const reply = ({ me, send }: Turning, [request, result, value]: Outcome): void =>
   send({ type: "Reply", to: me.nodes.Client, request, result, value });

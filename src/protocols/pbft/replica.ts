@@ -15,6 +15,7 @@ const blank: Disk = {
   executed: 0,
   outbox: [],
 };
+const durable = Object.keys(blank) as (keyof Disk)[];
 
 const duties = [prepare, commit, execute, stabilize, follow, startView, prePrepare];
 /** One message may set many duties free. With what the message does itself, the model follows three actions in a step. */
@@ -33,7 +34,7 @@ function proceed(turn: Turning, left = dutiesAtOnce): void {
 /** §2: the network may lose anything, and so does a replica that is not ready for it. Checkpoints keep this short. */
 function resend({ state: { checkpoint, outbox }, me, send, later }: Turning): void {
   if (checkpoint.sequence > 0) send({ type: "StateTransfer", to: me.peers, ...checkpoint });
-  for (const message of outbox) send({ ...message, to: me.peers });
+  for (const message of outbox) send({ to: me.peers, ...message });
   later({ type: "resend", after: "resend" });
 }
 
@@ -79,9 +80,9 @@ export const replica = {
   step(before, input, me) {
     // No rule writes, so that there is one step, and one write.
     const step = react(before, input, me) as Step<Replica> | undefined;
-    const changed = Object.entries(step?.state ?? {}).filter(
-      ([field, value]) => field in blank && value !== before[field as keyof Disk],
-    );
-    return changed.length > 0 ? { ...step, store: Object.fromEntries(changed) } : step;
+    const after = step?.state ?? before;
+    const changed = after === before ? [] : durable.filter((field) => after[field] !== before[field]);
+    if (changed.length === 0) return step;
+    return { store: Object.fromEntries(changed.map((field) => [field, after[field]])), ...step };
   },
 } satisfies Process<Replica>;

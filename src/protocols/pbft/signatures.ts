@@ -1,6 +1,6 @@
 /**
  * §2: nodes sign what others may have to show to a third. This stands in for a public-key scheme and protects nothing: anybody
- * can compute anybody's signature, and the liars of this folder only refrain from it.
+ * can compute anybody's signature. No node does, not even a liar, so that a real scheme can take the place of `sign` and `verified`.
  */
 
 /** What is signed. */
@@ -15,8 +15,12 @@ export function verified(signatures: readonly unknown[], names: readonly string[
   return names.map((name) => `${name}:${digest}`).filter((signature) => signatures.includes(signature));
 }
 
-export const digestOf = (statement: Statement): number =>
-  statement
-    .join("\n")
-    .split("")
-    .reduce((hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 0x01000193), 0x811c9dc5) >>> 0;
+export const isSigned = (signature: unknown, name: string, statement: Statement): boolean =>
+  verified([signature], [name], statement).length > 0;
+
+export function digestOf(statement: Statement): number {
+  const text = statement.join("\n");
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash >>> 0;
+}

@@ -3,7 +3,7 @@ import type { Rules } from "lockstep";
 import { above, backupsOf, isPrimary, multicast, numbersOf, primaryOf, quorumOf } from "./log.ts";
 import { vote } from "./ordering.ts";
 import { nullRequest, type Request } from "./service.ts";
-import { type Statement, sign, verified } from "./signatures.ts";
+import { isSigned, type Statement, sign, verified } from "./signatures.ts";
 import type { Duty, Named, Numbered, Replica, Turning, ViewChange } from "./types.ts";
 
 export const viewChange: Rules<Replica> = {
@@ -92,7 +92,7 @@ function enterView({ state, update }: Turning, preprepared: Numbered<Request>): 
 }
 
 const isValid = ({ me }: Turning, name: string, change: ViewChange): boolean =>
-  change.signature === sign(name, statementOf(change)) &&
+  isSigned(change.signature, name, statementOf(change)) &&
   Object.entries(change.prepared).every(([sequence, { view, request, proof }]) => {
     const prepares = verified(proof, backupsOf(view, me), ["Prepare", sequence, view, request]);
     return view < change.view && prepares.length >= 2 * me.parameters.F;

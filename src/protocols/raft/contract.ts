@@ -49,7 +49,7 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
     if (!before) return undefined;
     let disk: PersistentState = before;
     for (const { store, append } of steps) {
-      disk = { ...disk, ...store };
+      if (store) disk = { ...disk, ...store };
       if (append?.log) disk = { ...disk, log: [...disk.log, ...append.log] };
     }
     const isWritten =
@@ -104,11 +104,14 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
 });
 
 /** Whether all of what is due is there; there may be more. */
-const has = (found: object, due: object): boolean =>
-  Object.entries(due).every(([name, value]) => {
-    const own = (found as { readonly [name: string]: unknown })[name];
-    return own === value || (typeof value === "object" && JSON.stringify(own) === JSON.stringify(value));
-  });
+function has(found: object, due: object): boolean {
+  for (const name in due) {
+    const own: unknown = found[name as keyof object];
+    const value: unknown = due[name as keyof object];
+    if (own !== value && (typeof value !== "object" || JSON.stringify(own) !== JSON.stringify(value))) return false;
+  }
+  return true;
+}
 
 /** `appendEntries s2 (retry)`. */
 const textOf = ({ after, ...timer }: { readonly after: unknown }): string =>

@@ -82,10 +82,8 @@ function timersDue(call: ServerCall): readonly TimerDue[] {
   if (!before || !input) return [];
   const { sent } = effectsOf(call);
   const due: TimerDue[] = [];
-  const toAll = (
-    wait: TimerDue["after"],
-    others: readonly string[] = me.peers.filter((peer) => belongs(peer, after)),
-  ) => {
+  const toAll = (wait: TimerDue["after"], only?: string) => {
+    const others = only ? [only] : me.peers.filter((peer) => belongs(peer, after));
     if (after.role === "Candidate") due.push(...others.map((peer) => ({ type: "requestVote", peer, after: wait })));
     if (after.role === "Leader")
       due.push(...others.map((follower) => ({ type: "appendEntries", follower, after: wait })));
@@ -102,9 +100,10 @@ function timersDue(call: ServerCall): readonly TimerDue[] {
   if (isNew || lastIndexOf(after) > lastIndexOf(before)) toAll(0);
   // §5.3: a leader whose entries were refused goes back, and sends again at once.
   if (input.type === "AppendEntriesResponse" && input.term === after.currentTerm && !input.success)
-    if (after.role === "Leader") toAll(0, [input.from]);
+    if (after.role === "Leader") toAll(0, input.from);
   // §5.1, §5.3: messages may be lost, and are sent again after a while.
-  for (const { type, to } of messagesDue(call)) if (/^(?:RequestVote|AppendEntries)$/.test(type)) toAll("retry", [to]);
+  if (input.type === "requestVote" || input.type === "appendEntries")
+    for (const { to } of messagesDue(call)) toAll("retry", to);
 
   // Figure 2, all servers: what is committed is applied.
   const isToApply = input.type === "apply" || after.commitIndex > before.commitIndex;

@@ -17,7 +17,7 @@ const raft: Protocol = {
   model: Raft,
   /** A leader sends AppendEntries also when it has nothing to say. */
   set: { Heartbeats: true, Servers: 2 },
-  runs: { Servers: 3 },
+  runs: { Servers: 3, "duplication.total": 1 },
   processes: { Server: server },
   values: { Value: command },
   contract: contractOf(dues),

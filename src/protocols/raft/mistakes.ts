@@ -57,6 +57,7 @@ export const mistakes = {
       ),
     },
     shows: "s1.role Leader Candidate",
+    search: 1,
   },
   "one vote is enough": {
     rule: "§5.2",
@@ -65,6 +66,7 @@ export const mistakes = {
     },
     shows: "s1.role Leader Candidate",
     by: "both",
+    search: 1,
   },
   "a vote does not ask for an up-to-date log": {
     rule: "§5.4.1",
@@ -75,6 +77,8 @@ export const mistakes = {
     },
     shows: "s1.votedFor Some(s2) None",
     by: "both",
+    search: 1,
+    seed: 7,
   },
   "an entry of an older term is committed by counting": {
     rule: "§5.4.2",
@@ -99,6 +103,7 @@ export const mistakes = {
     shows: "the log of s2 is not that of s1",
     search: 3,
     by: "both",
+    seed: 40,
   },
   "a conflicting entry stays": {
     rule: "figure 2, AppendEntries 3",
@@ -113,6 +118,7 @@ export const mistakes = {
     shows: "s1.log [{term: 1, value: v1}] [{term: 2, value: v1}]",
     search: 3,
     by: "both",
+    seed: 9,
   },
   "entries that match are replaced too, with all that follow": {
     rule: "figure 2, AppendEntries 4",
@@ -142,6 +148,7 @@ export const mistakes = {
     },
     shows: "s2.role Follower Candidate",
     by: "both",
+    search: 1,
   },
   "the leader does not go back after a failure": {
     rule: "§5.3",

@@ -36,6 +36,8 @@ export const properties = () => {
   /** By their places in the log. */
   const committed: Committed[] = [];
   const stored = new Map<string, ServerState>();
+  /** So many committed entries were found in a majority, and no server has lost any since. */
+  let safe = 0;
   /** By server and term. */
   const votes = new Map<string, string>();
 
@@ -99,12 +101,16 @@ export const properties = () => {
 
     /** A majority stores what is committed, at every moment. */
     CommittedEntriesStay(states: States) {
-      for (const [name, state] of states) stored.set(name, state);
-      const all = [...stored.values()];
-      const at = committed.findIndex(
-        ({ entry }, at) => 2 * all.filter((state) => keeps(state, at + 1, entry)).length <= stored.size,
-      );
-      return at < 0 ? undefined : `no majority stores the committed entry ${at + 1} any more`;
+      for (const [name, state] of states) {
+        const before = stored.get(name);
+        if (!before || discarded(state) !== discarded(before) || !isPrefix(before, state)) safe = 0;
+        stored.set(name, state);
+      }
+      for (; safe < committed.length; safe++) {
+        const keepers = [...stored.values()].filter((state) => keeps(state, safe + 1, committed[safe]!.entry));
+        if (2 * keepers.length <= stored.size) return `no majority stores the committed entry ${safe + 1} any more`;
+      }
+      return undefined;
     },
   };
 };

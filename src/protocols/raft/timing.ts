@@ -21,16 +21,16 @@ export const timingOf =
   (now: () => number) => {
     /** By server and input: the first moment at which it may come. */
     const earliest = new Map<string, number>();
-    const nameOf = ({ me }: ServerCall, { from, after, ...input }: { readonly [field: string]: unknown }) =>
-      [me.name, ...Object.values(input)].join(" ");
+    const nameOf = ({ me }: ServerCall, timer: { type: string; peer?: string; follower?: string }) =>
+      `${me.name} ${timer.type} ${timer.peer ?? timer.follower}`;
 
     return {
       "§5.2, §5.6: nobody starts an election or sends a message again before its time": (call: ServerCall) => {
         const { me, input } = call;
-        const early = input?.from === me.name ? (earliest.get(nameOf(call, { ...input })) ?? 0) - now() : 0;
+        const early = input?.from === me.name ? (earliest.get(nameOf(call, input)) ?? 0) - now() : 0;
         for (const timer of dues.timers(call)) {
           const wait = timer.after === 0 ? 0 : times[timer.after]![0];
-          earliest.set(nameOf(call, { ...timer }), now() + wait);
+          earliest.set(nameOf(call, timer), now() + wait);
         }
         return early > 0 ? `it is ${early} ms too early for the ${input?.type} of ${me.name}` : undefined;
       },
