@@ -8,7 +8,7 @@ import type { Action, Variable } from "../ir/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { Deed, Input } from "./code/node.ts";
 import { widenedDeed, widenedEnvelope, widenedState } from "./code/widening.ts";
-import { KnownSteps } from "./known-steps.ts";
+import { KnownSteps } from "./memo/known-steps.ts";
 import { type Actor, Adversary, type Explained } from "./model/adversary.ts";
 import { Clocks } from "./model/clocks.ts";
 import { Mail, onlyIn } from "./model/mail.ts";

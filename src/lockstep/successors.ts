@@ -8,6 +8,7 @@ import type { Taken } from "./code/calls.ts";
 import { ArrivingInputs } from "./code/cargo.ts";
 import { inputsInAny } from "./code/inputs.ts";
 import { type CodeNode, type Deed, hasTold, type Input, type NodeState } from "./code/node.ts";
+import { Precedents, type Query, type Ruling } from "./memo/precedents.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { ModelSide, Opening } from "./model-side.ts";
 import {
@@ -22,7 +23,6 @@ import {
   type Unfollowed,
 } from "./outcome.ts";
 import type { Happening, Parting, StatePair } from "./pairs.ts";
-import { Precedents, type Query, type Ruling } from "./precedents.ts";
 import { roundsOf } from "./rounds.ts";
 
 export class Successors {

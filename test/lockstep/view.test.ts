@@ -9,7 +9,7 @@ import { files } from "../../src/cli/library/model-file.ts";
 import { withoutGhosts } from "../../src/conform/index.ts";
 import { createMachine, type Machine, type State } from "../../src/interpreter/index.ts";
 import { comparedVariables } from "../../src/lockstep/code/compared-fields.ts";
-import { isOfCode, NodeView } from "../../src/lockstep/view.ts";
+import { isOfCode, NodeView } from "../../src/lockstep/memo/view.ts";
 import { isFull } from "../sample.ts";
 
 const mostStates = isFull ? 400 : 40;

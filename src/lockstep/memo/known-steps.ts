@@ -2,8 +2,8 @@
  * The steps that nodes can take in the model, found once for all states in which they look the same to a node. Many steps of the
  * code are followed through the same actions, and one that the model can't follow is looked for through all of them.
  */
-import type { Changes, Machine, State, Step } from "../interpreter/index.ts";
-import type { Actor } from "./model/adversary.ts";
+import type { Changes, Machine, State, Step } from "../../interpreter/index.ts";
+import type { Actor } from "../model/adversary.ts";
 import { isOfCode, NodeView } from "./view.ts";
 
 interface Known {

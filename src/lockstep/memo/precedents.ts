@@ -2,8 +2,8 @@
  * What became of a step of the code in the model, for all pairs in which the model looks the same to the node: the same. There are
  * far more pairs than there are steps with different views, so most of them are never looked for twice.
  */
-import type { Changes, Machine, State } from "../interpreter/index.ts";
-import type { Actor, Explained } from "./model/adversary.ts";
+import type { Changes, Machine, State } from "../../interpreter/index.ts";
+import type { Actor, Explained } from "../model/adversary.ts";
 import { isOfCode, NodeView } from "./view.ts";
 
 /** How the model can follow; when it can't, `why`. */

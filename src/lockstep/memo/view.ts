@@ -3,11 +3,11 @@
  * looks at them, messages that are asked for, and how full the networks are. Where all of that is the same, the model can do the
  * same.
  */
-import { eachRead, eachStatement } from "../conform/index.ts";
-import type { Envelope, Machine, State } from "../interpreter/index.ts";
-import type { Action, Message, Network, Variable } from "../ir/index.ts";
-import { comparedFields } from "./code/compared-fields.ts";
-import type { Actor } from "./model/adversary.ts";
+import { eachRead, eachStatement } from "../../conform/index.ts";
+import type { Envelope, Machine, State } from "../../interpreter/index.ts";
+import type { Action, Message, Network, Variable } from "../../ir/index.ts";
+import { comparedFields } from "../code/compared-fields.ts";
+import type { Actor } from "../model/adversary.ts";
 
 type Place = readonly [variable: Variable, owner?: string];
 
