@@ -4,7 +4,7 @@
  */
 import { type Map as ImmutableMap, List } from "immutable";
 import type { Expr, PathStep } from "../../ir/index.ts";
-import { InternalError, type Span, spanText } from "../../source/index.ts";
+import { assert, InternalError, type Span, spanText } from "../../source/index.ts";
 import { fail, type ShownValue } from "../states/failure.ts";
 import { type CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
 import { contributions } from "./contributions.ts";
