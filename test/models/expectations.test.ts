@@ -114,17 +114,12 @@ describe("the theories in spec/", () => {
       );
     });
     expect(axioms.filter((axiom) => !claimed.has(axiom)).sort()).toEqual([
-      "CausalConsistency.CausalOrder",
-      "CausalConsistency.CausesAreAnOrder",
-      "CausalConsistency.SeenForEver",
       "DistributedTypes.ReceiveWhatWasSent",
       "DistributedTypes.ReplicatedAlike",
       "DistributedTypes.SentForEver",
-      "FailureDetection.StrongAccuracy",
       "Storage.OnItsShardOnly",
       "Storage.SomeReplica",
       "Storage.StorageConsistency",
-      "StrongConsistency.SameEverywhere",
       "Synchrony.ArrivesInTime",
       "Synchrony.StepsInTime",
     ]);
