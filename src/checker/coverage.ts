@@ -36,7 +36,10 @@ export async function measureCoverage(model: Model, request: SearchRequest, worl
       }
       expanded += 1;
       const expansion = searchable.expand(state);
-      for (const { label } of expansion.steps) counter.taken(label.action);
+      for (const { label } of expansion.steps) {
+        counter.taken(label.action);
+        if (label.handshake) counter.taken(label.handshake.handler);
+      }
       return expansion;
     },
   };

@@ -21,6 +21,7 @@ import { declareHistories } from "./histories/declare-histories.ts";
 import { unreadHistories } from "./histories/unread.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
 import { Context } from "./names/context.ts";
+import { checkOffers } from "./names/handshake-rules.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames } from "./program/configurations.ts";
 import { evaluateConstant } from "./program/constants.ts";
@@ -197,6 +198,7 @@ function lowerActions(
   names.actions.push(...drafts.map((draft, id) => ({ ...draft, id })));
   refuseNamesOfEnvironment(context, names);
   checkReceivers(context, names.actions, code.sent, names.networks);
+  checkOffers(context, names);
   return names.actions;
 }
 
@@ -225,7 +227,7 @@ function checkReceivers(
 function networks({ names }: Declared, environment: Environment): Network[] {
   const duplication = environment.plans.find((plan) => plan.kind === "duplication");
   return names.networks.map((network) => {
-    const doubled = duplication?.messages.some((message) => message.network === network.id);
+    const doubled = !network.handshake && duplication?.messages.some((message) => message.network === network.id);
     return { ...network, slack: doubled ? (duplication?.total ?? 0) : 0 };
   });
 }

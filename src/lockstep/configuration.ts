@@ -39,6 +39,8 @@ export function problemWithMessages(model: Model, { processes, messages = {} }: 
 
 /** Why this can't be the code of processes of the model, whatever is done with it. */
 export function problemWithCode(model: Model, processes: Processes): string | undefined {
+  if (model.networks.some(({ handshake }) => handshake))
+    return `${model.name} has a network of \`capacity 0\`, and code takes the steps of one node at a time: give it a capacity of 1 or more`;
   const kinds = model.processes.map(({ name }) => name);
   const names = Object.keys(processes);
   if (names.length === 0) return `there is no code: name a process of ${model.name}, { ${kinds[0]}: … }`;

@@ -69,6 +69,11 @@ export const rulesOfMeaning = {
     title: "`goto` outside a task",
     explanation: "Only the steps of a `task` have places to go to.",
   },
+  handshake: {
+    title: "A handshake is used like a message in flight",
+    explanation:
+      "On a network of `capacity 0` the step that sends ends with the receiver's handler. So a step has one such message, to one receiver, and its handler answers in a step of its own. The step is the sender's: fairness, `enabled`, `taken` and scenarios name the action that sends. Code and logs can't be held against such a model: their steps are those of one node.",
+  },
   "inbox-outside-round": {
     title: "Rounds and handlers are mixed up",
     explanation:

@@ -30,8 +30,9 @@ export function watched(machine: Machine): Watched {
   };
   machine.watch(observer);
   const note = ({ steps, cuts }: Expansion): void => {
-    for (const { action, forged } of [...steps.map(({ label }) => label), ...cuts]) {
+    for (const { action, forged, handshake } of [...steps.map(({ label }) => label), ...cuts]) {
       seen[marks.actions.get(action) ?? -1] = 1;
+      if (handshake) seen[marks.actions.get(handshake.handler) ?? -1] = 1;
       if (forged) seen[marks.forged] = 1;
     }
   };

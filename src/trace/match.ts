@@ -71,6 +71,7 @@ export function sameLabel(first: Label, second: Label): boolean {
     first.action === second.action &&
     first.self === second.self &&
     first.forged === second.forged &&
+    first.handshake?.handler === second.handshake?.handler &&
     sameNamed(first.parameters, second.parameters) &&
     sameNamed(first.picks, second.picks) &&
     sameEnvelope(first.envelope, second.envelope)

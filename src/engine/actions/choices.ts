@@ -2,7 +2,7 @@
  * Nondeterminism by running again, as in the interpreter: a body asks `choose` where there are several ways on, and is run
  * once for every sequence of answers, in lexicographic order. The answers of the present run lie in memory.
  */
-import { type Action, blocksOf, type Model, type Stmt } from "../../ir/index.ts";
+import { type Action, blocksOf, type Model, type Stmt, takersOf } from "../../ir/index.ts";
 import type { Address } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
@@ -84,7 +84,10 @@ export function hasChoices(action: Action, model: Model): boolean {
     reads.some((message) => byzantine?.forges.includes(message)),
   );
   const bodies = [action.body, ...(action.rounds ?? []).map((round) => round.body)];
-  return forged || bodies.some((body) => statementsChoose(body, model));
+  const isTakenSeveralWays = takersOf(model, action).some(
+    ({ handlers }) => handlers.length > 1 || handlers.some(({ body }) => statementsChoose(body, model)),
+  );
+  return forged || isTakenSeveralWays || bodies.some((body) => statementsChoose(body, model));
 }
 
 export function statementsChoose(statements: readonly Stmt[], model: Model): boolean {

@@ -3,6 +3,7 @@ import type { Action, Expr } from "../../ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { Routine, type Scope } from "../code/routine.ts";
 import { cellOf, copyCells, hold } from "../code/values.ts";
+import { takeFromSlot } from "../network/changes.ts";
 import { type Code, call, i32, local, ret } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { eachInstance } from "./instances.ts";
@@ -38,6 +39,12 @@ function enabledFunction(action: Action, { unit }: Routine): number {
     const state = local.get(0);
     const names: Scope["names"] = new Map();
     const scope: Scope = { routine, state, past: state, changes: false, names, trial: true };
+    // It may be asked from the middle of a step, whose handshake is not this one's.
+    const withoutOffers = unit.plan.networks.map((plan) =>
+      plan.kind === "slots" && plan.network.handshake
+        ? takeFromSlot({ ...scope, state: local.get(base) }, plan, i32.const(0))
+        : [],
+    );
     const yes = ret(i32.const(1));
     const code = eachInstance(
       action,
@@ -48,7 +55,10 @@ function enabledFunction(action: Action, { unit }: Routine): number {
         ready: (instance, inner) => {
           const working: Scope = { ...inner, state: local.get(base), past: state, changes: true };
           return runInstance(action, instance, working, () => ({
-            start: copyCells({ base: local.get(base), offset: 0 }, { base: state, offset: 0 }, unit.plan.cellCount),
+            start: [
+              copyCells({ base: local.get(base), offset: 0 }, { base: state, offset: 0 }, unit.plan.cellCount),
+              withoutOffers,
+            ],
             completed: yes,
             cut: yes,
             failed: [],

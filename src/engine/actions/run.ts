@@ -10,6 +10,7 @@ import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label } from "../wasm/structure.ts";
 import { Choices, hasChoices } from "./choices.ts";
 import type { Flow } from "./flow.ts";
+import { shakeHands } from "./handshake.ts";
 import type { Instance, Origin } from "./instances.ts";
 import { runRound } from "./rounds.ts";
 import { execute } from "./statements.ts";
@@ -40,6 +41,7 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, en
         action.rounds ? runRound(action, scope, flow) : [],
         execute(action.body, scope, flow),
       ]),
+      shakeHands(action, scope, flow),
     ],
     jump(failed),
   );

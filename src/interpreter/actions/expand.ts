@@ -2,10 +2,10 @@
  * Everything that can happen in a state: all instances in the order of the model's actions, members, parameters and
  * envelopes, and every branch of each that is ready.
  */
-import type { Action } from "../../ir/index.ts";
+import { type Action, isHandshake } from "../../ir/index.ts";
 import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
 import { type Branch, keyOf, StoredState } from "../states/state.ts";
-import type { Blocked, Expansion, Failure, Label, Named, Step } from "../states/steps.ts";
+import type { Blocked, Expansion, Failure, Label, Step } from "../states/steps.ts";
 import type { Universe } from "../states/universe.ts";
 import type { Value } from "../values/values.ts";
 import { actors, eachInstance, type Instance } from "./instances.ts";
@@ -30,16 +30,16 @@ export function expand(
         const live = countsAgainstDeadlock(instance);
         if (standing.kind === "refused") return;
         if (standing.kind !== "ready") {
-          if (standing.kind === "cut") cuts.push(labelOf(instance, []));
-          else failures.push({ label: labelOf(instance, []), failure: standing.failure });
+          if (standing.kind === "cut") cuts.push(labelOf(instance));
+          else failures.push({ label: labelOf(instance), failure: standing.failure });
           if (live) deadlocked = false;
           return;
         }
         endings(instance, scope, (ending) => {
           if (ending.kind === "blocked") return;
-          if (ending.kind === "cut") cuts.push(labelOf(instance, ending.branch.picks));
+          if (ending.kind === "cut") cuts.push(labelOf(instance, ending.branch));
           else if (ending.kind === "failed")
-            failures.push({ label: labelOf(instance, ending.branch.picks), failure: ending.failure });
+            failures.push({ label: labelOf(instance, ending.branch), failure: ending.failure });
           else steps.push(stepOf(universe, instance, ending.branch));
           if (live && movesOn(universe, state, action, ending)) deadlocked = false;
         });
@@ -49,13 +49,13 @@ export function expand(
   return { steps, failures, cuts, cut: cuts.length, deadlocked };
 }
 
-export function labelOf({ action, self, parameters, envelope, forged }: Instance, picks: readonly Named[]): Label {
-  return { action, self, parameters, picks, envelope, forged };
+export function labelOf({ action, self, parameters, envelope, forged }: Instance, branch?: Branch): Label {
+  return { action, self, parameters, picks: branch?.picks ?? [], envelope, forged, handshake: branch?.handshake };
 }
 
 export function stepOf(universe: Universe, instance: Instance, branch: Branch): Step {
   const target = new StoredState(universe, branch.slots, branch.networks);
-  return { label: labelOf(instance, branch.picks), target, sent: branch.sent };
+  return { label: labelOf(instance, branch), target, sent: branch.sent };
 }
 
 const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
@@ -76,6 +76,8 @@ function movesOn(universe: Universe, state: StoredState, { kind }: Action, endin
 export function blockedIn(evaluator: Evaluator, state: StoredState, most: number): readonly Blocked[] {
   const found: Blocked[] = [];
   for (const action of evaluator.universe.model.actions) {
+    // Why a handshake is not taken is said of its sender.
+    if (isHandshake(evaluator.universe.model, action.receives?.message)) continue;
     for (const self of actors(action)) {
       if (found.length >= most) return found;
       const scope = new Scope(evaluator, state, { self });

@@ -31,8 +31,7 @@ export function nearest(evaluator: Evaluator, before: StoredState, after: Stored
           const refusal = refusalOf(standing, kind === "blocked" ? branch.blocked : undefined, scope);
           const isBetter =
             best === undefined || distance < best.distance || (distance === best.distance && refusal && !best.refusal);
-          if (distance <= most && isBetter)
-            best = { label: labelOf(instance, branch.picks), target, refusal, distance };
+          if (distance <= most && isBetter) best = { label: labelOf(instance, branch), target, refusal, distance };
         });
       };
       eachInstance(action, self, scope, visit, { unguarded: true });

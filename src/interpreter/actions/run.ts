@@ -7,6 +7,7 @@ import { duplicate, networkOf, takeOut } from "../states/network.ts";
 import { Branch, type Flow } from "../states/state.ts";
 import type { Failure } from "../states/steps.ts";
 import { execute } from "./execute.ts";
+import { shakeHands } from "./handshake.ts";
 import type { Instance } from "./instances.ts";
 import { runRound } from "./rounds.ts";
 
@@ -34,6 +35,9 @@ export function endings(instance: Instance, scope: Scope, visit: (ending: Ending
 }
 
 function runOnce({ action, envelope, position }: Instance, scope: Scope, branch: Branch): Flow {
+  // `enabled` may ask from the middle of a step, whose handshake is not this one's.
+  if (scope.evaluator.isTrial)
+    for (const { id, handshake } of scope.universe.model.networks) if (handshake) branch.networks[id] = [];
   if (envelope && position !== undefined) {
     const network = networkOf(scope.universe.model, envelope.message);
     if (action.kind === "duplication") {
@@ -47,5 +51,6 @@ function runOnce({ action, envelope, position }: Instance, scope: Scope, branch:
     const flow = runRound(action, scope, branch);
     if (flow !== "next") return flow;
   }
-  return execute(action.body, scope, branch);
+  const flow = execute(action.body, scope, branch);
+  return flow === "blocked" || flow === "cut" ? flow : shakeHands(action, scope, branch);
 }

@@ -25,7 +25,7 @@ export function take(
   for (const self of actorsOf(wanted.action, wanted.self)) {
     const scope = new Scope(evaluator, state, { self, locals, memo });
     const refuse = (refusal: Omit<Refusal, "label">, instance: Parameters<typeof labelOf>[0]) =>
-      refusals.push({ label: labelOf(instance, []), ...refusal });
+      refusals.push({ label: labelOf(instance), ...refusal });
     eachInstance(
       wanted.action,
       self,

@@ -58,6 +58,8 @@ export function send(
           return "blocked";
         }
         if (network.overflow === "bound") return "cut";
+        if (network.handshake)
+          fail("overflow", `${message.name} is a second handshake in this step: send it in a step of its own`, span);
         const shown = { text: `${message.name} to ${item.envelope.to}`, value: fields };
         fail(
           "overflow",

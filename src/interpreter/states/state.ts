@@ -73,6 +73,7 @@ export class Branch implements View {
   readonly choices: Choices;
   readonly picks: Named[] = [];
   readonly sent: Step["sent"][number][] = [];
+  handshake?: Step["label"]["handshake"];
   /** Why it is blocked, once it is. */
   blocked?: { readonly reason: string; readonly span: Span };
 

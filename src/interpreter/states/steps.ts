@@ -33,6 +33,8 @@ export interface Label {
   readonly picks: readonly Named[];
   /** Handlers, loss, duplication. */
   readonly envelope?: Envelope;
+  /** What it has sent on a network of `capacity 0`, and the handler with which it ends. */
+  readonly handshake?: { readonly handler: Action; readonly envelope: Envelope };
   /** The envelope was forged by a byzantine sender. */
   readonly forged: boolean;
 }

@@ -71,9 +71,34 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
 function network(context: Context, names: Names, node: NetworkDeclaration): Network {
   const capacity = node.capacity && constantSize(context, names, node.capacity, "a network's capacity");
   const rounds = node.rounds && constantSize(context, names, node.rounds, "the number of rounds");
-  if (capacity !== undefined && capacity < 1)
+  if (capacity !== undefined && capacity < 0)
     context.report("empty-type", node.capacity?.span ?? node.span, `a network can't hold ${capacity} messages`);
   const unlimited = node.discipline === "set" || node.discipline === "synchronous";
+  if (capacity === 0) {
+    const { span } = node;
+    if (unlimited)
+      context.report(
+        "handshake",
+        span,
+        `a \`network ${node.discipline}\` keeps messages: it can't have \`capacity 0\``,
+        { hint: "for handshakes, write `network unordered capacity 0`" },
+      );
+    else if (node.overflow === "drop" || node.overflow === "bound")
+      context.report("handshake", span, "with `capacity 0` nothing overflows: the sender waits for the receiver", {
+        hint: `leave out \`overflow ${node.overflow}\``,
+      });
+    else
+      return {
+        id: names.networks.length,
+        discipline: "unordered",
+        handshake: true,
+        capacity: 1,
+        each: false,
+        overflow: "error",
+        slack: 0,
+        span,
+      };
+  }
   return {
     id: names.networks.length,
     discipline: node.discipline,
@@ -135,7 +160,8 @@ function message(
     fields: resolveFields(context, names, node.fields),
     from: ends(node.from, everyone),
     to,
-    network: at,
+    // All handshakes share one place, so that a second one in a step finds it taken.
+    network: names.networks[at]?.handshake ? names.networks.findIndex(({ handshake }) => handshake) : at,
     span: node.span,
   };
 }

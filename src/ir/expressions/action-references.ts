@@ -3,6 +3,7 @@ import type { Expression } from "../../syntax/tree.ts";
 import type { Action, Expr } from "../model/model.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import { checkIsDelivered } from "../names/handshake-rules.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { expression } from "./expected.ts";
 
@@ -39,6 +40,7 @@ export function actionReference(
   const actions = () =>
     names.actionsNamed(wanted ?? "").filter(({ process }) => process === undefined || process === kind);
   context.later(() => {
+    checkIsDelivered(context, names, actions()[0]?.receives?.message, node.span);
     if (wanted === undefined || actions().length === 0) {
       context.report("unknown-action", node.span, "there is no such action", {
         expected: "`action`, `P.action` or `P.on Message`",

@@ -101,6 +101,11 @@ export interface Network {
   readonly capacity?: number;
   readonly each: boolean;
   readonly overflow: "error" | "drop" | "block" | "bound";
+  /**
+   * `capacity 0`. It is empty in every state, and has room for one envelope within a step: from the `send` to the end of the
+   * sender's code, where a handler of the receiver has to take it (`handshakes.ts`).
+   */
+  readonly handshake?: boolean;
   /** By how many envelopes duplication may exceed the capacity: the duplication fault's total. */
   readonly slack: number;
   /** synchronous: rounds 0..rounds are run. */

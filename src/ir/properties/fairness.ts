@@ -10,6 +10,7 @@ import type { Action, Expr, Local } from "../model/model.ts";
 import { constantText, valuesOf } from "../model/type-values.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
+import { checkIsDelivered } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
 import { evaluateConstant } from "../program/constants.ts";
 
@@ -28,7 +29,11 @@ const isOwed = ({ kind, repairs }: Action): boolean =>
 
 export function lowerFairness(context: Context, names: Names, node: FairDeclaration): readonly Fairness[] {
   const conditions = node.targets.flatMap((target) => conditionsOf(context, names, node, target));
-  return node.when && evaluateConstant(node.when, names) === false ? [] : conditions;
+  if (node.when && evaluateConstant(node.when, names) === false) return [];
+  for (const atom of node.targets.flatMap(({ atoms }) => atoms))
+    if (atom.kind !== "name")
+      checkIsDelivered(context, names, names.messages.get(atom.message.text), atom.message.span);
+  return conditions;
 }
 
 /** Time goes on by itself, unless something is said about it. */

@@ -5,6 +5,7 @@ import { condition, expression, typed } from "../expressions/expected.ts";
 import { findMessage, messageFields } from "../expressions/messages.ts";
 import type { Action, Expr, Run, RunStep, RunTarget } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
+import { checkIsDelivered } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
 
@@ -110,6 +111,7 @@ function messageTarget(context: Context, scope: Scope, node: Extract<TargetNode,
   const fields = values.flatMap((value, index) => (value ? [{ index, value }] : []));
   const from = node.from && typed(context, scope, node.from, message.from, "the sender");
   const to = node.to && typed(context, scope, node.to, message.to, "the receiver");
+  if (node.verb === "deliver") checkIsDelivered(context, scope.names, message, node.span);
   const delivers = node.verb === "deliver" || node.verb === "forge";
   const actions = scope.names.actions.filter((action) =>
     delivers

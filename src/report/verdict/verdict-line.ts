@@ -18,7 +18,7 @@ export function boundTexts(model: Model): readonly string[] {
         `${fault.kind}${fault.total === undefined ? (fault.atOnce === undefined ? "" : ` ≤ ${fault.atOnce} at once`) : ` ≤ ${fault.total}`}`,
     ),
     ...model.networks
-      .filter((network) => network.capacity !== undefined)
+      .filter((network) => network.capacity !== undefined && !network.handshake)
       .map(
         (network) =>
           `network${model.networks.length > 1 ? ` ${network.id + 1}` : ""} ≤ ${network.capacity}${network.each ? " each" : ""}`,

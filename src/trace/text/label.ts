@@ -80,8 +80,11 @@ export function dispatches(
     } else
       list.push({ kind: "received", text: `${label.forged ? "forged" : "received"} ${text} from ${envelope.from}` });
   }
+  const shaken = label.handshake?.envelope;
+  if (shaken) list.push({ kind: "sent", text: `${shaken.from} ═${messageText(shaken, show)}═ ${shaken.to}` });
   const groups = new Map<string, { envelope: Envelope; dropped: boolean; receivers: string[] }>();
   for (const item of sent) {
+    if (item.envelope.message === shaken?.message) continue;
     const key = `${item.dropped} ${item.envelope.from} ${messageText(item.envelope, show)}`;
     const group = groups.get(key);
     if (group) group.receivers.push(item.envelope.to);

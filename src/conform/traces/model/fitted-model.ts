@@ -67,6 +67,11 @@ export class ModelFitter {
     const settings = [...this.fixed, ...parsed(lifted.map(({ name, to }) => `${name} = ${to}`))];
     const { value, diagnostics } = lower(this.program, this.unit, settings, { largeSets: true, looksAt: () => false });
     if (!value) return { diagnostics };
+    const span = value.networks.find(({ handshake }) => handshake)?.span;
+    if (span) {
+      const message = "a handshake is a step of two nodes, and a log tells of one at a time";
+      return { diagnostics: [{ rule: "handshake", span, message, hint: "give the network a capacity of 1 or more" }] };
+    }
     const grown = lifted.filter(({ from, to }) => from !== to);
     // A monitor is for a few clients and values: the operations of a log are for `check history`.
     const properties = value.properties.filter(

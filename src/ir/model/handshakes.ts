@@ -1,0 +1,45 @@
+/** Handshakes: messages on a network of `capacity 0`, whose handlers run at the end of the step that sends them. */
+import type { Action, Message, Model, Stmt } from "./model.ts";
+import { blocksOf } from "./parts.ts";
+import type { ProcessKind } from "./types.ts";
+
+type Networks = Pick<Model, "networks">;
+
+export const isHandshake = ({ networks }: Networks, message: Message | undefined): boolean =>
+  message !== undefined && networks[message.network]?.handshake === true;
+
+/** The statements that offer one, also in procedures. */
+export function offersIn(model: Networks, body: readonly Stmt[]): readonly Extract<Stmt, { kind: "send" }>[] {
+  if (!model.networks.some(({ handshake }) => handshake)) return [];
+  return body.flatMap((statement) =>
+    statement.kind === "send" && isHandshake(model, statement.message)
+      ? [statement]
+      : blocksOf(statement).flatMap((inner) => offersIn(model, inner)),
+  );
+}
+
+/** The handlers that one kind of process has for one message: any of them may take it. */
+export interface Takers {
+  readonly message: Message;
+  readonly process: ProcessKind;
+  readonly handlers: readonly Action[];
+}
+
+const known = new WeakMap<Action, readonly Takers[]>();
+
+/** With which handlers a step of the action may end. */
+export function takersOf(model: Model, action: Action): readonly Takers[] {
+  let takers = known.get(action);
+  if (!takers) {
+    const messages = new Set(offersIn(model, action.body).map(({ message }) => message));
+    takers = [...messages].flatMap((message) =>
+      message.to.kinds.map((process) => ({
+        message,
+        process,
+        handlers: model.actions.filter((one) => one.receives?.message === message && one.process === process),
+      })),
+    );
+    known.set(action, takers);
+  }
+  return takers;
+}
