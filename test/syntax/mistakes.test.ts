@@ -117,8 +117,8 @@ const single: readonly (readonly [declaration: string, complaint: string])[] = [
     "syntax: `if` can't stand here | expected a name | found `if` | hint: `if` is a reserved word: choose another name",
   ],
   [
-    "action a(by in 1..2) { }",
-    "syntax: `by` can't stand here | expected `)` | found `by` | hint: `by` is a reserved word: choose another name",
+    "action a(with in 1..2) { }",
+    "syntax: `with` can't stand here | expected `)` | found `with` | hint: `with` is a reserved word: choose another name",
   ],
   [
     "assume match x { Some(2): 1, _: 0 } = 1",
@@ -173,7 +173,7 @@ const single: readonly (readonly [declaration: string, complaint: string])[] = [
   ],
   [
     "action a { var sum = 0 }",
-    "syntax: `sum` can't stand here | expected `:=`, `+=` or `-=` | found `sum` | hint: `let` names a value; what changes on the way is a `count(…)`, a `sum(…)`, a comprehension or a field",
+    "syntax: there is no `var` | hint: `let` names a value; what changes on the way is a `count(…)`, a `sum(…)`, a comprehension or a field",
   ],
   ["process P { }", "syntax: `{` can't stand here | expected `as` | found `{`"],
 ]; // prettier-ignore

@@ -120,6 +120,9 @@ export function explainException(source: Source, exception: Raised): Diagnostic 
   const atEnd = token.tokenType === EOF;
   const previous = previousToken ?? token;
   const hint = hintFor(token, previous, expected, exception.context.ruleStack);
+  // It was read as a name, so the parser has stumbled one word late.
+  if (previous.image === "var" && formerHint("var", expected))
+    return { rule: "syntax", span: tokenSpan(source, previous), message: "there is no `var`", hint };
   const message = atEnd ? `the file ends where ${expected} should follow` : `${found} can't stand here`;
   return { rule: "syntax", span: tokenSpan(source, atEnd ? previous : token), message, expected, found, hint };
 }

@@ -248,7 +248,6 @@ export class StatementGrammar extends TypeGrammar {
   private readonly historyStatement = this.RULE("historyStatement", (): Statement => {
     const first = this.LA(1);
     let value: Expression | undefined;
-    let by: Expression | undefined;
     return this.OR<Statement>([
       {
         ALT: () => {
@@ -257,10 +256,7 @@ export class StatementGrammar extends TypeGrammar {
           this.CONSUME(Dot);
           const operation = this.SUBRULE(this.word);
           const items = this.SUBRULE(this.callArguments);
-          this.OPTION(() => {
-            this.CONSUME(keywords.by);
-            by = this.SUBRULE(this.expression);
-          });
+          const by = this.SUBRULE(this.client);
           return { kind: "invoke", history, operation, arguments: items, by, span: this.spanFrom(first) };
         },
       },
@@ -272,15 +268,25 @@ export class StatementGrammar extends TypeGrammar {
             this.CONSUME(keywords.with);
             value = this.SUBRULE2(this.expression);
           });
-          this.OPTION3(() => {
-            this.CONSUME2(keywords.by);
-            by = this.SUBRULE3(this.expression);
-          });
+          const by = this.SUBRULE2(this.client);
           return { kind: "respond", history, value, by, span: this.spanFrom(first) };
         },
       },
     ]);
   });
+
+  /** `[by c]`; `by := 1` is the next statement, and so is a line that begins with `by[`. */
+  private readonly client = this.RULE("client", (): Expression | undefined =>
+    this.OPTION({
+      GATE: () =>
+        !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot) &&
+        !(this.startsLine(1) && this.sees(2, LeftBracket)),
+      DEF: () => {
+        this.CONSUME(keywords.by);
+        return this.SUBRULE(this.expression);
+      },
+    }),
+  );
 
   /** `require`, `assert` and `return`. */
   private readonly demand = this.RULE("demand", (): Statement => {
