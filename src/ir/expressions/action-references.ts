@@ -1,9 +1,14 @@
 /** Actions named in formulas: `enabled(timeout)`, `taken(Server.on Vote)`, `enabled(s.timeout)` for some process s. */
+
+import type { Span } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
+import { takersOf } from "../model/handshakes.ts";
 import type { Action, Expr } from "../model/model.ts";
+import { nodesOf } from "../model/nodes.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { checkIsDelivered } from "../names/handshake-rules.ts";
+import type { Names } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { expression } from "./expected.ts";
 
@@ -48,4 +53,20 @@ export function actionReference(
     }
   });
   return { actions, process };
+}
+
+/** Reports an `enabled(a)` that is asked again while `a` is tried: by its code, or by a handler that takes its handshake. */
+export function refuseCircle(context: Context, names: Names, asked: () => readonly Action[], span: Span): void {
+  const tried = new Set(asked());
+  for (const action of tried) {
+    for (const { handlers } of takersOf(names, action)) for (const handler of handlers) tried.add(handler);
+    for (const { kind, actions } of nodesOf(action)) {
+      if (kind !== "enabled") continue;
+      if (actions === asked)
+        context.report("recursion", span, "whether this is enabled depends on whether it is", {
+          hint: "give the condition that is meant a name with `define`, and ask that",
+        });
+      for (const other of (actions as typeof asked)()) tried.add(other);
+    }
+  }
 }

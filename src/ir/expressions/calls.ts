@@ -11,7 +11,7 @@ import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { HistoryEntry } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
-import { actionReference } from "./action-references.ts";
+import { actionReference, refuseCircle } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, membership, partitioned, timerState } from "./environment-reads.ts";
 import { coerce, condition, expression, meet, mismatchKind, pair, typed, wrongCount } from "./expected.ts";
@@ -280,6 +280,7 @@ const enabled: BuiltIn = (context, scope, node) => {
   const [only] = node.arguments;
   if (!only || node.arguments.length > 1) return wrongCount(context, node, "enabled(action)");
   const { actions, process } = actionReference(context, scope, only);
+  context.later(() => refuseCircle(context, scope.names, actions, node.span));
   return { kind: "enabled", actions, process, type: bool, span: node.span };
 };
 

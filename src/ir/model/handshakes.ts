@@ -28,7 +28,7 @@ export interface Takers {
 const known = new WeakMap<Action, readonly Takers[]>();
 
 /** With which handlers a step of the action may end. */
-export function takersOf(model: Model, action: Action): readonly Takers[] {
+export function takersOf(model: Pick<Model, "networks" | "actions">, action: Action): readonly Takers[] {
   let takers = known.get(action);
   if (!takers) {
     const messages = new Set(offersIn(model, action.body).map(({ message }) => message));
