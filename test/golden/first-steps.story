@@ -53,6 +53,7 @@ $ check explain
 | foreign-sign            A sign of another language
 | ghost-read              Code reads a ghost
 | goto-outside-task       `goto` outside a task
+| handshake               A handshake is used like a message in flight
 | held-up                 A property holds only because bounds cut fair steps
 | hidden-character        A character that can't be seen changes how the text looks
 | history-event           An event of a history does not fit those before it
@@ -89,6 +90,7 @@ $ check explain
 | not-callable            Something is called that is no function
 | not-text                The file is not text
 | number-size             A number is too large
+| object                  An object is no sequential specification that can be run
 | old-outside-step        `old` where there is no step
 | open-string             A string is not closed
 | operator-chain          An operator is chained that can't be

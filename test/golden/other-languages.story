@@ -88,7 +88,8 @@ $ check from-tla.spec
 ! from-tla.spec:5:26 error[mixed-braces] this is neither an element of a set nor a field of a record
 !   5 │ state seen: Set<Node> = {p \in Node : p = p}
 !     │                          ^^^^^^^^^^
-!   expected `name: value` for each field, or elements without `:`
+!   expected `name: value` for each field, `[key]: value` for each key of a map,
+!            or elements without `:`
 !   hint     the elements of a set that …: `{ x for x in S where P }`
 ! from-tla.spec:5:28 error[foreign-sign] `\in` is not a sign of this language
 !   5 │ state seen: Set<Node> = {p \in Node : p = p}
