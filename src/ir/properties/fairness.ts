@@ -178,7 +178,7 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
     }
     if (kind) return names.actions.filter((candidate) => candidate.process === kind && ownKinds.has(candidate.kind));
     // Where the environment has such steps, no action has their name.
-    const environment = action ? undefined : environmentKinds[name.text];
+    const environment = action || !Object.hasOwn(environmentKinds, name.text) ? undefined : environmentKinds[name.text];
     if (environment) return names.actions.filter((candidate) => candidate.kind === environment && isOwed(candidate));
   }
   const found =

@@ -10,7 +10,7 @@ import { retype, tokenSpan, typeSpelt } from "./tokens.ts";
 /** More than any person writes; a bound on the parser's stack. */
 const deepestNesting = 100;
 
-const closers: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
+const closers: ReadonlyMap<string, string> = new Map(Object.entries({ "(": ")", "[": "]", "{": "}" }));
 const isCloser = (image: string) => image === ")" || image === "]" || image === "}";
 
 /** Words that start a declaration when they stand first on a line with a word behind them. */
@@ -81,7 +81,7 @@ function inspect(tokens: readonly IToken[]): { readonly matched: boolean; readon
   const open: string[] = [];
   let matched = true;
   for (const token of tokens) {
-    const closer = closers[token.image];
+    const closer = closers.get(token.image);
     if (closer !== undefined) {
       open.push(closer);
       if (open.length > deepestNesting) return { matched, tooDeep: token };
@@ -118,7 +118,7 @@ class Balancer {
     for (const [index, token] of this.tokens.entries()) {
       const first = this.startsLine(token);
       if (first && declarationWords.has(token.image) && isWord(this.tokens[index + 1])) this.closeBefore(index);
-      const closer = closers[token.image];
+      const closer = closers.get(token.image);
       if (closer !== undefined) this.open.push({ token, closer, indentation: this.indentation });
       if (this.open.length > deepestNesting) return refuse(this.source, token, this.tokens);
       if (isCloser(token.image)) this.close(token, first);
