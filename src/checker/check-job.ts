@@ -10,6 +10,7 @@ import { type Coverage, type RunResult, runScenario, type Verdict, warningsOf } 
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
 import { checkExpectation, type Expectation, miscount, withoutCounts } from "./expectation.ts";
+import type { Counterexamples } from "./families/counterexamples.ts";
 import { profile } from "./profile.ts";
 import type { JobRequest } from "./request.ts";
 import { type Job, looksFor } from "./selection.ts";
@@ -42,6 +43,16 @@ export async function checkJob(job: Job, request: JobRequest, world: World): Pro
   } finally {
     watch.end();
   }
+}
+
+/** A member of a family that expects one violation, where a known counterexample shows it. */
+export function refuteJob(job: Job, known: Counterexamples): JobResult | undefined {
+  const machine = createMachine(job.model);
+  const verdict = known.tryOn(machine);
+  const expectation = verdict && checkExpectation(job.configuration.outcomes, verdict, job.model);
+  return verdict && expectation?.met === true
+    ? { job, machine, verdict, expectation, runs: [], warnings: job.warnings }
+    : undefined;
 }
 
 async function examineJob(job: Job, request: JobRequest, world: World, watch: Watch): Promise<JobResult> {

@@ -1,10 +1,11 @@
 /** How a model is checked: from a file and what is asked about it, to verdicts. */
 
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
-export { checkJob, type JobResult, limitsOfJobs } from "./check-job.ts";
+export { checkJob, type JobResult, limitsOfJobs, refuteJob } from "./check-job.ts";
 export type { Expectation } from "./expectation.ts";
+export { Counterexamples } from "./families/counterexamples.ts";
 export { type JobRequest, symmetries } from "./request.ts";
-export { type Family, isJob, type Job, type Lack, looksFor, selectJobs } from "./selection.ts";
+export { type Family, isJob, type Job, type Lack, looksFor, onceEach, selectJobs } from "./selection.ts";
 export type { Simulation } from "./simulate.ts";
 export { limitOf, stopped } from "./stopped.ts";
 export { Watch } from "./watch.ts";

@@ -160,11 +160,15 @@ function selectModel(path: string, program: Program, unit: Unit, choice: Choice)
     const meant = { path, program, unit, configuration, choice, isStandard: configuration === standardOf(known) };
     return configuration.family ? selectFamily(meant) : selectJob(meant);
   });
-  // The same mistake shows in every configuration; it is told once.
-  const mistakes = new Map<string, Diagnostic>();
-  for (const item of phases.flatMap(({ diagnostics }) => diagnostics))
-    if (!mistakes.has(placeOf(item))) mistakes.set(placeOf(item), item);
-  return { value: phases.flatMap(({ value }) => value ?? []), diagnostics: [...mistakes.values()] };
+  const diagnostics = onceEach(phases.flatMap((phase) => phase.diagnostics));
+  return { value: phases.flatMap(({ value }) => value ?? []), diagnostics };
+}
+
+/** The same mistake shows in every configuration; it is told once. */
+export function onceEach(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const told = new Map<string, Diagnostic>();
+  for (const item of diagnostics) if (!told.has(placeOf(item))) told.set(placeOf(item), item);
+  return [...told.values()];
 }
 
 function chosenOf(known: readonly Configuration[], unit: Unit, { config, all }: Choice): readonly Configuration[] {

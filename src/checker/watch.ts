@@ -44,6 +44,13 @@ export class Watch {
     this.#display?.show(progress);
   }
 
+  /** The world for one of many parts, `3 of 81`: its phases show in this line, whose clock runs on. */
+  part(place: string): World {
+    const show = (progress: ProgressFigures | string) =>
+      this.show(typeof progress === "string" ? place : `${place}, ${progress.states.toLocaleString("en")} states`);
+    return { ...this.#world, showProgress: () => ({ show, clear() {} }) };
+  }
+
   /** Whether to stop. */
   readonly pause: Pause = async () => {
     this.show(this.#progress);

@@ -36,13 +36,17 @@ export class FamilySummary {
   warnings: readonly Diagnostic[] = [];
   readonly #family: Family;
   readonly #rows: Row[] = [];
-  readonly #total = { states: 0, cut: 0, collision: 0, seconds: 0 };
+  readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, seconds: 0 };
   #first: JobResult | undefined;
   /** Those that all members have in common. */
   #bounds: readonly string[] = [];
 
   constructor(family: Family) {
     this.#family = family;
+  }
+
+  get listsEach(): boolean {
+    return this.#family.members.length <= most.lines;
   }
 
   add(result: JobResult): void {
@@ -52,6 +56,7 @@ export class FamilySummary {
     this.#rows.push({ member: job.member.join(", "), found: verdictText(verdict, expectation?.outcomes ?? []), met });
     for (const figure of ["states", "cut", "collision"] as const)
       this.#total[figure] += verdict.statistics[figure] ?? 0;
+    if (verdict.isRetraced) this.#total.retraced += 1;
     const bounds = boundTexts(job.model);
     const isShared = (one: Diagnostic) =>
       warnings.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
@@ -98,7 +103,7 @@ export class FamilySummary {
     const sign = (met: Row["met"]) => (met === true ? paint.good("✓") : met ? paint.warning("?") : paint.bad("✗"));
     const indented = (text: string, by: string) => wrap(text, width - by.length, "  ").map((line) => by + line);
     const lines = [`${sign(this.#met)} ${wrap(this.#headline(), width - 2).join("\n  ")}`];
-    if (this.#family.members.length <= most.lines) {
+    if (this.listsEach) {
       const column = Math.max(...this.#rows.map(({ found }) => displayWidth(found)));
       for (const { member, found, met } of this.#rows)
         lines.push(
@@ -115,10 +120,11 @@ export class FamilySummary {
       }
     }
     if (this.#left > 0) lines.push(`  ${sign("unchecked")} ${this.#leftText}`);
-    const { states, cut, seconds } = this.#total;
+    const { states, cut, seconds, retraced } = this.#total;
     const cuts = cut > 0 ? ` (within bounds: ${plural(cut, "step")} cut)` : "";
     const isSure = this.#rows.every(({ found }) => found.startsWith("violates"));
-    const size = `${plural(states, "state")} in all${cuts} · ${duration(seconds)}${isSure ? "" : missedText(this.#total)}`;
+    const spared = retraced > 0 ? ` · ${count(retraced)} refuted by the run of another member` : "";
+    const size = `${plural(states, "state")} in all${cuts}${spared} · ${duration(seconds)}${isSure ? "" : missedText(this.#total)}`;
     lines.push(...indented(size, "  ").map((line) => paint.faint(line)));
     if (this.#first) {
       const { wanted, model } = this.#first.job;

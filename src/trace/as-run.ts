@@ -3,7 +3,7 @@
  * each step with its parameters, picks and message, and expects of the last state what the trace changed.
  */
 import { type Envelope, is, type Label, type Machine, type State, type Value } from "../interpreter/index.ts";
-import type { Model, Type } from "../ir/index.ts";
+import type { Type } from "../ir/index.ts";
 import { unreachable } from "../source/index.ts";
 import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";
 import { sameLabel } from "./match.ts";
@@ -12,7 +12,7 @@ import { type Show, shower, writer } from "./text/show.ts";
 
 /** `failing`: the step that could not be completed, when the trace ends in front of one. A scenario can't take it: a comment tells. */
 export function asRun(trace: Trace, machine: Machine, name: string, failing?: Label): string {
-  const write = writer(machine, freshName(trace.model));
+  const write = writer(machine);
   const lines = trace.steps.map((step) => stepText(step.label, write));
   const wanted = expectations(trace, machine);
   return [
@@ -83,13 +83,6 @@ function writable(value: Value, type?: Type): boolean {
   return [...(value as Iterable<Value | [string, Value]>)].every((item) =>
     writable(Array.isArray(item) ? item[1] : (item as Value), type),
   );
-}
-
-/** A name for the keys of a map that nothing in the model's file is called. */
-function freshName({ name, actions }: Model): string {
-  const text = actions[0]?.span.source.text ?? "";
-  const taken = (word: string) => new RegExp(`(?<![\\p{L}\\p{N}_])${word}(?![\\p{L}\\p{N}_])`, "u").test(text);
-  return ["key", "each", "index", "place"].find((word) => !taken(word)) ?? `keyOf${name}`;
 }
 
 /**

@@ -84,6 +84,8 @@ export interface Verdict {
   readonly symmetry?: SymmetryUse;
   /** Empty when nothing is wrong; the first is the one that decides. */
   readonly findings: readonly Finding[];
+  /** There was no search: the steps of another member of its family showed the finding. */
+  readonly isRetraced?: boolean;
   /** What ended the search before everything was explored. */
   readonly limit?: InconclusiveReason;
   /** What is wrong, although the limit came before there was a trace of it. */

@@ -23,31 +23,28 @@ $ check walk.spec --all
 | ✓ Walk (neither) violates Away or Arrives for all 27 members, with Places=3,
 |   Start=1
 |   ✓ violates Arrives: 15 members, such as
-|       next={ key_: 1 for key_ in {1, 2, 3} }
+|       next={ [1]: 1, [2]: 1, [3]: 1 }
 |   ✓ violates Away: 12 members, such as
-|       next={ key_: if key_ = 1 then 2 else if key_ = 2 then 3 else 1 for key_ in
-|         {1, 2, 3} }
-|   48 states in all · 0.0 s
+|       next={ [1]: 2, [2]: 3, [3]: 1 }
+|   8 states in all · 23 refuted by the run of another member · 0.0 s
 | ✓ Walk (climbing) holds for all 5 members
-|   ✓ holds  Places=1, Start=1, next={ key_: 1 for key_ in {1} }
-|   ✓ holds  Places=2, Start=1, next={ key_: if key_ = 1 then 2 else 1 for key_ in
-|            {1, 2} }
-|   ✓ holds  Places=2, Start=1, next={ key_: 2 for key_ in {1, 2} }
-|   ✓ holds  Places=2, Start=2, next={ key_: if key_ = 1 then 2 else 1 for key_ in
-|            {1, 2} }
-|   ✓ holds  Places=2, Start=2, next={ key_: 2 for key_ in {1, 2} }
+|   ✓ holds  Places=1, Start=1, next={ [1]: 1 }
+|   ✓ holds  Places=2, Start=1, next={ [1]: 2, [2]: 1 }
+|   ✓ holds  Places=2, Start=1, next={ [1]: 2, [2]: 2 }
+|   ✓ holds  Places=2, Start=2, next={ [1]: 2, [2]: 1 }
+|   ✓ holds  Places=2, Start=2, next={ [1]: 2, [2]: 2 }
 |   8 states in all · 0.0 s · P(missed) < 1e-9
 |   looked at only: Arrives (not at deadlock)
-| ✗ Walk (wrong) holds for Places=2, next={ key_: 1 for key_ in {1, 2} }, Start=1
+| ✗ Walk (wrong) holds for Places=2, next={ [1]: 1, [2]: 1 }, Start=1
 |   1 state · 2 transitions · depth 1 · 0.0 s
 |   looked at only: Away (not at deadlock)
 |   mismatch  expected violates Away; found holds    walk.spec:16
 | ✗ Walk (wrong): `violates Away` is false for 2 of 4 members, with Places=2,
 |   Start=1
-|   ✗ holds          next={ key_: 1 for key_ in {1, 2} }
-|   ✗ holds          next={ key_: if key_ = 1 then 1 else 2 for key_ in {1, 2} }
-|   ✓ violates Away  next={ key_: if key_ = 1 then 2 else 1 for key_ in {1, 2} }
-|   ✓ violates Away  next={ key_: 2 for key_ in {1, 2} }
+|   ✗ holds          next={ [1]: 1, [2]: 1 }
+|   ✗ holds          next={ [1]: 1, [2]: 2 }
+|   ✓ violates Away  next={ [1]: 2, [2]: 1 }
+|   ✓ violates Away  next={ [1]: 2, [2]: 2 }
 |   6 states in all · 0.0 s · P(missed) < 1e-9
 |   looked at only: Away (not at deadlock)
 |
@@ -56,8 +53,8 @@ exit 1
 
 $ check walk.spec --config climbing --set Places=2 --set Start=2
 | ✓ Walk (climbing) holds for all 2 members, with Places=2, Start=2
-|   ✓ holds  next={ key_: if key_ = 1 then 2 else 1 for key_ in {1, 2} }
-|   ✓ holds  next={ key_: 2 for key_ in {1, 2} }
+|   ✓ holds  next={ [1]: 2, [2]: 1 }
+|   ✓ holds  next={ [1]: 2, [2]: 2 }
 |   3 states in all · 0.0 s · P(missed) < 1e-9
 |   looked at only: Arrives (not at deadlock)
 exit 0
@@ -71,17 +68,15 @@ $ check walk.spec --config wrong --only Arrives --trace-out first.itf.json
 |   fair   weak go: not enabled here
 |   again  npx check --replay first.itf.json
 |
-| ✗ Walk (wrong) fails for Places=2, next={ key_: 1 for key_ in {1, 2} }, Start=1
+| ✗ Walk (wrong) fails for Places=2, next={ [1]: 1, [2]: 1 }, Start=1
 |   1 state · 2 transitions · depth 1 · 0.0 s
 |   looked at only: Arrives (not at deadlock)
 |   trace saved in first.itf.json
 | ✗ Walk (wrong): `holds` is false for 2 of 4 members, with Places=2, Start=1
-|   ✗ violates Arrives  next={ key_: 1 for key_ in {1, 2} }
-|   ✗ violates Arrives  next={ key_: if key_ = 1 then 1 else 2 for key_ in {1, 2}
-|                       }
-|   ✓ holds             next={ key_: if key_ = 1 then 2 else 1 for key_ in {1, 2}
-|                       }
-|   ✓ holds             next={ key_: 2 for key_ in {1, 2} }
+|   ✗ violates Arrives  next={ [1]: 1, [2]: 1 }
+|   ✗ violates Arrives  next={ [1]: 1, [2]: 2 }
+|   ✓ holds             next={ [1]: 2, [2]: 1 }
+|   ✓ holds             next={ [1]: 2, [2]: 2 }
 |   6 states in all · 0.0 s · P(missed) < 1e-9
 |   looked at only: Arrives (not at deadlock)
 exit 13
@@ -91,18 +86,16 @@ exit 0
 
 $ check walk.spec --config climbing --max-depth 1 --quiet
 | ? Walk (climbing) is inconclusive: the limit on depth was reached; nothing bad
-|   found so far for Places=1, next={ key_: 1 for key_ in {1} }, Start=1
+|   found so far for Places=1, next={ [1]: 1 }, Start=1
 |   1 state · 1 transition · depth 1 · 0.0 s
 |   looked at only: Arrives (not at deadlock)
 |   undecided  expected holds; found inconclusive    walk.spec:15
 | ? Walk (climbing) is inconclusive for 5 of 5 members
-|   ? inconclusive  Places=1, Start=1, next={ key_: 1 for key_ in {1} }
-|   ? inconclusive  Places=2, Start=1, next={ key_: if key_ = 1 then 2 else 1 for
-|                   key_ in {1, 2} }
-|   ? inconclusive  Places=2, Start=1, next={ key_: 2 for key_ in {1, 2} }
-|   ? inconclusive  Places=2, Start=2, next={ key_: if key_ = 1 then 2 else 1 for
-|                   key_ in {1, 2} }
-|   ? inconclusive  Places=2, Start=2, next={ key_: 2 for key_ in {1, 2} }
+|   ? inconclusive  Places=1, Start=1, next={ [1]: 1 }
+|   ? inconclusive  Places=2, Start=1, next={ [1]: 2, [2]: 1 }
+|   ? inconclusive  Places=2, Start=1, next={ [1]: 2, [2]: 2 }
+|   ? inconclusive  Places=2, Start=2, next={ [1]: 2, [2]: 1 }
+|   ? inconclusive  Places=2, Start=2, next={ [1]: 2, [2]: 2 }
 |   5 states in all · 0.0 s
 |   looked at only: Arrives (not at deadlock)
 exit 3

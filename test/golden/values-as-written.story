@@ -35,7 +35,7 @@ exit 12
 
 $ check pairs.spec --as-run
 | run violatesApart {
-|   p1.go((1, True)) with { next: (1, True), chosen: { key: if key = p1 then (1, True) else (0, False) for key in {p1, p2} } }
+|   p1.go((1, True)) with { next: (1, True), chosen: { [p1]: (1, True), [p2]: (0, False) } }
 |   expect p1.pair = (1, True)
 |   expect p1.all[p1] = (1, True)
 | }
@@ -55,7 +55,7 @@ process P as p[1..2] {
 }
 terminal when True
 run violatesApart {
-  p1.go((1, True)) with { next: (1, True), chosen: { key: if key = p1 then (2, True) else (0, False) for key in {p1, p2} } }
+  p1.go((1, True)) with { next: (1, True), chosen: { [p1]: (2, True), [p2]: (0, False) } }
   expect p1.all[p1] = (2, True)
 }
 --

@@ -127,7 +127,7 @@ function question(condition: Expression, around: Surroundings): (choice: FamilyM
     const state = machine.stateWith([], []);
     const result = machine.evaluate(formula, state);
     if ("failure" in result) return refuse(refusal(result.failure.span, result.failure.message).diagnostics);
-    const write = writer(machine, "key_");
+    const write = writer(machine);
     const values = () =>
       ((binder && machine.items(binder.domain, state)) ?? []).map((item) => write(item, binder?.local.type));
     return { value: { isTrue: result.value, values }, diagnostics: [] };

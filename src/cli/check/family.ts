@@ -3,12 +3,14 @@
  * shown in full, all of them in a summary. `--max-time` is for the whole family, the other limits are for each member.
  */
 import {
+  Counterexamples,
   checkJob,
   type Family,
   type JobRequest,
   type JobResult,
   limitOf,
   limitsOfJobs,
+  refuteJob,
   Watch,
 } from "../../checker/index.ts";
 import { count, diagnosticText, FamilySummary } from "../../report/index.ts";
@@ -35,15 +37,29 @@ export async function checkFamily(
   const summary = new FamilySummary(family);
   const watch = new Watch(world, request);
 
+  const known = new Counterexamples();
+  const expectsViolation = family.configuration.outcomes.every(({ kind }) => kind === "violates");
+  // A member that has a line of its own says there what it says alone.
+  const reuses = expectsViolation && asked.compares && !asked.continue && !showsEach && !summary.listsEach;
+
   async function checkMember(at: number): Promise<Phase<JobResult>> {
-    const { value: job, diagnostics } = watch.endable(() => family.jobOf(family.members[at]!));
+    const place = `${count(at + 1)} of ${count(family.members.length)}`;
+    watch.show(place);
+    const {
+      value: job,
+      diagnostics,
+      refuted,
+    } = watch.endable(() => {
+      const phase = family.jobOf(family.members[at]!);
+      return { ...phase, refuted: reuses && phase.value && refuteJob(phase.value, known) };
+    });
+    if (refuted) return { value: refuted, diagnostics };
     const mistakes = job && request.engine === "compiled" ? limitsOfJobs([job]) : diagnostics;
     if (!job || mistakes.length > 0) return { diagnostics: mistakes };
-    const place = `${count(at + 1)} of ${count(family.members.length)}`;
-    const showProgress = () => ({ show: () => watch.show(place), clear() {} });
-    watch.show(place);
     const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
-    return { value: await checkJob(job, { ...asked, maxTime }, { ...world, showProgress }), diagnostics: [] };
+    const result = await checkJob(job, { ...asked, maxTime }, watch.part(place));
+    if (reuses) known.keep(result.verdict, result.machine);
+    return { value: result, diagnostics };
   }
 
   let code: ExitCode = exitCodes.holds;

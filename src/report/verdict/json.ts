@@ -66,6 +66,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(first?.kind === "error"
       ? { error: { rule: first.failure.rule, message: first.failure.message, ...position(first.failure.span) } }
       : {}),
+    ...(verdict.isRetraced ? { retraced: true } : {}),
     states: statistics.states,
     transitions: statistics.transitions,
     depth: statistics.depth,

@@ -6,10 +6,14 @@ export interface Node {
 
 /** The part itself and all nodes inside, each before what it is made of. */
 export function nodesIn(part: unknown): readonly Node[] {
-  if (Array.isArray(part)) return part.flatMap(nodesIn);
-  if (typeof part !== "object" || part === null || "text" in part) return [];
-  const inner = Object.values(part).flatMap(nodesIn);
-  return "kind" in part && typeof part.kind === "string" ? [part as Node, ...inner] : inner;
+  const nodes: Node[] = [];
+  const visit = (inner: unknown): void => {
+    if (typeof inner !== "object" || inner === null || "text" in inner) return;
+    if ("kind" in inner && typeof inner.kind === "string") nodes.push(inner as Node);
+    for (const key in inner) if (key !== "span") visit((inner as Node)[key]);
+  };
+  visit(part);
+  return nodes;
 }
 
 /** The names in its expressions. */

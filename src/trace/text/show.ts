@@ -21,35 +21,32 @@ export function shower(machine: Machine): Show {
   return show;
 }
 
-/** Values as expressions of the language: maps as comprehensions over their keys, in which `name` stands for the key. */
-export function writer(machine: Machine, name: string): Show {
+/** Values as expressions of the language, in which a map is `{ [s1]: 1, [s2]: 0 }`. */
+export function writer(machine: Machine): Show {
   const write: Show = (value, type) => {
-    if (!type || (!holds("map", type) && !holds("tuple", type))) return machine.show(value);
-    return type.kind === "map" ? comprehension(value as MapValue, type, name, write) : byType(value, type, write);
+    if (!type || !(["map", "tuple", "bag"] as const).some((kind) => holds(kind, type))) return machine.show(value);
+    if (type.kind !== "map" && type.kind !== "bag") return byType(value, type, write);
+    const entries = [...(value as MapValue).entries];
+    if (type.kind === "bag")
+      return `{${entries
+        .flatMap(([item, times]) => Array(times as number).fill(write(item, type.item)))
+        .sort()
+        .join(", ")}}`;
+    return `{ ${entries
+      .map(([key, item]) => `[${write(key, type.key)}]: ${write(item, type.value)}`)
+      .sort()
+      .join(", ")} }`;
   };
   return write;
 }
 
-/** `{ key: if key = s1 then 1 else 0 for key in {s1, s2} }`; without a condition when all keys have the same value. */
-function comprehension({ entries }: MapValue, type: Type & { kind: "map" }, name: string, write: Show): string {
-  const keys = new Map<string, string[]>();
-  for (const [key, value] of entries) {
-    const text = write(value, type.value);
-    keys.set(text, [...(keys.get(text) ?? []), write(key, type.key)]);
-  }
-  // The value that most keys have is the one that is left for the others.
-  const groups = [...keys].sort(([, a], [, b]) => a.length - b.length);
-  const last = groups.pop();
-  if (!last) return "{}";
-  const test = (of: readonly string[]) => (of.length === 1 ? `= ${of[0]}` : `in {${of.join(", ")}}`);
-  const cases = groups.map(([text, of]) => `if ${name} ${test(of)} then ${text} else `);
-  const all = [...groups, last].flatMap(([, of]) => of).sort();
-  return `{ ${name}: ${cases.join("")}${last[0]} for ${name} in {${all.join(", ")}} }`;
-}
+const known = {
+  tuple: new WeakMap<Type, boolean>(),
+  map: new WeakMap<Type, boolean>(),
+  bag: new WeakMap<Type, boolean>(),
+};
 
-const known = { tuple: new WeakMap<Type, boolean>(), map: new WeakMap<Type, boolean>() };
-
-function holds(kind: "tuple" | "map", type: Type): boolean {
+function holds(kind: keyof typeof known, type: Type): boolean {
   let answer = known[kind].get(type);
   if (answer === undefined) {
     answer = type.kind === kind || below(type).some((part) => holds(kind, part));

@@ -1,0 +1,76 @@
+/**
+ * Tries the steps of a counterexample on a model with other parameters: the same actions and choices, wherever they lead there.
+ * The old trace is only a suggestion. What comes out are steps of the new machine, judged by its own properties and fairness.
+ */
+import type { Label, Machine, Named, State, Step } from "../interpreter/index.ts";
+import { problemWith } from "./behaviours/lasso.ts";
+import { lastState, stateAt, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
+import { sameValue } from "./match.ts";
+import type { Finding } from "./verdict.ts";
+
+/** How often a loop is gone through in the hope that it closes. */
+const mostLaps = 3;
+
+/** `initial`: one of the machine's initial states. */
+export function retrace({ steps, loop }: Trace, initial: State, machine: Machine): Finding | undefined {
+  const { model } = machine;
+  let trace = extended({ model, initial, steps: [] }, steps.slice(0, loop), machine);
+  if (loop === undefined) return trace && brokenInvariant(trace, machine);
+  const starts: number[] = [];
+  while (trace && starts.length < mostLaps) {
+    starts.push(trace.steps.length);
+    const longer = extended(trace, steps.slice(loop), machine);
+    const back = longer && starts.find((at) => machine.key(stateAt(longer, at)) === machine.key(lastState(longer)));
+    if (longer && back !== undefined) return brokenProperty({ ...longer, loop: back }, machine);
+    trace = longer;
+  }
+  return undefined;
+}
+
+/** Undefined where a step can't be taken, or the constraints are left. */
+function extended(trace: Trace, suggested: readonly Step[], machine: Machine): Trace | undefined {
+  const { actions, constraints } = machine.model;
+  const isInside = (state: State) =>
+    constraints.map((one) => machine.evaluate(one, state)).every((result) => "value" in result && result.value);
+  const steps = [...trace.steps];
+  let state = lastState(trace);
+  for (const { label } of suggested) {
+    const action = actions[label.action.id];
+    if (!action || !isInside(state)) return undefined;
+    const step = machine.take(state, { action, self: label.self }).steps.find((one) => isLike(one.label, label));
+    if (!step) return undefined;
+    steps.push(step);
+    state = step.target;
+  }
+  return isInside(state) ? { ...trace, steps } : undefined;
+}
+
+/** What a message carries is a choice only where it is forged. */
+function isLike(one: Label, other: Label): boolean {
+  const same = (these: readonly Named[], those: readonly Named[]) =>
+    these.every(({ value }, at) => sameValue(value, those[at]?.value));
+  return (
+    same(one.parameters, other.parameters) &&
+    same(one.picks, other.picks) &&
+    one.envelope?.from === other.envelope?.from &&
+    (!one.forged || sameValue(one.envelope?.fields, other.envelope?.fields))
+  );
+}
+
+function brokenInvariant(trace: Trace, machine: Machine): Finding | undefined {
+  const before = stateBeforeLast(trace);
+  const property = machine.model.properties.find((one) => {
+    if (one.kind !== "invariant" && !(one.kind === "step invariant" && before)) return false;
+    const result = machine.property(one, lastState(trace), before);
+    return "value" in result && !result.value;
+  });
+  return property && { kind: "violated", property, trace };
+}
+
+function brokenProperty(lasso: Trace, machine: Machine): Finding | undefined {
+  // Nobody knows here what can be reached, so nothing is violated that depends on it.
+  const property = machine.model.behaviours.properties.find(
+    (one) => one.kind !== "possible" && problemWith(lasso, one, machine, () => undefined) === undefined,
+  );
+  return property && { kind: "liveness", property, trace: lasso };
+}
