@@ -168,18 +168,20 @@ run traitorousCommander {
 }
 
 check default { } expect holds
-/// Four lieutenants may be left without a majority.
-check five { Generals = 5 } expect holds
+/// Theorem 1: n > 3m is enough. Five generals may be left without a majority; seven with two traitors are `deep`.
+check enough for Generals in 3..6, M in 1..2 where Generals > 3 * M { } expect holds
+/// And it is needed. `three-generals.spec` tries other algorithms.
+check few for Generals in 3..5, M in 1..2 where M + 2 ≤ Generals ∧ Generals ≤ 3 * M { } expect violates IC1 or IC2
+check six { Generals = 6, M = 2, byzantine.who = {g2, g3} } expect violates IC2
 /// Theorem 1 where the commander and a lieutenant lie: OM(1) is not enough then.
 check seven { Generals = 7, M = 2, byzantine.who = {g1, g2} } checks IC1, Decided, deadlock expect holds
 /// §2: there is no solution for three generals with one traitor.
 check three { Generals = 3 } expect violates IC2
-/// Theorem 1 needs n > 3m: four generals are too few for two traitors, and so are six, also for OM(2).
+/// OM(1) does not cope with two traitors.
 check two { byzantine.atOnce = 2 } expect violates IC2
-check six { Generals = 6, M = 2, byzantine.who = {g2, g3} } expect violates IC2
 /// Lemma 1: OM(m) satisfies IC2 with k traitors among more than 2k + m generals, for k > m, too.
 check lemma1 { Generals = 6, byzantine.atOnce = 2 } checks IC2 expect holds
 /// Among 2k + m it may not: five generals who tell each other too much are misled by one traitor, whom OM(1) copes with.
-check tooDeep { Generals = 5, M = 3, byzantine.who = {g2} } checks IC2 expect violates IC2
+check tooDeep { Generals = 5, M = 3, byzantine.who = {g2} } expect violates IC2
 /// Theorem 1: OM(2) copes with any two traitors among seven generals.
 check deep { Generals = 7, M = 2 } expect holds

@@ -235,10 +235,10 @@ check parallel { Parallel = True }
   checks SerialEquivalence, CommittedIsWritten, Isolation, CommittedForEver, Consistency, SomebodyCommits, EveryoneCommits, BothWrite, WriteTogether, Deleted, NotValid, InTheWay, deadlock
   expect holds
 /// §5: the order in which transactions commit is not the serial order.
-check commitOrder { Parallel = True } checks SerialExecution expect violates SerialExecution
+check commitOrder { Parallel = True } expect violates SerialExecution
 /// §5, three that write the same object. One of them commits; the other two abort each other again and again, because each ends
 /// while the other, which is not valid, has not yet given up.
-check starves { Parallel = True, Objects = 1, Transactions = 3 } checks EveryoneCommits expect violates EveryoneCommits
+check starves { Parallel = True, Objects = 1, Transactions = 3 } expect violates EveryoneCommits
 /// §5, three objects.
 check deep { Parallel = True, Objects = 3 }
   checks SerialEquivalence, CommittedIsWritten, Isolation, CommittedForEver, Consistency, SomebodyCommits, EveryoneCommits, deadlock

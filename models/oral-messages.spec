@@ -96,5 +96,5 @@ check default { } expect holds
 /// §2: there is no solution for three generals with one traitor.
 check three { Generals = 3 } expect violates IC2
 /// Without A3 it takes no traitor.
-check hasty { Timely = False, byzantine.atOnce = 0 } checks IC2 expect violates IC2
+check hasty { Timely = False, byzantine.atOnce = 0 } expect violates IC2
 check deep { Generals = 5, byzantine.who = {g1} } checks IC1, Decided, deadlock expect holds

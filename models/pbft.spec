@@ -314,7 +314,7 @@ run changesTheView {
 
 check default { } expect holds
 /// §3 needs n > 3f: with 2 of 4 byzantine replicas two correct ones commit different requests with the same number.
-check twoOfFour { byzantine.atOnce = 2 } checks Agreement expect violates Agreement
+check twoOfFour { byzantine.atOnce = 2 } expect violates Agreement
 /// Two sequence numbers: a byzantine primary may leave one out, or give both to the same request.
 check gap { Sequences = 2, Requests = 1, byzantine.who = {r0} }
   checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, GapFilled

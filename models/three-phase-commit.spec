@@ -224,6 +224,6 @@ check gone { crash.total = 2, crash.restart = False }
 /// All three fail: those that come back wait for each other, and none of them knows.
 check everybodyFails { crash.total = 3 } expect deadlocks
 /// A partition looks like failures to both sides: one commits, and the other aborts.
-check partitioned { crash.total = 0, partition.total = 1 } checks Atomicity expect violates Atomicity
+check partitioned { crash.total = 0, partition.total = 1 } expect violates Atomicity
 /// Four sites, and three failures.
 check deep { Sites = 4, crash.total = 3 } expect holds

@@ -155,9 +155,7 @@ check seven { Managers = 7 } expect holds, states 296448
 /// The price of the protocol: when the coordinator fails, everybody who is prepared waits for ever.
 check blocks { crash.of = Coordinator, crash.total = 1, crash.restart = False } expect deadlocks
 /// The same said as a property of behaviours: they vote, and never learn what became of the transaction.
-check blocksForEver { crash.of = Coordinator, crash.total = 1, crash.restart = False }
-  checks Termination
-  expect violates Termination
+check blocksForEver { crash.of = Coordinator, crash.total = 1, crash.restart = False } expect violates Termination
 /// Whoever fails comes back, the coordinator and managers, also twice.
 check recovers { crash.total = 2 } expect holds
 /// A partition that heals only delays.

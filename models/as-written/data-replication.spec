@@ -85,6 +85,6 @@ run nothingToRead {
   expect disabled read
 }
 
-check default { } checks ReadsWhatWasWritten expect violates ReadsWhatWasWritten
-check failed { } checks FailedIsNotSeen expect violates FailedIsNotSeen
+check default { } expect violates ReadsWhatWasWritten
+check failed { } expect violates FailedIsNotSeen
 check twin { TakesNewest = True } expect holds

@@ -67,5 +67,5 @@ run allCommit {
   expect manager at done ∧ ∀ p ∈ Participant: p.vote = Committed
 }
 
-check default { } checks Atomicity expect violates Atomicity
+check default { } expect violates Atomicity
 check twin { Completes = True } expect holds

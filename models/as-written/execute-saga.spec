@@ -71,7 +71,7 @@ run compensatesOne {
   expect saga at done ∧ ∀ i ∈ Action: ¬done_[i]
 }
 
-check default { } checks PrefixInEffect expect violates PrefixInEffect
+check default { } expect violates PrefixInEffect
 /// It stops at its first failure.
-check stops { } checks AllOrNothing expect violates AllOrNothing
+check stops { } expect violates AllOrNothing
 check twin { Backwards = True } expect holds

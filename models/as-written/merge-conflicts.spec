@@ -87,6 +87,6 @@ run cross {
   expect n1.data ≠ n2.data
 }
 
-check default { } checks Convergence expect violates Convergence
+check default { } expect violates Convergence
 check merging { } checks NewestIsReturned, NeverInConflict expect holds
 check twin { KeepsNewer = True } expect holds

@@ -95,8 +95,8 @@ run allCommit {
   expect coordinator.state_ = Committed ∧ ∀ p ∈ Participant: p.vote = Committed
 }
 
-check default { } checks AllOrNothing expect violates AllOrNothing
-check waits { } checks NobodyWaits expect violates NobodyWaits
+check default { } expect violates AllOrNothing
+check waits { } expect violates NobodyWaits
 /// Nobody aborts what another has committed, all the same: whoever is not committed waits.
 check atomic { } checks Atomicity, Consent, Durability expect holds
 check twin { GoesOn = True } expect holds

@@ -12,4 +12,4 @@ process Site {
   replace action terminate when self ≠ s1 ∧ leads ∧ ¬decided { decide(phase = Prepared) }
 }
 
-check default { } checks Atomicity expect violates Atomicity
+check default { } expect violates Atomicity

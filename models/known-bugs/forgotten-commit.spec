@@ -14,4 +14,4 @@ process Coordinator {
   }
 }
 
-check default { crash.total = 1 } checks Atomicity expect violates Atomicity
+check default { crash.total = 1 } expect violates Atomicity

@@ -35,4 +35,4 @@ run forgetsItsPromise {
   expect chosen(2, 1, Do(c2))
 }
 
-check default { restart.total = 1 } checks Agreement expect violates Agreement
+check default { restart.total = 1 } expect violates Agreement

@@ -23,4 +23,4 @@ run aTimeOutTooLate {
   expect r1.vote = Committed ∧ r2.vote = Aborted
 }
 
-check default { } checks Atomicity expect violates Atomicity
+check default { } expect violates Atomicity

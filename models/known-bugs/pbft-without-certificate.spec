@@ -34,4 +34,4 @@ run losesWhatHasCommitted {
   expect r0.committed[1] = Some(Do(m1)) ∧ r1.committed[1] = Some(Do(m2))
 }
 
-check default { } checks Agreement expect violates Agreement
+check default { } expect violates Agreement

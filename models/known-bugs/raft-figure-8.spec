@@ -40,6 +40,4 @@ run figureEight {
   expect s3.role = Leader ∧ s3.log[1].term = 2
 }
 
-check default { MaxTerm = 4, MaxElections = 4, restart.total = 0, loss.total = 0 }
-  checks LeaderCompleteness
-  expect violates LeaderCompleteness
+check default { MaxTerm = 4, MaxElections = 4, restart.total = 0, loss.total = 0 } expect violates LeaderCompleteness

@@ -19,4 +19,4 @@ run votesTwice {
   expect s1.role = Leader ∧ s2.role = Leader ∧ s1.currentTerm = s2.currentTerm
 }
 
-check default { loss.total = 0 } checks ElectionSafety expect violates ElectionSafety
+check default { loss.total = 0 } expect violates ElectionSafety

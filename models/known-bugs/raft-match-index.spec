@@ -34,6 +34,4 @@ run answersToAHeartbeat {
   expect s2.role = Leader
 }
 
-check default { Heartbeats = True, restart.total = 0, loss.total = 0 }
-  checks LeaderCompleteness
-  expect violates LeaderCompleteness
+check default { Heartbeats = True, restart.total = 0, loss.total = 0 } expect violates LeaderCompleteness

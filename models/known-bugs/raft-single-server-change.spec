@@ -45,5 +45,4 @@ check default {
   MaxChanges = 2,
   loss.total = 0
 }
-  checks LeaderCompleteness
   expect violates LeaderCompleteness

@@ -27,4 +27,4 @@ run doneAfterItWasCompensated {
   expect saga1.status = Aborted ∧ t1.free = 0
 }
 
-check default { InFlight = 2, Sagas = 1 } checks AllOrNothing expect violates AllOrNothing
+check default { InFlight = 2, Sagas = 1 } expect violates AllOrNothing

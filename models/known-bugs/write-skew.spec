@@ -25,7 +25,7 @@ run doctorsOnCall {
   expect ∀ o ∈ Object: database[o].content = Absent
 }
 
-check default { } checks Consistency expect violates Consistency
-check isolation { } checks Isolation expect violates Isolation
+check default { } expect violates Consistency
+check isolation { } expect violates Isolation
 /// Lost updates are found.
 check oneObject { Objects = 1 } checks Consistency expect holds

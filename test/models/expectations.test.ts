@@ -1,6 +1,6 @@
 /**
  * What the models say about themselves is true: each small configuration ends as it expects to, the scenarios pass, every
- * action happens, and every axiom of every theory is kept by some model. The largest configurations are explored only with
+ * action happens, and every theory is kept by some model, and broken by one. The largest configurations are explored only with
  * `LOCKSTEP_FULL`.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -8,12 +8,14 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkExpectation } from "../../src/checker/expectation.ts";
 import { expectationText } from "../../src/report/index.ts";
-import { spanText } from "../../src/source/index.ts";
-import { parse } from "../../src/syntax/index.ts";
+import { axiomsOf } from "../../src/checker/index.ts";
+import { breaksSome, keepsAll } from "../../src/cli/check/examples.ts";
+import { configurations } from "../../src/ir/index.ts";
+import { type MappingDeclaration, parse } from "../../src/syntax/index.ts";
 import { runScenario } from "../../src/trace/index.ts";
 import { isFull } from "../sample.ts";
 import { exploreFast, firedFast } from "./compiled.ts";
-import { configurationsOf, machineOf, membersOf, modelOf, nameOf, root } from "./model.ts";
+import { configurationsOf, machineOf, membersOf, modelOf, nameOf, root, unitOf } from "./model.ts";
 import { verdictOf } from "./verdicts.ts";
 
 const specs = (folder: string) =>
@@ -95,35 +97,25 @@ describe("models/raft.spec deep", () => {
 });
 
 describe("the theories in spec/", () => {
-  const claimed = new Set(
-    models.flatMap((path) =>
-      modelOf(path).properties.flatMap(({ theory, name }) => (theory === undefined ? [] : [`${theory}.${name}`])),
-    ),
-  );
+  const theories = specs("spec").flatMap((path) => parse({ path, text: readFileSync(join(root, path), "utf8") }).value?.units ?? []);
+  const units = [...models, ...specs("models/known-bugs")].map(unitOf);
 
-  it("are satisfied by some model, but for these axioms", () => {
-    const theories = readdirSync(join(root, "spec")).filter((name) => name.endsWith(".spec"));
-    const axioms = theories.flatMap((name) => {
-      const source = { path: name, text: readFileSync(join(root, "spec", name), "utf8") };
-      return (parse(source).value?.units ?? []).flatMap((unit) =>
-        unit.declarations.flatMap((node) =>
-          node.kind === "property" && !/[◇□⇝]/u.test(spanText(node.formula.span))
-            ? [`${unit.name.text}.${node.name.text}`]
-            : [],
-        ),
-      );
-    });
-    expect(axioms.filter((axiom) => !claimed.has(axiom)).sort()).toEqual([
-      "DistributedTypes.ReceiveWhatWasSent",
-      "DistributedTypes.ReplicatedAlike",
-      "DistributedTypes.SentForEver",
-      "Storage.OnItsShardOnly",
-      "Storage.SomeReplica",
-      "Storage.StorageConsistency",
-      "Synchrony.ArrivesInTime",
-      "Synchrony.StepsInTime",
-    ]);
-  });
+  // By what the files expect; `test/docs/traceability.test.ts` asks the same of the verdicts.
+  it.each(theories.map((theory) => [theory.name.text, theory] as const))(
+    "%s has a model that satisfies it and one that does not, or says why there is none",
+    (name, theory) => {
+      const axioms = axiomsOf(theory).map((axiom) => axiom.name.text);
+      const checksWhere = (fits: (claim: MappingDeclaration) => boolean) =>
+        units
+          .filter(({ declarations }) => declarations.some((one) => one.kind === "satisfies" && one.target.text === name && fits(one)))
+          .flatMap(configurations)
+          .filter((check) => check.name !== "deep");
+      const satisfies = checksWhere(({ only, except }) => !only && except.length === 0).some((check) => keepsAll(check, axioms));
+      const violates = checksWhere(() => true).some((check) => breaksSome(check, axioms));
+      const isExcused = (verb: string) => theory.doc?.includes(`No model ${verb} it:`);
+      expect({ satisfies, violates }).toEqual({ satisfies: !isExcused("satisfies"), violates: !isExcused("violates") });
+    },
+  );
 
   it("cite the documents", () => {
     const titles = [

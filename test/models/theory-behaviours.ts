@@ -18,6 +18,18 @@ const none = "{}";
 
 export const theoryBehaviours: readonly TheoryBehaviours[] = [
   {
+    file: "cap",
+    theory: "CAP",
+    types: { Client: "c1 | c2" },
+    // One behaviour can be lucky: the theorem is about all behaviours of a system.
+    good: [{ consistent: "True", waiting: none, split: "True" }, { waiting: "{c1}" }, { waiting: none }],
+    bad: {
+      Consistency: [{ consistent: "False" }],
+      Availability: [{ waiting: "{c1}" }],
+      PartitionTolerance: [{}, { split: "False" }],
+    },
+  },
+  {
     file: "system",
     theory: "Channels",
     types: { Link: "l1 | l2" },
