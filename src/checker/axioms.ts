@@ -31,11 +31,11 @@ export interface CheckedAxiom {
   readonly verdict: AxiomVerdict;
 }
 
-/** `jobs`: configurations of one model; `worldOf`: where each of them is checked. */
+/** `jobs`: configurations of one model; `worldOf`: where each is checked. Behind a violation, only `continue` decides the rest. */
 export async function checkAxioms(
   jobs: readonly Job[],
   theories: readonly Unit[],
-  request: Omit<SearchRequest, "continue" | "deadlock">,
+  request: Omit<SearchRequest, "deadlock">,
   worldOf: (job: Job) => World,
 ): Promise<readonly CheckedAxiom[]> {
   const [first, ...others] = [...jobs].sort((a, b) => Number(isDefault(b)) - Number(isDefault(a)));
@@ -44,8 +44,7 @@ export async function checkAxioms(
   const verdictOf = async (job: Job): Promise<Verdict> => {
     const known = results.get(job);
     if (known) return known;
-    // Each axiom is decided, also behind the first that is violated.
-    const asked = { ...request, continue: true, deadlock: looksFor("deadlock", job) };
+    const asked = { ...request, deadlock: looksFor("deadlock", job) };
     const verdict = await checkModel(createMachine(job.model), asked, worldOf(job));
     results.set(job, verdict);
     return verdict;

@@ -15,7 +15,7 @@ export { count, plural } from "./text/numbers.ts";
 export type { Output } from "./text/output.ts";
 export { createPaint, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";
-export { type Claim, type TracedTheory, traceabilityText } from "./traceability.ts";
+export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";
 export { card } from "./verdict/card.ts";
 export { type ExpectationText, expectationText } from "./verdict/expectation.ts";

@@ -6,43 +6,43 @@ import {
   type Claim,
   citationText,
   claimText,
+  exampleLines,
   signOf,
   type TracedAxiom,
   type TracedTheory,
   toldOf,
 } from "./traceability.ts";
 
-/** A row for each axiom; a theory's name, and where it stands in the literature, only in the first of its rows. */
+/** A row for each theory, and below it one for each of its axioms. */
 export function traceabilityMarkdown(theories: readonly TracedTheory[]): string {
-  const rows = theories.flatMap((theory) =>
-    theory.axioms.map((axiom, at) => [
-      at === 0 ? `[${escapeMarkdown(theory.name)}](${linkTo(theory.path)})` : "",
-      placesText(theory, axiom, at).map(escapeMarkdown).join("<br>"),
-      escapeMarkdown(axiom.name),
-      modelsText(axiom).map(escapeMarkdown).join("<br>"),
-    ]),
-  );
+  const cell = (lines: readonly string[]) => lines.map(escapeMarkdown).join("<br>");
+  const rows = theories.flatMap((theory) => [
+    [
+      `[${escapeMarkdown(theory.name)}](${linkTo(theory.path)})`,
+      cell(theory.cites.map(citationText)),
+      "",
+      cell(exampleLines(theory)),
+    ],
+    ...theory.axioms.map((axiom) => ["", cell(placesText(theory, axiom)), cell([axiom.name]), cell(modelsText(axiom))]),
+  ]);
   const header = ["theory", "from", "axiom", "models, and the verdict"];
   return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
 export function traceabilityHtml(theories: readonly TracedTheory[]): string {
-  const rows = theories.flatMap((theory) =>
-    theory.axioms.map((axiom, at) => {
-      const head =
-        at === 0
-          ? `<th scope="rowgroup" rowspan="${theory.axioms.length}">${escapeMarkup(theory.name)}<small>${escapeMarkup(`${theory.path}:${theory.line}`)}</small></th>`
-          : "";
-      const places = placesText(theory, axiom, at).map(escapeMarkup).join("<br>");
+  const cell = (lines: readonly string[]) => `<td>${lines.map(escapeMarkup).join("<br>")}</td>`;
+  const rows = theories.flatMap((theory) => [
+    `<tr class="first"><th scope="rowgroup" rowspan="${theory.axioms.length + 1}">${escapeMarkup(theory.name)}<small>${escapeMarkup(`${theory.path}:${theory.line}`)}</small></th>${cell(theory.cites.map(citationText))}<td></td>${cell(exampleLines(theory))}</tr>`,
+    ...theory.axioms.map((axiom) => {
       const models = byVerdict(axiom.claims)
         .map(
           ({ models, claim }) =>
             `<span class="${claim.verdict.kind}"><b>${escapeMarkup(models.join(", "))}</b> ${escapeMarkup(toldOfSeveral(models, claim))}</span>`,
         )
         .join("");
-      return `<tr${at === 0 ? ' class="first"' : ""}>${head}<td>${places}</td><td>${escapeMarkup(axiom.name)}<small>${axiom.form}</small></td><td>${models || '<span class="unclaimed">no model yet</span>'}</td></tr>`;
+      return `<tr>${cell(placesText(theory, axiom))}<td>${escapeMarkup(axiom.name)}<small>${axiom.form}</small></td><td>${models || '<span class="unclaimed">no model yet</span>'}</td></tr>`;
     }),
-  );
+  ]);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -96,11 +96,12 @@ const toldOfSeveral = (models: readonly string[], claim: Claim): string =>
 
 /** As `theories` of the JSON document. */
 export function traceabilityJson(theories: readonly TracedTheory[]): readonly object[] {
-  return theories.map(({ name, path, line, cites, axioms }) => ({
+  return theories.map(({ name, path, line, cites, axioms, ...examples }) => ({
     file: path,
     theory: name,
     source: `${path}:${line}`,
     cites: cites.map(({ texts }) => texts),
+    ...examples,
     axioms: axioms.map((axiom) => ({
       name: axiom.name,
       form: axiom.form,
@@ -118,11 +119,9 @@ export function traceabilityJson(theories: readonly TracedTheory[]): readonly ob
   }));
 }
 
-/** What the theory cites stands in its first row; further rows repeat nothing, and say what only they cite. */
-function placesText(theory: TracedTheory, axiom: TracedAxiom, at: number): readonly string[] {
-  const own = axiom.cites.filter((item) => !theory.cites.some((other) => same(item, other)));
-  return [...(at === 0 ? theory.cites : []), ...own].map(citationText);
-}
+/** What only the axiom cites. */
+const placesText = (theory: TracedTheory, axiom: TracedAxiom): readonly string[] =>
+  axiom.cites.filter((item) => !theory.cites.some((other) => same(item, other))).map(citationText);
 
 const same = (one: Citation, other: Citation): boolean => citationText(one) === citationText(other);
 

@@ -28,12 +28,33 @@ export interface TracedAxiom {
   readonly claims: readonly Claim[];
 }
 
+/** A configuration that was checked, or why there can't be one. */
+export type Example =
+  | { readonly model: string; readonly file: string; readonly config: string }
+  | { readonly because: string };
+
 export interface TracedTheory {
   readonly name: string;
   readonly path: string;
   readonly line: number;
   readonly cites: readonly Citation[];
+  /** It keeps all axioms at once. */
+  readonly satisfiedBy?: Example;
+  readonly violatedBy?: Example;
+  /** Models that claim it too, and were not checked. */
+  readonly skipped: readonly string[];
   readonly axioms: readonly TracedAxiom[];
+}
+
+const nameOf = ({ model, config }: Pick<Claim, "model" | "config">): string =>
+  config === "default" ? model : `${model} (${config})`;
+
+/** What is said of the theory as a whole. */
+export function exampleLines({ satisfiedBy, violatedBy, skipped }: TracedTheory): readonly string[] {
+  const text = (example: Example | undefined) =>
+    !example ? "no model yet" : "because" in example ? `no model: ${example.because}` : nameOf(example);
+  const others = skipped.length > 0 ? [`left to --all: ${skipped.join(", ")}`] : [];
+  return [`satisfied by ${text(satisfiedBy)}`, `violated by ${text(violatedBy)}`, ...others];
 }
 
 export const citationText = ({ texts }: Citation): string => texts.join(" · ");
@@ -78,8 +99,8 @@ export function byVerdict(claims: readonly Claim[]): readonly ClaimGroup[] {
   for (const claim of claims) {
     if (claim.verdict.kind === "unclaimed") continue;
     const group = groups.get(claimText(claim));
-    if (group) group.models.push(claim.model);
-    else groups.set(claimText(claim), { models: [claim.model], claim });
+    if (group) group.models.push(nameOf(claim));
+    else groups.set(claimText(claim), { models: [nameOf(claim)], claim });
   }
   return [...groups.values()];
 }
@@ -92,6 +113,11 @@ function theoryText(theory: TracedTheory, paint: Paint, width: number): string {
   const lines = [`${paint.strong(theory.name)}    ${paint.faint(`${theory.path}:${theory.line}`)}`];
   for (const citation of theory.cites)
     lines.push(...wrap(`  cites  ${citationText(citation)}`, width, "         ").map((line) => paint.faint(line)));
+  lines.push(
+    ...exampleLines(theory)
+      .flatMap((line) => wrap(line, width - 2, "  "))
+      .map((line) => `  ${line}`),
+  );
   const column = Math.max(...theory.axioms.map(({ name }) => displayWidth(name)));
   for (const axiom of theory.axioms) {
     const told = byVerdict(axiom.claims);

@@ -15,6 +15,7 @@ axiom Termination: ∀ p ∈ Process: ◇ decided[p] ≠ None
 axiom Alive: alive = Process
 --
 -- spec/lonely.spec --
+/// No model satisfies it: nobody is that lonely.
 theory Lonely
 state x: Bool
 axiom Never: ¬x
@@ -51,15 +52,19 @@ terminal when True
 $ check spec
 | Decisions    spec/decisions.spec:2
 |   cites  A Book · chapter 2
-|   Agreement    ✓ Careful
-|                ✗ Hasty: violated in 2 steps, as expected
+|   satisfied by no model yet
+|   violated by Hasty
+|   Agreement    ✗ Hasty: violated in 2 steps, as expected
+|                ✓ Careful
 |   Integrity    ✓ Careful, Hasty
 |   Termination  – Careful excepted: nobody has to decide
 |                ✓ Hasty
 |   Alive        – Hasty can't fail: as its symbols are mapped, no state makes it
 |                  false
 |
-| Lonely    spec/lonely.spec:1
+| Lonely    spec/lonely.spec:2
+|   satisfied by no model: nobody is that lonely.
+|   violated by no model yet
 |   Never  – no model yet
 exit 0
 
@@ -67,6 +72,8 @@ exit 0
 $ check spec/decisions.spec --models models/careful.spec
 | Decisions    spec/decisions.spec:2
 |   cites  A Book · chapter 2
+|   satisfied by no model yet
+|   violated by no model yet
 |   Agreement    ✓ Careful
 |   Integrity    ✓ Careful
 |   Termination  – Careful excepted: nobody has to decide
@@ -76,11 +83,13 @@ exit 0
 $ check spec --format md
 | | theory | from | axiom | models, and the verdict |
 | | --- | --- | --- | --- |
-| | [Decisions](spec/decisions.spec) | A Book · chapter 2<br>A Paper · theorem 1 | Agreement | ✓ Careful<br>✗ Hasty: violated in 2 steps, as expected |
+| | [Decisions](spec/decisions.spec) | A Book · chapter 2 |  | satisfied by no model yet<br>violated by Hasty |
+| |  | A Paper · theorem 1 | Agreement | ✗ Hasty: violated in 2 steps, as expected<br>✓ Careful |
 | |  |  | Integrity | ✓ Careful, Hasty |
 | |  |  | Termination | – Careful excepted: nobody has to decide<br>✓ Hasty |
 | |  |  | Alive | – Hasty can't fail: as its symbols are mapped, no state makes it false |
-| | [Lonely](spec/lonely.spec) |  | Never | no model yet |
+| | [Lonely](spec/lonely.spec) |  |  | satisfied by no model: nobody is that lonely.<br>violated by no model yet |
+| |  |  | Never | no model yet |
 exit 0
 
 $ check spec/lonely.spec --json
@@ -93,13 +102,17 @@ $ check spec/lonely.spec --json
 |     {
 |       "file": "spec/lonely.spec",
 |       "theory": "Lonely",
-|       "source": "spec/lonely.spec:1",
+|       "source": "spec/lonely.spec:2",
 |       "cites": [],
+|       "satisfiedBy": {
+|         "because": "nobody is that lonely."
+|       },
+|       "skipped": [],
 |       "axioms": [
 |         {
 |           "name": "Never",
 |           "form": "axiom",
-|           "source": "spec/lonely.spec:3",
+|           "source": "spec/lonely.spec:4",
 |           "cites": [],
 |           "models": []
 |         }
@@ -124,6 +137,8 @@ terminal when True
 $ check spec/decisions.spec
 | Decisions    spec/decisions.spec:2
 |   cites  A Book · chapter 2
+|   satisfied by no model yet
+|   violated by Hasty
 |   Agreement    ✓ Careful
 |                ✗ Hasty: violated in 2 steps
 |   Integrity    ✓ Careful
@@ -135,3 +150,42 @@ $ check models/other.spec --format md
 ! error[usage] `--format` is about the table of theories
 !   hint     give a theory, or a folder of theories, that has models
 exit 151
+
+# Where a model keeps all axioms, the others wait for `--all`.
+-- small/light.spec --
+theory Light
+state on: Bool
+axiom Dark: ¬on
+--
+-- lamps.spec --
+use "small/light.spec"
+model Lamp
+param Works = False
+state lit: Bool = False
+action press { lit := Works }
+satisfies Light with { on = lit }
+check default { } expect holds
+check works { Works = True } expect violates Dark
+
+model Chandelier from Lamp
+state arms: Set<1..3> = {}
+action mount(arm in 1..3) when arm ∉ arms { insert arm into arms; lit := len(arms) = 3 }
+--
+
+$ check small --models lamps.spec
+| Light    small/light.spec:1
+|   satisfied by Lamp
+|   violated by Lamp (works)
+|   left to --all: Chandelier
+|   Dark  ✓ Lamp
+|         ✗ Lamp (works): violated in 1 step, as expected
+exit 0
+
+$ check small --models lamps.spec --all
+| Light    small/light.spec:1
+|   satisfied by Lamp
+|   violated by Lamp (works)
+|   Dark  ✓ Lamp
+|         ✗ Lamp (works): violated in 1 step, as expected
+|         ✗ Chandelier: violated in 3 steps
+exit 12

@@ -119,6 +119,8 @@ exit 0
 
 $ check spec
 | Counting    spec/counting.spec:1
+|   satisfied by no model yet
+|   violated by no model yet
 |   Known  – Counter can't fail: as its symbols are mapped, no state makes it
 |            false
 exit 0

@@ -1,17 +1,21 @@
 /**
- * `check spec/`: what became of each axiom in the models that satisfy its theory. Models are looked for in the folder
- * `models` beside the theories, or where `--models` says; configurations called `deep` are left out.
+ * `check spec/`: for each theory a model that satisfies it and one that does not, and what became of each axiom there. Its other
+ * models are checked with `--all`, or where none satisfies it. They are looked for in the folder `models` beside the theories, or
+ * where `--models` says; configurations called `deep` are left out.
  */
 import { dirname, join } from "node:path";
-import { axiomsOf, type CheckedAxiom, checkAxioms, type Job, selectJobs } from "../../checker/index.ts";
-import { citations, configurations, link } from "../../ir/index.ts";
-import { type Claim, type TracedTheory, within } from "../../report/index.ts";
-import { type Diagnostic, type Phase, positionAt, type Span } from "../../source/index.ts";
-import type { PropertyDeclaration, Unit } from "../../syntax/index.ts";
+import { checkAxioms, type Job, onceEach, selectJobs, Watch } from "../../checker/index.ts";
+import { Ended } from "../../explore/index.ts";
+import { configurations, link, standardOf } from "../../ir/index.ts";
+import type { TracedTheory } from "../../report/index.ts";
+import type { Phase } from "../../source/index.ts";
+import type { Unit } from "../../syntax/index.ts";
 import { expandPaths, type SpecLibrary } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { worldOf } from "../invocation/world.ts";
-import type { CheckRequest } from "./requests.ts";
+import { type Claimant, Examples, expectsFailure } from "./examples.ts";
+import { type CheckRequest, hidesProgress } from "./requests.ts";
+import { TheoryRow } from "./theory-row.ts";
 
 interface Theory {
   readonly path: string;
@@ -41,32 +45,62 @@ export async function traceTheories(
       unit.kind === "theory" && !isOnlyObject(unit) ? [{ path, unit }] : [],
     ),
   );
+  const before = library.diagnostics.length;
   const expanded = expandPaths(context.host, folders);
-  const diagnostics: Diagnostic[] = [...expanded.diagnostics];
-  const claims = new Map<PropertyDeclaration, Claim[]>();
-  const watched = (job: Job) => worldOf(context.host, job.name, request.quiet || request.json);
-  for (const path of expanded.files) {
-    const before = library.diagnostics.length;
-    const program = link(path, library);
-    for (const unit of program.value?.units ?? []) {
-      const spoken = satisfied(unit, theories, program.value?.theories);
-      if (unit.kind !== "model" || spoken.length === 0) continue;
-      if (program.value?.variants.has(unit.name.text) && isBroken(unit)) continue;
+  const watch = new Watch(worldOf(context.host, "the table", hidesProgress(request, context.host)), {});
+  try {
+    watch.enter("theories");
+    const claimants = expanded.files.flatMap((path, at) => {
+      watch.show(`${at + 1} of ${expanded.files.length} files read`);
+      return claimantsIn(path, theories, library);
+    });
+    const examples = new Examples(claimants, library);
+    const diagnostics = [...expanded.diagnostics, ...library.diagnostics.slice(before)];
+    const check = async (jobs: readonly Job[], units: readonly Unit[], place: string, goesOn = true) => {
+      watch.show(place);
+      if (await watch.pause()) throw new Ended("interrupted");
+      return checkAxioms(jobs, units, { ...request, continue: goesOn }, () => watch.part(place));
+    };
+    const rows = new Map<Unit, TheoryRow>();
+    for (const [at, { path, unit }] of theories.entries()) {
+      const place = `${at + 1} of ${theories.length}, ${unit.name.text}`;
+      const [good, bad] = [examples.satisfying(unit), examples.violating(unit)];
+      const kept = good ? await check([good], [unit], place) : [];
+      rows.set(unit, new TheoryRow(path, unit, kept, bad ? await check([bad], [unit], place, false) : []));
+    }
+    for (const [at, { path, unit, theories: spoken, isFlawed, isVariant }] of claimants.entries()) {
+      // It inherits what its base satisfies, and is no model of it.
+      if (isFlawed && isVariant) continue;
+      const open = spoken.filter((theory) => request.all || !rows.get(theory)?.isSatisfied);
+      for (const theory of spoken) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
+      if (open.length === 0) continue;
       const choice = { all: true, continue: true, families: true, only: [], settings: [], model: unit.name.text };
       const selected = selectJobs(path, library, choice);
-      diagnostics.push(...library.diagnostics.slice(before), ...selected.diagnostics);
-      for (const checked of await checkAxioms(selected.value?.jobs ?? [], spoken, request, watched))
-        claims.set(checked.axiom, [...(claims.get(checked.axiom) ?? []), claimOf(checked)]);
+      diagnostics.push(...selected.diagnostics);
+      const checked = await check(
+        selected.value?.jobs ?? [],
+        open,
+        `${at + 1} of ${claimants.length}, ${unit.name.text}`,
+      );
+      for (const theory of open) rows.get(theory)?.add(checked);
     }
+    return {
+      value: [...rows.values()].map((row) => row.traced()),
+      diagnostics: onceEach([...diagnostics, ...examples.diagnostics]),
+    };
+  } finally {
+    watch.end();
   }
-  return { value: theories.map((theory) => traced(theory, claims)), diagnostics };
 }
 
-/** A variant that is there to violate something inherits what its base satisfies, and is no model of it. */
-function isBroken(unit: Unit): boolean {
-  const all = configurations(unit);
-  const standard = all.find(({ name }) => name === "default") ?? all[0];
-  return standard?.outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks") ?? false;
+function claimantsIn(path: string, all: readonly Theory[], library: SpecLibrary): readonly Claimant[] {
+  const { value: program } = link(path, library);
+  return (program?.units ?? []).flatMap((unit) => {
+    const theories = satisfied(unit, all, program?.theories);
+    if (unit.kind !== "model" || theories.length === 0) return [];
+    const isFlawed = expectsFailure(standardOf(configurations(unit)));
+    return [{ path, unit, theories, isFlawed, isVariant: program?.variants.has(unit.name.text) === true }];
+  });
 }
 
 /** Those of `theories` that the model says it satisfies. */
@@ -78,33 +112,6 @@ function satisfied(
   const names = unit.declarations.flatMap((item) => (item.kind === "satisfies" ? [item.target.text] : []));
   return theories.flatMap(({ unit: theory }) => (names.some((name) => known?.get(name) === theory) ? [theory] : []));
 }
-
-const claimOf = ({ job, statistics, verdict }: CheckedAxiom): Claim => ({
-  model: job.model.name,
-  path: job.path,
-  config: job.configuration.name,
-  within: within(job.model, statistics),
-  verdict,
-});
-
-function traced({ path, unit }: Theory, claims: ReadonlyMap<PropertyDeclaration, readonly Claim[]>): TracedTheory {
-  const cites = citations(unit.cites);
-  return {
-    name: unit.name.text,
-    path,
-    line: lineOf(unit.name.span),
-    cites,
-    axioms: axiomsOf(unit).map((axiom) => ({
-      name: axiom.name.text,
-      form: axiom.modifier === "step" ? "step axiom" : "axiom",
-      line: lineOf(axiom.name.span),
-      cites: axiom.cites.length > 0 ? citations(axiom.cites) : cites,
-      claims: claims.get(axiom) ?? [],
-    })),
-  };
-}
-
-const lineOf = ({ source, start }: Span): number => positionAt(source, start).line;
 
 /** It has nothing for a model to satisfy. */
 const isOnlyObject = ({ declarations }: Unit): boolean =>
