@@ -64,7 +64,7 @@ define bivalent = ∀ bit ∈ Bit: canReach(∃ p ∈ Process: p.decision = Some
 /// The run that the proof constructs: nobody crashes, everybody goes on, and nothing is ever settled.
 possible StaysBivalent: □ (bivalent ∧ up(Process) = Process)
 
-/// The One-Third Rule is safe, so it has such a run.
+/// The One-Third Rule is safe, and has such a run. `--config flp --only StaysBivalent` asks each table for one.
 check default { } checks Agreement, Validity, Integrity, StaysBivalent, deadlock expect holds
 check undecided { } expect violates Termination
 /// The theorem, for all 256 tables of four processes that wait for three.

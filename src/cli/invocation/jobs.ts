@@ -22,12 +22,14 @@ export interface ModelChoice extends ModelOptions {
   readonly settings?: readonly string[];
   readonly faults?: readonly string[];
   readonly largeSets?: boolean;
+  /** It is for a search, which looks for the violation that it expects alone. Code is held to all properties. */
+  readonly isSearched?: boolean;
 }
 
 /** The configurations that are meant, or what is wrong. */
 export function jobsOf(
   path: string,
-  { model, config, set = {}, only = [], settings = [], faults = [], largeSets }: ModelChoice,
+  { model, config, set = {}, only = [], settings = [], faults = [], largeSets, isSearched }: ModelChoice,
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
   const given = Object.entries(set).map(([name, value]) => `${name}=${textOf(value)}`);
@@ -37,7 +39,8 @@ export function jobsOf(
   );
   if (!parsed.value) return { diagnostics: parsed.diagnostics };
   const library = createLibrary(from);
-  const selected = selectJobs(path, library, { config, all: false, only, settings: parsed.value, model, largeSets });
+  const choice = { config, all: false, only, settings: parsed.value, model, largeSets, continue: !isSearched };
+  const selected = selectJobs(path, library, choice);
   const diagnostics = worthTelling(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];
   if (first && diagnostics.length === 0) return { jobs: [first, ...others] };

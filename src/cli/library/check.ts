@@ -80,7 +80,7 @@ export async function check(model: string | URL | ModelText, options: CheckOptio
   const caller = callerOf(check);
   const { signal, ...asked } = options;
   signal?.throwIfAborted();
-  const job = jobOf(model, options, names, caller);
+  const job = jobOf(model, options, names, caller, { isSearched: true });
   try {
     const result = await checkJob(job, { ...standard, ...asked }, worldUntil(signal));
     signal?.throwIfAborted();

@@ -44,6 +44,7 @@ export function jobOf(
   options: ModelOptions & { readonly only?: readonly string[] },
   names: readonly string[],
   caller: Caller,
+  { isSearched = false } = {},
 ): Job {
   const strange = Object.keys(options).find((name) => !names.includes(name));
   if (strange !== undefined) {
@@ -57,7 +58,7 @@ export function jobOf(
     const message = `there is no model \`${of}\`, neither beside the file that asks for it nor in ${resolve(".")}`;
     throw refusal(caller, [{ rule: "missing-file", message }]);
   }
-  const found = jobsOf(path, options, isText ? withText(of) : files);
+  const found = jobsOf(path, { ...options, isSearched }, isText ? withText(of) : files);
   if ("diagnostics" in found) throw refusal(caller, found.diagnostics);
   const [job, ...others] = found.jobs;
   if (others.length === 0) return job;
