@@ -45,17 +45,19 @@ export async function traceTheories(
       unit.kind === "theory" && !isOnlyObject(unit) ? [{ path, unit }] : [],
     ),
   );
-  const before = library.diagnostics.length;
   const expanded = expandPaths(context.host, folders);
+  const diagnostics = [...expanded.diagnostics];
   const watch = new Watch(worldOf(context.host, "the table", hidesProgress(request, context.host)), {});
   try {
     watch.enter("theories");
     const claimants = expanded.files.flatMap((path, at) => {
       watch.show(`${at + 1} of ${expanded.files.length} files read`);
-      return claimantsIn(path, theories, library);
+      const before = library.diagnostics.length;
+      const found = claimantsIn(path, theories, library);
+      if (found.length > 0) diagnostics.push(...library.diagnostics.slice(before));
+      return found;
     });
     const examples = new Examples(claimants, library);
-    const diagnostics = [...expanded.diagnostics, ...library.diagnostics.slice(before)];
     const check = async (jobs: readonly Job[], units: readonly Unit[], place: string, goesOn = true) => {
       watch.show(place);
       if (await watch.pause()) throw new Ended("interrupted");
