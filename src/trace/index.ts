@@ -24,7 +24,7 @@ export { decodeValue, encodeValue } from "./itf/values.ts";
 export { minimise, type Traced } from "./minimise.ts";
 export { reorder } from "./reorder.ts";
 export { readDocument, replay } from "./replay.ts";
-export { retrace } from "./retrace.ts";
+export { retraceOn } from "./retrace.ts";
 export { type RunResult, runScenario } from "./scenario.ts";
 export type { Row, Snapshot, Story } from "./story.ts";
 export { differences } from "./text/changes.ts";

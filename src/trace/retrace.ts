@@ -12,7 +12,7 @@ import type { Finding } from "./verdict.ts";
 const mostLaps = 3;
 
 /** `initial`: one of the machine's initial states. */
-export function retrace({ steps, loop }: Trace, initial: State, machine: Machine): Finding | undefined {
+export function retraceOn({ steps, loop }: Trace, initial: State, machine: Machine): Finding | undefined {
   const { model } = machine;
   let trace = extended({ model, initial, steps: [] }, steps.slice(0, loop), machine);
   if (loop === undefined) return trace && brokenInvariant(trace, machine);

@@ -72,7 +72,7 @@ describe("a check's reports", () => {
   });
 
   it("show a violated invariant with its card and place, and pass nothing that was not decided", async () => {
-    const { code, cases, xml, results } = await run("lamp.spec", "--config", "many");
+    const { code, cases, xml, results } = await run("lamp.spec", "--config", "many", "--set", "Most=5");
     expect(code).toBe(12);
     expect(cases).toContain("Lamp (many): invariant Few: failure");
     expect(cases.filter((item) => item.endsWith("passed"))).toEqual(["Lamp (many): reachable On: passed"]);

@@ -11,13 +11,13 @@ const page = "spec/README.md";
 const begin = "<!-- theories -->\n";
 const end = "<!-- /theories -->";
 
-// All models are checked for it: as long as the rest of the pages together.
 it.runIf(process.env.LOCKSTEP_FULL)("the table of axioms is today's", { timeout: 180_000 }, async () => {
   const text = readFileSync(page, "utf8");
   const from = text.indexOf(begin) + begin.length;
   const to = text.indexOf(end, from);
   const { code, output } = await createSession().run(["spec", "--format", "md"]);
   expect(code).toBe(0);
+  expect(output).not.toContain("no model yet");
   const table = output.replaceAll("](spec/", "]("); // links are the page's own
   if (process.env.UPDATE_DOCS) writeFileSync(page, text.slice(0, from) + table + text.slice(to));
   else expect(text.slice(from, to)).toBe(table);

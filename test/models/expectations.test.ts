@@ -7,10 +7,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkExpectation } from "../../src/checker/expectation.ts";
-import { expectationText } from "../../src/report/index.ts";
 import { axiomsOf } from "../../src/checker/index.ts";
 import { breaksSome, keepsAll } from "../../src/cli/check/examples.ts";
 import { configurations } from "../../src/ir/index.ts";
+import { expectationText } from "../../src/report/index.ts";
 import { type MappingDeclaration, parse } from "../../src/syntax/index.ts";
 import { runScenario } from "../../src/trace/index.ts";
 import { isFull } from "../sample.ts";
@@ -97,7 +97,9 @@ describe("models/raft.spec deep", () => {
 });
 
 describe("the theories in spec/", () => {
-  const theories = specs("spec").flatMap((path) => parse({ path, text: readFileSync(join(root, path), "utf8") }).value?.units ?? []);
+  const theories = specs("spec").flatMap(
+    (path) => parse({ path, text: readFileSync(join(root, path), "utf8") }).value?.units ?? [],
+  );
   const units = [...models, ...specs("models/known-bugs")].map(unitOf);
 
   // By what the files expect; `test/docs/traceability.test.ts` asks the same of the verdicts.
@@ -107,10 +109,14 @@ describe("the theories in spec/", () => {
       const axioms = axiomsOf(theory).map((axiom) => axiom.name.text);
       const checksWhere = (fits: (claim: MappingDeclaration) => boolean) =>
         units
-          .filter(({ declarations }) => declarations.some((one) => one.kind === "satisfies" && one.target.text === name && fits(one)))
+          .filter(({ declarations }) =>
+            declarations.some((one) => one.kind === "satisfies" && one.target.text === name && fits(one)),
+          )
           .flatMap(configurations)
           .filter((check) => check.name !== "deep");
-      const satisfies = checksWhere(({ only, except }) => !only && except.length === 0).some((check) => keepsAll(check, axioms));
+      const satisfies = checksWhere(({ only, except }) => !only && except.length === 0).some((check) =>
+        keepsAll(check, axioms),
+      );
       const violates = checksWhere(() => true).some((check) => breaksSome(check, axioms));
       const isExcused = (verb: string) => theory.doc?.includes(`No model ${verb} it:`);
       expect({ satisfies, violates }).toEqual({ satisfies: !isExcused("satisfies"), violates: !isExcused("violates") });

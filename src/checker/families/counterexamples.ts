@@ -3,7 +3,7 @@
  * run on the next one takes a fraction of compiling and searching it (docs/decisions/0031).
  */
 import type { Machine } from "../../interpreter/index.ts";
-import { retrace, type Trace, type Verdict } from "../../trace/index.ts";
+import { retraceOn, type Trace, type Verdict } from "../../trace/index.ts";
 
 /** Trying more would take longer than a search. */
 const mostKept = 32;
@@ -25,7 +25,7 @@ export class Counterexamples {
     const { states } = machine.initialStates();
     for (const known of this.#known) {
       const initial = states[known.start];
-      const finding = initial && retrace(known.trace, initial, machine);
+      const finding = initial && retraceOn(known.trace, initial, machine);
       if (finding?.kind !== "violated" && finding?.kind !== "liveness") continue;
       this.#known = [known, ...this.#known.filter((other) => other !== known)];
       return {

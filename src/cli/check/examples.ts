@@ -21,6 +21,12 @@ export interface Claimant {
 export const expectsFailure = ({ outcomes }: Configuration): boolean =>
   outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks");
 
+export const keepsAll = (check: Configuration, axioms: readonly string[]): boolean =>
+  !expectsFailure(check) && axioms.every((name) => check.checks?.includes(name) ?? true);
+
+export const breaksSome = (check: Configuration, axioms: readonly string[]): boolean =>
+  violationsOf(check)?.every((name) => axioms.includes(name)) ?? false;
+
 export class Examples {
   readonly diagnostics: Diagnostic[] = [];
   readonly #claimants: readonly Claimant[];
@@ -35,11 +41,9 @@ export class Examples {
   /** Of a model's configurations, the one in which most axioms could fail; one must. */
   satisfying(theory: Unit): Job | undefined {
     const axioms = axiomsOf(theory).map(({ name }) => name.text);
-    const keepsAll = (one: Configuration) =>
-      !expectsFailure(one) && axioms.every((name) => one.checks?.includes(name) ?? true);
     for (const claimant of this.#claimants.toSorted((a, b) => Number(a.isFlawed) - Number(b.isFlawed))) {
       let best: { readonly job?: Job; readonly telling: number } = { telling: 0 };
-      for (const job of this.#jobs(claimant, theory, (one) => (keepsAll(one) ? axioms : undefined))) {
+      for (const job of this.#jobs(claimant, theory, (one) => (keepsAll(one, axioms) ? axioms : undefined))) {
         const telling = axioms.filter((name) => couldFail(job.model, name, theory.name.text) !== false).length;
         if (telling > best.telling) best = { job, telling };
         if (telling === axioms.length) break;
@@ -51,10 +55,7 @@ export class Examples {
 
   violating(theory: Unit): Job | undefined {
     const axioms = axiomsOf(theory).map(({ name }) => name.text);
-    const broken = (one: Configuration) => {
-      const names = violationsOf(one);
-      return names?.every((name) => axioms.includes(name)) ? names : undefined;
-    };
+    const broken = (one: Configuration) => (breaksSome(one, axioms) ? violationsOf(one) : undefined);
     for (const claimant of this.#claimants) for (const job of this.#jobs(claimant, theory, broken)) return job;
     return undefined;
   }
