@@ -132,7 +132,8 @@ check default { } expect holds
 check firstWrite { policy = FirstWrite } expect holds
 check merge { policy = Merge } expect holds
 check custom { policy = Custom } expect holds
-check byArrival for policy in {LastArrival, FirstArrival} { } expect violates StrongConvergence
+check lastArrival { policy = LastArrival } expect violates StrongConvergence
+check firstArrival { policy = FirstArrival } expect violates StrongConvergence
 check diverges { policy = LastArrival } expect violates Convergence
 /// A partition that heals: both sides go on, and agree afterwards.
 check partitioned { policy = Merge, Replicas = 2, Writes = 2, partition.total = 1, duplication.total = 1 } expect holds
