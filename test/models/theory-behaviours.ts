@@ -246,6 +246,28 @@ export const theoryBehaviours: readonly TheoryBehaviours[] = [
     },
   },
   {
+    file: "sessions",
+    theory: "SessionGuarantees",
+    types: { Server: "s1", Operation: "w1 | w2 | r1 | r2" },
+    good: [
+      {
+        reads: "{r1, r2}",
+        writes: "{w1, w2}",
+        earlier: "{ o: match o { w1: {}, r1: {w1}, r2: {w1, r1}, w2: {w1, r1, r2} } for o in Operation }",
+        database: "{ s: {w1, w2} for s in Server }",
+        basis: "{ o: {w1} for o in Operation }",
+        relevant: "{ o: {w1} for o in Operation }",
+        orderedBefore: "{ o: {w1} ∖ {o} for o in Operation }",
+      },
+    ],
+    bad: {
+      ReadYourWrites: [{ basis: "{ o: {} for o in Operation }" }],
+      MonotonicReads: [{ basis: "{ o: if o = r1 then {w1} else {} for o in Operation }" }],
+      WritesFollowReads: [{ database: "{ s: {w2} for s in Server }" }],
+      MonotonicWrites: [{ orderedBefore: "{ o: {} for o in Operation }" }],
+    },
+  },
+  {
     file: "transactions",
     theory: "Transactions",
     types: { Participant: "p1 | p2" },
