@@ -1,0 +1,185 @@
+use "../spec/objects/register.spec"
+use "../spec/quorum.spec"
+
+/// A register on N replicas, of which a read asks R and a write reaches W (Gifford). There are no locks: an operation first finds
+/// the newest copy, and then stores it, or its successor (Attiya, Bar-Noy & Dolev; several writers after Lynch & Shvartsman).
+/// What a read stores is its read repair.
+///
+/// With R + W ≤ N, reads miss acknowledged writes, and writes are lost behind older ones. R + W > N alone does not make one
+/// register either: a read has to wait for its repair.
+model QuorumReplication
+  cites "06-软件架构理论体系-分布式系统理论", "§5.2"
+  cites "Gifford, Weighted Voting for Replicated Data, SOSP 1979"
+  cites "Attiya, Bar-Noy & Dolev, Sharing Memory Robustly in Message-Passing Systems, JACM 1995"
+
+param Replicas = 3
+param Coordinators = 2
+param Values = 1
+/// Of all coordinators together. The protocol knows no such limit.
+param Operations = 2
+/// How many messages may be on their way at the same time.
+param InFlight = 1
+
+type Level = One | Quorum | All
+param reads: Level = Quorum
+param writes: Level = Quorum
+/// False: a read is answered while its repair is under way.
+param AwaitsRepair = True
+
+define size(level: Level) = match level { One: 1, Quorum: Replicas div 2 + 1, All: Replicas }
+define R = size(reads)
+define W = size(writes)
+
+type Value = symmetric v[1..Values]
+type Count = 0..Operations
+/// Writes that have not seen each other may take the same version: who wrote, and in which round, tells them apart.
+type Copy = { version: Count, writer: 0..Coordinators, round: Count, value: Option<Value> }
+
+define blank: Copy = { version: 0, writer: 0, round: 0, value: None }
+define isNewer(a: Copy, b: Copy) =
+  if a.version ≠ b.version
+    then a.version > b.version
+    else if a.writer ≠ b.writer then a.writer > b.writer else a.round > b.round
+
+message Query { round: Count } from Coordinator to Replica
+message Holds { round: Count, copy: Copy } from Replica to Coordinator
+message Store { round: Count, copy: Copy } from Coordinator to Replica
+message Stored { round: Count } from Replica to Coordinator
+
+network unordered capacity InFlight overflow drop  // what does not fit is lost
+
+process Replica as r[1..Replicas] {
+  durable copy: Copy = blank
+
+  on Query { reply Holds { round: msg.round, copy } }
+
+  /// It acknowledges an older copy too: that one is overwritten already.
+  on Store {
+    if isNewer(msg.copy, copy) { copy := msg.copy }
+    reply Stored { round: msg.round }
+  }
+}
+
+process Coordinator as c[1..Coordinators] ordered {
+  /// One for each operation, so that a late answer is not taken for the next one's.
+  durable round: Count = 0
+  durable phase: Idle | Querying | Storing = Idle
+  durable writing: Option<Value> = None  // None in a read
+  durable chosen: Copy = blank  // what it stores
+  volatile heard: Set<Replica> = {}
+  volatile newest: Copy = blank
+  volatile holders: Set<Replica> = {}  // of `newest`, and then of `chosen`
+  /// `lastWritten` and `lastRead` when the operation began.
+  ghost writtenBefore: Copy = blank
+  ghost readBefore: Copy = blank
+
+  action read when phase = Idle bound round < Operations { invoke ops.read(); begin(None) }
+  action write(value in Value) when phase = Idle bound round < Operations {
+    invoke ops.write(value)
+    begin(Some(value))
+  }
+
+  procedure begin(value: Option<Value>) {
+    round += 1
+    phase := Querying
+    writing := value
+    broadcast Query { round }
+    writtenBefore := lastWritten
+    readBefore := lastRead
+  }
+
+  on Holds from replica {
+    if phase ≠ Querying ∨ msg.round ≠ round { return }
+    insert replica into heard
+    if isNewer(msg.copy, newest) { newest := msg.copy; holders := {} }
+    if msg.copy = newest { insert replica into holders }
+    if len(heard) ≥ R { propagate() }
+  }
+
+  /// A write stores the next version. A read repairs, unless its answers agree and are a write quorum.
+  procedure propagate() {
+    phase := Storing
+    if writing = None {
+      chosen := newest
+      lastAsked := heard
+    } else {
+      chosen := { version: newest.version + 1, writer: index(self), round: round, value: writing }
+      holders := {}
+    }
+    if holders ≠ heard ∨ len(holders) < W { broadcast Store { round, copy: chosen } to Replica ∖ holders }
+    heard := {}
+    newest := blank
+  }
+
+  on Stored from replica { if phase = Storing ∧ msg.round = round { insert replica into holders } }
+
+  action answer when phase = Storing ∧ (len(holders) ≥ W ∨ (writing = None ∧ ¬AwaitsRepair)) {
+    if writing = None { lastRead := newer(chosen, lastRead) } else { lastWritten := newer(chosen, lastWritten) }
+    respond ops with chosen.value
+    phase := Idle
+    writing := None
+    chosen := blank
+    holders := {}
+    writtenBefore := blank
+    readBefore := blank
+  }
+
+  action retry when phase ≠ Idle {
+    if phase = Querying { broadcast Query { round } to Replica ∖ heard } else {
+      broadcast Store { round, copy: chosen } to Replica ∖ holders
+    }
+  }
+}
+
+fault loss
+fault duplication { total: 0 }
+fault restart { total: 0 }
+
+constraint sum(c.round for c in Coordinator) ≤ Operations
+
+define newer(a: Copy, b: Copy) = if isNewer(a, b) then a else b
+/// The newest copy whose write was acknowledged, the newest that a read has returned, and whom the last read went by.
+ghost lastWritten: Copy = blank
+ghost lastRead: Copy = blank
+ghost lastAsked: Set<Replica> = {}
+
+define readers = { c for c in Coordinator where c.phase = Storing ∧ c.writing = None }
+define writers = { c for c in Coordinator where c.phase = Storing ∧ c.writing ≠ None }
+
+history ops: Register by Coordinator
+invariant Linearizable: linearizable(ops)
+
+/// Three ways in which that fails. A read returns nothing older than a write that was acknowledged before it began.
+invariant NoStaleRead: ∀ c ∈ readers: ¬isNewer(c.writtenBefore, c.chosen)
+/// Nor anything older than an earlier read has returned.
+invariant NoInversion: ∀ c ∈ readers: ¬isNewer(c.readBefore, c.chosen)
+/// A write replaces those that were acknowledged before it began.
+invariant NoLostWrite: ∀ c ∈ writers: isNewer(c.chosen, c.writtenBefore)
+/// At every level: of two copies that differ one is newer, so repairs bring replicas together.
+invariant Repairable: ∀ r, q ∈ Replica: r.copy = q.copy ∨ isNewer(r.copy, q.copy) ∨ isNewer(q.copy, r.copy)
+
+satisfies Quorums with {
+  Replica = Replica,
+  acknowledged = { r for r in Replica where lastWritten ≠ blank ∧ ¬isNewer(lastWritten, r.copy) },
+  answered = lastAsked,
+  enoughToRead = { s for s in subsets(Replica) where len(s) = R },
+  enoughToWrite = { s for s in subsets(Replica) where len(s) = W }
+}
+
+reachable ReadsAWrite: lastRead ≠ blank ∧ lastAsked ≠ {}
+
+check default { } expect holds
+/// A write that is under way, and two reads.
+check three { Operations = 3 } checks Linearizable, NoInversion expect holds
+check faults { Coordinators = 1, InFlight = 2, restart.total = 1 } expect holds
+check readOne { Values = 2, reads = One, writes = All } checks Linearizable expect holds
+check writeOne { reads = All, writes = One } checks Linearizable expect holds
+/// R + W ≤ N.
+check stale for reads in {One, Quorum}, writes in {One, Quorum} where reads = One ∨ writes = One { Coordinators = 1 }
+  expect violates NoStaleRead
+check lost { Replicas = 2, reads = One, writes = One } expect violates NoLostWrite
+check disjoint { writes = One } expect violates Overlap
+check repairable { reads = One, writes = One, Coordinators = 1 } checks Repairable expect holds
+/// R + W > N is not enough.
+check inversion { AwaitsRepair = False, Operations = 3 } expect violates Linearizable
+check deep { Operations = 3, InFlight = 2 } expect holds
