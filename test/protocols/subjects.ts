@@ -2,31 +2,37 @@
 import type { Explained, Subject } from "./subject.ts";
 import { byzantineGenerals } from "./subjects/byzantine-generals.ts";
 import { conflictResolution } from "./subjects/conflict-resolution.ts";
+import { keyValueStore } from "./subjects/key-value-store.ts";
 import { multiPaxos } from "./subjects/multi-paxos.ts";
 import { optimisticTransactions } from "./subjects/optimistic-transactions.ts";
 import { paxos } from "./subjects/paxos.ts";
 import { pbft } from "./subjects/pbft.ts";
+import { quorumReplication } from "./subjects/quorum-replication.ts";
 import { raft } from "./subjects/raft.ts";
 import { raftCompaction } from "./subjects/raft-compaction.ts";
 import { raftMembership } from "./subjects/raft-membership.ts";
 import { saga } from "./subjects/saga.ts";
 import { threePhaseCommit } from "./subjects/three-phase-commit.ts";
 import { twoPhaseCommit } from "./subjects/two-phase-commit.ts";
+import { vectorClocks } from "./subjects/vector-clocks.ts";
 import { zab } from "./subjects/zab.ts";
 
 export const subjects: { readonly [protocol: string]: Subject } = {
   "byzantine-generals": byzantineGenerals,
+  "key-value-store": keyValueStore,
   "multi-paxos": multiPaxos,
   "conflict-resolution": conflictResolution,
   "optimistic-transactions": optimisticTransactions,
   paxos,
   pbft,
+  "quorum-replication": quorumReplication,
   raft,
   saga,
   "three-phase-commit": threePhaseCommit,
   "raft-compaction": raftCompaction,
   "raft-membership": raftMembership,
   "two-phase-commit": twoPhaseCommit,
+  "vector-clocks": vectorClocks,
   zab,
 };
 

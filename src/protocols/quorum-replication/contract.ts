@@ -1,0 +1,43 @@
+/** What is owed beside the model, which knows neither clients nor timers. */
+import { fromJS, is } from "immutable";
+import { type Call, effectsOf } from "lockstep";
+
+const isSame = (one: unknown, other: unknown): boolean => one === other || is(fromJS(one), fromJS(other));
+const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "done" || type === "busy");
+
+export const contract = {
+  "a request is begun once, or else answered": (call: Call) => {
+    const { me, before, input, after } = call;
+    if (input?.type !== "read" && input?.type !== "write") return undefined;
+    const { from: to, sequence } = input;
+    const last = before.sessions[to];
+    const due = sequence <= last?.sequence ? { type: "done", ...last } : before.operation && { type: "busy", sequence };
+    if (!due) return isSame(after.operation, input) ? undefined : `${me.name} does not begin`;
+    return isSame(effectsOf(call).sent, [{ ...due, to }]) ? undefined : `${me.name} does not answer ${due.type}`;
+  },
+
+  "a result is stored, and then told": (call: Call) => {
+    const { me, before, after, steps } = call;
+    if (!before?.operation || after.operation) return undefined;
+    const { from: to, type, sequence } = before.operation;
+    const last = after.sessions[to];
+    const isStored = isSame(steps.at(-1)!.store?.sessions, { ...before.sessions, [to]: last });
+    const result = type === "write" || last?.result;
+    const isTold = steps.at(-1)!.send && isSame(answersOf(call), [{ type: "done", to, sequence, result }]);
+    return isStored && isTold ? undefined : `${me.name} does not store and tell the result of ${to}`;
+  },
+
+  "replicas are asked until enough have replied": (call: Call) => {
+    const { me, before, input, after } = call;
+    if (!input || !after.operation) return undefined;
+    const { sent, timers } = effectsOf(call);
+    if (input.type !== "retry" && input.type !== "restart" && before.operation === after.operation) return undefined;
+    const isAskedOnce = sent.length + Object.keys(after.replies).length === me.nodes.Replica.length;
+    return isAskedOnce && timers.length === 1 ? undefined : `${me.name} does not ask, now and later`;
+  },
+
+  "only news are written": (call: Call) =>
+    effectsOf(call).written.length > 0 && isSame(call.before, call.after)
+      ? `${call.me.name} writes what is written already`
+      : undefined,
+};

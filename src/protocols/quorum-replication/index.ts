@@ -1,0 +1,47 @@
+/**
+ * Quorum replication (Gifford, SOSP 1979; Attiya, Bar-Noy and Dolev, JACM 1995): a register without a leader. The model's
+ * parameters `reads` and `writes` say how many replicas are waited for.
+ */
+import type { Me, Protocol } from "lockstep";
+import { contract } from "./contract.ts";
+import { coordinator, currentOf, newestOf, type State } from "./coordinator.ts";
+import { QuorumReplication } from "./model.ts";
+import { blank, replica } from "./replica.ts";
+import { workload } from "./workload.ts";
+
+const found = ({ operation, replies }: State) => (operation?.chosen ? {} : replies);
+
+const shows = {
+  phase: ({ operation }: State) => (!operation ? "Idle" : operation.chosen ? "Storing" : "Querying"),
+  writing: ({ operation }: State) => (operation?.type === "write" ? operation.value : null),
+  chosen: ({ operation }: State) => operation?.chosen ?? blank,
+  heard: (state: State) => Object.keys(found(state)),
+  newest: (state: State) => newestOf(Object.values(found(state))),
+  holders: ({ replies }: State) => Object.keys(currentOf(replies)),
+};
+
+/** For lock-step: a client writes, and then reads or writes. Each request may come late, twice or never. */
+const inputs = ({ name }: Me) => [
+  { type: "write", from: "client", sequence: 1, value: "v1" },
+  { type: "write", from: "client", sequence: 2, value: "v1" },
+  { type: "read", from: "client", sequence: 2 },
+  { type: "retry", from: name },
+];
+
+function missing(states: ReadonlyMap<string, Partial<State>>): string | undefined {
+  const [busy] = [...states].find(([, { operation }]) => operation) ?? [];
+  return busy && `${busy} has not finished its operation`;
+}
+
+const quorumReplication: Protocol = {
+  model: QuorumReplication,
+  set: { Coordinators: 1, Operations: 2 },
+  runs: { Coordinators: 3, "restart.total": 1, "duplication.total": 1 },
+  processes: { Replica: replica, Coordinator: { ...coordinator, inputs, shows } },
+  contract,
+  goal: { missing },
+  workload,
+  object: "register",
+  waits: { retry: [150, 300] },
+};
+export default quorumReplication;

@@ -1,0 +1,146 @@
+/**
+ * A site has a copy of a file, with its version vector (Parker et al.), and a journal of its events, each with its vector time
+ * (Mattern). The clock is the time of the last one.
+ */
+import { type Process, rules, type Turn } from "lockstep";
+import type { Site } from "./model.ts";
+import { compare, increment, join, type Order, type Vector } from "./vector.ts";
+
+interface File {
+  readonly version: Vector;
+  readonly content: unknown;
+}
+
+export interface Event {
+  readonly clock: Vector;
+  /** Of a receipt: the site and the number of the event that has sent it. */
+  readonly cause?: readonly [site: string, event: number];
+}
+
+interface Files {
+  readonly file: File;
+  /** A copy that is in conflict with it, until somebody reconciles the two. */
+  readonly rival: File | null;
+}
+
+interface Disk extends Files {
+  readonly journal: readonly Event[];
+}
+
+export interface State extends Disk {
+  readonly clock: Vector;
+}
+
+export type Copy = File & { readonly type: "Copy"; readonly clock: Vector };
+
+export type Answer =
+  | (Files & { readonly type: "holds" | "stale"; readonly clock: Vector })
+  | { readonly type: "ordered"; readonly order: Order | null };
+
+/** `base`: the version that the client has read; to reconcile, the join of both. */
+interface Change {
+  readonly type: "update" | "reconcile";
+  readonly base?: Vector;
+  readonly content: unknown;
+}
+
+/** Copies have contents here, which the model's have not. */
+type Names = Omit<Site, "inputs" | "sends"> & { readonly inputs: never; readonly sends: never };
+
+interface Own {
+  readonly state: State;
+  readonly disk: Disk;
+  readonly inputs:
+    | Change
+    | Copy
+    | { readonly type: "read" }
+    | { readonly type: "order"; readonly event: number; readonly clock?: Vector }
+    | { readonly type: "send"; readonly peer: string };
+  readonly sends: (Answer | Copy) & { readonly to: string };
+}
+
+type Turning = Turn<Names, Own>;
+
+export const site: Omit<Process<Names, Own>, "shows"> = {
+  recover({ journal = [], ...files }, { nodes }) {
+    const zero = Object.fromEntries(nodes.Site.map((name) => [name, 0]));
+    return {
+      file: { version: zero, content: null },
+      rival: null,
+      ...files,
+      journal,
+      clock: journal.at(-1)?.clock ?? zero,
+    };
+  },
+
+  step: rules<Names, Own>({
+    read: (turn, { from }) => answer(turn, from, "holds"),
+
+    /** Whether the n-th event of this site has happened before an event of any site, of which the client has the time. */
+    order({ state, send }, { from, event, clock = {} }) {
+      const own = state.journal[event - 1];
+      send({ type: "ordered", to: from, order: own ? compare(own.clock, clock) : null });
+    },
+
+    update: (turn, request) => change(turn, request, turn.state.file.version, turn.state.rival),
+
+    /** Parker: the result dominates both copies, and is an update of its own, since two sites may reconcile differently. */
+    reconcile(turn, request) {
+      const { file, rival } = turn.state;
+      if (rival) change(turn, request, join(file.version, rival.version), null);
+      else answer(turn, request.from, "stale");
+    },
+
+    /** The event is on the disk before anybody hears of it: otherwise its time could be given out again. */
+    send(turn, { peer }) {
+      record(turn, { clock: turn.state.clock });
+      turn.send({ type: "Copy", to: peer, clock: turn.state.clock, ...turn.state.file });
+      turn.later({ type: "send", peer, after: "gossip" });
+    },
+
+    /** A receipt is an event, and no update. */
+    Copy(turn, { from, clock, version, content }) {
+      const { file, rival } = turn.state;
+      const order = compare(version, file.version);
+      if (order === "after") {
+        const isOpen = rival && compare(version, rival.version) === "concurrent";
+        keep(turn, { file: { version, content }, rival: isOpen ? rival : null });
+      } else if (order === "concurrent" && !rival) keep(turn, { rival: { version, content } });
+      record(turn, { clock: join(turn.state.clock, clock), cause: [from, clock[from]!] });
+    },
+
+    start: meetPeers,
+    restart: meetPeers,
+  }),
+};
+
+function meetPeers({ me, later }: Turning): void {
+  for (const peer of me.peers) later({ type: "send", peer, after: "gossip" });
+}
+
+/** Only who has read a version may replace it. So a request that comes twice is carried out once. */
+function change(turn: Turning, request: Change & { from: string }, replaced: Vector, rival: File | null): void {
+  const { from, base = {}, content } = request;
+  const isCurrent = compare(base, replaced) === "equal";
+  if (isCurrent) {
+    keep(turn, { file: { version: increment(replaced, turn.me.name), content }, rival });
+    record(turn, { clock: turn.state.clock });
+  }
+  answer(turn, from, isCurrent ? "holds" : "stale");
+}
+
+/** Mattern: each event advances its site's own entry, beyond all that it follows. */
+function record(turn: Turning, following: Event): void {
+  const event = { ...following, clock: increment(following.clock, turn.me.name) };
+  turn.update({ clock: event.clock, journal: [...turn.state.journal, event] });
+  turn.append({ journal: [event] });
+}
+
+function keep(turn: Turning, changes: Partial<Files>): void {
+  turn.update(changes);
+  turn.store(changes);
+}
+
+function answer({ state: { file, rival, clock }, send }: Turning, to: string, type: "holds" | "stale"): void {
+  send({ type, to, file, rival, clock });
+}
