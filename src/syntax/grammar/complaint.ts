@@ -71,6 +71,8 @@ function habitOf(token: IToken, previous: IToken, expected: string, rules: reado
     : habitHint(previous.image, "value");
   if (before !== undefined && previous.tokenType === Identifier) return before;
   if (tokenType === TextToken && /an expression|a type/.test(expected)) return habitHint("string", "type");
+  if (image === "|" && expected === "a statement")
+    return "`|` belongs to types: write `or`, or of integers `bitOr(a, b)`";
   if (image === "[" && expected === "a type") return "a range is `0..3`, a sequence `Seq<T, max>`, a map `Map<K, V>`";
   if (image === "(" && expected === "`to`") return "a message names its fields: `send M { field: e } to p`";
   const within = (rule: string) => rules.slice(-2).includes(rule);
