@@ -1,4 +1,5 @@
 /** From the text of a model to what the explorer finds with an evaluator: everything that two evaluators must agree on. */
+import { type Job, selectJobs } from "../../src/checker/selection.ts";
 import { type Outcome, search, type Violation } from "../../src/explore/index.ts";
 import {
   asSearchable,
@@ -10,7 +11,7 @@ import {
   type Step,
 } from "../../src/interpreter/index.ts";
 import { configurations, type Library, link, lower, type Model } from "../../src/ir/index.ts";
-import { positionAt, spanText } from "../../src/source/index.ts";
+import { type Diagnostic, positionAt, spanText } from "../../src/source/index.ts";
 import { parse, print } from "../../src/syntax/index.ts";
 
 /** Everything that must be equal. */
@@ -37,15 +38,33 @@ export interface Findings {
 /** The text is no model: the diagnostics, one on a line. */
 export class NotAModel extends Error {}
 
+const path = "random.spec";
+
+/** What the command makes of the model with this name, when nothing else is asked for. */
+export function jobIn(text: string, model: string): Job {
+  const file = parse({ path, text });
+  const { value, diagnostics } = selectJobs(path, libraryOf(file), { all: false, only: [], settings: [], model });
+  if (!value?.jobs[0] || file.diagnostics.length > 0) throw refusal([...file.diagnostics, ...diagnostics]);
+  return value.jobs[0];
+}
+
+const libraryOf = ({ value, diagnostics }: ReturnType<typeof parse>): Library => ({
+  resolve: (use) => use,
+  load: () => ({ file: value, failed: diagnostics.length > 0 }),
+});
+
+function refusal(diagnostics: readonly Diagnostic[]): NotAModel {
+  const lines = diagnostics.map(({ rule, message, span, expected, found }) => {
+    const place = span ? `${positionAt(span.source, span.start).line}: ${spanText(span)}` : "";
+    return `${rule}: ${message} (expected ${expected}, found ${found}) at line ${place}`;
+  });
+  return new NotAModel(lines.join("\n"));
+}
+
 /** The only model in `text`. */
 export function modelIn(text: string): Model {
-  const path = "random.spec";
   const file = parse({ path, text });
-  const library: Library = {
-    resolve: (use) => use,
-    load: () => ({ file: file.value, failed: file.diagnostics.length > 0 }),
-  };
-  const program = link(path, library);
+  const program = link(path, libraryOf(file));
   const unit = program.value?.units.find(({ kind }) => kind === "model");
   const configuration = unit && configurations(unit)[0];
   const model =
@@ -53,19 +72,13 @@ export function modelIn(text: string): Model {
       ? lower(program.value, unit, configuration?.settings ?? [])
       : undefined;
   const diagnostics = [...file.diagnostics, ...program.diagnostics, ...(model?.diagnostics ?? [])];
-  if (!model?.value || diagnostics.length > 0) {
-    const lines = diagnostics.map(({ rule, message, span, expected, found }) => {
-      const place = span ? `${positionAt(span.source, span.start).line}: ${spanText(span)}` : "";
-      return `${rule}: ${message} (expected ${expected}, found ${found}) at line ${place}`;
-    });
-    throw new NotAModel(lines.join("\n"));
-  }
+  if (!model?.value || diagnostics.length > 0) throw refusal(diagnostics);
   return model.value;
 }
 
 /** The same text as the formatter writes it. */
 export function formatted(text: string): string {
-  const { value, diagnostics } = parse({ path: "random.spec", text });
+  const { value, diagnostics } = parse({ path, text });
   if (!value || diagnostics.length > 0) throw new NotAModel(diagnostics.map(({ message }) => message).join("\n"));
   return print(value);
 }

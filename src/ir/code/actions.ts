@@ -39,7 +39,10 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
   const restarts = new Map<ProcessKind, Stmt[]>();
   const sent = new Set<Message>();
   const sends = (message: Message) => void sent.add(message);
-  const inOrder = [...declared.code].sort((a, b) => a.node.span.start - b.node.span.start);
+  // Handlers that run in one step keep the order of their declarations, which in a variant is not that of their places.
+  const placeOf = ({ node }: Declared["code"][number]) =>
+    node.kind === "handler" && node.event.kind !== "message" ? 0 : node.span.start;
+  const inOrder = declared.code.toSorted((a, b) => placeOf(a) - placeOf(b));
   for (const { node, kind } of inOrder) {
     if (node.kind === "action") actions.push(lowerAction(context, names, node, kind, sends));
     else if (node.kind === "task") actions.push(...lowerTask(context, names, node, kind, sends));

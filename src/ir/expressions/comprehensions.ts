@@ -65,8 +65,8 @@ export function comprehensionExpression(
 /** At most how many assignments the binders have. */
 function most(binders: readonly Binder[]): number {
   return binders.reduce(
-    (product, binder) =>
-      product * (binder.domain.type.kind === "seq" ? binder.domain.type.max : cardinality(binder.local.type)),
+    (product, { domain: { type }, local }) =>
+      product * (type.kind === "seq" || type.kind === "bag" ? type.max : cardinality(local.type)),
     1,
   );
 }

@@ -80,6 +80,8 @@ export function pair(
     return [expression(context, scope, left, second.type.kind === "bag" ? second.type : undefined), second];
   }
   const first = expression(context, scope, left, expected);
+  if (first.type.kind === "bag" && expected?.kind === "set")
+    return [first, expression(context, scope, right, first.type)];
   return [first, expression(context, scope, right, expected ?? (first.type.kind === "never" ? undefined : first.type))];
 }
 

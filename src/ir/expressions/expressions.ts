@@ -150,7 +150,7 @@ function isExpression(context: Context, scope: Scope, node: Extract<Expression, 
   return { kind: "is", operand, caseIndex: caseIndex ?? 0, type: bool, span: node.span };
 }
 
-/** `p at b`: the control of the task of p's kind that has a step b stands there. */
+/** `p at b`: the control of the task of p's kind that has a step b stands there. All tasks have `done`. */
 function atExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "at" }>): Expr {
   const owner = expression(context, scope, node.operand);
   const kind = owner.type.kind === "process" && owner.type.kinds.length === 1 ? owner.type.kinds[0] : undefined;
@@ -158,6 +158,7 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
     mismatchKind(context, owner, "a process of one kind");
     return context.poison(node.span);
   }
+  const stands: Expr[] = [];
   for (const variable of scope.names.hidden.controls.get(kind) ?? []) {
     if (variable.type.kind !== "variant") continue;
     const caseIndex = variable.type.cases.findIndex((one) => one.name === node.label.text);
@@ -172,8 +173,10 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
         });
     }
     const read: Expr = { kind: "read", variable, owner, type: variable.type, span: node.span };
-    return { kind: "is", operand: read, caseIndex, type: bool, span: node.span };
+    stands.push({ kind: "is", operand: read, caseIndex, type: bool, span: node.span });
   }
+  if (stands.length > 1) return { kind: "logic", operator: "and", operands: stands, type: bool, span: node.span };
+  if (stands[0]) return stands[0];
   context.report("unknown-name", node.label.span, `${kind.name} has no step \`${node.label.text}\` in its tasks`);
   return context.poison(node.span);
 }

@@ -2,11 +2,13 @@
  * What is fair: each `fair` declaration becomes conditions on steps, one for every process whose action it names and, with
  * `for each`, for every value. Time is weakly fair without being asked.
  */
+
 import { closest, type Span, spanText } from "../../source/index.ts";
 import type { FairAtom, FairDeclaration, FairTarget, Name } from "../../syntax/tree.ts";
 import { ownKinds } from "../environment/step-names.ts";
 import type { Fairness, StepPattern } from "../model/behaviours.ts";
 import type { Action, Expr, Local } from "../model/model.ts";
+import { compatible, join } from "../model/relations.ts";
 import { constantText, valuesOf } from "../model/type-values.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -130,7 +132,17 @@ function valuesFor(context: Context, each: Name, choice: Choice): readonly Choic
     });
     return undefined;
   }
-  const values = valuesOf(local.type, each.span);
+  // In a group, the parameter may have other values in each action.
+  const types = (locals as readonly Local[]).map(({ type }) => type);
+  if (
+    !types.every((type) => compatible(type, local.type) || (type.kind === "process" && local.type.kind === "process"))
+  ) {
+    context.report("type-mismatch", each.span, `\`${each.text}\` has different types in these actions`, {
+      hint: "be fair to each action by itself",
+    });
+    return undefined;
+  }
+  const values = valuesOf(types.reduce(join), each.span);
   if (!values) {
     context.report("temporal-size", each.span, `\`${each.text}\` has too many values to be fair to each`);
     return undefined;
