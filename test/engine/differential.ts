@@ -206,22 +206,27 @@ export class Harness {
   }
 }
 
-/** Compares until `most` states have been expanded. */
+/** What differs in these states, which are all different. */
+export const differenceIn = (model: Model, states: readonly State[]): string | undefined =>
+  compare(model, states.length, undefined, undefined, states).difference;
+
+/** Compares until `most` states have been expanded, from the initial ones on unless there are other `starts`. */
 export function compare(
   model: Model,
   most = 2000,
   slots?: readonly (number | undefined)[],
   remembered?: number,
+  starts?: readonly State[],
 ): Comparison {
   const machine = createMachine(model);
   const harness = new Harness(model, slots, remembered);
   const comparing = new Comparing(machine, harness);
   try {
-    return comparing.run(most);
+    return comparing.run(most, starts);
   } catch (problem) {
     if (problem instanceof Crowded) {
       const more = harness.layout.slots.map((count, at) => (at === problem.network ? 2 * (count ?? 8) : count));
-      return compare(model, most, more, remembered);
+      return compare(model, most, more, remembered, starts);
     }
     throw problem;
   }
@@ -249,7 +254,7 @@ class Comparing {
     this.#layout = harness.layout;
   }
 
-  run(most: number): Comparison {
+  run(most: number, starts = this.#machine.initialStates().states): Comparison {
     const seen = new Set<string>();
     const queue: State[] = [];
     const enter = (state: State): void => {
@@ -258,7 +263,7 @@ class Comparing {
       seen.add(key);
       queue.push(state);
     };
-    for (const state of this.#machine.initialStates().states) enter(state);
+    for (const state of starts) enter(state);
     let expanded = 0;
     for (let state = queue.shift(); state && expanded < most; state = queue.shift()) {
       expanded += 1;

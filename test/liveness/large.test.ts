@@ -1,79 +1,11 @@
-/**
- * Formulas that say something of each of many members: on a graph with a single fair behaviour, where the value of a formula can be
- * computed from its meaning, place by place. Random ones, and the shapes that people write.
- */
+/** Formulas that say something of each of many members, on a single behaviour: the shapes that people write. */
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Formula, findBehaviour, GraphDraft, type StateGraph } from "../../src/explore/index.ts";
+import { type Formula, findBehaviour } from "../../src/explore/index.ts";
 import { type Dice, madeWithDice } from "../soundness/dice.ts";
+import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";
 
-/** Places, the last of which is followed by `loop`; by place, which predicates are true. */
-interface Line {
-  readonly truths: readonly ReadonlySet<number>[];
-  readonly loop: number;
-}
-
-function graphOf({ truths, loop }: Line, atoms: number): StateGraph {
-  const draft = new GraphDraft(
-    { states: truths.length, steps: truths.length, hasMore: false },
-    [{ fair: [0], events: [] }],
-    atoms,
-  );
-  draft.initial.push(1);
-  for (const [at, truth] of truths.entries()) {
-    draft.startState();
-    for (const atom of truth) draft.setAtom(atom);
-    draft.addStep(at + 1 < truths.length ? at + 2 : loop + 1, 0);
-  }
-  return draft.finish();
-}
-
-/** The value at each place: fixed points, found by going round often enough. */
-function valuesOn(line: Line, formula: Formula): readonly boolean[] {
-  const places = line.truths;
-  const next = (at: number) => (at + 1 < places.length ? at + 1 : line.loop);
-  const fixed = (from: boolean, rule: (at: number, later: boolean) => boolean) => {
-    const values = places.map(() => from);
-    for (let round = 0; round < 2; round++)
-      for (let at = places.length - 1; at >= 0; at--) values[at] = rule(at, values[next(at)]!);
-    return values;
-  };
-  switch (formula.kind) {
-    case "constant":
-      return places.map(() => formula.value);
-    case "state":
-      return places.map((truth) => truth.has(formula.atom));
-    case "taken":
-      return places.map(() => false);
-    case "not":
-      return valuesOn(line, formula.operand).map((value) => !value);
-    case "and":
-    case "or": {
-      const all = formula.operands.map((operand) => valuesOn(line, operand));
-      return places.map((_place, at) =>
-        formula.kind === "and" ? all.every((values) => values[at]) : all.some((values) => values[at]),
-      );
-    }
-    case "always":
-    case "eventually": {
-      const now = valuesOn(line, formula.operand);
-      const isAlways = formula.kind === "always";
-      return fixed(isAlways, (at, later) => (isAlways ? now[at]! && later : now[at]! || later));
-    }
-    case "until": {
-      const [left, right] = [valuesOn(line, formula.left), valuesOn(line, formula.right)];
-      return fixed(false, (at, later) => right[at]! || (left[at]! && later));
-    }
-  }
-}
-
-const state = (atom: number): Formula => ({ kind: "state", atom });
-const not = (operand: Formula): Formula => ({ kind: "not", operand });
-const always = (operand: Formula): Formula => ({ kind: "always", operand });
-const eventually = (operand: Formula): Formula => ({ kind: "eventually", operand });
-const until = (left: Formula, right: Formula): Formula => ({ kind: "until", left, right });
-const and = (...operands: readonly Formula[]): Formula => ({ kind: "and", operands });
-const or = (...operands: readonly Formula[]): Formula => ({ kind: "or", operands });
 const implies = (left: Formula, right: Formula): Formula => or(not(left), right);
 const leadsTo = (left: Formula, right: Formula): Formula => always(implies(left, eventually(right)));
 const each = (members: number, of: (member: number) => Formula) =>

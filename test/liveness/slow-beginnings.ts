@@ -95,9 +95,14 @@ function possibleAmong(
   onward: (guess: number, letter: Letter) => ReturnType<typeof onwardFrom>,
 ): ReadonlySet<number> {
   const [from, to, kept]: [number[], number[], number[]] = [[], [], []];
+  const bitOf = new Map<Formula, number>();
+  const isIn = (bits: number, part: Formula) => {
+    if (!bitOf.has(part)) bitOf.set(part, 1 << literals.indexOf(JSON.stringify(part)));
+    return (bits & bitOf.get(part)!) !== 0;
+  };
   for (const guess of guesses) {
     for (let bits = 0; bits < 2 ** literals.length; bits++) {
-      const way = onward(guess, (part) => (bits & (1 << literals.indexOf(JSON.stringify(part)))) !== 0);
+      const way = onward(guess, (part) => isIn(bits, part));
       for (const next of way.guesses) {
         from.push(guess);
         to.push(next);

@@ -13,7 +13,9 @@ type Formula = Model["behaviours"]["properties"][number]["formula"];
 /** How many temporal subformulas a formula has: the number of guesses is exponential in it. */
 export const temporalParts = (formula: Formula): number => temporalIn(formula).length;
 
-export function temporalIn(formula: Formula): Formula[] {
+export const temporalIn = (formula: Formula): Formula[] => [...new Set(occurrencesIn(formula))];
+
+function occurrencesIn(formula: Formula): Formula[] {
   switch (formula.kind) {
     case "not":
       return temporalIn(formula.operand);
@@ -138,15 +140,16 @@ function guess({ places, initial }: Walkable, formula: Formula): Guessed | undef
   for (const at of initial)
     for (let guessed = 0; guessed < guesses; guessed++) if (!value(formula, at, pause, guessed)) enter(at, guessed);
   const [from, to, fair, kept]: number[][] = [[], [], [], []];
+  // What may be guessed next depends on the guess, on what is true here and on the events of the step.
+  const truths = places.map(({ truth }) => truth.map(Number).join(""));
+  const known = new Map<string, Onward>();
   for (let node = 0; node < place.length; node++) {
     if (node > mostNodes || from!.length > mostEdges) return undefined;
     const [at, now] = [place[node]!, guessOf[node]!];
-    /** Steps of the same events lead to the same guesses. */
-    const known = new Map<string, Onward>();
     for (const step of places[at]!.steps) {
-      const events = [...step.events].join();
-      const onward = known.get(events) ?? onwardFrom(temporal, now, (part) => value(part, at, step, now));
-      known.set(events, onward);
+      const key = `${now} ${truths[at]} ${[...step.events]}`;
+      const onward = known.get(key) ?? onwardFrom(temporal, now, (part) => value(part, at, step, now));
+      known.set(key, onward);
       for (const next of onward.guesses) {
         from!.push(node);
         to!.push(enter(step.to, next));
@@ -177,7 +180,9 @@ export function onwardFrom(temporal: readonly Formula[], now: number, isTrue: (p
       if (part.kind === "eventually") return guessed === (isTrue(part.operand) || later);
       return part.kind === "until" && guessed === (isTrue(part.right) || (isTrue(part.left) && later));
     });
-    guesses = guesses.flatMap((next) => ways.map((later) => (later ? next | bit : next)));
+    if (ways.length === 0) return { guesses: [], kept };
+    const withIt = ways.includes(true) ? guesses.map((next) => next | bit) : [];
+    guesses = ways.includes(false) ? guesses.concat(withIt) : withIt;
     if (part.kind === "always" && (guessed || !isTrue(part.operand))) kept |= bit;
     if (part.kind === "eventually" && (!guessed || isTrue(part.operand))) kept |= bit;
     if (part.kind === "until" && (!guessed || isTrue(part.right))) kept |= bit;

@@ -76,10 +76,24 @@ export class Dice {
   }
 }
 
-/** Whatever `make` makes of random numbers. */
-export function madeWithDice<T>(make: (dice: Dice) => T): fc.Arbitrary<T> {
-  return fc.noBias(fc.gen().map((draw) => make(new Dice((most) => (most <= 1 ? 0 : draw(fc.nat, { max: most - 1 }))))));
+/** Models are made small by their own means, so nothing is remembered for shrinking, which takes `fc.gen` most of its time. */
+class Rolls extends fc.Arbitrary<Dice> {
+  generate(random: fc.Random): fc.Value<Dice> {
+    const own = random.clone();
+    return new fc.Value(new Dice((most) => (most <= 1 ? 0 : own.nextInt(0, most - 1))), undefined);
+  }
+
+  canShrinkWithoutContext(_value: unknown): _value is Dice {
+    return false;
+  }
+
+  shrink(): fc.Stream<fc.Value<Dice>> {
+    return fc.Stream.nil();
+  }
 }
+
+/** Whatever `make` makes of random numbers. */
+export const madeWithDice = <T>(make: (dice: Dice) => T): fc.Arbitrary<T> => new Rolls().map(make);
 
 /** Number `run` of what `make` makes of `seed`. */
 export function rolled<T>(make: (dice: Dice) => T, seed: number, run: number): T {

@@ -1,5 +1,7 @@
 /** Who is compared with the interpreter: the engine in its several ways, and the interpreter on what the formatter wrote. */
+
 import { type CompiledRequest, compileAndSearch } from "../../src/checker/compiled.ts";
+import type { StartWorker } from "../../src/explore/index.ts";
 import { createMachine } from "../../src/interpreter/index.ts";
 import { bundleWorker } from "../explore/worker-bundle.ts";
 import { type Examiner, interpretedFormatted } from "./compare.ts";
@@ -33,6 +35,7 @@ export const exact: Readonly<Record<string, Examiner>> = { exact: compiled({ exa
 /** With several workers, from small levels on; `end` removes what they were made of. */
 export async function withWorkers(): Promise<{
   readonly workers: Readonly<Record<string, Examiner>>;
+  readonly startWorker: StartWorker;
   readonly end: () => void;
 }> {
   const { startWorker, end } = await bundleWorker();
@@ -42,5 +45,5 @@ export async function withWorkers(): Promise<{
     startWorker,
     sleep: (milliseconds: number) => new Promise<void>((resolve) => setTimeout(resolve, milliseconds)),
   };
-  return { workers: { workers: compiled(several) }, end };
+  return { workers: { workers: compiled(several) }, startWorker, end };
 }

@@ -1,15 +1,22 @@
 /** The ways in which random models are looked at, each with an oracle of its own; `npm run soundness` goes through all. */
 
 import fc from "fast-check";
+import { compare as compareStates } from "../engine/differential.ts";
+import { lookAtGrid } from "../explore/random-grids.ts";
 import { compare as compareBehaviour } from "../liveness/compare.ts";
 import { livenessModel } from "../liveness/random.ts";
+import { edgeModel } from "../liveness/random-edges.ts";
+import { lookAtFormulas } from "../liveness/random-graphs.ts";
 import { bodies, modelWith, networks } from "../order/bodies.ts";
 import { judgements } from "../order/judgements.ts";
+import { lookAtStores } from "../sums/stores.ts";
 import { lookAtSums } from "../sums/sums.ts";
 import { compareBehaviours } from "../symmetry/behaviours.ts";
 import { compareReduced } from "../symmetry/comparison.ts";
 import { crowdModel } from "../symmetry/random-crowds.ts";
+import { relationModel } from "../symmetry/random-relations.ts";
 import { lookAtMaze, lookAtTwin } from "../twins/examine.ts";
+import { lookAtWalk } from "../walks/walk.ts";
 import { compare, differences as differing, type Examiner, interpreted } from "./compare.ts";
 import { exact, evaluators as usual, withWorkers } from "./evaluators.ts";
 import { type Limits, limitsOf, modelIn } from "./examine.ts";
@@ -27,11 +34,10 @@ export interface Examination {
   readonly name: string;
   /** Of a hundred seconds. */
   readonly share: number;
-  readonly about: string;
   readonly look: (seed: number, run: number, print?: boolean) => Promise<Finding | undefined>;
 }
 
-const limits: Limits = { maxStates: 3000, maxTime: 30 };
+const limits: Limits = { maxStates: 1000, maxTime: 10 };
 const now = () => performance.now();
 
 /** Made when threads are wanted for the first time. */
@@ -78,8 +84,26 @@ function ofText(
   };
 }
 
+/** The first states only, but each step of them bit for bit: far more models than whole searches allow. */
+async function lookAtSteps(seed: number, run: number, print = false): Promise<Finding | undefined> {
+  const text = modelOf(seed, run);
+  if (print) console.log(text);
+  const look = async (candidate: string) => ofEngine(candidate, 25);
+  return ofText(text, await look(text), look);
+}
+
+function ofEngine(text: string, states: number): readonly string[] {
+  const { difference } = compareStates(modelIn(text), states);
+  return difference ? [`engine: ${difference}`] : [];
+}
+
+async function lookAtGrids(seed: number, run: number, print = false): Promise<Finding | undefined> {
+  team ??= await withWorkers();
+  return lookAtGrid(seed, run, print, team.startWorker);
+}
+
 async function lookAtBehaviours(seed: number, run: number, print = false): Promise<Finding | undefined> {
-  const text = livenessModel(seed, run);
+  const text = (run % 4 === 0 ? livenessModel : edgeModel)(seed, run);
   if (print) console.log(text);
   const look = async (candidate: string) => {
     const result = await compareBehaviour(candidate, 0);
@@ -89,56 +113,48 @@ async function lookAtBehaviours(seed: number, run: number, print = false): Promi
 }
 
 async function lookAtSymmetry(seed: number, run: number, print = false): Promise<Finding | undefined> {
-  const text = modelOf(seed, run);
+  const text = (run % 4 === 0 ? modelOf : relationModel)(seed, run);
   if (print) console.log(text);
-  const look = async (candidate: string) => (await compareReduced(modelIn(candidate), 3000, 600)).differences;
+  const look = async (candidate: string) => (await compareReduced(modelIn(candidate), 3000, 1500, true)).differences;
   return ofText(text, await look(text), look);
 }
 
 async function lookAtCrowds(seed: number, run: number, print = false): Promise<Finding | undefined> {
   const text = crowdModel(seed, run);
   if (print) console.log(text);
-  const look = (candidate: string) => compareBehaviours(candidate, run % 10 === 9);
+  const look = (candidate: string) => compareBehaviours(candidate, run % 10 === 9, run % 5 !== 3);
   return ofText(text, await look(text), look);
 }
 
 async function lookAtLoops(seed: number, run: number, print = false): Promise<Finding | undefined> {
   const models = fc
     .tuple(networks, bodies)
-    .map(([network, body]) => modelWith(3, network, `for p in Node { ${body} }`));
+    .map(([network, body]) => modelWith(run % 10 === 9 ? 4 : 3, network, `for p in Node { ${body} }`));
   const [text = ""] = fc.sample(models, { numRuns: 1, seed: Math.imul(seed, 1_000_003) ^ run });
   if (print) console.log(text);
   const look = async (candidate: string) =>
     judgements(candidate)
       .filter((judgement) => judgement.said !== judgement.true)
-      .map(({ said }) =>
+      .map(({ said }): string =>
         said ? "all orders do the same, and the loop is refused" : "orders differ, and nobody says so",
-      );
+      )
+      .concat(run % 3 === 0 ? ofEngine(candidate, 16) : []);
   return ofText(text, await look(text), look);
 }
 
+/** `docs/soundness.md` says what each is about. */
 export const examinations: readonly Examination[] = [
-  {
-    name: "twins",
-    share: 50,
-    about: "models that are written twice, as text and as functions that share nothing with the checker",
-    look: lookAtTwin,
-  },
-  { name: "mazes", share: 12, about: "twins that are small graphs, with many formulas", look: lookAtMaze },
-  { name: "sums", share: 8, about: "expressions whose values are known", look: lookAtSums },
-  {
-    name: "evaluators",
-    share: 10,
-    about: "interpreter, engine and formatter, on everything that can be written",
-    look: lookAtEvaluators,
-  },
-  {
-    name: "behaviours",
-    share: 4,
-    about: "formulas of temporal logic, with automata and without",
-    look: lookAtBehaviours,
-  },
-  { name: "symmetry", share: 6, about: "all states, and one of each orbit", look: lookAtSymmetry },
-  { name: "crowds", share: 6, about: "behaviours on all states, and on orbits", look: lookAtCrowds },
-  { name: "loops", share: 4, about: "loops over members, in all their orders", look: lookAtLoops },
+  { name: "walks", share: 24, look: lookAtWalk },
+  { name: "twins", share: 14, look: lookAtTwin },
+  { name: "mazes", share: 14, look: lookAtMaze },
+  { name: "formulas", share: 4, look: lookAtFormulas },
+  { name: "sums", share: 4, look: lookAtSums },
+  { name: "stores", share: 8, look: lookAtStores },
+  { name: "steps", share: 5, look: lookAtSteps },
+  { name: "evaluators", share: 4, look: lookAtEvaluators },
+  { name: "behaviours", share: 3, look: lookAtBehaviours },
+  { name: "symmetry", share: 6, look: lookAtSymmetry },
+  { name: "crowds", share: 7, look: lookAtCrowds },
+  { name: "loops", share: 3, look: lookAtLoops },
+  { name: "grids", share: 4, look: lookAtGrids },
 ];

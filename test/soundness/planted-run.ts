@@ -9,8 +9,8 @@ import { join, resolve } from "node:path";
 import { buildSync } from "esbuild";
 import { type Planted, planted } from "./planted.ts";
 
-/** `wanted`: a part of their names, or all. */
-export function tryPlanted(wanted: string, minutes: number, seed: number, known: string | undefined): number {
+/** `wanted`: a part of their names, or all. `more`: options of each search. */
+export function tryPlanted(wanted: string, minutes: number, more: readonly string[]): number {
   const chosen = planted.filter(({ name }) => wanted === "all" || name.includes(wanted));
   if (chosen.length === 0) {
     console.error(`No such mistake. There are: ${planted.map(({ name }) => name).join(", ")}`);
@@ -23,7 +23,7 @@ export function tryPlanted(wanted: string, minutes: number, seed: number, known:
   if (misfits.length > 0) return 1;
   let missed = 0;
   for (const one of chosen) {
-    const { found, seconds, first } = lookFor(root, one, minutes, seed, known);
+    const { found, seconds, first } = lookFor(root, one, minutes, more);
     if (!found) missed += 1;
     console.log(`${found ? "found" : "NOT FOUND"} after ${seconds.padStart(4)} s  ${one.name}\n    ${first}`);
   }
@@ -45,7 +45,7 @@ export function edited(root: string, { edits }: Planted): ReadonlyMap<string, st
   return files;
 }
 
-function lookFor(root: string, one: Planted, minutes: number, seed: number, known: string | undefined) {
+function lookFor(root: string, one: Planted, minutes: number, more: readonly string[]) {
   const copy = mkdtempSync(join(tmpdir(), "planted-"));
   try {
     for (const name of ["src", "test", "package.json", "tsconfig.json"])
@@ -63,28 +63,16 @@ function lookFor(root: string, one: Planted, minutes: number, seed: number, know
       logLevel: "warning",
       outfile: program,
     });
-    const options = [
-      "--minutes",
-      String(minutes),
-      "--seed",
-      String(seed),
-      "--mistakes",
-      "1",
-      "--shrink",
-      "0",
-      ...(known ? ["--known", known] : []),
-    ];
+    const options = ["--minutes", String(minutes), "--mistakes", "1", "--shrink", "0", "--beside", root, ...more];
     const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...options], {
       cwd: copy,
       encoding: "utf8",
     });
-    const [, seconds = String(60 * minutes), name, run = "", first = stderr] =
-      /^(\d+) s: (\w+), model (\d+).*\n {2}(.*)$/m.exec(stdout) ?? [];
+    const [, seconds = String(60 * minutes), name, first = stderr] =
+      /^(\d+) s: (\w+), model \d+.*\n {2}(.*)$/m.exec(stdout) ?? [];
+    for (const line of stdout.match(/^also without it.*/gm) ?? []) console.log(line);
     if (status !== 1 || name === undefined) return { found: false, seconds, first: first.slice(0, 160) };
-    // What is found without the mistake, too, says nothing about it.
-    const again = ["--only", name, "--seed", String(seed), "--run", run];
-    const found = spawnSync(process.execPath, [process.argv[1]!, ...again]).status === 0;
-    return { found, seconds, first: found ? `${name}: ${first.slice(0, 160)}` : `also without it: ${again.join(" ")}` };
+    return { found: true, seconds, first: `${name}: ${first.slice(0, 160)}` };
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }

@@ -71,13 +71,7 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "what is fair is the environment's, whatever the model's own action is called",
-    edits: [
-      [
-        "src/ir/properties/fairness.ts",
-        "const environment = action ? undefined : environmentKinds[name.text];",
-        "const environment = environmentKinds[name.text];",
-      ],
-    ],
+    edits: [["src/ir/properties/fairness.ts", "const environment = action || ", "const environment = "]],
   },
   {
     name: "byzantine processes owe messages",

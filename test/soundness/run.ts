@@ -2,6 +2,7 @@
  * `npm run soundness`: makes random models, has the checker judge them, and holds its verdicts against oracles that share nothing
  * with it. What is judged differently is made small and printed, with what to run again; the exit code is 1 then.
  */
+import { spawnSync } from "node:child_process";
 import { scriptOptions } from "../script-options.ts";
 import { type Examination, endWorkers, examinations, type Finding } from "./examinations.ts";
 import { tryPlanted } from "./planted-run.ts";
@@ -25,7 +26,11 @@ const values = scriptOptions("soundness", {
   shrink: { type: "string", default: "30" },
   /** Known mistakes with this in their names, or `all`, are put into a copy of the checker, one at a time. */
   planted: { type: "string" },
+  /** The folder of another checker: what that one gets wrong, too, is mentioned and does not count. */
+  beside: { type: "string" },
 });
+/** Where `npm run soundness` puts this program. */
+const built = "node_modules/.cache/soundness.mjs";
 const number = (text: string, name: string): number => {
   const value = Number(text);
   if (text.trim() !== "" && Number.isFinite(value) && value >= 0) return value;
@@ -43,7 +48,12 @@ if (chosen.length === 0) {
   process.exit(2);
 }
 
-if (values.planted !== undefined) process.exitCode = tryPlanted(values.planted, minutes, seed, values.known);
+if (values.planted !== undefined)
+  process.exitCode = tryPlanted(
+    values.planted,
+    minutes,
+    (["seed", "known", "only"] as const).flatMap((name) => (values[name] ? [`--${name}`, values[name]] : [])),
+  );
 else if (values.run !== undefined) process.exitCode = await again(chosen[0]!, number(values.run, "run"));
 else process.exitCode = await lookAround();
 endWorkers();
@@ -109,10 +119,18 @@ async function tell(
 ): Promise<void> {
   const kind = `${name} ${differences[0]?.replace(/\d+/g, "#")}`;
   if (known.has(kind)) return;
+  const again = ["--only", name, "--seed", String(seed), "--run", String(run)];
+  if (
+    values.beside &&
+    spawnSync(process.execPath, [built, ...again], { cwd: values.beside, stdio: "ignore" }).status !== 0
+  ) {
+    console.log(`also without it: ${again.join(" ")}`);
+    return;
+  }
   known.add(kind);
   console.log(
     `\n${Math.round(spent())} s: ${name}, model ${run} of seed ${seed}\n  ${differences.slice(0, 8).join("\n  ")}`,
   );
   console.log(await shrunk(seconds));
-  console.log(`again: npm run soundness -- --only ${name} --seed ${seed} --run ${run}\n`);
+  console.log(`again: npm run soundness -- ${again.join(" ")}\n`);
 }

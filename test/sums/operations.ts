@@ -107,7 +107,7 @@ export const operations: readonly Operation[] = [
     operation("bool", "$1 in $2", ["int", sort], (a, b) => b.includes(a)),
     operation("bool", "$1 notin $2", ["int", sort], (a, b) => !b.includes(a)),
   ]),
-  ...(["set", "seq"] as const).flatMap((sort) => [
+  ...(["set", "seq", "bag"] as const).flatMap((sort) => [
     operation("bool", "forall @ in $1: @ < $2", [sort, "int"], (a, b) => a.every((item) => item < b)),
     operation("bool", "exists @, @b in $1: @ + @b = $2", [sort, "int"], (a, b) =>
       a.some((item) => a.includes(b - item)),

@@ -20,10 +20,12 @@ const said = ({ verdict }: Checked): readonly string[] =>
   );
 
 /** What differs, one line each. */
-export async function compareBehaviours(text: string, exact = false): Promise<readonly string[]> {
+export async function compareBehaviours(text: string, exact = false, renames = true): Promise<readonly string[]> {
   const model = modelIn(text);
   const memory = 2 ** 28;
-  const all = said(await check(model, { memory }));
-  const orbits = said(await check(model, { memory, exact, renaming: allSymmetry(model) }));
+  // Even on all states, one member stands for the others unless they are ordered.
+  const ordered = text.replace(/(?:symmetric )?(\b\w\[1\.\.\d\])/g, "$1 ordered");
+  const all = said(await check(ordered, { memory }));
+  const orbits = said(await check(model, { memory, exact, renaming: renames ? allSymmetry(model) : undefined }));
   return all.flatMap((line, at) => (line === orbits[at] ? [] : [`of all states ${line}; of orbits ${orbits[at]}`]));
 }

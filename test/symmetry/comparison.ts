@@ -33,7 +33,12 @@ export interface Compared {
 const options = { now: () => performance.now(), memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false };
 
 /** `mostStates`: of a search; `mostCounted`: where orbits are counted one by one. */
-export async function compareReduced(whole: Model, mostStates: number, mostCounted = mostStates): Promise<Compared> {
+export async function compareReduced(
+  whole: Model,
+  mostStates: number,
+  mostCounted = mostStates,
+  alsoExact = isFull,
+): Promise<Compared> {
   // What is said about behaviours is decided on the graph of all states, and keeps everything else from being reduced.
   const model: Model = { ...whole, behaviours: { ...whole.behaviours, properties: [], timelock: undefined } };
   const { sorts } = symmetryOf(model);
@@ -62,7 +67,7 @@ export async function compareReduced(whole: Model, mostStates: number, mostCount
   );
   differences.push(...differing("orbits", count, reduced.statistics.states));
   if (strangers > 0) differences.push(`${strangers} images of states cannot be reached`);
-  if (isFull) {
+  if (alsoExact) {
     const { statistics } = await exploreReduced(machine, sorts, { exact: true });
     differences.push(...differing("representatives", count, statistics.states));
   }

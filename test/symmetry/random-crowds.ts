@@ -136,6 +136,15 @@ function claims(dice: Dice, conditions: readonly string[], count: number): reado
       () => (depth > 0 ? `(${formula(0)}) ${dice.one(["→", "∨", "∧"])} (${formula(0)})` : `□ ${atom()}`),
     ])();
   const about = (sign: string) => (names.length > 0 ? `${sign} ${names.join(", ")} ∈ Node: ` : "");
+  if (names.length === 1 && count < 5 && dice.chance(50)) {
+    // Quantifiers under and between operators. Whoever one claim follows is followed in all, so all have one shape.
+    const sign = () => dice.one(["□", "◇", "□", "◇", "¬", "□ ◇", "◇ □", ""]);
+    const inner = () =>
+      `${sign()} (${about(dice.one(["∀", "∃"]))}${dice.one(["□ @", "◇ @", "@ ∧ ◇ @", "@ ∨ □ @", "@ until @"])})`;
+    const shape = dice.chance(75) ? inner() : `(${inner()}) ${dice.one(["→", "∨", "∧", "until"])} (${inner()})`;
+    const kind = dice.one(["property", "possible"]);
+    return [1, 2, 3, 4].map((number) => `${kind} P${number}: ${shape.replaceAll("@", atom)}`);
+  }
   return [1, 2, 3].map((number) =>
     dice.made(
       [

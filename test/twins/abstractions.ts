@@ -27,7 +27,7 @@ export interface Abstraction extends Switch {
 
 const notes = (): Notes => ({ orderShows: false, budget: { left: 300 } });
 /** A world that knows nothing of the model's. */
-const blank = ({ world }: Hand): World => ({
+export const blank = ({ world }: Hand): World => ({
   ...world,
   kinds: [],
   sorts: [],
@@ -37,6 +37,7 @@ const blank = ({ world }: Hand): World => ({
   networks: [],
   faults: [],
   defines: [],
+  procedures: [],
   actions: [],
   constants: [],
   rounds: undefined,
@@ -70,7 +71,7 @@ export function satisfied(hand: Hand): Abstraction {
     };
   };
   const [state, step] = [axiom("formula"), axiom("step")];
-  const isLeftOut = dice.chance(20);
+  const [leftOut, isDefined] = [dice.one(["", "only", "except"]), dice.chance(50)];
   const places = (from: Place): readonly Place[] => (index ? [1, 2].map((value) => named(from, index, value)) : [from]);
   const isSo = (formula: Expr, from: State, to: State) =>
     places(placeIn(to, notes(), undefined, from)).every((place) => Boolean(formula.of(place)));
@@ -80,26 +81,21 @@ export function satisfied(hand: Hand): Abstraction {
       "type Process",
       "state marked: Set<Process>",
       "state most: 0..3",
-      `axiom ${few}: ${state.text}`,
+      `define isFine = ${state.text}`,
+      `axiom ${few}: ${isDefined ? "isFine" : state.text}`,
+      ...(leftOut ? [`axiom Never${theory}: False`] : []),
       `step axiom ${kept}: ${step.text}`,
     ],
     clause: () => [
-      `satisfies ${theory}${index ? ` for (${index} in 1..2)` : ""} with {`,
+      `satisfies ${theory}${leftOut === "only" ? ` only { ${kept}, ${few} }` : ""}${index ? ` for (first in 1..2, ${index} in first..first)` : ""} with {`,
       `  Process = ${sort.name},`,
       `  marked = { ${member} for ${member} in ${sort.name} where ${inside.text} },`,
       `  most = ${most.text}`,
-      `}${isLeftOut ? ` except ${kept} because "it is so"` : ""}`,
+      `}${leftOut === "except" ? ` except Never${theory} because "it is so"` : ""}`,
     ],
     claims: [
       { name: few, judge: ({ graph }) => verdict(graph.nodes.every(({ state: at }) => isSo(state, at, at))) },
-      ...(isLeftOut
-        ? []
-        : [
-            {
-              name: kept,
-              judge: ({ graph }: { graph: Graph }) => verdict(ofSteps(graph, (from, to) => isSo(step, from, to))),
-            },
-          ]),
+      { name: kept, judge: ({ graph }) => verdict(ofSteps(graph, (from, to) => isSo(step, from, to))) },
     ],
   });
 }
@@ -137,10 +133,17 @@ export function refined(hand: Hand): Abstraction {
   });
   const more = action(own, undefined, false);
   const mapping = variables.map(({ high }) => stored(hand, scopeOf(hand, "formula"), 0, high, 2));
+  // Each member of some kind has a lamp besides, which it may light at any time.
+  const kind = dice.one(hand.world.kinds);
+  const lit = dice.chance(50) ? truth(hand, scopeOf(hand, "formula", kind), 0) : undefined;
+  const { members, single, first, ordered } = kind.sort;
+  const holder = dice.one([kind.sort.name, "Holder"]);
+  const lamps = lit ? members : [];
   const imageOf = (state: State): State => ({
-    at: Object.fromEntries(
-      variables.map(({ name: variable }, at) => [variable, mapping[at]!.of(placeIn(state, notes()))]),
-    ),
+    at: Object.fromEntries([
+      ...variables.map(({ name: variable }, at) => [variable, mapping[at]!.of(placeIn(state, notes()))]),
+      ...lamps.map((member) => [member, lit!.of(placeIn(state, notes(), member))]),
+    ]),
     networks: [],
   });
   const canStart = ({ at }: State) =>
@@ -149,6 +152,7 @@ export function refined(hand: Hand): Abstraction {
     const [wanted, seen] = [keyOf(to), notes()];
     return (
       wanted === keyOf(from) ||
+      lamps.some((member) => keyOf(having(from, member, true)) === wanted) ||
       moves.some(({ after }) => after(from).some((state) => keyOf(state) === wanted)) ||
       (more.on && more.steps(from, seen).some((step) => step.kind === "to" && keyOf(step.to) === wanted))
     );
@@ -160,11 +164,16 @@ export function refined(hand: Hand): Abstraction {
         ({ name: variable, high, start }) =>
           `state ${variable}: 0..${high} ${start === undefined ? `in 0..${high}` : `= ${start}`}`,
       ),
+      ...(lit
+        ? [
+            `process ${holder} as h${single ? "" : `[${first}..${first + members.length - 1}]`}${ordered ? " ordered" : ""} { shared lit: Bool in Bool action light { lit := True } }`,
+          ]
+        : []),
       ...moves.map(({ lines }) => lines),
       ...(more.on ? more.lines() : []),
     ],
     clause: () => [
-      `refines ${name} with { ${variables.map(({ name: variable }, at) => `${variable} = ${mapping[at]!.text}`).join(", ")} }`,
+      `refines ${name} with { ${lit ? `${holder === "Holder" ? `Holder = ${kind.sort.name}, ` : ""}${holder}.lit = ${lit.text}, ` : ""}${variables.map(({ name: variable }, at) => `${variable} = ${mapping[at]!.text}`).join(", ")} }`,
     ],
     claims: [
       {

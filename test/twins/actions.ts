@@ -1,6 +1,6 @@
 /** What processes and the model itself do: actions, handlers, steps of tasks. */
 
-import { separated } from "./environment-questions.ts";
+import { aboutSender, couldHappen, separated } from "./environment-questions.ts";
 import { domain, truth } from "./expressions.ts";
 import { contentsOf, heads, received } from "./networks.ts";
 import {
@@ -20,6 +20,7 @@ import {
 import { block, braced, doing, type Statement, textOf } from "./statements.ts";
 import { valuesOf } from "./types.ts";
 import {
+  everybody,
   type Hand,
   type Kind,
   type Known,
@@ -95,7 +96,8 @@ interface Guarded extends Switch, Expr {}
 function guards(hand: Hand, scope: Scope): readonly Guarded[] {
   const { dice } = hand;
   return Array.from({ length: dice.one([0, 1, 1, 1, 2]) }, () => {
-    const [one, other] = [truth(hand, scope, 1), truth(hand, scope, 1)];
+    const one = (dice.chance(5) && couldHappen(hand, scope)) || truth(hand, scope, 1);
+    const other = truth(hand, scope, 1);
     const isWide = dice.chance(35);
     return piece<Guarded>(hand, {
       text: isWide ? `(${one.text} or ${other.text})` : one.text,
@@ -113,27 +115,33 @@ const allow = (parts: readonly Guarded[], place: Place): boolean =>
 
 const membersOf = (owner: Kind | undefined): readonly (string | undefined)[] => owner?.sort.members ?? [undefined];
 
-/** With a `body`, that is what matters, and little keeps it from running. */
+/** With a `body`, that is what matters, and little keeps it from running. With `first`, its guard begins so. */
 export function action(
   hand: Hand,
   owner: Kind | undefined,
   isUrgent: boolean,
   body?: (scope: Scope) => readonly Statement[],
+  first?: Expr,
 ): Act {
   const { dice, world } = hand;
   const borrowed = dice.one(["tick", "heal", "restart", "resume", "round"]);
-  const isBorrowed = dice.chance(4) && !world.actions.some(({ short: other }) => other === borrowed);
+  const isBorrowed = !hand.isRoomy && dice.chance(2) && !world.actions.some(({ short: other }) => other === borrowed);
   if (isBorrowed) world.isAmbiguous = true;
-  const short = isBorrowed ? borrowed : hand.fresh("act");
+  const short = isBorrowed ? borrowed : hand.fresh("act", owner?.sort.name);
   const name = owner ? `${owner.sort.name}.${short}` : short;
-  const parameters = Array.from({ length: dice.one(body ? [0, 0, 1] : [0, 0, 0, 1, 1, 2]) }, () => hand.fresh("x"));
+  const parameters = Array.from({ length: dice.one(body ? [0, 0, 1] : [0, 0, 0, 0, 1, 1, 1, 2]) }, () =>
+    hand.fresh("p", name),
+  );
   let scope: Scope = { ...scopeOf(hand, "code", owner), returns: true };
   const domains = parameters.map((parameter) => {
     const from = domain(hand, scope, 1);
     scope = withKnown(scope, local(parameter, from.item));
     return from;
   });
-  const guard = body && dice.chance(80) ? [] : guards(hand, scope);
+  const guard = [
+    ...(first ? [piece<Guarded>(hand, first)] : []),
+    ...(body && dice.chance(80) ? [] : guards(hand, scope)),
+  ];
   const bound = !body && dice.chance(10) ? guards(hand, scope) : [];
   const code = body?.(scope) ?? block(hand, scope, dice.between(1, 3), 2);
   const head = parameters.map((parameter, at) => `${parameter} in ${domains[at]!.text}`).join(", ");
@@ -167,11 +175,10 @@ export function action(
   });
 }
 
-/** What is done with a message: by one handler, or by one if a condition holds and by another if not. */
-export function handlers(hand: Hand, message: Message): readonly Act[] {
+/** What is done with a message: by one handler, or by two with the same condition or opposite ones. */
+export function handlers(hand: Hand, message: Message, owner: Kind): readonly Act[] {
   const { dice, world } = hand;
-  const owner = message.to;
-  const sender = message.from.length === 1 && dice.chance(80) ? hand.fresh("x") : undefined;
+  const sender = dice.chance(80) ? hand.fresh("p", `${owner.sort.name} ${message.name}`) : undefined;
   const fields = Object.entries(message.fields).map(
     ([name, type]): Known => ({
       text: `msg.${name}`,
@@ -179,19 +186,23 @@ export function handlers(hand: Hand, message: Message): readonly Act[] {
       of: ({ names }) => (names["!msg"] as { readonly [name: string]: Value })[name]!,
     }),
   );
-  const from = sender ? [local(sender, memberOf(message.from[0]!))] : [];
+  const from = !sender
+    ? []
+    : message.from.length > 1
+      ? aboutSender(sender, message)
+      : [local(sender, memberOf(message.from[0]!))];
   const scope: Scope = {
     ...withKnown(scopeOf(hand, "code", owner), ...fields, ...from),
     sender: message.from,
     returns: true,
   };
   const condition = dice.chance(45) ? truth(hand, scope, 1) : undefined;
-  const ways = condition && dice.chance(60) ? [true, false] : [true];
-  return ways.map((wanted) => {
+  const ways = condition && dice.chance(60) ? [true, dice.chance(25)] : [true];
+  const name = `${owner.sort.name}.on ${message.name}`;
+  const acts = ways.map((wanted) => {
     const code = block(hand, scope, dice.between(0, 3), 1);
     const bound = dice.chance(15) ? guards(hand, scope) : [];
     const test = condition && (wanted ? condition.text : `not ${condition.text}`);
-    const name = `${owner.sort.name}.on ${message.name}`;
     return piece<Act>(hand, {
       name,
       short: `on ${message.name}`,
@@ -204,7 +215,7 @@ export function handlers(hand: Hand, message: Message): readonly Act[] {
           textOf(code),
         ),
       steps: (state, notes) =>
-        deliveries(world, message, state).flatMap(({ envelope, forged }) => {
+        deliveries(world, message, owner, state).flatMap(({ envelope, forged }) => {
           const names = {
             "!msg": envelope.fields,
             "!sender": envelope.from,
@@ -219,21 +230,30 @@ export function handlers(hand: Hand, message: Message): readonly Act[] {
         }),
     });
   });
+  world.actions.push({ name, short: `on ${message.name}`, owner });
+  return acts;
 }
 
 /** What can arrive in a state: what was sent, and whatever byzantine senders make up. */
-function deliveries(world: World, message: Message, state: State): readonly { envelope: Envelope; forged: boolean }[] {
+function deliveries(
+  world: World,
+  message: Message,
+  owner: Kind,
+  state: State,
+): readonly { envelope: Envelope; forged: boolean }[] {
   const { at, networks } = state;
   const partition = world.faults.find(({ kind }) => kind === "partition");
   const isThrough = ({ from, to }: Envelope) =>
-    isActive(state, to) && !(partition && separated(partition.of, at["!side"]!, from, to));
+    owner.sort.members.includes(to) &&
+    isActive(state, to) &&
+    !(partition && separated(partition.of, at["!side"]!, from, to));
   const sent = heads(world.networks[message.network]!, networks[message.network]!).filter(
     ({ message: name }) => name === message.name,
   );
   const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
   const traitors = forges ? ((at["!byzantine"] ?? []) as readonly string[]) : [];
   const liars = traitors.filter((member) => message.from.some(({ sort }) => sort.members.includes(member)));
-  const forged = combined<string | Envelope["fields"]>([liars, message.to.sort.members, contentsOf(message)]).map(
+  const forged = combined<string | Envelope["fields"]>([liars, everybody(message.to), contentsOf(message)]).map(
     ([from, to, fields]): Envelope => ({
       message: message.name,
       from: from as string,
@@ -254,13 +274,14 @@ export function task(
   { name, steps, shared }: Kind["tasks"][number],
 ): { readonly lines: () => readonly string[]; readonly acts: readonly Act[] } {
   const { dice } = hand;
-  const scope: Scope = { ...scopeOf(hand, "code", owner), steps: { task: name, names: steps } };
+  const scope: Scope = { ...scopeOf(hand, "code", owner), steps: { task: name, names: [...steps, "done"] } };
   const acts = steps.map((step, position): Act => {
     const guard = guards(hand, scope);
     const code = block(hand, scope, dice.between(1, 2), 1);
     const back = position === steps.length - 1 && dice.chance(50) ? steps[0]! : undefined;
     const next = back ?? steps[position + 1] ?? "done";
     const full = `${owner.sort.name}.${step}`;
+    hand.world.actions.push({ name: full, short: step, owner });
     const move: Run = (place) => (place.flow === "next" ? [storing(place, `${place.self}!${name}`, next)] : [place]);
     return piece<Act>(hand, {
       name: full,

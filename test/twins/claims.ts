@@ -1,12 +1,12 @@
 /** What a twin claims, and what must become of each claim by the definitions of `docs/language.md`. */
 
-import { decideSlowly, type Walkable } from "../liveness/slow.ts";
+import { decideSlowly, temporalParts, type Walkable } from "../liveness/slow.ts";
 import { isLostSomewhere } from "../liveness/slow-beginnings.ts";
 import { isOfCode, type Label } from "./actions.ts";
 import { environment } from "./environment-questions.ts";
 import type { Graph, Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
-import { type Condition, type Fair, fairTime, fairToEach, someFairness } from "./fairness.ts";
+import type { Condition } from "./fairness.ts";
 import { behaviour, type Formula, formulaScope, type Subjects, type Written } from "./formulas.ts";
 import type { Twin } from "./model.ts";
 import { type Expr, keyOf, named, type Place, placeIn, type State } from "./state.ts";
@@ -15,7 +15,7 @@ import { type Hand, local, memberOf, piece, type Switch, scopeOf, withKnown } fr
 export type Found = "holds" | "violated" | "unreached" | "unknown";
 
 /** What the claims are judged on. */
-interface Judged {
+export interface Judged {
   readonly graph: Graph;
   readonly fairness: readonly Condition[];
   readonly steps: (node: Node) => ReturnType<Twin["steps"]>;
@@ -36,12 +36,13 @@ const notes = () => ({ orderShows: false });
 const at = (state: State, before = state): Place => placeIn(state, notes(), undefined, before);
 const isTrue = (formula: Expr, state: State): boolean => Boolean(formula.of(at(state)));
 
-const hasConstants = (text: string): boolean => /\b(True|False)\b/.test(text);
 const ofAll = (isFine: boolean): readonly Found[] => [isFine ? "holds" : "violated"];
 
 /** A condition that is more often true than not. */
 function likely(hand: Hand, mode: "formula" | "step"): Expr {
-  const parts = Array.from({ length: hand.dice.one([1, 1, 2, 3]) }, () => truth(hand, scopeOf(hand, mode), 2));
+  const parts = Array.from({ length: hand.isRoomy ? 1 : hand.dice.one([1, 1, 2, 3]) }, () =>
+    truth(hand, scopeOf(hand, mode), 2),
+  );
   return {
     text: parts.map(({ text }) => text).join(" or "),
     of: (place) => parts.some((part) => Boolean(part.of(place))),
@@ -76,7 +77,7 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
     const judge = ({ graph }: Judged) => ofAll(!graph.nodes.some(({ state }) => isFalseOf(state)));
     claim("invariant", fresh("Inv"), formula.text, false, judge, isFalseOf);
   }
-  if (dice.chance(40)) {
+  if (dice.chance(hand.isRoomy ? 100 : 40)) {
     const formula = likely(hand, "step");
     claim("step invariant", fresh("Step"), formula.text, false, ({ graph: { nodes } }) =>
       ofAll(
@@ -96,7 +97,7 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
   if (!isAboutBehaviours) return claims;
   for (let left = dice.between(1, 2); left > 0; left--) {
     const formula = behaviour(hand, formulaScope(hand), 2);
-    const isPossible = dice.chance(20);
+    const isPossible = dice.chance(35);
     claim(isPossible ? "possible" : "property", fresh("Live"), formula.text, true, (judged) =>
       decide(judged, formula, isPossible),
     );
@@ -138,13 +139,24 @@ export function decide(
   { text, formula: make }: Written,
   isPossible: boolean,
 ): readonly Found[] | undefined {
-  const { graph, fairness } = judged;
-  const subjects: Subjects = { atoms: [], events: [] };
+  const { graph } = judged;
+  // What is never enabled asks nothing; but outside the constraints, anything may be.
+  const fairness = judged.fairness.filter(
+    ({ fits }) => graph.cut > 0 || graph.nodes.some(({ edges }) => edges.some(({ label }) => fits(label))),
+  );
+  const subjects: Subjects = { atoms: [], events: [], reaching: (goal) => reachers(graph, goal) };
   const [start] = graph.nodes;
   if (!start) return undefined;
   const formula = make(at(start.state), subjects);
-  if (fairness.length > 30 || subjects.events.length > 30) return undefined;
-  const walkable = walk(judged, subjects);
+  const isUnknown = graph.cut > 0 && text.includes("canReach");
+  if (
+    isUnknown ||
+    graph.nodes.length * 3 ** temporalParts(formula) > 50_000 ||
+    fairness.length > 30 ||
+    subjects.events.length > 30
+  )
+    return undefined;
+  const walkable = walk({ ...judged, fairness }, subjects);
   const isCut = graph.cut > 0;
   const wanted: Formula = isPossible ? { kind: "not", operand: formula } : formula;
   const found = decideSlowly(walkable, wanted as Parameters<typeof decideSlowly>[1], fairness, false);
@@ -160,8 +172,16 @@ export function decide(
   if (found === "violated" || !isCut) return [found];
   const isLost = isLostSomewhere(walkable, formula as Parameters<typeof isLostSomewhere>[1]);
   if (isLost === "too large") return undefined;
-  // The checker knows besides what is true of every state, where that is written as a constant.
-  return isLost ? ["violated"] : hasConstants(text) ? ["holds", "violated"] : ["holds"];
+  // The checker may know besides that a predicate is a constant, or the same as another one or its negation, and so of events.
+  const { places } = walkable;
+  const columns = subjects.atoms.map((_atom, atom) =>
+    places.map(({ truth: row }) => row[atom] === places[0]!.truth[atom]).join(),
+  );
+  const mayKnow =
+    subjects.events.length > 1 ||
+    new Set(columns).size < columns.length ||
+    columns.some((column) => !column.includes("false"));
+  return isLost ? ["violated"] : mayKnow ? ["holds", "violated"] : ["holds"];
 }
 
 /** States outside the constraint are there, too, but nobody knows what follows them: a behaviour can only stay there. */
@@ -199,6 +219,15 @@ function walk({ graph, fairness, steps }: Judged, { atoms, events }: Subjects): 
   return { places, initial: graph.starts };
 }
 
+function reachers({ nodes }: Graph, isGoal: (state: State) => boolean): ReadonlySet<State> {
+  const found = new Set(nodes.map(({ state }) => state).filter(isGoal));
+  for (let size = -1; size !== found.size; ) {
+    size = found.size;
+    for (const { state, edges } of nodes) if (edges.some(({ to }) => found.has(nodes[to]!.state))) found.add(state);
+  }
+  return found;
+}
+
 function canAlwaysReach({ graph: { nodes, cut }, steps }: Judged, goal: Expr, other: Expr): readonly Found[] {
   const reaching = new Set([...nodes.keys()].filter((number) => isTrue(goal, nodes[number]!.state)));
   const goesOn = (node: Node) => steps(node).some((step) => step.kind !== "to" || keyOf(step.to) !== keyOf(node.state));
@@ -213,28 +242,8 @@ function canAlwaysReach({ graph: { nodes, cut }, steps }: Judged, goal: Expr, ot
   const left = [...nodes.keys()].filter((number) => !reaching.has(number) && !isTrue(other, nodes[number]!.state));
   if (left.some((number) => !open.has(number))) return ["violated"];
   // A goal that is false by its constants is not behind a bound either, and the checker knows that.
-  const orFalse: Found[] = reaching.size === 0 && hasConstants(goal.text) ? ["violated"] : [];
+  const orFalse: Found[] = reaching.size === 0 ? ["violated"] : [];
   if (left.some((number) => nodes[number]!.isInside)) return ["unknown", ...orFalse];
   if (left.length > 0) return ["unknown", "holds", ...orFalse];
   return cut > 0 ? ["holds", "unknown"] : ["holds"];
 }
-
-/** What is declared fair, beside time. */
-export function declareFairness(hand: Hand, twin: Twin): readonly Fair[] {
-  const { dice } = hand;
-  const found = Array.from({ length: dice.between(0, 4) }, () =>
-    someFairness(
-      hand,
-      twin.acts.filter(({ name }) => name !== "round"),
-    ),
-  );
-  const [act] = twin.acts.filter(({ parameters }) => parameters.length > 0);
-  const apart = dice.some(act?.parameters ?? [], 70);
-  const ofEach = act && apart.length > 0 && dice.chance(45) ? [fairToEach(hand, act, apart)] : [];
-  return [...found.filter((fair) => fair !== undefined), ...ofEach];
-}
-
-export const allFair = (declared: readonly Fair[]): readonly Condition[] => [
-  ...declared.filter(({ on }) => on).flatMap(({ conditions }) => conditions),
-  fairTime,
-];

@@ -2,13 +2,13 @@
 
 import { checkModel } from "../../src/checker/check-model.ts";
 import type { SearchRequest } from "../../src/checker/request.ts";
+import type { Job } from "../../src/checker/selection.ts";
 import { traceDocument } from "../../src/cli/check/trace-document.ts";
 import { createMachine } from "../../src/interpreter/index.ts";
-import type { Model } from "../../src/ir/index.ts";
-import { readDocument, replay, type Verdict } from "../../src/trace/index.ts";
+import { readDocument, replay, type Verdict, verdictKind } from "../../src/trace/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { usualRequest } from "../liveness/check.ts";
-import { modelIn, NotAModel } from "../soundness/examine.ts";
+import { jobIn, NotAModel } from "../soundness/examine.ts";
 import { allSymmetry } from "../symmetry/behaviours.ts";
 import { type Expected, expected, type TwinModel, textOf } from "./twin-model.ts";
 
@@ -20,7 +20,7 @@ export interface Compared {
 }
 
 /** How the checker is asked; every way must come to the same. */
-export type Way = "compiled" | "interpreted" | "exact" | "symmetry" | "first";
+export type Way = "compiled" | "interpreted" | "exact" | "symmetry" | "first" | "few states" | "few levels";
 
 const requests: Readonly<Record<Way, Partial<SearchRequest>>> = {
   compiled: {},
@@ -28,13 +28,15 @@ const requests: Readonly<Record<Way, Partial<SearchRequest>>> = {
   exact: { exact: true, seed: 3 },
   symmetry: {},
   first: { continue: false },
+  "few states": { maxStates: 4 },
+  "few levels": { maxDepth: 2 },
 };
 
 export async function compareTwin(model: TwinModel, mostStates: number, ways: readonly Way[]): Promise<Compared> {
   const wanted = expected(model, mostStates);
   if (!wanted) return { kind: "too large", differences: [] };
-  let known: Model | undefined;
-  const lowered = () => (known ??= modelIn(textOf(model)));
+  let known: Job | undefined;
+  const lowered = () => (known ??= jobIn(textOf(model), "Twin"));
   const differences: string[] = [];
   for (const way of ways) {
     const found = await check(lowered, way).catch((problem: unknown) => problem as Error);
@@ -56,9 +58,8 @@ export async function compareTwin(model: TwinModel, mostStates: number, ways: re
 }
 
 /** Every trace that is shown is one when it is saved and asked again, and no longer without its last state. */
-function saidAgain({ findings }: Verdict, model: Model): readonly string[] {
-  const machine = createMachine(model);
-  const job = { path: "random.spec", model, configuration: { name: "default" } } as Parameters<typeof traceDocument>[1];
+function saidAgain({ findings }: Verdict, job: Job): readonly string[] {
+  const machine = createMachine(job.model);
   return findings.flatMap((finding) =>
     traceDocument(finding, job, { set: [], fault: [] }).flatMap((document) => {
       const answer = (states: typeof document.states) => {
@@ -80,8 +81,8 @@ function saidAgain({ findings }: Verdict, model: Model): readonly string[] {
   );
 }
 
-async function check(lowered: () => Model, way: Way): Promise<Verdict> {
-  const model = lowered();
+async function check(lowered: () => Job, way: Way): Promise<Verdict> {
+  const { model } = lowered();
   const request = {
     ...usualRequest,
     deadlock: true,
@@ -114,6 +115,14 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
   // Where the order of members shows, a model error says so; or else what the order of their names gives is meant.
   if (errors.includes("order")) return graph.notes.orderShows ? [] : ["an order shows, but none does"];
   if (way === "first") return first(wanted, verdict);
+  // What a limit has ended may leave anything open, and nothing else is wrong of it.
+  if (verdict.limit === "states" || verdict.limit === "depth")
+    return properties
+      .filter(
+        ({ name, verdict: found }) =>
+          !graph.notes.orderShows && found !== "unknown" && wanted.properties.get(name)?.every((one) => one !== found),
+      )
+      .map(({ name, verdict: found }) => `${name}: ${found} found before the end`);
   if (graph.notes.orderIsWrong && errors.length === 0) return ["an order shows, and nobody says so"];
   const lines: string[] = [];
   const same = (what: string, one: unknown, other: unknown) => {
@@ -139,6 +148,12 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
       const finding = findings.find((one) => one.kind === "violated" && one.property.name === name);
       if (finding?.kind === "violated") same(`steps to ${name}`, depth - 1, finding.trace.steps.length);
     }
+  if (verdictKind(verdict) === "holds")
+    same(
+      "all is decided",
+      true,
+      properties.every((one) => one.verdict === "holds"),
+    );
   if (!wanted.fails) same("time stands still", wanted.standsStill, errors.includes("timelock"));
   for (const [name, allowed] of wanted.properties) {
     const found = properties.find((property) => property.name === name)?.verdict;

@@ -1,6 +1,16 @@
 /** The declarations of a twin: sorts, types, processes with fields, timers and tasks, messages, networks and faults. */
 import { bool, int, type Sort, type Type, valuesOf, write } from "./types.ts";
-import { type Fault, type FaultKind, type Field, type Hand, memberOf, type Network } from "./world.ts";
+import {
+  everybody,
+  type Fault,
+  type FaultKind,
+  type Field,
+  type Hand,
+  type Kind,
+  type Message,
+  memberOf,
+  type Network,
+} from "./world.ts";
 
 /** What kind of model it becomes; drawn first, so that the mix over many of them is known. */
 export interface Profile {
@@ -13,7 +23,12 @@ export interface Profile {
   readonly lean: boolean;
 }
 
-export function profile({ dice }: Hand): Profile {
+export function profile({ dice, isRoomy }: Hand): Profile {
+  if (isRoomy) {
+    const messages = dice.chance(70);
+    const rounds = messages && dice.chance(25);
+    return { messages, rounds, faults: dice.chance(80), timers: dice.chance(45), tasks: dice.chance(35), lean: false };
+  }
   const lean = dice.chance(55);
   const messages = dice.chance(lean ? 80 : 45);
   return {
@@ -31,11 +46,11 @@ const aliases = ["n", "s", "c"];
 
 export function declareSorts(hand: Hand, { timers, tasks, lean }: Profile): void {
   const { dice, world, fresh } = hand;
-  for (let at = dice.between(1, 2) - 1; at >= 0; at--) {
+  for (let at = dice.one(hand.isRoomy ? [0, 1, 1, 2] : [0, 1]); at >= 0; at--) {
     const alias = aliases[at]!;
     const single = at > 0 && dice.chance(40);
     const size = at === 0 ? dice.one(lean ? [1, 2, 2, 3] : [1, 2, 2, 3, 3, 3, 4]) : dice.one([1, 2, 2]);
-    const first = dice.one([0, 1, 1]);
+    const first = dice.one([0, 1, 1, 3]);
     const members = single ? [alias] : Array.from({ length: size }, (_none, number) => `${alias}${first + number}`);
     const ordered = !single && dice.chance(35);
     const sort: Sort = { name: names[at]!, members, ordered, single, process: true, first };
@@ -46,20 +61,18 @@ export function declareSorts(hand: Hand, { timers, tasks, lean }: Profile): void
       fields: [],
       timers: timed
         ? Array.from({ length: dice.one([1, 1, 2]) }, () => ({
-            name: fresh("t"),
-            most: dice.between(1, 2),
+            name: fresh("t", sort.name),
+            most: dice.between(1, hand.isRoomy ? 4 : 2),
             storage: dice.one(["durable", "volatile"] as const),
           }))
         : [],
       tasks:
         tasks && dice.chance(75)
-          ? [
-              {
-                name: fresh("task"),
-                shared: dice.chance(50),
-                steps: Array.from({ length: dice.between(1, 3) }, () => fresh("step")),
-              },
-            ]
+          ? Array.from({ length: hand.isRoomy ? dice.between(1, 2) : 1 }, () => ({
+              name: fresh("task", sort.name),
+              shared: dice.chance(50),
+              steps: Array.from({ length: dice.between(1, 3) }, () => fresh("step", sort.name)),
+            }))
           : [],
     });
   }
@@ -121,6 +134,8 @@ export function someType({ dice, world }: Hand, most: number): Type {
     [1, () => ({ kind: "seq", item: members(), most: 2 })],
     [1, () => ({ kind: "bag", item: members(), most: 2 })],
     [2, () => ({ kind: "map", sort: dice.one(world.kinds).sort, item: dice.one([bool, int(0, 1)]) })],
+    [1, () => ({ kind: dice.one(["seq", "bag"] as const), item: int(0, 1), most: 3 })],
+    [1, () => ({ kind: dice.one(["set", "option"] as const), item: int(1, 3) })],
     [1, () => ({ kind: "record", fields: { a: int(0, 1), b: bool } })],
     [world.types.length > 0 ? 3 : 0, () => dice.one(world.types)],
   ];
@@ -136,7 +151,7 @@ export function someType({ dice, world }: Hand, most: number): Type {
   );
 }
 
-/** A parameter whose value, and a budget that, the configuration changes. */
+/** A parameter whose value the configuration changes. */
 export function declareParameters({ dice, world, fresh }: Hand): void {
   if (!dice.chance(20)) return;
   const value = dice.between(0, 2);
@@ -144,11 +159,14 @@ export function declareParameters({ dice, world, fresh }: Hand): void {
   world.constants.push({ text: name, type: int(value, value), of: () => value });
 }
 
+const budgetsOf = ({ atOnce, total }: Fault) =>
+  Object.entries({ atOnce, total }).flatMap(([name, most]) => (most === undefined ? [] : [[name, most] as const]));
+
 /** Everything that a configuration says; the declarations say something else. */
 export function settingsText({ world }: Hand): readonly string[] {
   const values = world.constants.map(({ text, type }) => `${text} = ${(type as { readonly low: number }).low}`);
-  const totals = world.faults.flatMap(({ kind, total, isSet }) =>
-    isSet && total !== undefined ? [`${kind}.total = ${total}`] : [],
+  const totals = world.faults.flatMap((fault) =>
+    fault.isSet ? budgetsOf(fault).map(([name, most]) => `${fault.kind}.${name} = ${most}`) : [],
   );
   return values.length + totals.length === 0
     ? []
@@ -157,8 +175,8 @@ export function settingsText({ world }: Hand): readonly string[] {
 
 export function declareFields(hand: Hand, { lean }: Profile): void {
   const { dice, world, fresh } = hand;
-  const field = (storage: Field["storage"], most: number): Field => ({
-    name: fresh(storage === "ghost" ? "g" : "f"),
+  const field = (storage: Field["storage"], most: number, owner?: string): Field => ({
+    name: fresh(storage === "ghost" ? "g" : "f", owner),
     type: someType(hand, most),
     storage,
   });
@@ -176,37 +194,68 @@ export function declareFields(hand: Hand, { lean }: Profile): void {
     );
   for (const kind of world.kinds) {
     const size = kind.sort.members.length;
-    const storages = ["durable", "volatile", "shared", "shared"] as const;
-    for (let left = size > 2 ? 1 : dice.between(1, 2); left > 0; left--)
-      kind.fields.push(field(dice.one(storages), size > 2 ? 3 : 8));
+    const storages = ["durable", "volatile", "shared"] as const;
+    const [count, most] = hand.isRoomy ? [dice.between(2, 4), 16] : size > 2 ? [1, 3] : [dice.between(1, 2), 8];
+    for (let left = count; left > 0; left--)
+      kind.fields.push(field(dice.chance(10) ? "ghost" : dice.one(storages), most, kind.sort.name));
   }
 }
 
-const networkOf = ({ dice }: Hand, rounds: boolean): Network => {
+/** What need not be said. */
+const usualCapacity = 8;
+
+const networkOf = ({ dice, isRoomy }: Hand, rounds: boolean): Network => {
   if (rounds) return { discipline: "synchronous", capacity: undefined, each: false, overflow: "error" };
   const discipline = dice.one(["unordered", "unordered", "fifo", "fifo", "set"] as const);
+  if (isRoomy && discipline !== "set" && dice.chance(10))
+    return { discipline, capacity: usualCapacity, each: false, overflow: "error" };
   const unlimited = discipline === "set" && dice.chance(50);
   return {
     discipline,
-    capacity: unlimited ? undefined : dice.one([1, 2, 2]),
+    capacity: unlimited ? undefined : dice.one(isRoomy ? [1, 2, 2, 3, 4, 20] : [1, 2, 2]),
     each: !unlimited && dice.chance(discipline === "fifo" ? 55 : 30),
-    overflow: dice.one(["drop", "drop", "block", "bound", ...(dice.chance(10) ? (["error"] as const) : [])] as const),
+    overflow: dice.one([
+      "drop",
+      "drop",
+      "block",
+      "bound",
+      ...(dice.chance(isRoomy ? 100 : 10) ? (["error"] as const) : []),
+    ] as const),
   };
 };
+
+/** At least one, in the order of their declarations. */
+function someKinds({ dice, world }: Hand): readonly Kind[] {
+  const one = dice.one(world.kinds);
+  return world.kinds.filter((kind) => kind === one || dice.chance(30));
+}
+
+/** Messages without fields leave out the ends that go without saying. */
+export function messageText({ world }: Hand, { name, fields, from, to }: Message): string {
+  const content = Object.entries(fields).map(([field, type]) => `${field}: ${write(type)}`);
+  const list = (kinds: readonly Kind[]) =>
+    kinds
+      .map(({ sort }) => sort.name)
+      .toReversed()
+      .join(" | ");
+  if (content.length > 0) return `message ${name} { ${content.join(", ")} } from ${list(from)} to ${list(to)}`;
+  return `message ${name}${from.length < world.kinds.length ? ` from ${list(from)}` : ""}`;
+}
 
 export function declareMessages(hand: Hand, { messages, rounds }: Profile): void {
   const { dice, world, fresh } = hand;
   if (!messages) return;
   if (rounds) world.rounds = dice.between(1, 2);
-  const count = dice.chance(20) ? 2 : 1;
+  const count = dice.chance(hand.isRoomy ? 40 : 20) ? 2 : 1;
   for (let network = 0; network < count; network++) {
     world.networks.push(networkOf(hand, rounds && network === 0));
     for (let left = network === 0 ? dice.between(1, 2) : 1; left > 0; left--) {
       const needsField = rounds && network === 0;
-      const type = dice.chance(30) ? memberOf(dice.one(world.kinds)) : someType(hand, 3);
-      const fields = needsField || dice.chance(55) ? { [fresh("m")]: type } : {};
-      const from = dice.chance(75) ? [dice.one(world.kinds)] : [...world.kinds];
-      world.messages.push({ name: fresh("M"), fields, from, to: dice.one(world.kinds), network });
+      const name = fresh("M");
+      const type = () => (dice.chance(30) ? memberOf(dice.one(world.kinds)) : someType(hand, 3));
+      const length = needsField ? 1 : dice.between(0, hand.isRoomy ? 2 : 1);
+      const fields = Object.fromEntries(Array.from({ length }, () => [fresh("m", name), type()]));
+      world.messages.push({ name, fields, from: someKinds(hand), to: someKinds(hand), network });
     }
   }
 }
@@ -214,10 +263,12 @@ export function declareMessages(hand: Hand, { messages, rounds }: Profile): void
 export function networkText({ world }: Hand, number: number): string {
   const { discipline, capacity, each, overflow } = world.networks[number]!;
   const carried = world.messages.filter(({ network }) => network === number).map(({ name }) => name);
-  const carries = world.networks.length > 1 ? ` carries ${carried.join(", ")}` : "";
+  const takesRest = world.networks.length === 1 || number === world.messages.length % 2;
+  const carries = !takesRest ? ` carries ${carried.join(", ")}` : "";
   if (discipline === "synchronous") return `network synchronous rounds ${world.rounds}${carries}`;
   const rest = overflow === "error" ? "" : ` overflow ${overflow}`;
-  const limit = capacity === undefined ? "" : ` capacity ${capacity}${each ? " each" : ""}${rest}`;
+  const limit =
+    capacity === undefined || capacity === usualCapacity ? "" : ` capacity ${capacity}${each ? " each" : ""}${rest}`;
   return `network ${discipline}${limit}${carries}`;
 }
 
@@ -237,30 +288,35 @@ export function declareFaults(hand: Hand, { faults }: Profile): void {
     ...(world.messages.length > 0 ? (["byzantine", "byzantine", "byzantine"] as const) : []),
     ...(timed ? (["drift", "drift", "drift", "drift"] as const) : []),
   ];
-  for (const kind of new Set(Array.from({ length: dice.one([1, 1, 2]) }, () => dice.one(possible)))) {
+  for (const kind of new Set(
+    Array.from({ length: dice.one(hand.isRoomy ? [1, 2, 3, 5] : [1, 1, 2]) }, () => dice.one(possible)),
+  )) {
     const onMessages = kind === "loss" || kind === "duplication";
     const few = world.messages.length > 1 && dice.chance(30);
     // On a set, what was sent stays sent: nothing can be lost there, and the checker says so.
     const lasting = world.messages.filter(({ network }) => world.networks[network]!.discipline !== "set");
-    if (onMessages && lasting.length < world.messages.length && !dice.chance(40)) continue;
-    const some = world.kinds.length > 1 && dice.chance(45);
+    if (onMessages && lasting.length < world.messages.length && (hand.isRoomy || !dice.chance(40))) continue;
+    const of = dice.chance(55) ? someKinds(hand) : [...world.kinds];
+    const known = everybody(of.filter(({ sort }) => sort.ordered || sort.single));
     world.faults.push({
       kind,
-      of: some ? [dice.one(world.kinds)] : [...world.kinds],
+      of,
+      who: kind === "byzantine" && known.length > 0 && dice.chance(40) ? dice.one(known) : undefined,
       messages:
         few && (onMessages || kind === "byzantine")
           ? [dice.one(travelling.length > 0 ? travelling : world.messages)]
           : [...world.messages],
       atOnce:
         !onMessages && kind !== "partition" && kind !== "restart" && dice.chance(40) ? dice.between(1, 2) : undefined,
-      total: kind === "byzantine" || (kind !== "duplication" && dice.chance(25)) ? undefined : dice.between(1, 2),
+      total: kind === "byzantine" || dice.chance(25) ? undefined : dice.between(1, hand.isRoomy ? 3 : 2),
       restarts: kind !== "crash" || dice.chance(75),
-      isSet: world.constants.length > 0 && dice.chance(60),
+      isSet: dice.chance(25),
     });
   }
 }
 
-export function faultText({ world }: Hand, { kind, of, messages, atOnce, total, restarts, isSet }: Fault): string {
+export function faultText({ world }: Hand, fault: Fault): string {
+  const { kind, of, messages, who, restarts, isSet } = fault;
   const list = (items: readonly { readonly name: string }[]) =>
     items.length === 1 ? items[0]!.name : `{${items.map(({ name }) => name).join(", ")}}`;
   const onMessages = kind === "loss" || kind === "duplication";
@@ -269,8 +325,8 @@ export function faultText({ world }: Hand, { kind, of, messages, atOnce, total, 
     ...(messages.length < world.messages.length
       ? [`${onMessages ? "of" : "forges"}: ${onMessages ? list(messages) : `{${messages[0]!.name}}`}`]
       : []),
-    ...(atOnce === undefined ? [] : [`atOnce: ${atOnce}`]),
-    ...(total === undefined ? [] : [`total: ${isSet ? total + 1 : total}`]),
+    ...budgetsOf(fault).map(([name, most]) => `${name}: ${isSet ? (most + 1) % 3 : most}`),
+    ...(who ? [`who: {${who}}`] : []),
     ...(restarts ? [] : ["restart: False"]),
   ];
   return `fault ${kind}${settings.length > 0 ? ` { ${settings.join(", ")} }` : ""}`;

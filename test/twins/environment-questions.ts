@@ -1,9 +1,11 @@
 /** What conditions can ask about the surroundings: who is up, what was sent, whose timer runs, what could happen. */
+
 import { value } from "./expressions.ts";
 import { expr } from "./operations.ts";
 import { kindOf, people } from "./reads.ts";
 import { type Expr, includes, type Place, same, type Value } from "./state.ts";
-import { type Hand, hasFault, type Kind, type Known, memberOf, type Scope } from "./world.ts";
+import { bool } from "./types.ts";
+import { type Hand, hasFault, type Kind, type Known, type Message, memberOf, type Scope } from "./world.ts";
 
 const hidden = (place: Place, member: Value, name: string): Value => place.state.at[`${member}!${name}`] ?? null;
 
@@ -19,27 +21,51 @@ export function environment(hand: Hand, scope: Scope): Expr | undefined {
   if (everybody.length === 0) return undefined;
   const one = dice.one(everybody);
   const asked = (fault: Parameters<typeof hasFault>[1], make: () => Expr | undefined) =>
-    [hasFault(world, fault) ? 3 : 0, make] as const;
+    [hasFault(world, fault) || dice.chance(3) ? 3 : 0, make] as const;
   return dice.made<Expr | undefined>(
     [
-      asked("crash", () => expr(`up(${one.text})`, (place) => hidden(place, one.of(place), "up") !== false)),
-      asked("pause", () => expr(`paused(${one.text})`, (place) => hidden(place, one.of(place), "paused") === true)),
+      asked("crash", () => status(hand, "up", one)),
+      asked("pause", () => status(hand, "paused", one)),
       asked("byzantine", () =>
-        expr(`byzantine(${one.text})`, (place) => includes(place.state.at["!byzantine"]!, one.of(place))),
+        status(hand, hasFault(world, "crash") || dice.chance(50) ? "byzantine" : "correct", one),
       ),
       asked("partition", () => partitions(hand, one, dice.one(everybody))),
       [2, () => timers(hand, scope, one)],
       [2, () => tasks(hand, scope, one)],
       [2, () => sent(hand, scope)],
-      [scope.mode === "formula" ? 2 : 0, () => couldHappen(hand, one)],
+      [scope.mode === "formula" ? 2 : 0, () => couldHappen(hand, scope)],
     ],
     () => undefined,
   );
 }
 
+const statuses = {
+  up: (place: Place, member: Value) => hidden(place, member, "up") !== false,
+  paused: (place: Place, member: Value) => hidden(place, member, "paused") === true,
+  byzantine: (place: Place, member: Value) => includes(place.state.at["!byzantine"] ?? [], member),
+  correct: (place: Place, member: Value): boolean => !statuses.byzantine(place, member),
+};
+
+/** Asked of one, or of all of its kind. */
+function status({ dice, world }: Hand, word: keyof typeof statuses, one: Known): Expr {
+  const text = dice.chance(70)
+    ? `${word}(${one.text})`
+    : `(${one.text} in ${word}(${kindOf(world, one.type)!.sort.name}))`;
+  return expr(text, (place) => statuses[word](place, one.of(place)));
+}
+
+/** What can be asked of a sender that may be of several kinds. */
+export const aboutSender = (name: string, { from }: Message): readonly Known[] =>
+  [
+    ...(["up", "paused", "byzantine"] as const).map((word) =>
+      expr(`${word}(${name})`, (place) => statuses[word](place, place.names[name]!)),
+    ),
+    ...from.map(({ sort }) => expr(`(${name} in ${sort.name})`, ({ names }) => includes(sort.members, names[name]!))),
+  ].map((question) => ({ ...question, type: bool }));
+
 function partitions({ dice, world }: Hand, one: Known, other: Known): Expr | undefined {
-  const { of } = world.faults.find(({ kind }) => kind === "partition")!;
-  const side = (place: Place) => place.state.at["!side"] as readonly Value[];
+  const of = world.faults.find(({ kind }) => kind === "partition")?.of ?? [];
+  const side = (place: Place) => (place.state.at["!side"] ?? []) as readonly Value[];
   return dice.one([
     () => expr("partitioned()", (place) => side(place).length > 0),
     () => expr(`partitioned(${one.text})`, (place) => side(place).length > 0 && of.includes(kindOf(world, one.type)!)),
@@ -58,20 +84,21 @@ function timers({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefin
   const { name } = dice.one(kind.timers);
   const left = (place: Place) => place.state.at[`${inCode ? place.self : one.of(place)}.${name}`]!;
   const text = inCode ? name : `${one.text}.${name}`;
+  if (dice.chance(20)) return expr(`(${text} = Some(1))`, (place) => left(place) === 1);
   return dice.chance(50)
     ? expr(`running(${text})`, (place) => left(place) !== null && left(place) !== 0)
     : expr(`expired(${text})`, (place) => left(place) === 0);
 }
 
 function tasks({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefined {
-  const isOwn = scope.mode === "code" && !kindOf(world, one.type)?.tasks.some(({ shared }) => shared);
+  const isOwn = scope.mode === "code" && !kindOf(world, one.type)?.tasks.every(({ shared }) => shared);
   const kind = isOwn ? scope.self : kindOf(world, one.type);
   if (!kind || kind.tasks.length === 0) return undefined;
   const { name, steps } = dice.one(kind.tasks);
-  const step = dice.one([...steps, ...(kind.tasks.length === 1 ? ["done"] : [])]);
-  return expr(
-    `(${isOwn ? "self" : one.text} at ${step})`,
-    (place) => hidden(place, isOwn ? place.self! : one.of(place), name) === step,
+  const step = dice.one([...steps, "done"]);
+  const asked = step === "done" ? kind.tasks : [{ name }];
+  return expr(`(${isOwn ? "self" : one.text} at ${step})`, (place) =>
+    asked.every((task) => hidden(place, isOwn ? place.self! : one.of(place), task.name) === step),
   );
 }
 
@@ -85,10 +112,8 @@ function sent(hand: Hand, scope: Scope): Expr | undefined {
     const of = value(hand, scope, type, 0);
     return of ? [{ name, of }] : [];
   });
-  const [first] = message.from;
-  const from =
-    first && message.from.length === 1 && dice.chance(50) ? value(hand, scope, memberOf(first), 0) : undefined;
-  const to = dice.chance(40) ? value(hand, scope, memberOf(message.to), 0) : undefined;
+  const from = dice.chance(50) ? value(hand, scope, memberOf(dice.one(message.from)), 0) : undefined;
+  const to = dice.chance(40) ? value(hand, scope, memberOf(dice.one(message.to)), 0) : undefined;
   const content = parts.length > 0 ? ` { ${parts.map(({ name, of }) => `${name}: ${of.text}`).join(", ")} }` : "";
   const ends = `${from ? ` from ${from.text}` : ""}${to ? ` to ${to.text}` : ""}`;
   return expr(`sent(${message.name}${content}${ends})`, (place) => {
@@ -106,11 +131,15 @@ function sent(hand: Hand, scope: Scope): Expr | undefined {
   });
 }
 
-function couldHappen({ dice, world }: Hand, one: Known): Expr | undefined {
+/** Of an action that is written already, so that none asks about itself. */
+export function couldHappen(hand: Hand, scope: Scope): Expr | undefined {
+  const { dice, world } = hand;
   if (world.actions.length === 0) return undefined;
   const { name, short, owner } = dice.one(world.actions);
-  const isOne = owner !== undefined && kindOf(world, one.type) === owner;
-  return isOne
-    ? expr(`enabled(${one.text}.${short})`, (place) => world.enabled(name, one.of(place) as string, place))
-    : expr(`enabled(${name})`, (place) => world.enabled(name, undefined, place));
+  const known = people(hand, scope).filter(({ type }) => kindOf(world, type) === owner);
+  if (known.length === 0 || dice.chance(30))
+    return expr(`enabled(${name})`, (place) => world.enabled(name, undefined, place));
+  const one = dice.one(known);
+  const text = one.text === "self" && !short.startsWith("on ") ? short : `${one.text}.${short}`;
+  return expr(`enabled(${text})`, (place) => world.enabled(name, one.of(place) as string, place));
 }

@@ -6,11 +6,20 @@ import { type TwinModel, textOf, twinOf } from "./twin-model.ts";
 
 /** Small twins are many; some have more states, so that tables grow and levels are long. */
 const statesOf = ({ twin }: TwinModel, run: number): number =>
-  twin.hand.world.wide ? 15_000 : run % 25 === 24 ? 3000 : 400;
+  twin.hand.world.wide ? 15_000 : run % 25 === 24 ? 3000 : 250;
 
 /** Nearly all are asked in the usual way, and many in a second one. */
 export function waysOf(run: number): readonly Way[] {
-  const second: readonly (Way | undefined)[] = ["symmetry", "first", undefined, "interpreted", "symmetry", "exact"];
+  const second: readonly (Way | undefined)[] = [
+    "symmetry",
+    "first",
+    undefined,
+    "interpreted",
+    "symmetry",
+    "exact",
+    "few states",
+    "few levels",
+  ];
   const other = second[run % second.length];
   return other ? ["compiled", other] : ["compiled"];
 }

@@ -1,4 +1,5 @@
 /** Random expressions with their values: conditions, numbers, and values of any type. */
+import { defined } from "./definitions.ts";
 import { environment } from "./environment-questions.ts";
 import { asList, asNumber, calculated, chosen, expr, joined, negated, past } from "./operations.ts";
 import { read } from "./reads.ts";
@@ -78,7 +79,7 @@ export function domain(hand: Hand, scope: Scope, depth: number): Domain {
 /** Something that is true or false. */
 export function truth(hand: Hand, scope: Scope, depth: number): Expr {
   const { dice, condition } = hand;
-  if (condition) return condition();
+  if (condition) return condition(scope);
   const inner = () => truth(hand, scope, depth - 1);
   const deep = depth > 0 ? 1 : 0;
   return dice.made<Expr>(
@@ -239,6 +240,7 @@ export function number(hand: Hand, scope: Scope, depth: number): Expr {
       [deep * 3, () => counted(hand, scope, depth - 1)],
       [deep * 2, () => byCase(hand, scope)],
       [deep, () => chosen(truth(hand, scope, 0), inner(), inner())],
+      [scope.mode === "formula" ? 0 : deep, () => past(inner())],
       [deep, () => defined(hand, scope, 0, ({ kind }) => kind === "int")],
     ],
     () => literal,
@@ -263,18 +265,6 @@ function counted(hand: Hand, scope: Scope, depth: number): Expr {
       .filter((at) => where.of(at))
       .reduce((sum, at) => sum + asNumber(summand, at), 0),
   );
-}
-
-function defined(hand: Hand, scope: Scope, depth: number, wanted: (type: Type) => boolean): Expr | undefined {
-  const { dice, world } = hand;
-  const usable = world.defines.filter(({ owner, result }) => wanted(result) && (!owner || owner === scope.self));
-  if (usable.length === 0) return undefined;
-  const { name, parameters, of } = dice.one(usable);
-  const given = parameters.map((type) => value(hand, scope, type, depth));
-  if (given.some((one) => one === undefined)) return undefined;
-  const values = given as readonly Expr[];
-  const list = values.length === 0 ? "" : `(${values.map(({ text }) => text).join(", ")})`;
-  return expr(`${name}${list}`, (place) => of(place, values));
 }
 
 /** A value of this type: read, or made. Undefined where it can't be written: nobody may name members without an order. */
@@ -331,8 +321,12 @@ function made(hand: Hand, scope: Scope, type: Type, depth: number): Expr | undef
   const { dice } = hand;
   const item = (of: Type) => value(hand, scope, of, Math.max(0, depth - 1));
   switch (type.kind) {
-    case "member":
-      return undefined;
+    case "member": {
+      const { name, members, ordered, single, first } = type.sort;
+      const [member, at] = [dice.one(members), stored(hand, scope, first, first + members.length - 1, 0)];
+      if (ordered && depth > 0) return expr(`${name}[${at.text}]`, (place) => members[asNumber(at, place) - first]!);
+      return ordered || single ? expr(member, () => member) : undefined;
+    }
     case "cases": {
       const one = dice.one(type.cases);
       const carried = Object.entries(one.fields).map(([name, of]) => [name, item(of)] as const);

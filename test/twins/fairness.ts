@@ -1,8 +1,7 @@
 /** What a twin says is fair: each declaration with the conditions that it stands for. */
 import { type Act, isOfCode, type Label } from "./actions.ts";
-import type { Value } from "./state.ts";
-import { same } from "./state.ts";
-import { type Hand, hasFault, piece, type Switch } from "./world.ts";
+import { combined, same, setOf } from "./state.ts";
+import { everybody, type Hand, hasFault, piece, type Switch } from "./world.ts";
 
 export interface Condition {
   readonly strength: "weak" | "strong";
@@ -19,9 +18,8 @@ export interface Fair extends Switch {
 /** Nobody owes what a byzantine process does. */
 const isOwn = (label: Label): boolean => isOfCode(label) && !label.forged;
 
-export function someFairness(hand: Hand, acts: readonly Pick<Act, "name" | "owner">[]): Fair | undefined {
+function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["strength"]): Fair | undefined {
   const { dice, world } = hand;
-  const strength = dice.one(["weak", "weak", "strong"] as const);
   const fair = (target: string, fits: readonly Condition["fits"][], ends?: Fair["ends"]): Fair =>
     piece<Fair>(hand, {
       text: `fair ${strength} ${target}`,
@@ -50,13 +48,20 @@ export function someFairness(hand: Hand, acts: readonly Pick<Act, "name" | "owne
       [
         acts.length > 0 ? 8 : 0,
         () => {
-          const { name, owner } = dice.one(acts);
+          const { name, short, owner } = dice.one(acts);
+          // By its bare name, it is that of every kind which has one.
+          const alike = acts.filter((act) => act.short === short);
+          if (owner && !short.startsWith("on ") && dice.chance(40))
+            return fair(
+              short,
+              alike.flatMap((act) => each(act.owner!.sort.members, (label) => isOwn(label) && label.name === act.name)),
+            );
           const fits = (label: Label) => isOwn(label) && label.name === name;
           return fair(name, owner ? each(owner.sort.members, fits) : [fits]);
         },
       ],
       [
-        acts.length > 1 ? 2 : 0,
+        acts.length > 1 ? 4 : 0,
         () => {
           const [one, other] = [dice.one(acts), dice.one(acts)];
           const fits = (label: Label) => isOwn(label) && (label.name === one.name || label.name === other.name);
@@ -71,7 +76,7 @@ export function someFairness(hand: Hand, acts: readonly Pick<Act, "name" | "owne
           const { name, from, to } = dice.one(sent);
           const fits = ({ envelope, forged }: Label) => envelope?.message === name && !forged;
           const isDelivery = (label: Label) => label.kind === "handler" && fits(label);
-          const senders = from.flatMap(({ sort }) => sort.members);
+          const senders = everybody(from);
           const ofEach = (wanted: "from" | "to", members: readonly string[]) =>
             members.map(
               (member): Condition["fits"] =>
@@ -79,7 +84,7 @@ export function someFairness(hand: Hand, acts: readonly Pick<Act, "name" | "owne
                   isDelivery(label) && label.envelope![wanted] === member,
             );
           const ends = senders.flatMap((sender) =>
-            ofEach("to", to.sort.members).map(
+            ofEach("to", everybody(to)).map(
               (one): Condition["fits"] =>
                 (label) =>
                   one(label) && label.envelope!.from === sender,
@@ -88,18 +93,29 @@ export function someFairness(hand: Hand, acts: readonly Pick<Act, "name" | "owne
           return dice.one([
             () => fair(`deliver ${name}`, [isDelivery]),
             () => fair(`deliver ${name} for each from`, ofEach("from", senders)),
-            () => fair(`deliver ${name} for each to`, ofEach("to", to.sort.members)),
-            () => fair(`deliver ${name} for each from, to`, ends),
+            () => fair(`deliver ${name} for each to`, ofEach("to", everybody(to))),
+            () => fair(`deliver ${name} for each ${dice.one(["from, to", "to, from"])}`, ends),
+            () => {
+              const { sort } = dice.one(to);
+              return fair(
+                `${sort.name}.on ${name} for each from`,
+                ofEach("from", senders).flatMap((one) => each(sort.members, one)),
+              );
+            },
+            () => {
+              const other = dice.one(acts).name;
+              return fair(`(${other} | deliver ${name}) as ${hand.fresh("Group")}`, [
+                (label) => isDelivery(label) || (isOwn(label) && label.name === other),
+              ]);
+            },
           ])();
         },
       ],
       [
-        hasFault(world, "crash") && !hasFault(world, "restart") && world.faults.every(({ restarts }) => restarts)
-          ? 6
-          : 0,
+        hasFault(world, "crash") && world.faults.every(({ restarts }) => restarts) ? 6 : 0,
         () => {
           const { of } = world.faults.find(({ kind }) => kind === "crash")!;
-          const members = of.flatMap(({ sort }) => sort.members);
+          const members = everybody(of);
           return fair(
             "restart",
             each(members, ({ kind }) => kind === "restart"),
@@ -114,43 +130,74 @@ export function someFairness(hand: Hand, acts: readonly Pick<Act, "name" | "owne
           const { of } = world.faults.find(({ kind }) => kind === "pause")!;
           return fair(
             "resume",
-            each(
-              of.flatMap(({ sort }) => sort.members),
-              ({ kind }) => kind === "resume",
-            ),
+            each(everybody(of), ({ kind }) => kind === "resume"),
           );
         },
       ],
       [4, () => fair("model", [(label) => isOwn(label) || label.kind === "tick" || label.kind === "round"])],
+      [world.kinds.some(({ timers }) => timers.length > 0) ? 2 : 0, () => fair("tick", [fairTime.fits])],
       [world.rounds !== undefined ? 6 : 0, () => fair("round", [({ kind }) => kind === "round"])],
     ],
     () => undefined,
   );
 }
 
-/** `for each x`: one condition for every value that the parameter can have. */
-export function fairToEach(hand: Hand, act: Act, parameters: Act["parameters"]): Fair {
-  const strength = hand.dice.one(["weak", "strong"] as const);
-  const members = act.owner?.sort.members ?? [undefined];
-  const rows = parameters.reduce<readonly (readonly Value[])[]>(
-    (known, { values }) => known.flatMap((row) => values.map((value) => [...row, value])),
-    [[]],
-  );
+/** `for each x`: one condition for every value that the parameter can have, in an action or in a group of two. */
+function fairToEach(hand: Hand, acts: readonly Act[]): Fair {
+  const { dice } = hand;
+  const strength = dice.one(["weak", "strong"] as const);
+  const [act, other] = [dice.one(acts), dice.one(acts)];
+  const names = (dice.chance(50) ? act.parameters : [dice.one(act.parameters)]).map(({ name }) => name);
+  const valuesIn = ({ parameters }: Act, wanted: string) =>
+    parameters.find(({ name }) => name === wanted)?.values ?? [];
+  const isGroup =
+    act !== other && [act, other].every((one) => names.every((name) => typeof valuesIn(one, name)[0] === "number"));
+  const group = isGroup && dice.chance(50) ? [act, other] : [act];
+  const members = (group.every(({ owner }) => owner === act.owner) && act.owner?.sort.members) || [undefined];
+  const rows = combined(names.map((name) => setOf(group.flatMap((one) => valuesIn(one, name)))));
+  const target = group.length > 1 ? `(${act.name} | ${other.name}) as ${hand.fresh("Group")}` : act.name;
   return piece<Fair>(hand, {
-    text: `fair ${strength} ${act.name} for each ${parameters.map(({ name }) => name).join(", ")}`,
+    text: `fair ${strength} ${target} for each ${(dice.chance(50) ? names : names.toReversed()).join(", ")}`,
     conditions: members.flatMap((member) =>
       rows.map((row) => ({
         strength,
         fits: (label: Label) =>
           isOwn(label) &&
-          label.name === act.name &&
-          label.self === member &&
-          parameters.every(({ name }, at) => same(label.values[name] ?? null, row[at]!)),
+          group.some(({ name }) => name === label.name) &&
+          (!member || label.self === member) &&
+          names.every((name, at) => same(label.values[name] ?? null, row[at]!)),
       })),
     ),
     ends: undefined,
   });
 }
 
+/** What is declared fair, beside time. Some declarations have two targets, and some depend on a parameter. */
+export function declareFairness(hand: Hand, all: readonly Act[]): readonly Fair[] {
+  const { dice } = hand;
+  const acts = all.filter(({ name }) => name !== "round");
+  const one = (): readonly Fair[] => {
+    const strength = dice.one(["weak", "weak", "strong"] as const);
+    const [first, second] = [someFairness(hand, acts, strength), dice.chance(20) && someFairness(hand, acts, strength)];
+    if (!first) return [];
+    if (!second || second.ends || `${first.text}${second.text}`.includes("for each")) return [first];
+    const text = first.text + second.text.replace(`fair ${strength}`, ",");
+    return [piece<Fair>(hand, { ...first, text, conditions: [...first.conditions, ...second.conditions] })];
+  };
+  const taking = acts.filter(({ parameters }) => parameters.length > 0);
+  const ofEach = taking.length > 0 && dice.chance(45) ? [fairToEach(hand, taking)] : [];
+  return [...Array.from({ length: dice.between(0, 4) }, one).flat(), ...ofEach].map((fair) => {
+    if (dice.chance(85)) return fair;
+    const [name, counts] = [hand.fresh("Fair"), dice.chance(50)];
+    const text = `${fair.text.replace(/ for each|$/, ` when ${name}$&`)} param ${name} = ${counts ? "True" : "False"}`;
+    return piece<Fair>(hand, counts ? { ...fair, text } : { text, conditions: [], ends: undefined });
+  });
+}
+
 /** Time passes where it can. */
-export const fairTime: Condition = { strength: "weak", fits: ({ kind }) => kind === "tick" };
+const fairTime: Condition = { strength: "weak", fits: ({ kind }) => kind === "tick" };
+
+export const allFair = (declared: readonly Fair[]): readonly Condition[] => [
+  ...declared.filter(({ on }) => on).flatMap(({ conditions }) => conditions),
+  fairTime,
+];

@@ -1,8 +1,19 @@
 /** The surroundings as they are told in `docs/language.md`: faults, what ends them, and time. */
 import type { Act, Label, Step, StepKind } from "./actions.ts";
 import { befallen, doubled, without } from "./networks.ts";
-import { having, includes, type Notes, placeIn, type Run, type State, setOf, subsetsOf, type Value } from "./state.ts";
-import type { Fault, Kind, World } from "./world.ts";
+import {
+  having,
+  includes,
+  type Notes,
+  placeIn,
+  type Run,
+  type State,
+  setOf,
+  subsetsOf,
+  Undecided,
+  type Value,
+} from "./state.ts";
+import { everybody, type Fault, type Kind, type World } from "./world.ts";
 
 /** Volatile fields, timers and tasks start anew; more than one way where a field may start with several values. */
 export type Restore = (state: State, member: string) => readonly State[];
@@ -30,8 +41,6 @@ function spent(fault: Fault, state: State, by = 1): State | undefined {
   return used > fault.total ? undefined : having(state, budgetOf(fault), used);
 }
 
-const everybody = (of: readonly Kind[]): readonly string[] => of.flatMap(({ sort }) => sort.members);
-
 export function faultSteps(surroundings: Surroundings, state: State, notes: Notes): readonly Step[] {
   return surroundings.world.faults.flatMap((fault) => befalls(surroundings, fault, state, notes));
 }
@@ -46,14 +55,18 @@ function befalls(surroundings: Surroundings, fault: Fault, state: State, notes: 
   const awake = (from: State, member: string) =>
     `${member}!paused` in at ? having(from, `${member}!paused`, false) : from;
   const back = (member: string, from: State): readonly Step[] => {
+    const label: Label = {
+      name: "restart",
+      kind: fault.kind === "crash" ? "restart" : "crash",
+      self: member,
+      values: {},
+    };
     const kind = world.kinds.find(({ sort }) => sort.members.includes(member))!;
     const code = onRestart.get(kind);
     return restore(from, member).flatMap((start) =>
       (code?.({ ...placeIn(start, notes, member, state) }) ?? [{ state: start, flow: "next" }]).map(
         ({ state: to, flow }): Step =>
-          flow === "cut" || flow === "failed"
-            ? { label: { name: "restart", kind: "restart", self: member, values: {} }, kind: flow }
-            : step("restart", "restart", to, { self: member }),
+          flow === "cut" || flow === "failed" ? { label, kind: flow } : { label, kind: "to", to },
       ),
     );
   };
@@ -159,7 +172,7 @@ export const isHurried = (acts: readonly Act[], state: State, notes: Notes): boo
 export function trying(act: Act, state: State, notes: Notes): readonly Step[] {
   const own: Notes = { orderShows: false, budget: notes.budget ?? { left: 300 } };
   const steps = act.steps(state, own);
-  if (own.orderShows) notes.isUnclear = true;
+  if (own.orderShows) throw new Undecided();
   return steps;
 }
 
@@ -180,6 +193,7 @@ export function hiddenStarts({ faults, kinds }: World): readonly { readonly [nam
   const start = Object.fromEntries(marks) as { readonly [name: string]: Value };
   const byzantine = faults.find(({ kind }) => kind === "byzantine");
   if (!byzantine) return [start];
+  if (byzantine.who) return [{ ...start, "!byzantine": [byzantine.who] }];
   return subsetsOf(everybody(byzantine.of))
     .filter(({ length }) => length <= (byzantine.atOnce ?? 1))
     .map((who) => ({ ...start, "!byzantine": setOf(who) }));

@@ -2,17 +2,20 @@
  * Twins that are nothing but a small graph: one variable says where they are, and each action is a table of steps. Code seldom has
  * cycles inside of cycles, or actions that are enabled now and then, which is where fairness and formulas differ; tables have.
  */
+
 import { type Dice, rolled } from "../soundness/dice.ts";
-import type { Abstraction } from "./abstractions.ts";
+import { type Abstraction, blank } from "./abstractions.ts";
 import type { Act, Label, Step } from "./actions.ts";
-import { decide, declareFairness, someClaims } from "./claims.ts";
-import type { Formula, Written } from "./formulas.ts";
+import { type Claim, decide, progressClaims, someClaims } from "./claims.ts";
+import { couldHappen } from "./environment-questions.ts";
+import { declareFairness, type Fair } from "./fairness.ts";
+import { behaviour, type Formula, formulaScope, type Written } from "./formulas.ts";
 import type { Twin } from "./model.ts";
-import type { Expr, State } from "./state.ts";
+import { type Expr, named, type State } from "./state.ts";
 import { braced } from "./statements.ts";
 import type { TwinModel } from "./twin-model.ts";
 import { range } from "./types.ts";
-import { type Hand, type Kind, newHand, piece, type Switch } from "./world.ts";
+import { abbreviationsOf, type Hand, type Kind, newHand, piece, type Scope, type Switch } from "./world.ts";
 
 /** Number `run` of the mazes of `seed`. */
 export const mazeOf = (seed: number, run: number): TwinModel => rolled(makeMaze, seed, run);
@@ -33,22 +36,56 @@ function makeMaze(dice: Dice): TwinModel {
     of: ({ state }) => some.includes(spotOf(state)),
   });
   const hand = newHand(dice);
-  // The checker takes equal texts for one predicate, and the second text never does: so no two are equal.
-  let conditions = 0;
-  const claiming: Hand = { ...hand, condition: () => among([...someSpots(dice.one([10, 40, 70])), 9 + conditions++]) };
-  const sort = { name: "Node", members: ["n1", "n2"], ordered: true, single: false, process: true, first: 1 };
-  const kind: Kind = { sort, alias: "n", fields: [], timers: [], tasks: [] };
-  hand.world.kinds.push(kind);
-  const acts = [...new Set(range(0, 3).map(() => dice.one(names)))].map((name, at) =>
-    table(
-      hand,
-      name,
-      at === 0 || dice.chance(25) ? kind : undefined,
-      spots,
-      dice.chance(8) ? someSpots(60) : undefined,
-    ),
+  const { world } = hand;
+  for (const [name, alias] of [
+    ["Node", "n"],
+    ["Server", "s"],
+  ] as const) {
+    const sort = { name, members: [`${alias}1`, `${alias}2`], ordered: true, single: false, process: true, first: 1 };
+    world.kinds.push({ sort, alias, fields: [], timers: [], tasks: [] });
+    world.constants.push({
+      text: `${name}[1 + spot mod 2]`,
+      type: { kind: "member", sort },
+      of: ({ state }) => sort.members[spotOf(state) % 2]!,
+    });
+  }
+  const condition = (scope: Scope): Expr => {
+    if (dice.chance(12)) return couldHappen(hand, scope)!;
+    const [some, isIn] = [someSpots(dice.one([10, 40])), dice.chance(50)];
+    // Each name that is bound shifts it in a way of its own.
+    const known = dice.some(scope.known.slice(world.constants.length), 75);
+    const sum = ["spot", ...known.map(({ text }, at) => `${at + 1} * index(${text})`)].join(" + ");
+    const word = some.length > 1 ? `${isIn ? "in" : "notin"} {${some.join(", ")}}` : `${isIn ? "=" : "!="} ${some[0]}`;
+    return {
+      text: `((${sum}) mod ${spots.length} ${word})`,
+      of: (place) =>
+        some.includes(
+          known.reduce((all, { of }, at) => all + (at + 1) * Number(String(of(place))[1]), spotOf(place.state)) %
+            spots.length,
+        ) === isIn,
+    };
+  };
+  const claiming: Hand = { ...hand, condition };
+  // With one way on from each spot, and fairness to all, there are few behaviours: then a verdict says much about a formula.
+  const isNarrow = dice.chance(40);
+  const ways = spots.flatMap((from) =>
+    (isNarrow ? [from < spots.at(-1)! ? from + 1 : dice.one(spots)] : spots).map((goal) => ({ from, goal })),
   );
-  const starts = someSpots(dice.one([10, 10, 50]));
+  const acts = [...new Set(range(0, 2).map(() => dice.one(names)))].flatMap((name) =>
+    dice
+      .one<readonly (Kind | undefined)[]>([[undefined], [undefined], [dice.one(world.kinds)], world.kinds])
+      .map((owner) => table(hand, name, owner, ways, dice.chance(8) ? someSpots(60) : undefined)),
+  );
+  world.enabled = (name, self, { state, notes }) =>
+    acts.some((act) => act.name === name && act.steps(state, notes).some(({ label }) => !self || label.self === self));
+  const onward = piece<Fair>(hand, {
+    text: `fair weak (${["idle", ...acts.map(({ name }) => name)].join(" | ")}) as Onward`,
+    conditions: [{ strength: "weak", fits: () => true }],
+    ends: undefined,
+  });
+  // Conditions that ask nothing, so that those behind them are not in the first word of a set of bits.
+  const idle = `action idle(count in 1..${dice.one([1, 1, 30, 62])}) when False { } fair ${dice.one(["weak", "strong"])} idle for each count`;
+  const starts = isNarrow ? [0] : someSpots(dice.one([10, 50]));
   const linesOf = (owner: Kind | undefined) =>
     acts.flatMap((act) => (act.on && act.owner === owner ? act.lines() : []));
   const twin: Twin = {
@@ -56,7 +93,13 @@ function makeMaze(dice: Dice): TwinModel {
     acts,
     lines: () => [
       `state spot: 0..${spots.at(-1)} in {${starts.join(", ")}}`,
-      ...braced("process Node as n[1..2] ordered", linesOf(kind)),
+      idle,
+      ...world.kinds.flatMap((kind) =>
+        braced(`process ${kind.sort.name} as ${kind.alias}[1..2] ordered`, [
+          ...linesOf(kind),
+          ...abbreviationsOf(world, kind),
+        ]),
+      ),
       ...linesOf(undefined),
     ],
     starts: () => starts.map(stateAt),
@@ -67,11 +110,14 @@ function makeMaze(dice: Dice): TwinModel {
     dice.some([1, 2], percent).map(() => piece<Expr & Switch>(hand, among(someSpots(size))));
   return {
     twin,
-    claims: range(1, 4).flatMap(() => someClaims(claiming, true)),
-    fair: range(1, 2).flatMap(() => declareFairness(hand, twin)),
+    claims: [...range(1, 7).flatMap(() => someClaims(claiming, true)), ...progressClaims(hand, twin)],
+    fair: [...(isNarrow || dice.chance(30) ? [onward] : []), ...declareFairness(hand, acts)],
     terminal: formulas(30, 30),
     constraints: formulas(8, 70),
-    abstractions: dice.chance(50) ? [coarser(hand, spots)] : [],
+    abstractions: [
+      ...dice.some([1, 2], 45).map(() => coarser(hand, spots)),
+      ...(dice.chance(30) ? [lively(hand)] : []),
+    ],
   };
 }
 
@@ -80,85 +126,127 @@ function table(
   hand: Hand,
   short: string,
   owner: Kind | undefined,
-  spots: readonly number[],
+  ways: readonly { readonly from: number; readonly goal: number }[],
   bound: readonly number[] | undefined,
 ): Act {
   const { dice, world } = hand;
-  const all = (owner?.sort.members ?? [undefined]).flatMap((self) =>
-    spots.flatMap((from) => spots.map((goal) => ({ self, from, goal }))),
-  );
+  const all = (owner?.sort.members ?? [undefined]).flatMap((self) => ways.map((way) => ({ self, ...way })));
+  const spots = range(0, ways.at(-1)!.from);
   const rows = [...new Set(range(1, dice.between(1, spots.length + 1)).map(() => dice.one(all)))];
-  const name = owner ? `Node.${short}` : short;
+  const goals = range(0, Math.max(...rows.map(({ goal }) => goal)));
+  const name = owner ? `${owner.sort.name}.${short}` : short;
   world.actions.push({ name, short, owner });
-  const guard = `half = goal mod 2 and (spot, goal${owner ? ", self" : ""}) in ${listed(rows.map(({ self, from, goal }) => [from, goal, ...(self ? [self] : [])]))}`;
+  const guard = `half = spot mod 2 and (spot, goal${owner ? ", self" : ""}) in ${listed(rows.map(({ self, from, goal }) => [from, goal, ...(self ? [self] : [])]))}`;
   return piece<Act>(hand, {
     name,
     short,
     owner,
     isUrgent: false,
     parameters: [
-      { name: "goal", values: spots },
+      { name: "goal", values: goals },
       { name: "half", values: [0, 1] },
     ],
     lines: () => [
-      `action ${short}(goal in 0..${spots.at(-1)}, half in 0..1) when ${guard}${bound ? ` bound spot in {${bound.join(", ")}}` : ""} { spot := goal }`,
+      `action ${short}(goal in 0..${goals.at(-1)}, half in 0..1) when ${guard}${bound ? ` bound spot in {${bound.join(", ")}}` : ""} { spot := goal }`,
     ],
     steps: (state) =>
       rows
         .filter(({ from }) => from === spotOf(state))
         .map(({ self, from, goal }): Step => {
-          const label: Label = { name, kind: "action", self, values: { from, goal, half: goal % 2 } };
+          const label: Label = { name, kind: "action", self, values: { from, goal, half: from % 2 } };
           return bound && !bound.includes(from) ? { label, kind: "cut" } : { label, kind: "to", to: stateAt(goal) };
         }),
   });
 }
 
-/** A maze of three areas that has nearly all steps, of which some are fair. */
-function coarser(hand: Hand, spots: readonly number[]): Abstraction {
+/** A theory that speaks of behaviours, satisfied in two ways. */
+function lively(hand: Hand): Abstraction {
   const { dice } = hand;
+  const condition = (): Expr => {
+    const level = dice.between(0, 2);
+    return {
+      text: `(level != ${level})`,
+      of: ({ state, names: { by } }) => (spotOf(state) + Number(by)) % 3 !== level,
+    };
+  };
+  const own: Hand = { ...hand, world: blank(hand), condition };
+  const axiom = behaviour(own, formulaScope(own), 0);
+  const formula: Written["formula"] = (place, subjects) => ({
+    kind: "and",
+    operands: [0, 1].map((by) => axiom.formula(named(place, "by", by), subjects)),
+  });
+  return piece<Abstraction>(hand, {
+    units: () => ["theory Levels", "state level: 0..2", `axiom Lively: ${axiom.text}`],
+    clause: () => ["satisfies Levels for (shift in 0..1) with { level = (spot + shift) mod 3 }"],
+    claims: [{ name: "Lively", judge: (judged) => decide(judged, { ...axiom, formula }, false) }],
+  });
+}
+
+/** A maze of three areas that has nearly all steps, of which some are fair: together, to each member, or to each goal. */
+function coarser(hand: Hand, spots: readonly number[]): Abstraction {
+  const { dice, fresh } = hand;
+  const [name, last] = [fresh("Areas"), fresh("Last")];
   const areas = spots.map(() => dice.between(0, 2));
   const pairs = range(0, 2).flatMap((from) => [1, 2].map((by) => [from, (from + by) % 3] as const));
-  const owed = [...new Set([dice.one(pairs), dice.one(pairs)])];
-  const allowed = [...new Set([...owed, ...dice.some(pairs, 80)])];
-  const lastStart = dice.one([0, 1, 2, 2, 2, 2]);
+  const owed = [1, 2].map(() => [dice.one(pairs), ...dice.some(pairs, 10)]);
+  const moves = [dice.one(pairs), ...dice.some(pairs, 90)];
+  const barred = dice.one([0, 3, 3, 3, 3, 3]);
+  const stays = range(0, 2).map((area) => [area, area] as const);
+  const allowed = [...owed.flat(), ...stays, ...moves.filter(([from]) => from !== barred)];
+  const lastStart = dice.one([0, 1, 2, 2, 2]);
+  // The mapping says what the parameter is; or else that of the same name here does; or else its declaration.
+  const said = dice.one(["mapping", "here", "there"]);
+  const saying = (where: string) => (said === where ? lastStart : (lastStart + 1) % 3);
   const strength = dice.one(["weak", "strong"]);
+  const [target, conditions] = dice.one<readonly [string, readonly (typeof pairs)[]]>([
+    ["Node.owed", owed],
+    ["(Node.owed | rest) as Any", [owed.flat()]],
+    [
+      "Node.owed for each goal",
+      owed.flatMap((some) => range(0, 2).map((goal) => some.filter(([, to]) => to === goal))),
+    ],
+  ]);
   const isAmong = (some: typeof pairs, { values }: Label) =>
     some.some(([from, to]) => from === areas[values.from as number] && to === areas[values.goal as number]);
   const nested = (outer: "always" | "eventually", operand: Formula): Formula => ({
     kind: outer,
     operand: { kind: outer === "always" ? "eventually" : "always", operand },
   });
-  const isMet: Written["formula"] = (_place, { atoms, events }) => {
-    const atom = atoms.push((state) => !owed.some(([from]) => from === areas[spotOf(state)])) - 1;
-    const event = events.push((label) => isAmong(owed, label)) - 1;
-    const disabled = nested(strength === "weak" ? "always" : "eventually", { kind: "state", atom });
-    return { kind: "or", operands: [disabled, nested("always", { kind: "taken", event })] };
+  const isMet =
+    (some: typeof pairs): Written["formula"] =>
+    (_place, { atoms, events }) => {
+      const atom = atoms.push((state) => !some.some(([from]) => from === areas[spotOf(state)])) - 1;
+      const event = events.push((label) => isAmong(some, label)) - 1;
+      const disabled = nested(strength === "weak" ? "always" : "eventually", { kind: "state", atom });
+      return { kind: "or", operands: [disabled, nested("always", { kind: "taken", event })] };
+    };
+  const rows = owed.flatMap((some, at) => [...some, ...stays].map((pair) => [...pair, at + 1]));
+  const start = dice.one([`in 0..${last}`, `in 0..2 initially area <= ${last}`]);
+  const judge: Claim["judge"] = (judged) => {
+    const { starts, nodes } = judged.graph;
+    if (starts.some((one) => areas[spotOf(nodes[one]!.state)]! > lastStart)) return ["violated"];
+    if (nodes.some(({ edges }) => edges.some(({ label }) => !isAmong(allowed, label)))) return ["violated"];
+    const found = conditions.map((some) => decide(judged, { text: "", formula: isMet(some), size: 4 }, false));
+    return found.includes(undefined)
+      ? undefined
+      : [found.every((one) => one?.includes("holds")) ? "holds" : "violated"];
   };
-  const action = (name: string, some: typeof pairs) =>
-    `action ${name}(goal in 0..2) when (area, goal) in ${listed(some)} { area := goal }`;
-  const stays = range(0, 2).map((area) => [area, area] as const);
   return piece<Abstraction>(hand, {
     units: () => [
-      "model Areas",
-      "param Last = 2",
-      "state area: 0..2 in 0..Last",
-      action("move", allowed),
-      action("owed", [...owed, ...stays]),
-      `fair ${strength} owed`,
+      `model ${name}`,
+      `param ${last} = ${saying("there")}`,
+      `state area: 0..2 ${start}`,
+      `action move bound area != ${barred} { pick goal in 0..2 where (area, goal) in ${listed(moves)}; area := goal }`,
+      "action rest { }",
+      `process Node as n[1..2] ordered { action owed(goal in 0..2) when (area, goal, index(self)) in ${listed(rows)} { area := goal } }`,
+      `fair ${strength} ${target}`,
+      // These play no part.
+      `constraint area = 0 invariant Low: area = 0 check default { ${last} = ${saying("nowhere")} } expect holds`,
     ],
     clause: () => [
-      "param Last = 1",
-      `refines Areas with { Last = ${lastStart}, area = [${areas.join(", ")}][spot + 1] }`,
+      ...(said === "there" ? [] : [`param ${last} = ${saying("here")}`]),
+      `refines ${name} with { ${said === "mapping" ? `${last} = ${lastStart}, ` : ""}area = [${areas.join(", ")}][spot + 1] }`,
     ],
-    claims: [
-      {
-        name: "Areas",
-        judge: (judged) =>
-          judged.graph.starts.every((start) => areas[spotOf(judged.graph.nodes[start]!.state)]! <= lastStart) &&
-          judged.graph.nodes.every(({ edges }) => edges.every(({ label }) => isAmong([...allowed, ...stays], label)))
-            ? decide(judged, { text: "", formula: isMet, size: 4 }, false)
-            : ["violated"],
-      },
-    ],
+    claims: [{ name, judge }],
   });
 }

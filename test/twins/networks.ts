@@ -13,7 +13,10 @@ const changed = ({ at, networks }: State, number: number, envelopes: readonly En
 });
 
 /** The same messages in flight are the same state, whatever came first; but for those of one channel of a fifo. */
-function arranged({ discipline }: Network, envelopes: readonly Envelope[]): readonly Envelope[] {
+export function arranged(
+  { discipline }: Pick<Network, "discipline">,
+  envelopes: readonly Envelope[],
+): readonly Envelope[] {
   if (discipline !== "fifo") return bagOf(envelopes as unknown as readonly Value[]) as unknown as readonly Envelope[];
   const channels = [...new Set(envelopes.map(channelOf))].sort();
   return channels.flatMap((channel) => envelopes.filter((envelope) => channelOf(envelope) === channel));

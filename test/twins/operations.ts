@@ -10,7 +10,7 @@ export const negated = (part: Expr): Expr => expr(`(not ${part.text})`, (place) 
 
 /** The value before the step. */
 export const past = (part: Expr): Expr =>
-  part.text.includes("old(") || part.text.includes("enabled(")
+  /old\(|enabled\(|was\d/.test(part.text)
     ? part
     : expr(`old(${part.text})`, (place) => part.of({ ...place, state: place.before }));
 

@@ -1,6 +1,6 @@
 /** What a piece of a twin can read: names, fields of processes that have a name, and parts of what these hold. */
 import type { Value } from "./state.ts";
-import type { Type } from "./types.ts";
+import { int, type Type } from "./types.ts";
 import type { Hand, Kind, Known, Scope, World } from "./world.ts";
 
 export function reads(hand: Hand, scope: Scope): readonly Known[] {
@@ -10,7 +10,7 @@ export function reads(hand: Hand, scope: Scope): readonly Known[] {
     .filter(({ storage }) => !inCode || storage !== "ghost")
     .map(({ name, type }): Known => ({ text: name, type, of: ({ state: { at } }) => at[name]! }));
   const own = (scope.self?.fields ?? [])
-    .filter(({ storage }) => storage !== "ghost")
+    .filter(({ storage }) => !inCode || storage !== "ghost")
     .map(({ name, type }): Known => ({ text: name, type, of: ({ state: { at }, self }) => at[`${self}.${name}`]! }));
   const people = [...scope.known, ...namedMembers(world)].filter(({ text }) => text !== "self");
   const others = people.flatMap((person) =>
@@ -18,6 +18,8 @@ export function reads(hand: Hand, scope: Scope): readonly Known[] {
       .filter(({ storage }) => !inCode || storage === "shared")
       .map(({ name, type }): Known => fieldOf(person, name, type)),
   );
+  if (world.rounds !== undefined)
+    state.push({ text: "round", type: int(0, world.rounds), of: ({ state: { at } }) => at.round! });
   return [...scope.known, ...state, ...own, ...others].flatMap((whole) => [whole, ...partsOf(hand, scope, whole)]);
 }
 

@@ -1,8 +1,10 @@
 /** A synchronous round: all who take part act at once, on what was sent to them in the round before. */
+
 import { type Act, endingsOf, isActive } from "./actions.ts";
 import { truth } from "./expressions.ts";
 import { lookAtOrders } from "./loops.ts";
 import { contentsOf, emptied } from "./networks.ts";
+import { sending } from "./sending.ts";
 import {
   combined,
   type Expr,
@@ -15,7 +17,7 @@ import {
   type Value,
 } from "./state.ts";
 import { block, braced, doing, type Statement, textOf } from "./statements.ts";
-import type { Type } from "./types.ts";
+import { bool, int, range, type Type } from "./types.ts";
 import {
   type Hand,
   type Kind,
@@ -48,7 +50,7 @@ export function roundHandlers(hand: Hand, owner: Kind): readonly RoundHandler[] 
   const { dice, world } = hand;
   const read = world.messages.filter(
     ({ to, from, network }) =>
-      to === owner && from.length === 1 && world.networks[network]!.discipline === "synchronous",
+      to.includes(owner) && from.length === 1 && world.networks[network]!.discipline === "synchronous",
   );
   const inboxes = read.map(
     (message): Known => ({
@@ -57,11 +59,26 @@ export function roundHandlers(hand: Hand, owner: Kind): readonly RoundHandler[] 
       of: ({ names }) => names[`!inbox ${message.name}`]!,
     }),
   );
-  const scope: Scope = { ...withKnown(scopeOf(hand, "code", owner), ...inboxes), inboxes: read };
-  const each = dice.chance(50) ? [undefined] : Array.from({ length: (world.rounds ?? 0) + 1 }, (_none, at) => at);
+  const heard = inboxes.flatMap(({ text, of }, at): Known[] => {
+    const [name, { sort }] = [hand.fresh("x"), read[at]!.from[0]!];
+    const count = (place: Place) => Object.values(of(place) as object).filter((one) => one !== null).length;
+    const counted = `count(${name} in ${sort.name} where ${text}[${name}] != None)`;
+    return [
+      { text: counted, type: int(0, sort.members.length), of: count },
+      { text: `(${counted} > 0)`, type: bool, of: (place) => count(place) > 0 },
+    ];
+  });
+  const scope: Scope = {
+    ...withKnown(scopeOf(hand, "code", owner), ...inboxes, ...heard),
+    inboxes: read,
+    returns: true,
+  };
+  const numbered = range(0, world.rounds ?? 0);
+  const each = dice.one([[undefined], numbered, [undefined, ...numbered]]);
   return dice.some(each, 85).map((index) => {
     const guard = dice.chance(25) ? truth(hand, scopeOf(hand, "code", owner), 1) : undefined;
-    const code = block(hand, scope, dice.between(1, 3), 1);
+    const sent = dice.chance(50) && sending(hand, scope);
+    const code = [...(sent ? [piece<Statement>(hand, sent)] : []), ...block(hand, scope, dice.between(1, 2), 1)];
     return piece<RoundHandler>(hand, {
       owner,
       index,

@@ -3,7 +3,7 @@ import { domain, value } from "./expressions.ts";
 import { send } from "./networks.ts";
 import type { Expr, Place, Value } from "./state.ts";
 import type { Made } from "./statements.ts";
-import { type Hand, memberOf, type Scope } from "./world.ts";
+import { everybody, type Hand, memberOf, type Scope } from "./world.ts";
 
 export function sending(hand: Hand, scope: Scope): Made | undefined {
   const { dice, world } = hand;
@@ -17,14 +17,15 @@ export function sending(hand: Hand, scope: Scope): Made | undefined {
   const message = dice.one(usable);
   const fields = Object.entries(message.fields).map(([name, type]) => [name, value(hand, scope, type, 1)] as const);
   if (fields.some(([, of]) => of === undefined)) return undefined;
-  const text = fields.length === 0 ? "" : ` { ${fields.map(([name, of]) => `${name}: ${of!.text}`).join(", ")} }`;
+  const given = dice.chance(50) ? fields : fields.toReversed();
+  const text = fields.length === 0 ? "" : ` { ${given.map(([name, of]) => `${name}: ${of!.text}`).join(", ")} }`;
   const content = (place: Place) => Object.fromEntries(fields.map(([name, of]) => [name, of!.of(place)]));
   const to = (line: string, receivers: (place: Place) => readonly string[]): Made => ({
     lines: () => [line],
     run: (place) => send(world, place, message, receivers(place), content(place)),
   });
-  const { members } = message.to.sort;
-  const receiver = (): Expr | undefined => value(hand, scope, memberOf(message.to), 0);
+  const [members, kind] = [everybody(message.to), dice.one(message.to)];
+  const receiver = (): Expr | undefined => value(hand, scope, memberOf(kind), 0);
   return dice.made<Made | undefined>(
     [
       [4, () => to(`broadcast ${message.name}${text}`, (place) => members.filter((member) => member !== place.self))],
@@ -39,13 +40,13 @@ export function sending(hand: Hand, scope: Scope): Made | undefined {
         3,
         () => {
           const some = domain(hand, scope, 1);
-          if (some.item.kind !== "member" || some.item.sort !== message.to.sort) return undefined;
+          if (some.item.kind !== "member" || some.item.sort !== kind.sort) return undefined;
           const all = (place: Place) => some.of(place) as readonly Value[] as readonly string[];
-          return to(`broadcast ${message.name}${text} to ${some.text}`, all);
+          return to(`${dice.one(["broadcast", "send"])} ${message.name}${text} to ${some.text}`, all);
         },
       ],
       [
-        sender?.every((kind) => kind === message.to) ? 8 : 0,
+        sender?.every((one) => message.to.includes(one)) ? 8 : 0,
         () => to(`reply ${message.name}${text}`, ({ names }) => [names["!sender"] as string]),
       ],
     ],

@@ -27,18 +27,25 @@ export interface Notes {
   orderShows: boolean;
   /** Of one that ends otherwise in some order, and has few enough items for the checker to see that: a model error. */
   orderIsWrong?: boolean;
-  /** Something asked whether such a loop could run: what it is told is not said anywhere. */
-  isUnclear?: boolean;
   /** How many more statements may run: nested loops with choices in them can take minutes for one state. */
   readonly budget?: { left: number };
 }
 
-/** The budget is used up. */
-export class TooMuchWork extends Error {}
+/** The budget is used up; or something asks whether a loop whose order shows could run, which no page answers. */
+export class Undecided extends Error {}
+
+export function ifDecided<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (problem) {
+    if (problem instanceof Undecided) return undefined;
+    throw problem;
+  }
+}
 
 function spending(run: Run, place: Place): readonly Place[] {
   const { budget } = place.notes;
-  if (budget && budget.left-- <= 0) throw new TooMuchWork();
+  if (budget && budget.left-- <= 0) throw new Undecided();
   return run(place);
 }
 

@@ -1,5 +1,6 @@
 /** Random code with what it does. Each statement can be switched off, which makes a model smaller. */
-import { domain, number, truth, value } from "./expressions.ts";
+import { calling } from "./definitions.ts";
+import { domain, number, stored, truth, value } from "./expressions.ts";
 import { loop, theOneInTheMiddle } from "./loops.ts";
 import { kindOf, people, read } from "./reads.ts";
 import { sending } from "./sending.ts";
@@ -61,11 +62,11 @@ function statement(hand: Hand, scope: Scope, depth: number): Made | undefined {
       [scope.self ? 8 : 0, () => sending(hand, scope)],
       [deep * 4, () => branching(hand, scope, depth)],
       [deep * 4, () => loop(hand, scope, depth)],
-      [scope.inboxes ? 0 : deep * 4, () => theOneInTheMiddle(hand, scope)],
+      [inRound || hand.isRoomy ? 0 : deep * 4, () => theOneInTheMiddle(hand, scope)],
       [deep * 2, () => matching(hand, scope, depth)],
-      [3, () => picking(hand, scope)],
+      [3, () => picking(hand, scope, depth)],
       [2, () => naming(hand, scope)],
-      [inRound ? 0 : deep * 10, () => calling(hand, scope)],
+      [inRound ? 0 : 2 + deep * 8, () => calling(hand, scope)],
       [
         dice.chance(30) ? 1 : 0,
         () =>
@@ -76,9 +77,9 @@ function statement(hand: Hand, scope: Scope, depth: number): Made | undefined {
       ],
       [1, () => plain(`require ${condition.text}`, (place) => (condition.of(place) ? [place] : []))],
       [scope.self && !inRound ? 9 : 0, () => timing(hand, scope)],
-      [scope.steps && deep ? 2 : 0, () => moving(hand, scope, condition)],
+      [scope.steps ? 3 : 0, () => moving(hand, scope, condition)],
       [
-        scope.returns ? 2 * deep : 0,
+        scope.returns ? 2 : 0,
         () => ({
           lines: () => braced(`if ${condition.text}`, ["return"]),
           run: onward((place) => (condition.of(place) ? { ...place, flow: "return" } : place)),
@@ -108,7 +109,10 @@ function targets(hand: Hand, scope: Scope): readonly Target[] {
     write: (place, to) => storing(place, name(place), to),
   });
   const inRound = scope.inboxes !== undefined;
-  const own = (scope.self?.fields ?? []).map(({ name, type }) => at(name, type, ({ self }) => `${self}.${name}`));
+  const own = (scope.self?.fields ?? []).map(({ name, type, storage }) => ({
+    ...at(name, type, ({ self }) => `${self}.${name}`),
+    isGhost: storage === "ghost",
+  }));
   const state = world.state.map(({ name, type, storage }) => ({
     ...at(name, type, () => name),
     isGhost: storage === "ghost",
@@ -120,7 +124,7 @@ function targets(hand: Hand, scope: Scope): readonly Target[] {
         .fields.filter(({ storage }) => storage === "shared")
         .map(({ name, type }) => at(`${one.text}.${name}`, type, (place) => `${one.of(place)}.${name}`)),
     );
-  const all = [...own, ...own, ...(inRound && hand.dice.chance(85) ? [] : [...state, ...others])];
+  const all: readonly Target[] = [...own, ...own, ...(inRound && hand.dice.chance(85) ? [] : [...state, ...others])];
   return all.flatMap((target) => [target, ...(target.isGhost ? [] : partsOf(hand, scope, target))]);
 }
 
@@ -171,7 +175,8 @@ function change(hand: Hand, scope: Scope, depth: number): Made | undefined {
       run: onward((place) => (list(place).length < most ? inserted(place) : place)),
     };
   }
-  const to = value(hand, scope, type, depth);
+  // A ghost may be computed from everything.
+  const to = value(hand, target.isGhost ? { ...scope, mode: "step" } : scope, type, depth);
   return (
     to &&
     plain(
@@ -183,7 +188,7 @@ function change(hand: Hand, scope: Scope, depth: number): Made | undefined {
 
 /** One more or less, mostly where there is room. */
 function counting(
-  { dice }: Hand,
+  { dice, isRoomy }: Hand,
   { text, read: now, write: put }: Target,
   { low, high }: Extract<Type, { kind: "int" }>,
 ): Made {
@@ -194,7 +199,7 @@ function counting(
     return low <= next && next <= high;
   };
   const changed = (place: Place) => put(place, (now(place) as number) + by);
-  if (dice.chance(3))
+  if (dice.chance(isRoomy ? 25 : 3))
     return plain(
       line,
       onward((place) => (fits(place) ? changed(place) : { ...place, flow: "failed" })),
@@ -263,24 +268,27 @@ function matchingCases(
   };
 }
 
-function picking(hand: Hand, scope: Scope): Made {
-  const from = domain(hand, scope, 0);
-  const name = hand.fresh("x");
-  const inside = withKnown(scope, local(name, from.item));
-  const where = hand.dice.chance(40) ? truth(hand, inside, 1) : undefined;
-  return {
-    lines: () => [`pick ${name} in ${from.text}${where ? ` where ${where.text}` : ""}`],
-    run: (place) =>
-      (from.of(place) as readonly Value[])
-        .map((item) => named(place, name, item))
-        .filter((way) => !where || where.of(way)),
-    scope: inside,
-  };
+/** One name or two, the second of a set that may depend on the first. */
+function picking(hand: Hand, scope: Scope, depth: number): Made {
+  const { dice } = hand;
+  let inside = scope;
+  const binders = Array.from({ length: dice.one([1, 1, 1, 2]) }, (_none, at) => {
+    const [name, from] = [hand.fresh("x"), domain(hand, inside, at)];
+    inside = withKnown(inside, local(name, from.item));
+    const run: Run = (place) => (from.of(place) as readonly Value[]).map((item) => named(place, name, item));
+    return { text: `${name} in ${from.text}`, run };
+  });
+  const where = dice.chance(40) ? truth(hand, inside, 1) : undefined;
+  const head = `pick ${binders.map(({ text }) => text).join(", ")}${where ? ` where ${where.text}` : ""}`;
+  const choose: Run = (place) => inOrder(binders.map(({ run }) => run))(place).filter((way) => !where || where.of(way));
+  if (depth <= 0 || dice.chance(60)) return { ...plain(head, choose), scope: inside };
+  const code = block(hand, inside, dice.between(1, 2), depth - 1);
+  return { lines: () => braced(head, textOf(code)), run: inOrder([choose, doing(code)]) };
 }
 
 function naming(hand: Hand, scope: Scope): Made {
   const name = hand.fresh("x");
-  const of: Known | undefined = read(hand, scope, ({ kind }) => kind !== "int");
+  const of: Known | undefined = read(hand, scope, () => hand.dice.chance(60));
   const given = of ?? { ...number(hand, scope, 1), type: int(-99, 99) };
   return {
     ...plain(
@@ -307,25 +315,19 @@ export function restoring(hand: Hand, scope: Scope, known: Known): readonly Stat
   );
 }
 
-function calling(hand: Hand, scope: Scope): Made | undefined {
-  const procedure = hand.world.procedures.find(({ owner }) => owner === scope.self);
-  const variable = hand.dice.chance(60) ? read(hand, scope, (type) => type === procedure?.type) : undefined;
-  const given = variable ?? (procedure && value(hand, scope, procedure.type, 0));
-  return (
-    given && procedure && plain(`${procedure.name}(${given.text})`, (place) => procedure.run(place, given.of(place)))
-  );
-}
-
-export function timing(hand: Hand, { self }: Scope): Made | undefined {
+export function timing(hand: Hand, scope: Scope): Made | undefined {
   const { dice } = hand;
+  const { self } = scope;
   if (!self || self.timers.length === 0) return undefined;
   const { name, most } = dice.one(self.timers);
   const start = (at: Value): Run => onward((place) => storing(place, `${place.self}.${name}`, at));
-  const ticks = dice.between(0, most);
+  const ticks = stored(hand, scope, 0, dice.chance(10) ? most + 1 : most, 0);
   return dice.one([
     plain(`stop ${name}`, start(null)),
     plain(`start ${name}`, start(most)),
-    plain(`start ${name} at ${ticks}`, start(ticks)),
+    plain(`start ${name} at ${ticks.text}`, (place) =>
+      (ticks.of(place) as number) > most ? [{ ...place, flow: "failed" }] : start(ticks.of(place))(place),
+    ),
   ]);
 }
 

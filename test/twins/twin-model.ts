@@ -2,13 +2,13 @@
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { type Abstraction, refined, satisfied } from "./abstractions.ts";
 import type { Label, StepKind } from "./actions.ts";
-import { allFair, type Claim, declareFairness, type Found, progressClaims, someClaims } from "./claims.ts";
+import { type Claim, type Found, progressClaims, someClaims } from "./claims.ts";
 import { explore, type Graph, type Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
-import type { Fair } from "./fairness.ts";
+import { allFair, declareFairness, type Fair } from "./fairness.ts";
 import { makeTwin, type Twin } from "./model.ts";
-import { type Expr, type Notes, placeIn, type State, TooMuchWork } from "./state.ts";
-import { hasFault, piece, type Switch, scopeOf } from "./world.ts";
+import { type Expr, ifDecided, type Notes, placeIn, type State } from "./state.ts";
+import { abbreviationsOf, hasFault, piece, type Switch, scopeOf } from "./world.ts";
 
 interface Formula extends Expr, Switch {}
 
@@ -21,11 +21,11 @@ export interface TwinModel {
   readonly abstractions: readonly Abstraction[];
 }
 
-function makeModel(dice: Dice): TwinModel {
+export function makeModel(dice: Dice, isRoomy = false): TwinModel {
   if (dice.chance(60)) dice.swarm();
-  const twin = makeTwin(dice);
+  const twin = makeTwin(dice, isRoomy);
   const { hand } = twin;
-  const isAboutBehaviours = dice.chance(50);
+  const isAboutBehaviours = !isRoomy && dice.chance(50);
   const formula = () => {
     const parts = [truth(hand, scopeOf(hand, "formula"), 1), truth(hand, scopeOf(hand, "formula"), 1)];
     return piece<Formula>(hand, {
@@ -36,11 +36,15 @@ function makeModel(dice: Dice): TwinModel {
   const formulas = (percent: number) => Array.from({ length: dice.chance(percent) ? dice.between(1, 2) : 0 }, formula);
   return {
     twin,
-    claims: [...someClaims(hand, isAboutBehaviours), ...(isAboutBehaviours ? progressClaims(hand, twin) : [])],
-    fair: isAboutBehaviours || dice.chance(15) ? declareFairness(hand, twin) : [],
+    claims: [
+      ...someClaims(hand, isAboutBehaviours),
+      ...(isAboutBehaviours ? progressClaims(hand, twin) : []),
+      ...(isRoomy ? someClaims(hand, false) : []),
+    ],
+    fair: isAboutBehaviours || isRoomy || dice.chance(15) ? declareFairness(hand, twin.acts) : [],
     // What nobody owes is no way on: without an excuse, that shows as a deadlock.
     terminal: formulas(hasFault(hand.world, "byzantine") ? 10 : 40),
-    abstractions: [...(dice.chance(12) ? [satisfied(hand)] : []), ...(dice.chance(12) ? [refined(hand)] : [])],
+    abstractions: dice.some([satisfied, refined], isRoomy ? 30 : 12).map((make) => make(hand)),
     constraints: formulas(isAboutBehaviours ? 20 : 10),
   };
 }
@@ -52,6 +56,7 @@ export function textOf({ twin, claims, fair, terminal, constraints, abstractions
   return `${[
     "model Twin",
     ...twin.lines(),
+    ...abbreviationsOf(twin.hand.world),
     ...fair.flatMap(({ on, text }) => (on ? [text] : [])),
     ...terminal.flatMap(({ on, text }) => (on ? [`terminal when ${text}`] : [])),
     ...constraints.flatMap(({ on, text }) => (on ? [`constraint ${text}`] : [])),
@@ -68,21 +73,15 @@ export interface Expected {
   readonly fails: boolean;
   readonly deadlocks: boolean;
   readonly standsStill: boolean;
-  /** By name; nothing where it would take too long to find out. */
+  /** By name; anything where it would take too long to find out. */
   readonly properties: ReadonlyMap<string, readonly Found[]>;
   /** Of violated invariants: the depth of the first state that they are false of. */
   readonly shortest: ReadonlyMap<string, number>;
 }
 
 /** Undefined when there are too many states, or they take too long. */
-export function expected(model: TwinModel, mostStates: number): Expected | undefined {
-  try {
-    return byDefinition(model, mostStates);
-  } catch (problem) {
-    if (problem instanceof TooMuchWork) return undefined;
-    throw problem;
-  }
-}
+export const expected = (model: TwinModel, mostStates: number): Expected | undefined =>
+  ifDecided(() => byDefinition(model, mostStates));
 
 function byDefinition(model: TwinModel, mostStates: number): Expected | undefined {
   const { twin, claims, fair, terminal, constraints, abstractions } = model;
@@ -90,13 +89,12 @@ function byDefinition(model: TwinModel, mostStates: number): Expected | undefine
   const truths = (formulas: readonly Formula[], state: State) =>
     formulas.filter(({ on }) => on).map(({ of }) => of(placeIn(state, notes)));
   const graph = explore(twin, (state) => truths(constraints, state).every(Boolean), mostStates);
-  if (!graph || graph.notes.isUnclear || notes.isUnclear) return undefined;
+  if (!graph) return undefined;
   // Outside the constraints nobody is told that an order shows, and what is enabled there is as unclear.
   for (const { state, isInside } of graph.nodes) if (!isInside) twin.steps(state, notes);
   if (notes.orderShows) return undefined;
   const inside = graph.nodes.filter(({ isInside }) => isInside);
-  const ends = new Set(fair.flatMap(({ on, ends: one }) => (on && one ? [one] : [])));
-  const isOwed = ({ kind, forged }: Label) => (living.has(kind) && !forged) || ends.has(kind as "restart" | "heal");
+  const isOwed = owedIn(model);
   const fails = inside.some(({ failures }) => failures.length > 0);
   const judged = {
     graph,
@@ -105,8 +103,8 @@ function byDefinition(model: TwinModel, mostStates: number): Expected | undefine
   };
   const abstract = abstractions.flatMap(({ on, claims: own }) => own.map((one) => ({ ...one, on, isTemporal: false })));
   const known = [...claims, ...abstract].flatMap(({ on, name, isTemporal, judge }) => {
-    const found = on && !(fails && isTemporal) ? judge(judged) : undefined;
-    return found ? [[name, found] as const] : [];
+    if (!on || (fails && isTemporal)) return [];
+    return [[name, judge(judged) ?? (["holds", "violated", "unknown"] as const)] as const];
   });
   return {
     graph,
@@ -127,6 +125,11 @@ function byDefinition(model: TwinModel, mostStates: number): Expected | undefine
 
 /** Whose steps keep a state from being the end. */
 const living: ReadonlySet<StepKind> = new Set(["action", "step", "handler", "round", "resume", "tick"] as const);
+
+export const owedIn =
+  ({ fair }: TwinModel) =>
+  ({ kind, forged }: Label): boolean =>
+    (living.has(kind) && !forged) || fair.some(({ on, ends }) => on && ends === kind);
 
 const labelsOf = ({ edges, cuts, failures }: Node): readonly Label[] => [
   ...edges.map(({ label }) => label),

@@ -1,4 +1,4 @@
-/** What a twin has declared so far, and what a piece of its text can mention. Every name is fresh: nothing is ever shadowed. */
+/** What a twin has declared so far, and what a piece of its text can mention. Nothing is ever shadowed. */
 import type { Dice } from "../soundness/dice.ts";
 import type { Expr, Place, Value } from "./state.ts";
 import type { Sort, Type } from "./types.ts";
@@ -23,7 +23,7 @@ export interface Message {
   readonly name: string;
   readonly fields: { readonly [name: string]: Type };
   readonly from: readonly Kind[];
-  readonly to: Kind;
+  readonly to: readonly Kind[];
   /** Its place among the networks. */
   readonly network: number;
 }
@@ -44,7 +44,9 @@ export interface Fault {
   readonly atOnce: number | undefined;
   readonly total: number | undefined;
   readonly restarts: boolean;
-  /** The configuration says how often it happens, and not the declaration. */
+  /** The only byzantine process. */
+  readonly who: string | undefined;
+  /** The configuration gives its budgets, and the declaration others. */
   readonly isSet: boolean;
 }
 
@@ -59,15 +61,16 @@ export interface Define {
   readonly owner: Kind | undefined;
   readonly parameters: readonly Type[];
   readonly result: Type;
-  readonly of: (place: Place, given: readonly Expr[]) => ReturnType<Expr["of"]>;
+  /** It says `old`. */
+  readonly isPast: boolean;
+  readonly of: (place: Place, given: readonly Value[]) => Value;
 }
 
 export interface Procedure {
   readonly name: string;
-  readonly owner: Kind;
-  /** Of its parameter. */
-  readonly type: Type;
-  readonly run: (place: Place, given: Value) => readonly Place[];
+  readonly owner: Kind | undefined;
+  readonly parameters: readonly Type[];
+  readonly run: (place: Place, given: readonly Value[]) => readonly Place[];
 }
 
 /** Whoever can be asked whether an action could be taken. */
@@ -90,6 +93,8 @@ export interface World {
   readonly procedures: Procedure[];
   readonly actions: Askable[];
   readonly constants: Known[];
+  /** Defines that are parts of formulas about behaviours. */
+  readonly abbreviations: { readonly owner: Kind | undefined; readonly text: string }[];
   /** The number of the last round. */
   rounds: number | undefined;
   /** A counter that only makes more states. */
@@ -110,9 +115,12 @@ export interface Hand {
   readonly dice: Dice;
   readonly world: World;
   readonly switches: Switch[];
-  readonly fresh: (prefix: string) => string;
+  /** A new name. With an `owner` it is new only there: other owners give the same name to other things. */
+  readonly fresh: (prefix: string, owner?: string) => string;
+  /** Nobody will visit all states, so there may be any number. */
+  readonly isRoomy: boolean;
   /** Where conditions are not made of expressions. */
-  readonly condition?: () => Expr;
+  readonly condition?: (scope: Scope) => Expr;
 }
 
 export interface Scope {
@@ -129,8 +137,13 @@ export interface Scope {
   readonly steps?: { readonly task: string; readonly names: readonly string[] };
 }
 
-export function newHand(dice: Dice): Hand {
-  let last = 0;
+export function newHand(dice: Dice, isRoomy = false): Hand {
+  const counts = new Map<string, number>();
+  const fresh: Hand["fresh"] = (prefix, owner) => {
+    const key = owner ? `${owner} ${prefix}` : "";
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    return `${prefix}${owner ? "0" : ""}${counts.get(key)}`;
+  };
   const world: World = {
     kinds: [],
     sorts: [],
@@ -143,12 +156,13 @@ export function newHand(dice: Dice): Hand {
     procedures: [],
     actions: [],
     constants: [],
+    abbreviations: [],
     rounds: undefined,
     wide: undefined,
     isAmbiguous: false,
     enabled: () => false,
   };
-  return { dice, world, switches: [], fresh: (prefix) => `${prefix}${++last}` };
+  return { dice, world, switches: [], fresh, isRoomy };
 }
 
 export const withKnown = (scope: Scope, ...known: readonly Known[]): Scope => ({
@@ -173,6 +187,11 @@ export const scopeOf = (hand: Hand, mode: Scope["mode"], self?: Kind): Scope => 
 });
 
 export const memberOf = ({ sort }: Kind): Type => ({ kind: "member", sort });
+
+export const everybody = (of: readonly Kind[]): readonly string[] => of.flatMap(({ sort }) => sort.members);
+
+export const abbreviationsOf = ({ abbreviations }: World, kind?: Kind): readonly string[] =>
+  abbreviations.filter(({ owner }) => owner === kind).map(({ text }) => text);
 
 /** A switch that the shrinker knows about. */
 export function piece<T extends Switch>(hand: Hand, of: Omit<T, "on">): T {

@@ -1,0 +1,182 @@
+/** What the language does with containers, whatever their items are: expressions and statements, each with what it comes to. */
+import { arranged, compared, placeOf, type Tree, type Trees } from "./shapes.ts";
+
+/** A `map` has the keys 1 and 2, a `record` the items a and b, and a `tagged` is `Two(item, item) | Nothing | Just(item)`. */
+interface Values {
+  readonly item: Tree;
+  readonly int: number;
+  readonly bool: number;
+  readonly Set: Trees;
+  readonly Seq: Trees;
+  readonly Bag: Trees;
+  readonly option: Trees;
+  readonly map: Trees;
+  readonly record: Trees;
+  readonly tagged: Trees;
+}
+export type Sort = keyof Values;
+
+export interface Rule {
+  readonly gives: Sort;
+  readonly takes: readonly Sort[];
+  /** $1, $2, … are the operands; @ is a name that nothing else has. */
+  readonly text: string;
+  /** Undefined: a model error. */
+  readonly value: (...operands: Tree[]) => Tree | boolean | undefined;
+}
+
+const rule = <const Takes extends readonly Sort[]>(
+  gives: Sort,
+  text: string,
+  takes: Takes,
+  value: (...operands: { [At in keyof Takes]: Values[Takes[At]] }) => Tree | boolean | undefined,
+): Rule => ({ gives, takes, text, value: value as unknown as Rule["value"] });
+
+const kinds = ["Set", "Seq", "Bag"] as const;
+const sorts: readonly Sort[] = [...kinds, "item", "option", "map", "record", "tagged"];
+const isSame = (a: Tree, b: Tree) => compared(a, b) === 0;
+const others = (items: Trees, item: Tree) => items.filter((other) => !isSame(item, other));
+const without = (items: Trees, item: Tree) => items.filter((_item, at) => at !== placeOf(items, item));
+const less = (a: Trees, b: Trees) => b.reduce<Trees>(without, a);
+const inTurn = (kind: Sort, items: Trees) => (kind === "Set" ? items.toReversed() : items);
+const changed = (items: Trees, at: number, item: Tree) =>
+  at >= 1 && at <= items.length ? items.with(at - 1, item) : undefined;
+
+export const expressions: readonly Rule[] = [
+  ...sorts.flatMap((sort) => [
+    rule(sort, "if $1 then $2 else $3", ["bool", sort, sort], (is, a, b) => (is ? a : b)),
+    rule("bool", "$1 = $2", [sort, sort], isSame),
+  ]),
+  ...kinds.flatMap((kind) => [
+    rule("int", "len($1)", [kind], (a) => a.length),
+    rule("bool", "$1 in $2", ["item", kind], (a, b) => placeOf(b, a) >= 0),
+    rule("bool", "forall @ in $1: @ notin $2", [kind, "Set"], (a, b) => a.every((item) => placeOf(b, item) < 0)),
+    rule("bool", "exists @, @b in $1: @ != @b", [kind], (a) => arranged.Set(a).length > 1),
+    rule("int", "count(@ in $1 where @ != $2)", [kind, "item"], (a, b) => others(a, b).length),
+    rule("int", "sum($3 for @ in $1, @b in $2)", [kind, "Seq", "int"], (a, b, c) => a.length * b.length * c),
+    rule("Set", "{ @ for @ in $1 where @ != $2 }", [kind, "item"], (a, b) => arranged.Set(others(a, b))),
+    rule("item", "choose @ in $1 where @ != $2", [kind, "item"], (a, b) => others(inTurn(kind, a), b)[0]),
+    rule("Seq", "[@ for @ in $1 where @ != $2]", [kind, "item"], (a, b) => others(inTurn(kind, a), b)),
+  ]),
+  ...(["Set", "Bag"] as const).flatMap((kind) => [
+    rule(kind, "$1 union $2", [kind, kind], (a, b) => arranged[kind]([...a, ...b])),
+    rule(kind, "$1 union {$2, $3}", [kind, "item", "item"], (a, b, c) => arranged[kind]([...a, b, c])),
+    rule(kind, "$1 minus $2", [kind, kind], less),
+    rule(kind, "$1 intersect $2", [kind, kind], (a, b) => less(a, less(a, b))),
+    rule("bool", "$1 subset $2", [kind, kind], (a, b) => less(a, b).length === 0),
+  ]),
+  rule("Set", "{$1, $2}", ["item", "item"], (a, b) => arranged.Set([a, b])),
+  rule("Set", "toSet($1)", ["Seq"], arranged.Set),
+  rule("Set", "toSet($1)", ["Bag"], arranged.Set),
+  rule("Set", "{ @b for @ in [$1, $2], @b in @ }", ["Seq", "Seq"], (a, b) => arranged.Set([...a, ...b])),
+  rule("int", "count(@ in subsets($1) where $2 in @)", ["Set", "item"], (a, b) =>
+    placeOf(a, b) < 0 ? 0 : 2 ** (a.length - 1),
+  ),
+  rule("bool", "$1 in subsets($2)", ["Set", "Set"], (a, b) => less(a, b).length === 0),
+  rule("bool", "isQuorum($1 minus $2, $1)", ["Set", "Set"], (a, b) => 2 * less(a, b).length > a.length),
+  rule("int", "$1[$2]", ["Bag", "item"], (a, b) => a.length - others(a, b).length),
+  rule("Seq", "[$1, $2]", ["item", "item"], (a, b) => [a, b]),
+  rule("Seq", "$1[$2..$3]", ["Seq", "int", "int"], (a, b, c) => a.filter((_item, at) => b <= at + 1 && at + 1 <= c)),
+  rule("Seq", "$1 + $2", ["Seq", "Seq"], (a, b) => [...a, ...b]),
+  rule("int", "indexOf($1, $2)", ["Seq", "item"], (a, b) => placeOf(a, b) + 1 || undefined),
+  rule("map", "{ [2]: $1, [1]: $2 }", ["item", "item"], (a, b) => [b, a]),
+  rule("item", "$1.x", ["tagged"], (a) => a[2]),
+  rule(
+    "item",
+    "match (if $1 then Some($2) else None) { Some(Two(@, _)): @, Some(Just(@)): @, _: $3 }",
+    ["bool", "tagged", "item"],
+    (a, b, c) => (a ? b[1] : undefined) ?? c,
+  ),
+  rule("Seq", "tail($1)", ["Seq"], (a) => (a.length > 0 ? a.slice(1) : undefined)),
+  rule("item", "$1[$2]", ["Seq", "int"], (a, b) => a[b - 1]),
+  rule("item", "head($1)", ["Seq"], (a) => a[0]),
+  rule("item", "last($1)", ["Seq"], (a) => a.at(-1)),
+  rule("item", "($1, $2).1", ["Seq", "item"], (_a, b) => b),
+  rule("item", "second($1, second($1, $2))", ["item", "item"], (_a, b) => b),
+  rule("bool", "laboured($1) = laboured($2)", ["item", "item"], isSame),
+  rule("option", "if $1 then None else Some($2)", ["bool", "item"], (a, b) => (a ? [0] : [1, b])),
+  rule("item", "$1.value", ["option"], (a) => a[1]),
+  rule("item", "match $1 { None: $2, Some(@): @ }", ["option", "item"], (a, b) => a[1] ?? b),
+  // Logic goes no further than it has to, and no less far.
+  rule("bool", "$1 is Some and $1.value = $2", ["option", "item"], (a, b) => isSame(a, [1, b])),
+  rule(
+    "bool",
+    "$1 => head($2) = $3",
+    ["bool", "Seq", "item"],
+    (a, b, c) => !a || (b.length > 0 ? isSame(b[0]!, c) : undefined),
+  ),
+  rule("bool", "$1.value = $2 or True", ["option", "item"], (a) => (a[0] ? true : undefined)),
+  rule("map", "{ @: $1[@] for @ in 1..2 }", ["Seq"], (a) => (a.length < 2 ? undefined : a.slice(0, 2))),
+  rule("map", "{ 3 - @: $1[@] for @ in 1..2 where @ != $2 }", ["map", "int"], (a, b) =>
+    b === 1 || b === 2 ? undefined : a.toReversed(),
+  ),
+  rule("map", "{ @: @b for @ in 1..2, @b in $1 }", ["Seq"], (a) =>
+    arranged.Set(a).length === 1 ? [a[0]!, a[0]!] : undefined,
+  ),
+  rule("item", "$1[$2]", ["map", "int"], (a, b) => a[b - 1]),
+  rule("record", "{ b: $1, a: $2 }", ["item", "item"], (a, b) => [b, a]),
+  rule("item", "$1.b", ["record"], (a) => a[1]),
+  rule("tagged", "Two($1, $2)", ["item", "item"], (a, b) => [0, a, b]),
+  rule("bool", "$1 is Nothing", ["tagged"], (a) => a[0] === 1),
+  rule("item", "match $1 { Just(@): @, Two(_, @): @, _: $2 }", ["tagged", "item"], (a, b) =>
+    a[0] === 1 ? b : a.at(-1),
+  ),
+];
+
+/** $1 is a variable, and the value is what it holds in the end. The other operands are read before it changes. */
+export const statements: readonly Rule[] = [
+  ...sorts.flatMap((sort) => [
+    rule(sort, "let @ = $2; $1 := spare$1; $1 := @", [sort, sort], (_a, b) => b),
+    rule(sort, "put$1($2)", [sort, sort], (_a, b) => b),
+    rule(sort, "$1 := spare$1; $1 := old($2)", [sort, sort], (_a, b) => b),
+  ]),
+  ...(["Set", "Bag"] as const).flatMap((kind) => [
+    rule(kind, "insert $2 into $1", [kind, "item"], (a, b) => arranged[kind]([...a, b])),
+    rule(kind, "remove $2 from $1", [kind, "item"], without),
+    rule(kind, "for @ in $2 { remove @ from $1 }", [kind, kind], less),
+    rule(kind, "for @ in $2 where @ notin $1 { insert @ into $1 }", [kind, "Seq"], (a, b) =>
+      arranged[kind]([...a, ...b.filter((item) => placeOf(a, item) < 0)]),
+    ),
+  ]),
+  ...kinds.flatMap((kind) => [
+    rule("Seq", "for @ in $2 { append @ to $1 }", ["Seq", kind], (a, b) => [...a, ...inTurn(kind, b)]),
+    rule(
+      "item",
+      "for @ in $2 { if @ != $1 { $1 := @; return } }",
+      ["item", kind],
+      (a, b) => others(inTurn(kind, b), a)[0] ?? a,
+    ),
+    rule(
+      "int",
+      "for @ in $2, @b in 1..2 where @b > $1 { $1 += 1 }",
+      ["int", kind],
+      (a, b) => a + b.length * [1, 2].filter((one) => one > a).length,
+    ),
+  ]),
+  ...(["Seq", "map"] as const).flatMap((sort) => [
+    rule(sort, "$1[$2] := $3", [sort, "int", "item"], changed),
+    rule(sort, "$1 := $1 with { [$2]: $3 }", [sort, "int", "item"], changed),
+    rule(sort, "$1 := $1 with { [1]: $1[2], [2]: $1[1] }", [sort], (a) =>
+      a.length < 2 ? undefined : [a[1]!, a[0]!, ...a.slice(2)],
+    ),
+  ]),
+  rule("Seq", "append $2 to $1", ["Seq", "item"], (a, b) => [...a, b]),
+  rule("Seq", "let @ = head($1); $1 := tail($1); append @ to $1", ["Seq"], (a) =>
+    a.length > 0 ? [...a.slice(1), a[0]!] : undefined,
+  ),
+  rule("record", "$1.b := $2", ["record", "item"], (a, b) => a.with(1, b)),
+  rule("record", "$1 := { a: $1.b, b: $1.a }", ["record"], (a) => a.toReversed()),
+  rule("record", "$1 := $1 with { a: $2, b: $1.a }", ["record", "item"], (a, b) => [b, a[0]!]),
+  rule(
+    "tagged",
+    "match $1 { Two(@, @b) { $1 := Nothing; $1 := Two(@b, @) } Just(_) { $1 := Nothing } Nothing { $1 := Just($2) } }",
+    ["tagged", "item"],
+    (a, b) => [[0, a[2]!, a[1]!], [2, b], [1]][a[0] as number],
+  ),
+  rule(
+    "int",
+    "if $2 { $1 -= $4 } else if $3 { $1 += $4 } else { $1 := 0 }",
+    ["int", "bool", "bool", "int"],
+    (a, b, c, d) => (b ? a - d : c ? a + d : 0),
+  ),
+];

@@ -1,0 +1,93 @@
+/** Where a twin starts, and what starts anew after a crash. An initial value may read what has one before it. */
+import { truth, value } from "./expressions.ts";
+import { hiddenStarts } from "./faults.ts";
+import { having, named, type Place, placeIn, type State, same, type Value } from "./state.ts";
+import { valuesOf, write } from "./types.ts";
+import { type Field, type Hand, type Kind, local, scopeOf, type World, withKnown } from "./world.ts";
+
+/** How a field starts: with one of these values. */
+interface Start {
+  readonly owner: Kind | undefined;
+  readonly text: string;
+  readonly values: (place: Place) => readonly Value[];
+}
+
+/** In the order in which they are computed. */
+export type Starts = ReadonlyMap<Field, Start>;
+
+const ranks = { state: 0, durable: 1, shared: 1, volatile: 2, ghost: 3 };
+
+export function declareStarts(hand: Hand): Starts {
+  const { dice, world, fresh } = hand;
+  const starts = new Map<Field, Start>();
+  const earlier = (fields: readonly Field[]) =>
+    fields.filter((field) => starts.has(field) && field.storage !== "ghost");
+  const all = [undefined, ...world.kinds].flatMap((owner) =>
+    (owner?.fields ?? world.state).map((field) => ({ owner, field })),
+  );
+  let mostWays = hand.isRoomy ? 16 : 8;
+  for (const { owner, field } of all.toSorted((a, b) => ranks[a.field.storage] - ranks[b.field.storage])) {
+    const kinds = world.kinds.map((kind) => ({ ...kind, fields: [], timers: [], tasks: [] }));
+    const blind: Hand = { ...hand, world: { ...world, kinds, state: earlier(world.state), messages: [] } };
+    const scope = scopeOf(hand, "formula", owner && { ...owner, fields: earlier(owner.fields) });
+    const { type } = field;
+    const one = value(blind, scope, type, 1);
+    const [name, values] = [fresh("x"), valuesOf(type)];
+    const ways = values.length ** (owner?.sort.members.length ?? 1);
+    const hasName = type.kind === "bool" || type.kind === "int" || type.kind === "cases";
+    if (one && !(hasName && ways <= mostWays && dice.chance(25))) {
+      starts.set(field, { owner, text: `= ${one.text}`, values: (place) => [one.of(place)] });
+      continue;
+    }
+    mostWays /= ways;
+    const where = truth(blind, withKnown(scope, local(name, type)), 0);
+    starts.set(
+      field,
+      one && dice.chance(40)
+        ? {
+            owner,
+            text: `in { ${name} for ${name} in ${write(type)} where ${name} = ${one.text} or ${where.text} }`,
+            values: (place) => values.filter((item) => same(item, one.of(place)) || where.of(named(place, name, item))),
+          }
+        : { owner, text: `in ${write(type)}`, values: () => values },
+    );
+  }
+  return starts;
+}
+
+const started = (states: readonly State[], { name }: Field, { values }: Start, self?: string): readonly State[] =>
+  states.flatMap((state) =>
+    values(placeIn(state, { orderShows: false }, self)).map((one) =>
+      having(state, self ? `${self}.${name}` : name, one),
+    ),
+  );
+
+export function allStarts(world: World, starts: Starts): readonly State[] {
+  const timers = world.kinds.flatMap((kind) =>
+    kind.sort.members.flatMap((member) => kind.timers.map(({ name }) => [`${member}.${name}`, null])),
+  );
+  let states: readonly State[] = hiddenStarts(world).map((hidden) => ({
+    at: {
+      ...hidden,
+      ...Object.fromEntries(timers),
+      ...(world.wide && { [world.wide.name]: 0 }),
+      ...(world.rounds !== undefined && { round: 0, "!over": false }),
+    },
+    networks: world.networks.map(() => []),
+  }));
+  for (const [field, start] of starts)
+    for (const self of start.owner?.sort.members ?? [undefined]) states = started(states, field, start, self);
+  return states;
+}
+
+/** Volatile fields start anew, each in all its ways; timers stop, and tasks stand at their first step. */
+export function restored(world: World, starts: Starts, state: State, member: string): readonly State[] {
+  const kind = world.kinds.find(({ sort }) => sort.members.includes(member))!;
+  const still = kind.timers
+    .filter(({ storage }) => storage === "volatile")
+    .reduce((at, { name }) => having(at, `${member}.${name}`, null), state);
+  const fresh = kind.tasks.reduce((at, { name, steps }) => having(at, `${member}!${name}`, steps[0]!), still);
+  return kind.fields
+    .filter(({ storage }) => storage === "volatile")
+    .reduce<readonly State[]>((states, field) => started(states, field, starts.get(field)!, member), [fresh]);
+}
