@@ -1,3 +1,4 @@
 /** Whether what a system did is a behaviour of a model, or of an object: traces, histories, code. */
 export * from "./histories/index.ts";
+export * from "./objects/index.ts";
 export * from "./traces/index.ts";

@@ -6,6 +6,7 @@ export { valuesInAnyState } from "./any-state.ts";
 export { createMachine } from "./create-machine.ts";
 export type { Observer } from "./expressions/observer.ts";
 export type * from "./machine.ts";
+export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";
 export type { Changes } from "./states/changes.ts";
 export type * from "./states/steps.ts";

@@ -1,6 +1,14 @@
 /** What the clients of a run have seen, held against the object that the protocol says it is. */
-import { checkHistory, type HistoryResult, historyOfLines, type ObjectName, type Operation } from "../conform/index.ts";
+
+import {
+  checkHistory,
+  type HistoryResult,
+  historyOfLines,
+  type Operation,
+  type Specification,
+} from "../conform/index.ts";
 import type { OperationLine } from "../log/index.ts";
+import { assert } from "../source/index.ts";
 
 /** An operation that began or ended, and which occurrence that was. */
 export interface TimedOperation {
@@ -21,8 +29,13 @@ export interface HistoryFault {
   readonly about: readonly number[];
 }
 
-export function faultOfHistory(object: ObjectName, operations: readonly TimedOperation[]): HistoryFault | undefined {
+export function faultOfHistory(
+  specification: Specification,
+  operations: readonly TimedOperation[],
+): HistoryFault | undefined {
   const history = historyOfLines(operations.map(({ line }) => line));
+  const object = specification.objectFor(history.operations);
+  assert(typeof object !== "string", "an object of the package can begin");
   const result = checkHistory(history.operations, { object, maxConfigurations: mostConfigurations });
   const faultOf = ({ firstLine, lastLine = firstLine }: Operation, why: string): HistoryFault => {
     const [begin, end] = [operations[firstLine - 1]!, operations[lastLine - 1]!];
@@ -33,7 +46,5 @@ export function faultOfHistory(object: ObjectName, operations: readonly TimedOpe
   const anomaly = result.partitions.find(({ violation }) => violation)?.violation;
   if (!anomaly) return undefined;
   const { operation } = anomaly;
-  const text = anomaly.text.replace(/"([\w.-]+)"/g, "$1");
-  const whose = text.endsWith(operation.client) ? text : `${text} by ${operation.client}`;
-  return faultOf(operation, `no order of the operations explains ${whose}`);
+  return faultOf(operation, `no order of the operations explains ${anomaly.text} by ${operation.client}`);
 }

@@ -2,6 +2,7 @@
  * One simulated run: all nodes and clients of a protocol in one process, in virtual time. Its seed and its plan determine all
  * that happens, so that a run which shows a mistake can be had again. The first rule that is broken ends it.
  */
+import type { Specification } from "../conform/index.ts";
 import { corrupted, type Me, type Protocol, processesOf } from "../lockstep/index.ts";
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../log/index.ts";
 import { Complaint, type Outgoing, type TypedData, viewOf, waitOf } from "../runtime/index.ts";
@@ -23,6 +24,7 @@ import { ToldClients } from "./told-clients.ts";
 /** What is simulated, the same in every run. */
 export interface Scene {
   readonly protocol: Protocol;
+  readonly specification?: Specification;
   readonly parameters: Me["parameters"];
   readonly nodes: readonly NodePlan[];
   readonly hazards: Hazards;
@@ -197,7 +199,7 @@ class Simulation implements NodeWorld {
     const { object, workload, linearizable } = this.scene.protocol;
     if (linearizable?.(this.scene.parameters) === false) return undefined;
     if (this.referee.violation || !object || !workload) return undefined;
-    const fault = faultOfHistory(object, this.operations);
+    const fault = this.scene.specification && faultOfHistory(this.scene.specification, this.operations);
     if (fault) this.referee.broken("history", object, fault.why, fault.about, fault.at);
     return fault;
   }

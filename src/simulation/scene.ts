@@ -1,6 +1,6 @@
 /** Everything that simulated runs of a protocol have in common, read off its definition and its model. */
 
-import { withoutBounds, withoutGhosts } from "../conform/index.ts";
+import { type Specification, withoutBounds, withoutGhosts } from "../conform/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import type { Model, ProcessKind } from "../ir/index.ts";
 import {
@@ -34,6 +34,8 @@ const pilotSeed = 1;
 /** The models that a protocol is simulated with. */
 export interface Models {
   readonly model: Model;
+  /** What its `object` means. */
+  readonly specification?: Specification;
   /** The same where parameters that only bound its exploration are at least so large. */
   larger(least: number): Model;
   /** The same with so many processes of these kinds; nothing when the model can't have them. */
@@ -82,7 +84,7 @@ export function playWith(protocol: Protocol, { model, larger }: Models): Play {
   return playOf(protocol, { nodes, model: sideOf(ampleBounds), unbounded, values });
 }
 
-export function sceneOf(protocol: Protocol, { model, bounding }: Models): Scene {
+export function sceneOf(protocol: Protocol, { model, bounding, specification }: Models): Scene {
   const nodes = nodesOf(model, protocol.processes).map(({ code, me }) => ({
     me,
     code: protocol.processes[code] as unknown as Code,
@@ -96,6 +98,7 @@ export function sceneOf(protocol: Protocol, { model, bounding }: Models): Scene 
   const clients = clientsOf(protocol, model).flatMap(({ members }) => members);
   const scene: Scene = {
     protocol,
+    specification,
     nodes,
     hazards: hazardsOf(model),
     conspiracies: model.byzantine && conspiraciesOf(model, protocol),

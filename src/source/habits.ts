@@ -124,8 +124,8 @@ const valuesOfOthers: Readonly<Record<string, string>> = {
 const formerFunctions: Readonly<Record<string, string>> = {
   pending: "write `not idle(ops, c)`",
   sequential: 'a weaker consistency is a theory, such as that of `use "lockstep/causality"`',
-  readYourWrites: 'this is a theory now: `use "lockstep/sessions"`',
-  monotonicReads: 'this is a theory now: `use "lockstep/sessions"`',
+  readyourwrites: 'this is a theory now: `use "lockstep/sessions"`',
+  monotonicreads: 'this is a theory now: `use "lockstep/sessions"`',
   causal: 'this is a theory now: `use "lockstep/causality"`',
 };
 

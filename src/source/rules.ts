@@ -168,7 +168,7 @@ export const rules = {
   "history-operation": {
     title: "An operation is not one of the object's",
     explanation:
-      "`check history --object` says what the operations are held against: register (read, write, cas), kv (get, put, cas, append, delete, each with a key), queue (enqueue, dequeue), lock (acquire, release), counter (add, read).",
+      "`check history --object` says what the operations are held against: the `object` of a .spec file, or one of the package (docs/histories.md). Each operation of the log has to be one of its `op`s, with a value for each parameter.",
   },
   "no-operations": {
     title: "A log has no operations",

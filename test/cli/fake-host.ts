@@ -1,4 +1,5 @@
 /** A host whose files are in memory and whose clock stands still, so that the whole program runs inside a test. */
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, normalize } from "node:path";
 import type { Host } from "../../src/cli/host/host.ts";
 
@@ -17,6 +18,14 @@ export interface FakeSettings {
   /** Interrupts the program when it has let events happen this often. */
   readonly interruptAfter?: number;
 }
+
+/** No history is checked without them. */
+const objects = new Map(
+  readdirSync("spec/objects").map((name) => [
+    `package/spec/objects/${name}`,
+    readFileSync(`spec/objects/${name}`, "utf8"),
+  ]),
+);
 
 export function createFakeHost(files: Map<string, string | Uint8Array>, settings: FakeSettings = {}): FakeHost {
   const written: FakeHost["written"] = [];
@@ -47,10 +56,10 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
     packageFolder: "package",
     kind(path) {
       const at = normalize(path);
-      return files.has(at) ? "file" : folders().has(at.replace(/\/$/, "")) ? "folder" : undefined;
+      return files.has(at) || objects.has(at) ? "file" : folders().has(at.replace(/\/$/, "")) ? "folder" : undefined;
     },
     read(path) {
-      const found = files.get(normalize(path));
+      const found = files.get(normalize(path)) ?? objects.get(normalize(path));
       if (found === undefined) return { failure: "there is no such file" };
       return typeof found === "string" ? new TextEncoder().encode(found) : found;
     },

@@ -36,7 +36,7 @@ const specsIn = (folder: string): readonly string[] =>
 describe("stories", () => {
   const given = new Map<string, string>();
   const models = ["raft", "replicated-log", "two-phase-commit", "transaction-commit"];
-  for (const path of [...specsIn("spec"), ...specsIn("spec/objects"), ...models.map((name) => `models/${name}.spec`)])
+  for (const path of [...specsIn("spec"), ...models.map((name) => `models/${name}.spec`)])
     given.set(join("package", path), readFileSync(path, "utf8"));
   for (const path of storiesIn(golden).filter((_, at) => isSampled(at, 2))) tell(path, given);
 });

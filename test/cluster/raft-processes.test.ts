@@ -2,12 +2,14 @@
  * Raft as processes of the operating system: killed under load, paused, cut off from each other, and restarted with what
  * was synced. Whatever was acknowledged is there afterwards, and the histories are linearizable.
  */
+
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isFailure, mergeTraces } from "../../src/cluster/index.ts";
 import { checkHistory, readHistory } from "../../src/conform/index.ts";
 import type { EventLine } from "../../src/log/index.ts";
+import { objectOf } from "../conform/objects.ts";
 import { isFull } from "../sample.ts";
 import { bundleProgram, type Program } from "./program.ts";
 import { nodes, type RaftRun, runRaft } from "./raft-run.ts";
@@ -28,7 +30,7 @@ function judge({ folder, history, befell }: RaftRun, operations: number): void {
   const lines = history.map((line) => `${JSON.stringify(line)}\n`).join("");
   const { history: read, diagnostics } = readHistory("history", Buffer.from(lines, "utf8"), { keyed: false });
   expect(diagnostics).toEqual([]);
-  const { verdict, misfits } = checkHistory(read.operations, { object: "kv" });
+  const { verdict, misfits } = checkHistory(read.operations, { object: objectOf("kv", read.operations) });
   expect([verdict, misfits], befell.join(", ")).toEqual(["linearizable", []]);
 }
 

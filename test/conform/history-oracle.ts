@@ -2,8 +2,10 @@
  * Linearizability by trying every order: slow, short, and sharing nothing with the search that it judges, not even what an
  * object is. Only for histories of a few operations.
  */
-import type { ObjectName, Operation } from "../../src/conform/index.ts";
+
+import type { Operation } from "../../src/conform/index.ts";
 import type { Json } from "../../src/log/index.ts";
+import type { ObjectName } from "./objects.ts";
 
 /** The state after the operation, or `undefined` when its result is impossible in this state. */
 type Step = (state: string, operation: Operation) => string | undefined;

@@ -1,15 +1,22 @@
 /** Histories in every format that is read, whole and damaged. Stories show the same through the command line. */
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { objectFiles } from "../../src/cli/invocation/objects.ts";
 import { EdnMistake, EdnReader } from "../../src/conform/histories/edn.ts";
 import { StateTable } from "../../src/conform/histories/state-table.ts";
-import { type History, isFields, prefixOf, prepareHistory } from "../../src/conform/index.ts";
+import { type History, isFields, likelyObject, prefixOf, prepareHistory } from "../../src/conform/index.ts";
 import type { Json, OperationLine } from "../../src/log/index.ts";
 import { expectations } from "./history-expectations.ts";
+import { specified } from "./objects.ts";
 import { createHistory, smallShape } from "./random-history.ts";
 
+const specify = (operations: History["operations"]) => ({
+  value: likelyObject(objectFiles.map(specified), operations),
+  diagnostics: [],
+});
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-const read = (text: string, keyed = false) => prepareHistory("a.log", bytes(text), { keyed });
+const read = (text: string, keyed = false) => prepareHistory("a.log", bytes(text), { keyed, specify });
 
 /** Without lines, which differ between formats. */
 const gist = (history: History) =>
@@ -55,8 +62,8 @@ describe("a history", () => {
     expect(want).toEqual([
       { client: "0", call: { name: "write", value: 3 }, outcome: "pending", begin: 0, end: Number.POSITIVE_INFINITY },
       { client: "1", call: { name: "read" }, result: 3, outcome: "ok", begin: 1, end: 3 },
-      { client: "2", call: { name: "cas", expected: 3, value: 4 }, result: true, outcome: "ok", begin: 2, end: 4 },
-      { client: "1", call: { name: "cas", expected: 3, value: 5 }, outcome: "fail", begin: 5, end: 6 },
+      { client: "2", call: { name: "cas", value: [3, 4] }, result: [3, 4], outcome: "ok", begin: 2, end: 4 },
+      { client: "1", call: { name: "cas", value: [3, 5] }, outcome: "fail", begin: 5, end: 6 },
     ]);
   });
 
@@ -95,12 +102,12 @@ describe("a history", () => {
         ];
       });
       const text = written.sort((a, b) => a.at - b.at).map(({ line }) => `${JSON.stringify(line)}\n`);
-      const input = prepareHistory("a.jsonl", bytes(text.join("")), { keyed: false });
+      const input = prepareHistory("a.jsonl", bytes(text.join("")), { keyed: false, specify });
       expect(input.diagnostics).toEqual([]);
       expect(gist(input.history)).toEqual(
         gist({ operations, events: 0 }).map((item) => ({ ...item, result: item.result })),
       );
-      expect(input.object).toBe("kv");
+      expect(input.about?.specification.name).toBe("store");
     }
   });
 
@@ -147,7 +154,7 @@ describe("a damaged history", () => {
         (text, changes, keyed) => {
           const damaged = bytes(text);
           for (const [at, value] of changes) damaged[at % damaged.length] = value;
-          const input = prepareHistory("a.log", damaged, { keyed });
+          const input = prepareHistory("a.log", damaged, { keyed, specify });
           for (const { message, span } of input.diagnostics) {
             expect(message).not.toBe("");
             if (span) expect(span.end).toBeLessThanOrEqual(span.source.text.length);
@@ -165,7 +172,7 @@ describe("a damaged history", () => {
       const span = diagnostics[0]?.span;
       return [diagnostics[0]?.message, span?.source.text.slice(0, span.start).split("\n").length, cutAt];
     };
-    expect(place(prepareHistory("a.jsonl", notText, { keyed: false }))).toEqual(["this is not UTF-8", 8, 8]);
+    expect(place(prepareHistory("a.jsonl", notText, { keyed: false, specify }))).toEqual(["this is not UTF-8", 8, 8]);
     expect(place(read(`${whole}\n{"type": "invoke", "process": 9}`))).toEqual(["an operation has a name, `f`", 8, 8]);
     expect(place(read(`${whole}\n[1, 2]`))).toEqual(["a record of a history has named fields", 8, 8]);
     expect(place(read('[{"type": "invoke", "process": 1, "f": "read"}\n, oh]'))).toEqual(["this is not JSON", 2, 2]);

@@ -1,8 +1,10 @@
 /** The timeline is a picture that browsers read, with every operation in it and nothing outside; texts keep their width. */
+
 import { describe, expect, it } from "vitest";
-import { checkHistory, firstValue, type Operation, objectNames } from "../../src/conform/index.ts";
+import { checkHistory, firstValue, type Operation } from "../../src/conform/index.ts";
 import { type HistoryAccount, historyText, historyTimeline } from "../../src/report/conform/index.ts";
 import { createPaint, displayWidth } from "../../src/report/index.ts";
+import { objectNames, objectOf, specified } from "./objects.ts";
 import { createHistory, smallShape } from "./random-history.ts";
 import { type Element, readXml } from "./xml.ts";
 
@@ -15,7 +17,7 @@ const accountOf = (operations: readonly Operation[], object: (typeof objectNames
   path: "a <&> b.jsonl",
   object,
   events: 2 * operations.length,
-  result: checkHistory(operations, { object }),
+  result: checkHistory(operations, { object: objectOf(object, operations) }),
   seconds: 0,
 });
 
@@ -60,13 +62,19 @@ describe("a timeline", () => {
     const { operations, object } = histories.find(
       (item) => accountOf(item.operations, item.object).result.verdict === "violated",
     ) as (typeof histories)[number];
-    const picture = readXml(historyTimeline("a.jsonl", object, checkHistory(operations, { object })));
+    const picture = readXml(
+      historyTimeline("a.jsonl", object, checkHistory(operations, { object: objectOf(object, operations) })),
+    );
     expect(all(picture, "text").filter((item) => item.text.startsWith("✗ "))).toHaveLength(2); // And the legend.
   });
 
   it("stays small for long histories", () => {
     const operations = createHistory(1, { ...smallShape("register", 1), operations: 3000, lies: 0 });
-    const picture = historyTimeline("a.jsonl", "register", checkHistory(operations, { object: "register" }));
+    const picture = historyTimeline(
+      "a.jsonl",
+      "register",
+      checkHistory(operations, { object: objectOf("register", operations) }),
+    );
     expect(picture.length).toBeLessThan(40_000);
     expect(picture).toContain("later operations are not drawn");
   });
@@ -96,7 +104,7 @@ describe("what every first read sees, and nobody wrote", () => {
       end: 2 * at + 1,
       firstLine: at,
     }));
-  const hint = (...calls: readonly Called[]) => firstValue(history(...calls), { object: "kv" });
+  const hint = (...calls: readonly Called[]) => firstValue(history(...calls), specified("kv"));
 
   it("is probably there from the beginning", () => {
     expect(hint(["get", "x", ""], ["get", "y", ""], ["put", "x", "a"], ["get", "x", "a"])).toEqual({

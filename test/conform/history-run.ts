@@ -7,11 +7,14 @@
  * published (`checkJepsen(t, 0, false)`, `checkKv(t, "c01-ok", true, …)`). The exit code is 1 when a verdict differs, when an
  * expected log is not there, or when nothing was checked.
  */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { checkHistory, type ObjectName, prepareHistory } from "../../src/conform/index.ts";
+import { objectFiles } from "../../src/cli/invocation/objects.ts";
+import { checkHistory, likelyObject, type Operation, prepareHistory } from "../../src/conform/index.ts";
 import { scriptOptions } from "../script-options.ts";
 import { expectations } from "./history-expectations.ts";
+import { specified } from "./objects.ts";
 
 const values = scriptOptions("histories", {
   dir: { type: "string" },
@@ -22,7 +25,7 @@ const values = scriptOptions("histories", {
   "max-time": { type: "string", default: "60" },
 });
 if (values.dir === undefined) {
-  console.error("usage: npm run histories -- --dir DIR [--object KIND] [--initial JSON] [--expect FILE]");
+  console.error("usage: npm run histories -- --dir DIR [--object NAME|FILE] [--initial JSON] [--expect FILE]");
   process.exit(1);
 }
 for (const given of [values.dir, values.expect])
@@ -33,7 +36,8 @@ for (const given of [values.dir, values.expect])
 const folder = values.dir;
 const expected = values.expect === undefined ? undefined : expectations(readFileSync(values.expect, "utf8"));
 const initial = values.initial === undefined ? {} : { initial: JSON.parse(values.initial) };
-const object = values.object === undefined ? {} : { object: values.object as ObjectName };
+const objects = (values.object === undefined ? objectFiles : [values.object]).map(specified);
+const specify = (operations: readonly Operation[]) => ({ value: likelyObject(objects, operations), diagnostics: [] });
 
 const names = readdirSync(folder)
   .filter((name) => name.includes(values.match) && /\.(log|txt|edn|json|jsonl)$/.test(name))
@@ -43,10 +47,15 @@ let compared = 0;
 let slowest = { name: "", seconds: 0 };
 for (const name of names) {
   const start = performance.now();
-  const input = prepareHistory(name, readFileSync(path.join(folder, name)), { keyed: false, ...object, ...initial });
+  const input = prepareHistory(name, readFileSync(path.join(folder, name)), { keyed: false, specify, ...initial });
+  if (!input.about) {
+    console.log(`${name}: ${input.diagnostics[0]?.message}`);
+    if (expected?.has(name)) different++;
+    continue;
+  }
   const read = performance.now();
   const goesOn = () => performance.now() - read < Number(values["max-time"]) * 1000;
-  const result = checkHistory(input.history.operations, { object: input.object, ...initial }, goesOn);
+  const result = checkHistory(input.history.operations, { object: input.about.object }, goesOn);
   const end = performance.now();
   const seconds = (end - start) / 1000;
   if (seconds > slowest.seconds) slowest = { name, seconds };

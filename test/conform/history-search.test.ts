@@ -1,7 +1,9 @@
 /** The search for linearizations agrees with trying every order, on random histories of every object. */
+
 import { describe, expect, it } from "vitest";
-import { checkHistory, HistoryCheck, type ObjectName, type Operation, objectNames } from "../../src/conform/index.ts";
+import { checkHistory, HistoryCheck, type Operation } from "../../src/conform/index.ts";
 import { explainable } from "./history-oracle.ts";
+import { type ObjectName, objectNames, objectOf } from "./objects.ts";
 import { createHistory, type Shape, smallShape } from "./random-history.ts";
 
 const runs = process.env.LOCKSTEP_FULL ? 20_000 : 600;
@@ -14,7 +16,7 @@ describe("a random history", () => {
         const operations = createHistory(seed, smallShape(object, seed));
         const answered = operations.filter((operation) => operation.outcome === "ok").length;
         const best = explainable(operations, object);
-        const result = checkHistory(operations, { object });
+        const result = checkHistory(operations, { object: objectOf(object, operations) });
         const reached = result.partitions.reduce((sum, item) => sum + item.reached, 0);
         expect({ seed, verdict: result.verdict, reached }).toEqual({
           seed,
@@ -44,7 +46,10 @@ const long = (object: ObjectName, changes: Partial<Shape> = {}): Shape => ({
 describe("a long history", () => {
   it.each(objectNames.map((name) => [name]))("of a %s that really happened is linearizable", (object) => {
     const shape = long(object, { unique: object === "queue" });
-    const result = checkHistory(createHistory(7, shape), { object, maxConfigurations: 1_000_000 });
+    const operations = createHistory(7, shape);
+    // The interpreter would come to the same verdict, without shortcuts and much later.
+    expect(objectOf(object, operations).narrow).toBeDefined();
+    const result = checkHistory(operations, { object: objectOf(object, operations), maxConfigurations: 1_000_000 });
     expect(result.verdict).toBe("linearizable");
   });
 
@@ -53,7 +58,7 @@ describe("a long history", () => {
     const at = operations.findLastIndex((operation) => operation.call.name === "read" && operation.outcome === "ok");
     const lie: Operation = { ...(operations[at] as Operation), result: 99 };
     operations[at] = lie;
-    const { verdict, partitions } = checkHistory(operations, { object: "register" });
+    const { verdict, partitions } = checkHistory(operations, { object: objectOf("register", operations) });
     expect(verdict).toBe("violated");
     expect(partitions[0]?.violation?.exact).toBe(true);
     expect(partitions[0]?.violation?.operation).toBe(lie);
@@ -64,7 +69,10 @@ describe("a long history", () => {
     const operations = createHistory(3, long("register", { pending: 0.02 }));
     const at = operations.findLastIndex((operation) => operation.call.name === "read" && operation.outcome === "ok");
     operations[at] = { ...(operations[at] as Operation), result: 99 };
-    const { verdict, partitions } = checkHistory(operations, { object: "register", maxConfigurations: 10 });
+    const { verdict, partitions } = checkHistory(operations, {
+      object: objectOf("register", operations),
+      maxConfigurations: 10,
+    });
     expect(verdict).toBe("violated");
     expect(partitions[0]?.violation?.exact).toBe(false);
     expect(partitions[0]?.violation?.order.length).toBeGreaterThan(1000);
@@ -86,7 +94,8 @@ describe("a long history", () => {
       { ...common, call: { name: "enqueue", key: "easy", value: 1 }, begin: after, end: after + 1 },
       { ...common, call: { name: "dequeue", key: "easy" }, result: 2, begin: after + 2, end: after + 3 },
     ];
-    const check = new HistoryCheck([...keyed, ...easy], { object: "queue" });
+    const all = [...keyed, ...easy];
+    const check = new HistoryCheck(all, { object: objectOf("queue", all) });
     check.advance(3000);
     expect(check.verdict).toBe("violated");
     const found = check.result().partitions.find((item) => item.violation);
@@ -95,7 +104,7 @@ describe("a long history", () => {
 
   it("of several keys gives each of them its order", () => {
     const operations = createHistory(5, long("kv", { keys: ["x", "y", "z"], operations: 900 }));
-    const { verdict, partitions } = checkHistory(operations, { object: "kv" });
+    const { verdict, partitions } = checkHistory(operations, { object: objectOf("kv", operations) });
     expect(verdict).toBe("linearizable");
     expect(partitions.map((item) => item.key).sort()).toEqual(["x", "y", "z"]);
     for (const { key, order } of partitions) expect(order.every((operation) => operation.call.key === key)).toBe(true);
@@ -106,23 +115,23 @@ describe("limits", () => {
   const operations = createHistory(2, long("queue", { clients: 20, values: 2, pending: 0, lies: 3 }));
 
   it("on configurations are kept exactly and give no verdict", () => {
-    const result = checkHistory(operations, { object: "queue", maxConfigurations: 50 });
+    const result = checkHistory(operations, { object: objectOf("queue", operations), maxConfigurations: 50 });
     expect(result.verdict).toBe("unknown");
     expect(result.configurations).toBe(50);
   });
 
   it("on time are the caller's", () => {
     let looks = 0;
-    const result = checkHistory(operations, { object: "queue" }, () => looks++ < 1);
+    const result = checkHistory(operations, { object: objectOf("queue", operations) }, () => looks++ < 1);
     expect(looks).toBeLessThanOrEqual(2);
     expect(result.configurations).toBeGreaterThan(0);
   });
 
   it("an interrupted check goes on where it was", () => {
     const right = createHistory(9, long("register", { operations: 300 }));
-    const check = new HistoryCheck(right, { object: "register" });
+    const check = new HistoryCheck(right, { object: objectOf("register", right) });
     while (!check.finished) check.advance(7);
-    const whole = checkHistory(right, { object: "register" });
+    const whole = checkHistory(right, { object: objectOf("register", right) });
     expect(check.result()).toEqual(whole);
   });
 });

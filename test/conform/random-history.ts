@@ -3,9 +3,11 @@
  * begin and its end, unless it fails or is never answered. Then the answers of some are changed, so that about half of the
  * histories are wrong. The same seed gives the same history.
  */
-import type { Call, ObjectName, Operation } from "../../src/conform/index.ts";
+
+import type { Call, Operation } from "../../src/conform/index.ts";
 import type { Json } from "../../src/log/index.ts";
 import { createRandom, type Random } from "../../src/simulation/random.ts";
+import type { ObjectName } from "./objects.ts";
 
 export interface Shape {
   readonly object: ObjectName;
@@ -95,7 +97,7 @@ const firstOf = (object: ObjectName): Json => (object === "queue" ? [] : object 
 
 function drawCall(random: Random, { object, values, keys, unique }: Shape, number: number): Call {
   const value = unique ? number : random.between(0, values - 1);
-  const where = keys ? { key: random.pick(keys) } : {};
+  const where = keys ? { key: random.pick(keys) } : object === "kv" ? { key: "x" } : {};
   const expected = random.between(0, values - 1);
   switch (object) {
     case "register":

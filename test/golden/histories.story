@@ -237,14 +237,14 @@ $ check history counter.edn --object counter
 |   4 events · 3 operations, 2 pending · 3 configurations · 0.0 s
 |   fails  read → 4 by client 2, lines 3–4: no order explains it
 |   prefix before its answer in line 4 nothing has to have happened
-|   or     another order ends with another state: the sum is 2; the sum is 3; the
-|          sum is 5
+|   or     another order ends with another state: the total is 2; the total is 3;
+|          the total is 5
 |   open   then none of these goes on:
 |     client  operation  lines  why not
-|     2       read → 4   3–4    the sum is 0
-|                               the sum is 2
-|                               the sum is 3
-|                               the sum is 5
+|     2       read → 4   3–4    the total is 0
+|                               the total is 2
+|                               the total is 3
+|                               the total is 5
 |     0       add 2      1–     it fits, and what follows does not
 |     1       add 3      2–     it fits, and what follows does not
 exit 12
@@ -330,10 +330,10 @@ $ check history other.edn
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 exit 151
 $ check history transaction.jsonl
-! transaction.jsonl:1:1 error[history-operation] a register or store has no operation `transaction`
+! transaction.jsonl:1:1 error[history-operation] Register has no operation `transaction`, only read, write, cas
 !   1 │ {"operation":"invoke","client":"application","id":1,"call":{"kind":"trans…
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-!   hint     the object is a register; `--object` chooses another
+!   hint     the object is `register`; `--object` chooses another
 exit 151
 $ check history open-string.edn
 | ✓ open-string.edn before line 2 is linearizable as a register
@@ -344,10 +344,10 @@ $ check history open-string.edn
 !     │                             ^^^^^^^^
 exit 151
 $ check history no-key.jsonl --object kv
-! no-key.jsonl:1:1 error[history-operation] the operation `get` has no key
+! no-key.jsonl:1:1 error[history-operation] the operation `get` has no value for `key`
 !   1 │ {"operation":"invoke","client":"c1","id":1,"call":{"kind":"get"}}
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-!   hint     the object is a kv; `--object` chooses another
+!   hint     the object is `kv`; `--object` chooses another
 exit 151
 $ check history prose.txt
 ! error[no-operations] `prose.txt` has no operations
@@ -363,6 +363,7 @@ $ check history gone.jsonl
 ! error[missing-file] cannot read `gone.jsonl`: there is no such file
 exit 151
 $ check history stale.jsonl --object stack
-! error[usage] `--object stack` cannot be understood
-!   expected register, kv, queue, lock, counter
+! error[usage] there is no object `stack`
+!   expected a .spec file, or one of register, store, queue, lock, counter,
+!            registers, leased-lock
 exit 151

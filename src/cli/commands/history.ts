@@ -2,15 +2,8 @@
  * `history FILE`: whether the operations of clients, in a log, look like those on one object that does one thing at a time.
  * The exit code is the verdict's; mistakes in the file are told, and what stands before them is checked.
  */
-import { Option } from "commander";
-import {
-  firstValue,
-  HistoryCheck,
-  type HistoryResult,
-  type ObjectName,
-  objectNames,
-  prepareHistory,
-} from "../../conform/index.ts";
+
+import { firstValue, HistoryCheck, type HistoryResult, prepareHistory } from "../../conform/index.ts";
 import type { Json } from "../../log/index.ts";
 import {
   type HistoryAccount,
@@ -24,11 +17,12 @@ import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
+import { guessObject, loadObject, objectFiles } from "../invocation/objects.ts";
 import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
 
 interface HistoryRequest extends ReportRequest {
-  readonly object?: ObjectName;
+  readonly object?: string;
   readonly initial?: string;
   readonly keyed?: boolean;
   readonly maxStates?: number;
@@ -45,12 +39,8 @@ export const history: Subcommand = {
       command
         .description("decides whether a history of operations is linearizable")
         .argument("<file>", "JSON Lines (docs/traces.md), or EDN, JSON or the log of Jepsen")
-        .addOption(
-          new Option("-o, --object <kind>", `what the operations are about: ${objectNames.join(", ")}`).choices(
-            objectNames,
-          ),
-        )
-        .option("--initial <value>", "what the object holds at first, as JSON or as a word (default: nothing, 0)")
+        .option("-o, --object <name>", `what the operations are about: a .spec file, or ${objectFiles.join(", ")}`)
+        .option("--initial <value>", "what the object holds at first, as JSON or as a word")
         .option("--keyed", "in Jepsen's formats: values are pairs of a key and a value")
         .option("--max-states <n>", "stop after this many configurations (default: 20 million)", atLeast(1, true))
         .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
@@ -73,20 +63,24 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
   }
   const start = host.now();
   const { object, initial, keyed = false } = request;
-  const first = initial === undefined ? {} : { initial: parseValue(initial) };
-  const input = prepareHistory(path, bytes, { ...(object ? { object } : {}), ...first, keyed });
-  const { history, diagnostics, cutAt } = input;
+  const { history, diagnostics, cutAt, about } = prepareHistory(path, bytes, {
+    specify: (operations) => (object === undefined ? guessObject(operations, host) : loadObject(object, host)),
+    initial: initial === undefined ? undefined : parseValue(initial),
+    keyed,
+  });
   tell(diagnostics);
-  if (history.operations.length === 0) return close(request, context, undefined, diagnostics, true);
+  if (!about) return close(request, context, undefined, diagnostics, true);
   const limit = request.maxStates === undefined ? {} : { maxConfigurations: request.maxStates };
-  const check = new HistoryCheck(history.operations, { object: input.object, ...first, ...limit });
+  const check = new HistoryCheck(history.operations, { object: about.object, ...limit });
   const ended = await carryOut(check, path, start, request, context);
   const result = check.result();
   const seen =
-    result.verdict === "violated" ? firstValue(history.operations, { object: input.object, ...first }) : undefined;
+    result.verdict === "violated" && initial === undefined
+      ? firstValue(history.operations, about.specification)
+      : undefined;
   const account: HistoryAccount = {
     path,
-    object: input.object,
+    object: about.specification.name,
     events: history.events,
     result,
     ...(seen ? { firstValue: seen } : {}),

@@ -2,6 +2,7 @@
  * The models that a protocol is run with: in the configuration that its definition and the command line say, and the same with
  * more room in everything that only bounds an exploration.
  */
+
 import { boundingParameters } from "../../conform/index.ts";
 import { link, type Model } from "../../ir/index.ts";
 import { problemWithLiars, problemWithMessages, problemWithPlay } from "../../lockstep/index.ts";
@@ -11,6 +12,7 @@ import { namesIn, type Unit } from "../../syntax/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";
+import { loadObject } from "./objects.ts";
 
 export interface RunWishes {
   readonly config?: string;
@@ -84,8 +86,11 @@ export function protocolModels(
   // What the definition says of runs holds of them, and bounds nothing.
   const own = Object.keys(protocol.runs ?? {});
   const bounding = new Set([...(unit ? boundingParameters(unit) : [])].filter((name) => !own.includes(name)));
+  const object = protocol.object && loadObject(protocol.object, files);
+  if (object && !object.value) return { diagnostics: object.diagnostics };
   return {
     model,
+    specification: object?.value,
     bounding,
     sizes,
     sized(counts) {

@@ -1,17 +1,15 @@
 /**
- * Is a history linearizable? Each key is an object of its own; their searches take turns, each turn longer than the one
+ * Is a history linearizable? Where each key is an object of its own, their searches take turns, each turn longer than the one
  * before, so that one hard key starves no other and a violation of an easy one shows early. The first violation decides.
  */
 import type { Json } from "../../log/index.ts";
-import { createObject, type ObjectName } from "./objects.ts";
 import { canonical, type Operation } from "./operation.ts";
 import { Partition, type PartitionResult } from "./partition.ts";
+import type { SequentialObject } from "./sequential-object.ts";
 import type { Misfit } from "./timetable.ts";
 
 export interface HistoryQuestion {
-  readonly object: ObjectName;
-  /** What the object is before the history: its `null`, empty list or 0 when absent. */
-  readonly initial?: Json;
+  readonly object: SequentialObject;
   /** Configurations that may be stored, of all keys together. */
   readonly maxConfigurations?: number;
   /** Bytes that may be used for them, roughly. */
@@ -47,10 +45,11 @@ export class HistoryCheck {
   private bytes = 0;
 
   constructor(operations: readonly Operation[], question: HistoryQuestion) {
-    const object = createObject(question.object, question.initial);
+    const { object } = question;
     this.maxConfigurations = question.maxConfigurations ?? defaultConfigurations;
     this.maxBytes = question.maxBytes ?? defaultBytes;
-    this.partitions = byKey(operations).map(({ key, operations: own }) => new Partition(key, own, object));
+    const parts = object.isOnePerKey ? byKey(operations) : [{ key: undefined, operations }];
+    this.partitions = parts.map(({ key, operations: own }) => new Partition(key, own, object));
     this.round = this.partitions;
   }
 

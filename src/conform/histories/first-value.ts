@@ -2,9 +2,11 @@
  * What an object may have held at first: when the first read of every key sees one value that nobody wrote, the history is
  * probably right, and what was assumed about its beginning wrong.
  */
+
 import type { Json } from "../../log/index.ts";
-import { checkHistory, type HistoryQuestion } from "./check.ts";
+import { checkHistory } from "./check.ts";
 import { canonical, type Operation, sameJson } from "./operation.ts";
+import type { Specification } from "./sequential-object.ts";
 
 export interface FirstValue {
   readonly value: Json;
@@ -16,9 +18,7 @@ const reads = new Set(["read", "get"]);
 /** Configurations that may be spent on a hint. */
 const mostConfigurations = 200_000;
 
-export function firstValue(operations: readonly Operation[], question: HistoryQuestion): FirstValue | undefined {
-  const { object, initial } = question;
-  if (initial !== undefined || object === "queue" || object === "lock") return undefined;
+export function firstValue(operations: readonly Operation[], specification: Specification): FirstValue | undefined {
   const keys = new Map<string, Operation[]>();
   for (const operation of operations) {
     const key = canonical(operation.call.key ?? null);
@@ -35,14 +35,17 @@ export function firstValue(operations: readonly Operation[], question: HistoryQu
     return first && !own.some((other) => mayExplain(other, first)) ? [first] : [];
   });
   const value = unknown[0]?.result;
-  if (value === undefined || value === null || (object === "counter" && value === 0)) return undefined;
+  if (value === undefined || value === null) return undefined;
   if (!unknown.every(({ result = null }) => sameJson(result, value))) return undefined;
-  const { verdict } = checkHistory(operations, { object, initial: value, maxConfigurations: mostConfigurations });
+  const [usual, object] = [specification.objectFor(operations), specification.objectFor(operations, value)];
+  if (typeof usual === "string" || typeof object === "string" || sameJson(usual.initial, object.initial))
+    return undefined;
+  const { verdict } = checkHistory(operations, { object, maxConfigurations: mostConfigurations });
   return { value, explains: verdict === "unknown" ? undefined : verdict === "linearizable" };
 }
 
 /** Whether the value that was read can come from this operation on the same key: it wrote that one, or changed what was there. */
 function mayExplain({ call, begin }: Operation, read: Operation): boolean {
   if (begin > read.end || reads.has(call.name)) return false;
-  return call.name === "append" || call.name === "add" || sameJson(call.value ?? null, read.result ?? null);
+  return ["append", "add", "increment"].includes(call.name) || sameJson(call.value ?? null, read.result ?? null);
 }

@@ -50,9 +50,13 @@ function traceEvent(record: Fields, line: number): EventOrMistake {
   if (kind !== "invoke") return { ...event, result: plainResult(result) };
   if (!isFields(call) || typeof call.kind !== "string")
     return { mistake: "an operation begins with a `call` that has a `kind`" };
-  const { kind: word, key, value, expected } = call;
+  const { kind: word, key, value, expected, ...more } = call;
   const name = plainName(word);
-  return { ...event, name, call: { name, ...given({ key, value, expected }) } };
+  return {
+    ...event,
+    name,
+    call: { name, ...given({ key, value, expected }), ...(Object.keys(more).length > 0 && { more }) },
+  };
 }
 
 /** `{"kind": "value", "value": 3}` is 3, `{"kind": "written"}` nothing, `{"kind": "empty"}` the absence of a value. */
@@ -83,31 +87,16 @@ function jepsenEvent(record: Fields, line: number, reading: Reading): EventOrMis
     [key, value] = value as [Json, Json];
   }
   if (kind === "invoke") return { ...event, ...began(name, key, value) };
-  return kind === "ok" ? { ...event, result: name === "cas" && typeof value !== "boolean" ? true : value } : event;
+  return kind === "ok" ? { ...event, result: value } : event;
 }
 
 function began(name: string, key: Json | undefined, value: Json | undefined): Pick<HistoryEvent, "call"> {
-  if (name === "cas") {
-    const [expected, next] = isList(value) ? value : [];
-    return { call: { name, ...given({ key, expected, value: next }) } };
-  }
   // An absence can be written; elsewhere it is only the place of the result to come.
   const written = name === "write" || name === "put" ? value : (value ?? undefined);
   return { call: { name, ...given({ key, value: written }) } };
 }
 
-const otherNames: Readonly<Record<string, string>> = {
-  "compare-and-set": "cas",
-  "compare-and-swap": "cas",
-  increment: "add",
-  lock: "acquire",
-  unlock: "release",
-};
-
-function plainName(name: Json | undefined): string {
-  const plain = typeof name === "string" ? name.replace(/^:/, "") : "";
-  return otherNames[plain] ?? plain;
-}
+const plainName = (name: Json | undefined): string => (typeof name === "string" ? name.replace(/^:/, "") : "");
 
 /** The fields that are there. */
 function given<Name extends string>(fields: Readonly<Record<Name, Json | undefined>>): { readonly [K in Name]?: Json } {

@@ -10,10 +10,10 @@ export {
 export { type FirstValue, firstValue } from "./first-value.ts";
 export { historyOfLines } from "./from-lines.ts";
 export { type HistoryFile, type HistoryFormat, readHistory, textOf } from "./history-file.ts";
-export { type HistoryInput, type HistoryOptions, prepareHistory } from "./history-input.ts";
-export { likelyObject, type ObjectName, objectNames } from "./objects.ts";
+export { type HistoryInput, prepareHistory } from "./history-input.ts";
 export { type Call, type History, isFields, type Operation, type OperationEnd, shown } from "./operation.ts";
 export { prefixOf } from "./pairing.ts";
 export type { PartitionResult } from "./partition.ts";
+export type { SequentialObject, Specification } from "./sequential-object.ts";
 export { lineSpan } from "./text-lines.ts";
 export type { Misfit } from "./timetable.ts";

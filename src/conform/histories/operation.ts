@@ -7,10 +7,11 @@ import type { Json } from "../../log/index.ts";
 /** What was asked for: `{ name: "cas", key: "x", expected: 1, value: 2 }`. */
 export interface Call {
   readonly name: string;
-  /** Operations on different keys are operations on different objects. */
   readonly key?: Json;
   readonly value?: Json;
   readonly expected?: Json;
+  /** Arguments with other names. */
+  readonly more?: { readonly [name: string]: Json };
 }
 
 /**
@@ -23,6 +24,8 @@ export interface Operation {
   readonly client: string;
   readonly call: Call;
   readonly result?: Json;
+  /** The result repeats the argument, as Jepsen's does where there is none. */
+  readonly isEchoed?: boolean;
   readonly outcome: OperationEnd;
   /** Places among all events of the history. An operation without an end has `Infinity`. */
   readonly begin: number;
@@ -50,6 +53,7 @@ export function canonical(value: Json): string {
 
 export function sameJson(a: Json, b: Json): boolean {
   if (a === b) return true;
+  if (isList(a) && isList(b) && a.length !== b.length) return false;
   return typeof a === "object" && typeof b === "object" && a !== null && b !== null && canonical(a) === canonical(b);
 }
 

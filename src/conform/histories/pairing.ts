@@ -70,6 +70,7 @@ function finish(begun: HistoryEvent, end: HistoryEvent, begin: number, place: nu
         ...operation,
         outcome: "ok",
         ...(result === undefined ? {} : { result }),
+        ...(end.id === undefined && result !== undefined && result === operation.call.value && { isEchoed: true }),
         end: place,
         lastLine: end.line,
       };

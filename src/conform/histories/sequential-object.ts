@@ -6,8 +6,10 @@ import type { Json } from "../../log/index.ts";
 import type { Operation } from "./operation.ts";
 
 export interface Effect {
-  /** `write 3`, `read → 2`. Effects of one object with the same text have the same meaning. */
+  /** `write 3`, `read → 2`. */
   readonly text: string;
+  /** Effects of one object that share it have the same meaning. */
+  readonly identity: string;
   /** It never changes a state that it fits. */
   readonly observes: boolean;
   /** A change after which the state has only more: what an observation saw too much of stays too much. */
@@ -23,10 +25,21 @@ export interface Effect {
 /** The effect of an operation, or why it is not one of this object's. */
 export type Meaning = Effect | { readonly problem: string };
 
-export interface SequentialObject {
-  readonly initial: Json;
-  /** Names of operations, for diagnostics. */
+/** The objects of a file. */
+export interface Specification {
+  readonly name: string;
   readonly operations: readonly string[];
+  /** For these operations, and no others. `initial`: what it holds at first instead; a text says why it can't. */
+  objectFor(operations: readonly Operation[], initial?: Json): SequentialObject | string;
+}
+
+export interface SequentialObject extends ObjectBehaviour {
+  /** Operations with different keys are on different objects. */
+  readonly isOnePerKey: boolean;
+}
+
+export interface ObjectBehaviour {
+  readonly initial: Json;
   meaning(operation: Operation): Meaning;
   /** What more is known once all operations are. It may only leave out what no explanation needs. */
   narrow?(operations: readonly Operation[]): Narrowing | undefined;
@@ -49,27 +62,3 @@ export interface Narrowing {
 }
 
 export const isEffect = (meaning: Meaning): meaning is Effect => !("problem" in meaning);
-
-/** An operation that only looks. */
-export function observation(
-  text: string,
-  fits: (state: Json) => boolean,
-  refusal: (state: Json) => string,
-  ahead?: (state: Json) => boolean,
-): Effect {
-  return { text, observes: true, ahead, apply: (state) => (fits(state) ? state : undefined), refusal };
-}
-
-/** An operation that changes the object. */
-export function update(
-  text: string,
-  apply: (state: Json) => Json | undefined,
-  refusal: (state: Json) => string = () => "",
-  grows = false,
-): Effect {
-  return { text, observes: false, grows, apply, refusal };
-}
-
-export function lacks(operation: Operation, what: string): { readonly problem: string } {
-  return { problem: `the operation \`${operation.call.name}\` has no ${what}` };
-}

@@ -3,16 +3,7 @@
  * holds, and which open calls have taken effect, with what result. An answer lets open calls take effect in every order, and
  * keeps the ways in which it is right; the history is linearizable while one is left.
  */
-import {
-  assignFor,
-  assignment,
-  comparison,
-  conjunctionOf,
-  literalOf,
-  negation,
-  readFor,
-  readOf,
-} from "../model/builders.ts";
+import { assignFor, assignment, comparison, literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Expr, ModelHistory, Stmt, Variable } from "../model/model.ts";
 import { cardinality } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
@@ -78,15 +69,14 @@ export function monitorOf(
     );
   };
 
-  /** The ways in which one more call has taken effect; not that of `but`. */
-  const next = (known: Expr, but?: Expr): Expr => {
+  /** The ways in which one more call has taken effect. */
+  const next = (known: Expr): Expr => {
     const one = terms.name("w", way);
     const outcome = terms.name("outcome", history.perform.body.type);
     const nothing = terms.case(outcome.type, 0);
     const performed = (call: Expr) => terms.apply(history.perform, terms.field(one, "holds"), call);
-    const isDue = [terms.is(effectIn(one, anybody), 0), ...(but ? [comparison("!=", anybody, but, span)] : [])];
     const tried = terms.if(
-      conjunctionOf(isDue, span),
+      terms.is(effectIn(one, anybody), 0),
       terms.unwrap(readFor(open, anybody, span), performed, nothing),
       nothing,
     );
@@ -99,9 +89,17 @@ export function monitorOf(
       terms.is(outcome, 1),
     );
   };
-  let closure = readOf(ways, undefined, span);
-  for (let calls = 0; calls < cardinality(clients); calls++)
-    closure = terms.let(closure, (some) => terms.sets("union", some, next(some)));
+  // The ways, those with one more call, with two more, … up to one for each client.
+  const levels = Array.from({ length: cardinality(clients) }, () => terms.name("level", { kind: "set", item: way }));
+  const closure = levels.reduceRight(
+    (deeper, level, at) =>
+      terms.bind(
+        level,
+        at === 0 ? readOf(ways, undefined, span) : next(levels[at - 1]!),
+        terms.sets("union", level, deeper),
+      ),
+    next(levels.at(-1)!),
+  );
 
   return {
     ways,
@@ -132,7 +130,7 @@ export function monitorOf(
         terms.match(effectIn(one, client), isRight),
       );
       // What follows from another way is found again at the next answer. Without it, there are fewer states.
-      const least = terms.let(kept, (all) => terms.sets("minus", all, next(all, client)));
+      const least = terms.let(kept, (all) => terms.sets("minus", all, next(all)));
       return [
         ...isAnswerable,
         assignment(ways, undefined, terms.as(ways.type, least), place),

@@ -42,8 +42,8 @@ export function signatureOf({ name, fields, operations }: TypedObject): Signatur
   };
 }
 
-/** What stands for each field and name at a place in an operation. */
-type Values = ReadonlyMap<Variable | Local, Expr>;
+/** What stands for each field, and for each name by its id, at a place in an operation. */
+type Values = ReadonlyMap<Variable | number, Expr>;
 type Rest = (values: Values) => Expr;
 
 export function performOf(terms: Terms, object: TypedObject, signature: Signature): Define {
@@ -103,11 +103,11 @@ class Translation {
     if (!statement) return after(values);
     const { terms } = this;
     const rest: Rest = (changed) => this.block(others, changed, after);
-    const named = (name: Variable | Local, value: Expr) =>
+    const named = (name: Variable | number, value: Expr) =>
       terms.let(value, (known) => rest(new Map(values).set(name, known)));
     switch (statement.kind) {
       case "let":
-        return this.fitting(substitute(statement.value, values), (value) => named(statement.local, value));
+        return this.fitting(substitute(statement.value, values), (value) => named(statement.local.id, value));
       case "assign": {
         const { root, path, span } = statement.place;
         const { type } = root.variable;
@@ -134,7 +134,7 @@ class Translation {
           const fresh = binds.map((local) => {
             if (!local) return undefined;
             const name = terms.name(local.name, local.type);
-            inner.set(local, name);
+            inner.set(local.id, name);
             return name.local;
           });
           return { caseIndex, binds: fresh, body: this.block(body, inner, rest) };
@@ -173,14 +173,14 @@ class Translation {
       span,
     };
     const outer = new Map(values);
-    for (const { local } of binders) outer.delete(local);
+    for (const { local } of binders) outer.delete(local.id);
     return terms.let(substitute(all, outer), (rows) => {
       const from = (turn: number, before: Values): Expr => {
         if (turn > max) return rest(before);
         const index = literalOf(turn, span);
         const item: Expr = { kind: "index", collection: rows, index, type: row.type, span };
         const inner = new Map(before);
-        for (const { local } of binders) inner.set(local, terms.field(item, local.name));
+        for (const { local } of binders) inner.set(local.id, terms.field(item, local.name));
         const more = this.block(loop.body, inner, (changed) => from(turn + 1, changed));
         return terms.if(comparison("<=", index, countOf(rows, span), span), more, rest(before));
       };
@@ -197,7 +197,7 @@ function substitute<Part>(part: Part, values: Values): Part {
   if (Array.isArray(part)) return part.map((item) => substitute(item, values)) as Part;
   const expr = part as unknown as Expr;
   if (expr.kind === "read" || expr.kind === "local") {
-    const value = values.get(expr.kind === "read" ? expr.variable : expr.local);
+    const value = values.get(expr.kind === "read" ? expr.variable : expr.local.id);
     return value ? ({ ...value, span: expr.span } as Part) : part;
   }
   const entries = Object.entries(part).map(([key, inner]) => [

@@ -5,6 +5,8 @@ import type { Binder, Define, Expr, MatchArm } from "../model/model.ts";
 import { bool, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 
+type Name = Extract<Expr, { kind: "local" }>;
+
 export class Terms {
   constructor(
     readonly context: Context,
@@ -12,7 +14,7 @@ export class Terms {
   ) {}
 
   /** A fresh name. */
-  name(text: string, type: Type): Extract<Expr, { kind: "local" }> {
+  name(text: string, type: Type): Name {
     return { kind: "local", local: this.context.local(text, type), type, span: this.span };
   }
 
@@ -44,8 +46,13 @@ export class Terms {
   }
 
   /** Expressions have no `let`; a match that always fits does the same. */
+  bind({ local }: Name, value: Expr, body: Expr): Expr {
+    return this.match(this.some(value), [{ caseIndex: 1, binds: [local], body }]);
+  }
+
   let(value: Expr, body: (name: Expr) => Expr): Expr {
-    return this.unwrap(this.some(value), body);
+    const name = this.name("value", value.type);
+    return this.bind(name, value, body(name));
   }
 
   record(values: Readonly<Record<string, Expr>>): Expr {

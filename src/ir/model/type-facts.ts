@@ -35,6 +35,7 @@ export function cardinality(type: Type): number {
     case "map":
       return cardinality(type.value) ** cardinality(type.key);
     case "seq":
+      if (cardinality(type.item) <= 1) return 1 + cardinality(type.item) * type.max;
       return sums(cardinality(type.item), type.max, (n, k) => n ** k);
     case "bag":
       return sums(cardinality(type.item), type.max, (n, k) => choose(n + k - 1, k));

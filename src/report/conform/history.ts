@@ -34,7 +34,15 @@ export interface HistoryAccount {
 const lastShown = 12;
 const mostStates = 4;
 
-export const objectTitle = (object: string): string => (object === "kv" ? "key–value store" : object);
+/** Of the package's objects whose names do not go behind "a". */
+const titles = new Map([
+  ["kv", "key–value store"],
+  ["store", "key–value store"],
+  ["registers", "set of registers"],
+  ["leased-lock", "lock with leases"],
+]);
+
+export const objectTitle = (object: string): string => titles.get(object) ?? object;
 
 export function historyText(account: HistoryAccount, paint: Paint, width: number): string {
   const { result, limit } = account;

@@ -105,9 +105,14 @@ function notesOf(trace: Trace, model: Model, sites: readonly Site[]): readonly (
     }));
     const action = { ...label.action, body: recording(label.action.body, sites, logOf()), rounds };
     const empty = logs.map((log) => ownersOf(log).map(() => List<Value>()));
+    const parameters = new Map(label.parameters.map(({ name, value }) => [name, value]));
     const wanted = List(valuesOf(target).flat());
     const again = recorder
-      .expand(recorder.stateWith([...valuesOf(before), ...empty], inFlight(before)), [action])
+      .take(recorder.stateWith([...valuesOf(before), ...empty], inFlight(before)), {
+        action,
+        self: label.self,
+        parameters,
+      })
       .steps.find(
         (step) => sameLabel(step.label, { ...label, action }) && equal(List(valuesOf(step.target).flat()), wanted),
       );

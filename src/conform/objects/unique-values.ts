@@ -5,24 +5,32 @@
  * that nobody read holds however often they are written.
  */
 import type { Json } from "../../log/index.ts";
-import { canonical, type Operation } from "./operation.ts";
-import { type Effect, type Narrowing, update } from "./sequential-object.ts";
+import { canonical, type Operation } from "../histories/operation.ts";
+import type { Effect, Narrowing } from "../histories/sequential-object.ts";
+import { needed, type Primitive } from "./primitive.ts";
 
-/** Nothing where values are appended to or deleted: then states are made by several operations together. */
-export function narrowValues(operations: readonly Operation[], initial: Json): Narrowing | undefined {
-  const happened = operations.filter((operation) => operation.outcome !== "fail");
-  if (happened.some(({ call }) => call.name === "append" || call.name === "delete")) return undefined;
+/** Nothing where a state is made of the one before, or looked into. */
+export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initial: Json): Narrowing | undefined {
+  for (const primitive of happened.values())
+    if (!["keep", "set"].includes(primitive.update.kind) || needed(primitive, "head") !== undefined) return undefined;
+  const writtenBy = (operation: Operation): string | undefined => {
+    const { update } = happened.get(operation)!;
+    return update.kind === "set" ? canonical(update.value) : undefined;
+  };
+  const seenBy = (operation: Operation): string | undefined => {
+    const seen = needed(happened.get(operation)!, "is");
+    return seen === undefined ? undefined : canonical(seen);
+  };
   const writers = new Map<string, Operation | "several">();
   const readers = new Map<string, Operation[]>();
-  /** Values that some compare-and-set did not find. */
+  /** Values that some operation did not find. */
   const missed = new Set<string>();
-  for (const operation of happened) {
+  for (const [operation, { needs }] of happened) {
     const written = writtenBy(operation);
     if (written !== undefined) writers.set(written, writers.has(written) ? "several" : operation);
     const seen = seenBy(operation);
-    if (seen !== undefined) readers.set(seen, [...(readers.get(seen) ?? []), operation]);
-    const { call, result } = operation;
-    if (call.name === "cas" && result === false && call.expected !== undefined) missed.add(canonical(call.expected));
+    if (seen !== undefined) (readers.get(seen) ?? readers.set(seen, []).get(seen)!).push(operation);
+    for (const { kind, value } of needs) if (kind === "isNot") missed.add(canonical(value));
   }
   const first = canonical(initial);
   if (writers.has(first)) writers.set(first, "several");
@@ -40,7 +48,7 @@ export function narrowValues(operations: readonly Operation[], initial: Json): N
       const written = writtenBy(operation);
       if (written === undefined || readers.has(written) || missed.has(written) || written === first) return plain;
       if (operation.outcome === "pending" && missed.size === 0) return undefined;
-      return leaving(operation, plain);
+      return leaving(happened.get(operation)!, plain);
     },
     deadline(operation) {
       const written = writtenBy(operation) ?? "";
@@ -57,21 +65,8 @@ export function narrowValues(operations: readonly Operation[], initial: Json): N
 const unseen: Json = { "#unseen": true };
 
 /** The same effect, but for the value that it leaves. */
-function leaving({ call }: Operation, plain: Effect): Effect {
-  const text = call.name === "cas" ? `cas ${canonical(call.expected ?? null)} ${canonical(unseen)}` : canonical(unseen);
-  return update(text, (state) => (plain.apply(state) === undefined ? undefined : unseen), plain.refusal);
-}
-
-/** The value that the operation leaves, if it does. */
-function writtenBy({ call, result }: Operation): string | undefined {
-  const writes = call.name === "write" || call.name === "put" || (call.name === "cas" && result !== false);
-  return writes && call.value !== undefined ? canonical(call.value) : undefined;
-}
-
-/** The value that it must find. */
-function seenBy({ call, result, outcome }: Operation): string | undefined {
-  if (call.name === "cas")
-    return result === false || call.expected === undefined ? undefined : canonical(call.expected);
-  const reads = (call.name === "read" || call.name === "get") && outcome === "ok" && result !== undefined;
-  return reads ? canonical(result) : undefined;
-}
+const leaving = ({ needs }: Primitive, plain: Effect): Effect => ({
+  ...plain,
+  identity: JSON.stringify([needs, unseen]),
+  apply: (state) => (plain.apply(state) === undefined ? undefined : unseen),
+});

@@ -1,0 +1,39 @@
+/** The object that somebody names: one of the package's files, or a file of their own. */
+import { likelyObject, type Operation, type Specification, specificationOf } from "../../conform/index.ts";
+import { link, objectsIn } from "../../ir/index.ts";
+import type { Diagnostic, Phase } from "../../source/index.ts";
+import { createLibrary, type Files } from "../host/files.ts";
+
+/** The files of `spec/objects`. A log that several of them could be about is held against the first. */
+export const objectFiles = ["register", "store", "queue", "lock", "counter", "registers", "leased-lock"];
+
+export function loadObject(wanted: string, files: Files): Phase<Specification> {
+  const library = createLibrary(files);
+  const own = objectFiles.find((name) => name === (wanted === "kv" ? "store" : wanted));
+  const path = own ? library.resolve(`lockstep/objects/${own}`, ".") : wanted;
+  if (files.kind(path) !== "file") {
+    const expected = `a .spec file, or one of ${objectFiles.join(", ")}`;
+    return { diagnostics: [{ rule: "usage", message: `there is no object \`${path}\``, expected }] };
+  }
+  const linked = link(path, library);
+  const diagnostics = [...library.diagnostics, ...linked.diagnostics];
+  if (diagnostics.length > 0) return { diagnostics };
+  const objects = objectsIn(linked.value?.units ?? []);
+  if (objects.length > 0)
+    return specificationOf(own ? wanted : objects.map(({ node }) => node.name.text).join(" or "), objects);
+  const hint = "`object Stack { state … op … }` says what operations mean: docs/histories.md";
+  return { diagnostics: [{ rule: "usage", message: `\`${path}\` declares no object`, hint }] };
+}
+
+/** The package's object that has the operations of a log. */
+export function guessObject(operations: readonly Operation[], files: Files): Phase<Specification> {
+  const diagnostics: Diagnostic[] = [];
+  function* candidates(): Generator<Specification> {
+    for (const name of objectFiles) {
+      const loaded = loadObject(name, files);
+      diagnostics.push(...loaded.diagnostics);
+      if (loaded.value) yield loaded.value;
+    }
+  }
+  return { value: likelyObject(candidates(), operations), diagnostics };
+}

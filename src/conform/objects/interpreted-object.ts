@@ -1,0 +1,73 @@
+/**
+ * Any object, run by the interpreter. Its open types have the values that the log mentions; to the search, a state is the text of
+ * its fields.
+ */
+import { createObjectRunner, equal, type Value } from "../../interpreter/index.ts";
+import { showType, type TypedObject } from "../../ir/index.ts";
+import type { Json } from "../../log/index.ts";
+import { isFields, type Operation, shown } from "../histories/operation.ts";
+import type { Meaning, ObjectBehaviour } from "../histories/sequential-object.ts";
+import { type LoggedCall, onlyLooks } from "./logged-call.ts";
+import type { LoggedValues } from "./logged-values.ts";
+
+const longest = 120;
+
+/** A text says what is wrong with the first state. Reading all values, it also lets `values` meet them. */
+export function interpretedObject(
+  object: TypedObject,
+  calls: ReadonlyMap<Operation, LoggedCall>,
+  values: LoggedValues,
+  first: Json | undefined,
+): ObjectBehaviour | string {
+  const runner = createObjectRunner(object);
+  const states = new Map<Json, readonly Value[]>();
+  const stateOf = (fields: readonly Value[]): string => {
+    const text = object.fields.map(({ name }, at) => `${name} = ${runner.show(fields[at]!)}`).join(", ");
+    if (!states.has(text)) states.set(text, fields);
+    return text;
+  };
+  const describe = (state: Json) =>
+    String(state).length > longest ? `${String(state).slice(0, longest)}…` : String(state);
+
+  const meaningOf = (call: LoggedCall): Meaning => {
+    const operation = object.operations.find(({ name }) => name === call.operation.name)!;
+    const given = operation.parameters.map(({ type }, at) => values.value(type, call.given[at]!));
+    const answer = call.answer === undefined ? undefined : values.value(operation.result!.type, call.answer);
+    const wrong = given.indexOf(undefined);
+    const parameter = operation.parameters[wrong];
+    if (parameter)
+      return {
+        problem: `\`${parameter.name}\` of \`${operation.name}\` is ${showType(parameter.type)}, and can't be ${shown(call.given[wrong]!)}`,
+      };
+    const perform = (state: Json) => runner.perform(operation, given as Value[], states.get(state)!);
+    return {
+      text: call.text,
+      identity: call.identity,
+      observes: onlyLooks(operation),
+      apply(state) {
+        const after = perform(state);
+        if ("refusal" in after) return undefined;
+        const fits = call.answer === undefined || (answer !== undefined && equal(answer, after.result!));
+        return fits ? stateOf(after.fields) : undefined;
+      },
+      refusal(state) {
+        const after = perform(state);
+        return "refusal" in after ? after.refusal : describe(state);
+      },
+    };
+  };
+  const meanings = new Map([...new Set(calls.values())].map((call) => [call, meaningOf(call)]));
+
+  const names = object.fields.map(({ name }) => name);
+  const said = first === undefined ? {} : names.length === 1 ? { [names[0]!]: first } : first;
+  if (!isFields(said) || Object.keys(said).some((name) => !names.includes(name)))
+    return `its fields are given by name: ${names.join(", ")}`;
+  const instead = object.fields.map(({ name, type }) =>
+    Object.hasOwn(said, name) ? values.value(type, said[name]!) : null,
+  );
+  const wrong = object.fields[instead.indexOf(undefined)];
+  if (wrong) return `\`${wrong.name}\` is ${showType(wrong.type)}`;
+  if ("refusal" in runner.initial) return runner.initial.refusal;
+  const initial = stateOf(runner.initial.fields.map((value, at) => instead[at] ?? value));
+  return { initial, describe, meaning: (operation) => meanings.get(calls.get(operation)!)! };
+}

@@ -1,0 +1,121 @@
+/**
+ * From the objects of a file and the operations of a log to what the search needs. The object is taken key by key where it allows
+ * that, and as primitives where all operations are; otherwise the interpreter runs it.
+ */
+import { type DeclaredObject, lowerObject, type Type, type TypedObject } from "../../ir/index.ts";
+import type { Json } from "../../log/index.ts";
+import { assert, type Phase } from "../../source/index.ts";
+import { isList, type Operation } from "../histories/operation.ts";
+import type { SequentialObject, Specification } from "../histories/sequential-object.ts";
+import { interpretedObject } from "./interpreted-object.ts";
+import { isCalled, type LoggedCall, loggedCall, nameFor } from "./logged-call.ts";
+import { LoggedValues } from "./logged-values.ts";
+import { objectOfOneKey } from "./per-key.ts";
+import { primitiveObject } from "./primitive-object.ts";
+
+interface Lowered {
+  readonly declared: DeclaredObject;
+  readonly object: TypedObject;
+  /** The types that its theory does not define. */
+  readonly open: ReadonlySet<Type>;
+}
+
+/** Of several objects, a log is about the first that has most of its operations. */
+export function specificationOf(name: string, objects: readonly DeclaredObject[]): Phase<Specification> {
+  const phases = objects.map((declared) => lowered(declared));
+  const diagnostics = phases.flatMap((phase) => phase.diagnostics);
+  if (diagnostics.length > 0) return { diagnostics };
+  const candidates = objects.map(({ unit, node }, at) => {
+    const single = objectOfOneKey(node);
+    const operations = node.operations.map((one) => one.name.text);
+    return { operations, whole: phases[at]!.value!, single: single && lowered({ unit, node: single }).value };
+  });
+  const value: Specification = {
+    name,
+    operations: candidates.flatMap(({ operations }) => operations),
+    objectFor(operations, initial) {
+      const { whole, single } = likelyObject(candidates, operations)!;
+      if (single && operations.every(({ call }) => call.key !== undefined))
+        return objectFor(single, operations, initial, false);
+      const takesKey = whole.object.operations.some(({ parameters }) => parameters.some((one) => isCalled("Key", one)));
+      return objectFor(whole, operations, initial, takesKey || single !== undefined);
+    },
+  };
+  return { value, diagnostics };
+}
+
+/** The first that knows most of the log's words, by their own names rather than by others. Those behind a perfect one are not asked for. */
+export function likelyObject<Candidate extends Pick<Specification, "operations">>(
+  candidates: Iterable<Candidate>,
+  operations: readonly Operation[],
+): Candidate | undefined {
+  const words = [...new Set(operations.map(({ call }) => call.name))];
+  let best: { readonly candidate: Candidate; readonly lacks: number } | undefined;
+  for (const candidate of candidates) {
+    const others = words.filter((word) => !candidate.operations.includes(word));
+    const lacks = others.length + words.length * others.filter((word) => !nameFor(word, candidate.operations)).length;
+    if (!best || lacks < best.lacks) best = { candidate, lacks };
+    if (lacks === 0) break;
+  }
+  return best?.candidate;
+}
+
+/** Before a log is read, open types have two members, as in every theory. */
+function lowered(declared: DeclaredObject, members?: LoggedValues["members"]): Phase<Lowered> {
+  const types = new Map<string, Type>();
+  const filled: (readonly [string[], string])[] = [];
+  for (const node of declared.unit.declarations) {
+    if (node.kind !== "type" || node.definition) continue;
+    const name = node.name.text;
+    // Under names that no text can say, so that a value of the log hides no field or parameter.
+    const own = Array.from({ length: members?.get(name)?.size ?? 2 }, (_, at) => `${name} ${at}`);
+    types.set(name, { kind: "symmetric", name, members: own, ordered: false });
+    filled.push([own, name]);
+  }
+  const { value: object, diagnostics } = lowerObject(declared, types);
+  for (const [own, name] of filled) Object.assign(own, [...(members?.get(name) ?? [])]);
+  return { value: object && { declared, object, open: new Set(types.values()) }, diagnostics };
+}
+
+function objectFor(
+  { declared, object, open }: Lowered,
+  operations: readonly Operation[],
+  initial: Json | undefined,
+  takesKey: boolean,
+): SequentialObject | string {
+  const calls = new Map<Operation, LoggedCall>();
+  const problems = new Map<Operation, { readonly problem: string }>();
+  // Calls that are alike are worked out once.
+  const alike = new Map<string, LoggedCall>();
+  for (const operation of operations) {
+    const call = loggedCall(operation, object, takesKey);
+    if (typeof call === "string") problems.set(operation, { problem: call });
+    else calls.set(operation, alike.get(call.identity) ?? alike.set(call.identity, call).get(call.identity)!);
+  }
+  const values = new LoggedValues(open, hasTexts(object, [...alike.values()], initial));
+  const interpreted = () => {
+    // Once to meet the values of the log, and once more with types that have them.
+    interpretedObject(object, calls, values, initial);
+    const sized = lowered(declared, values.members).value;
+    assert(sized, "an object has its types, however many values there are");
+    return interpretedObject(sized.object, calls, new LoggedValues(sized.open, values.hasTexts), initial);
+  };
+  const behaviour = primitiveObject(object, calls, values, initial) ?? interpreted();
+  if (typeof behaviour === "string") return `${object.name} can't begin like this: ${behaviour}`;
+  return {
+    ...behaviour,
+    isOnePerKey: !takesKey,
+    meaning: (operation) => problems.get(operation) ?? behaviour.meaning(operation),
+  };
+}
+
+/** Whether the log writes sequences as strings, and never as lists. */
+function hasTexts({ fields }: TypedObject, calls: readonly LoggedCall[], initial: Json | undefined): boolean {
+  const isSequence = (type?: Type): boolean => (type?.kind === "option" ? type.item : type)?.kind === "seq";
+  const sequences = calls.flatMap(({ operation: { parameters, result }, given, answer }) => [
+    ...given.filter((_, at) => isSequence(parameters[at]?.type)),
+    ...(isSequence(result?.type) ? [answer] : []),
+  ]);
+  if (isSequence(fields[0]?.type)) sequences.push(initial);
+  return sequences.some((one) => typeof one === "string") && !sequences.some(isList);
+}

@@ -1,0 +1,32 @@
+/** What is wrong with an object or a history is told before anything runs. */
+import { expect, it } from "vitest";
+import { lowered } from "./free-clients.ts";
+
+const uses =
+  'use "lockstep/objects/queue" use "lockstep/objects/register" model M process C as c[1..2] { } state x: Bool = True';
+const cell = (operation: string) => `object O { state v: 0..1 = 0 ${operation} } history ops: O by C`;
+const register = "type Value = 0..1 history ops: Register by C";
+
+it.each([
+  [`${register} at most 3`, "a history needs no limit"],
+  ["history ops: Registr by C", "did you mean `Register`"],
+  ["history ops: Register by C", "declare `type Value = …`"],
+  ["history ops: Register by D", "no process or type `D`"],
+  ["history ops: Queue by C with { Value = Bool }", "too many histories of `Queue`"],
+  [`${register} with { Capacity = 2 }`, "Register has no `Capacity`"],
+  [`${register} history ops: Register by C`, "declared twice"],
+  [`${register} action a(c in C) { invoke ops.put(1) by c }`, "no operation `put`"],
+  [`${register} action a(c in C) { invoke ops.write(True) by c }`, "wrong type"],
+  [`${register} action a(c in C) { invoke ops.read() by c; respond ops with 1 by c }`, "the answer has the wrong type"],
+  [`${register} action a { respond ops }`, "say whose operation"],
+  [`${register} action a when linearizable(ops) { }`, "only properties and ghosts"],
+  [`${register} invariant A: monotonicReads()`, "a theory now"],
+  [cell("op f(): Bool { if v = 0 { return True } }"), "may end without a result"],
+  [cell("op f() { pick n in 0..1; v := n }"), "can't do this"],
+  [cell("op f() { for c in C { v := 1 } }"), "needs an order"],
+  [cell("op f() { for n in 1..20 { if v = 0 { v := 1 } } }"), "more than 256 paths"],
+  [`define d = x ${cell("op f(): Bool { return d }")}`, "can't look at the model"],
+])("%s", (text, words) => {
+  const told = lowered(`${uses} ${text}`).diagnostics.map(({ message, hint }) => `${message} ${hint}`);
+  expect(told).toEqual([expect.stringContaining(words)]);
+});
