@@ -88,8 +88,7 @@ function becameOf(
   const exception = model.exceptions.find((item) => item.theory === theory && item.axiom === axiom);
   if (exception) return { kind: "excepted", because: exception.because };
   const properties = [...model.properties, ...model.behaviours.properties];
-  if (!properties.some((item) => item.theory === theory && item.name === axiom))
-    return { kind: model.unchecked.some((item) => item.name === axiom) ? "undecided" : "unclaimed" };
+  if (!properties.some((item) => item.theory === theory && item.name === axiom)) return { kind: "unclaimed" };
   switch (verdict.properties.find(({ name }) => name === axiom)?.verdict) {
     case "holds":
       return { kind: isTrivial ? "trivial" : "holds" };

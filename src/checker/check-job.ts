@@ -49,7 +49,7 @@ export async function checkJob(job: Job, request: JobRequest, world: World): Pro
 export function refuteJob(job: Job, known: Counterexamples): JobResult | undefined {
   const machine = createMachine(job.model);
   const verdict = known.tryOn(machine);
-  const expectation = verdict && checkExpectation(job.configuration.outcomes, verdict, job.model);
+  const expectation = verdict && checkExpectation(job.configuration.outcomes, verdict);
   return verdict && expectation?.met === true
     ? { job, machine, verdict, expectation, runs: [], warnings: job.warnings }
     : undefined;
@@ -107,9 +107,8 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
     profile: profiled,
     coverage,
     warnings: [...job.warnings, ...((await inTime(() => watch.endable(() => warningsOf(machine, verdict)))) ?? [])],
-    expectation:
-      request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict, job.model) : undefined,
-    miscount: isCounted ? miscount(outcomes, verdict, job.model) : undefined,
+    expectation: request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict) : undefined,
+    miscount: isCounted ? miscount(outcomes, verdict) : undefined,
   };
 }
 

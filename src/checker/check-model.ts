@@ -11,6 +11,5 @@ import type { World } from "./world.ts";
 export async function checkModel(machine: Machine, request: SearchRequest, world: World): Promise<Verdict> {
   const classes = needsGraph(machine.model) ? stepClasses(machine.model) : undefined;
   const { verdict, graph } = await checkSafety(machine, request, world, classes);
-  const decided = classes ? await checkLiveness(machine, verdict, graph, classes, request, world) : verdict;
-  return { ...decided, unchecked: machine.model.unchecked };
+  return classes ? await checkLiveness(machine, verdict, graph, classes, request, world) : verdict;
 }

@@ -1,17 +1,16 @@
 /** Holds a verdict against what the file expects of its configuration: `expect holds, states 288, transitions 1146`. */
-import type { Model } from "../ir/index.ts";
 import { unreachable } from "../source/index.ts";
 import type { ExpectedOutcome } from "../syntax/tree.ts";
 import { type Verdict, verdictKind } from "../trace/index.ts";
 
 export interface Expectation {
   readonly outcomes: readonly ExpectedOutcome[];
-  /** Unchecked: what is expected is about something that is not executed yet, or a limit came before the answer. */
+  /** Unchecked: a limit came before the answer. */
   readonly met: boolean | "unchecked";
 }
 
-export function checkExpectation(outcomes: readonly ExpectedOutcome[], verdict: Verdict, model: Model): Expectation {
-  const results = outcomes.map((outcome) => meets(outcome, verdict, model));
+export function checkExpectation(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
+  const results = outcomes.map((outcome) => meets(outcome, verdict));
   return {
     outcomes,
     met: results.includes(false) ? false : results.includes("unchecked") ? "unchecked" : true,
@@ -28,19 +27,15 @@ export const withoutCounts = (outcomes: readonly ExpectedOutcome[]): readonly Ex
  * The counts that the file expects and the search did not find. They are the file's only where the whole of its own
  * configuration was searched, state by state.
  */
-export function miscount(
-  outcomes: readonly ExpectedOutcome[],
-  verdict: Verdict,
-  model: Model,
-): Expectation | undefined {
+export function miscount(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
   const counts = outcomes.filter(isCount);
   const isWhole = verdict.limit === undefined || verdict.limit === "bounds";
   if (counts.length === 0 || !isWhole || (verdict.symmetry?.types.length ?? 0) > 0) return undefined;
-  const expectation = checkExpectation(counts, verdict, model);
+  const expectation = checkExpectation(counts, verdict);
   return expectation.met === true ? undefined : expectation;
 }
 
-function meets(outcome: ExpectedOutcome, verdict: Verdict, model: Model): boolean | "unchecked" {
+function meets(outcome: ExpectedOutcome, verdict: Verdict): boolean | "unchecked" {
   const { findings } = verdict;
   const kind = verdictKind(verdict);
   const undecided = kind === "inconclusive" ? "unchecked" : false;
@@ -53,8 +48,9 @@ function meets(outcome: ExpectedOutcome, verdict: Verdict, model: Model): boolea
     case "violates": {
       const isMeant = ({ name }: { readonly name: string }) =>
         outcome.properties.some(({ text }) => name === text || name.endsWith(`.${text}`));
-      if (findings.some((one) => one.kind !== "deadlock" && one.kind !== "error" && isMeant(one.property))) return true;
-      return findings.length === 0 && model.unchecked.some(isMeant) ? "unchecked" : undecided;
+      return (
+        findings.some((one) => one.kind !== "deadlock" && one.kind !== "error" && isMeant(one.property)) || undecided
+      );
     }
     case "states":
       return verdict.statistics.states === outcome.count || cutShort;

@@ -284,10 +284,7 @@ const named = (name: string, wanted: readonly string[]) =>
   wanted.includes(name) || wanted.includes(name.slice(name.lastIndexOf(".") + 1));
 
 function unknownProperty(name: string, model: Model): readonly Diagnostic[] {
-  const names = [
-    "deadlock",
-    ...[...model.properties, ...model.behaviours.properties, ...model.unchecked].map((item) => item.name),
-  ];
+  const names = ["deadlock", ...[...model.properties, ...model.behaviours.properties].map((item) => item.name)];
   if (names.some((item) => named(item, [name]))) return [];
   const near = closest(name, names);
   return [
@@ -310,6 +307,5 @@ function restrict(model: Model, wanted: readonly string[] | undefined): Model {
       ...model.behaviours,
       properties: model.behaviours.properties.filter((item) => named(item.name, wanted)),
     },
-    unchecked: model.unchecked.filter((item) => named(item.name, wanted)),
   };
 }

@@ -76,7 +76,7 @@ function lowerUnit(
   const order = initializers(context, unit.kind === "theory", declared, hidden);
   const variables = [...declared.variables.map(({ variable }) => variable), ...hidden];
   const actions = lowerActions(context, unit, declared, environment, order);
-  const claims: Claims = { properties: [], temporal: new Collection(context), fairness: [], unchecked: [] };
+  const claims: Claims = { properties: [], temporal: new Collection(context), fairness: [] };
   const exceptions: Exception[] = [];
   // What another model refines is asked for its steps and for what is fair, not for its own claims.
   if (given) claims.fairness.push(...lowerFairnessOf(context, unit, declared.names));
@@ -110,7 +110,6 @@ function lowerUnit(
     terminal: conditions("terminal"),
     constraints,
     initially: conditions("initially"),
-    unchecked: claims.unchecked,
     exceptions,
     removed: removals(variant?.passages ?? []),
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
@@ -254,7 +253,7 @@ function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayCh
   // `deadlock` can be listed among the properties that a configuration checks.
   const known = new Set([
     "deadlock",
-    ...[...claims.properties, ...claims.temporal.properties, ...claims.unchecked].map((claim) => claim.name),
+    ...[...claims.properties, ...claims.temporal.properties].map((claim) => claim.name),
   ]);
   const seen = new Set<string>();
   for (const node of unit.declarations) {

@@ -28,7 +28,6 @@ export {
   namedOrderLine,
   nothingStatedLine,
   openLine,
-  uncheckedLine,
   verdictLine,
   wantedLine,
   within,

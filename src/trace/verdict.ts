@@ -1,7 +1,7 @@
 /** What checking one configuration of a model came to: the shape that reports, JSON and exit codes are made from. */
 import type { Limit } from "../explore/index.ts";
 import type { Failure, Label } from "../interpreter/index.ts";
-import type { Asymmetry, Fairness, Property, TemporalProperty, Unchecked } from "../ir/index.ts";
+import type { Asymmetry, Fairness, Property, TemporalProperty } from "../ir/index.ts";
 import type { Span } from "../source/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 
@@ -91,8 +91,6 @@ export interface Verdict {
   /** What is wrong, although the limit came before there was a trace of it. */
   readonly found?: readonly string[];
   readonly statistics: Statistics;
-  /** What the model says and nothing decides: as long as there is any, the model does not hold. */
-  readonly unchecked?: readonly Unchecked[];
   /** What became of each property of the model. */
   readonly properties: readonly PropertyResult[];
   /** `coverageMarksOf`, where all states were visited and nothing is wrong with them: 1 for each mark that was seen. */
@@ -104,7 +102,7 @@ type VerdictKind = "holds" | "violated" | "deadlock" | "error" | "assertion" | "
 export function verdictKind(verdict: Verdict): VerdictKind {
   const first = verdict.findings[0];
   if (first) return findingKind(first);
-  return verdict.limit === undefined && !verdict.unchecked?.length ? "holds" : "inconclusive";
+  return verdict.limit === undefined ? "holds" : "inconclusive";
 }
 
 export function findingKind(finding: Finding): VerdictKind {

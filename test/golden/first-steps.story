@@ -162,7 +162,6 @@ $ check explain
 | depth                   How many states a shortest way has to the state that is farthest away
 | P(missed)               How probable it is, at most, that a state was overlooked
 | cut                     Steps that a `bound`, a `constraint` or a full network kept the search from following
-| unchecked               What the model states and this program can't decide yet
 |
 | `check explain RULE` says more about one of them.
 exit 0

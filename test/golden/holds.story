@@ -61,7 +61,6 @@ $ check counter.spec --json
 |       },
 |       "cut": 6,
 |       "within": "Limit=2 (within bounds: 6 steps cut)",
-|       "unchecked": [],
 |       "properties": [
 |         {
 |           "name": "Small",

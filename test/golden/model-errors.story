@@ -103,7 +103,6 @@ $ check assert.spec --json --trace-out a.itf.json
 |       },
 |       "cut": 0,
 |       "within": "",
-|       "unchecked": [],
 |       "properties": [],
 |       "trace": {
 |         "#meta": {

@@ -104,7 +104,6 @@ $ check two.spec --set Size=4 --json --quiet
 |       },
 |       "cut": 0,
 |       "within": "Size=4",
-|       "unchecked": [],
 |       "properties": [
 |         {
 |           "name": "Small",

@@ -122,7 +122,6 @@ export const model = (parts: Partial<Model>): Model => ({
   terminal: [],
   constraints: [],
   initially: [],
-  unchecked: [],
   histories: [],
   exceptions: [],
   removed: [],

@@ -47,7 +47,7 @@ describe.each(models)("%s", (path) => {
         for (const settings of membersOf(path, own)) {
           const model = modelOf(path, { config: name, settings });
           const verdict = await verdictOf(model, { only: checks });
-          const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict, model), verdict);
+          const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict), verdict);
           expect(outcomes.length).toBeGreaterThan(0);
           expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
           if (name === "deep" && !family) expect(verdict.statistics.states).toBeGreaterThanOrEqual(1_000_000);

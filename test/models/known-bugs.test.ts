@@ -45,7 +45,7 @@ describe.each(bugs.filter((_, at) => isSampled(at, 6)))(`${folder}/%s`, (name) =
     it(`${config}: ends as it expects`, { timeout: 300_000 }, async () => {
       const model = modelOf(path, { config });
       const verdict = await verdictOf(model, { only: checks });
-      const { found, expected } = expectationText(checkExpectation(outcomes, verdict, model), verdict);
+      const { found, expected } = expectationText(checkExpectation(outcomes, verdict), verdict);
       expect(found).toBe(expected);
     });
   }

@@ -35,7 +35,7 @@ async function difference(path: string, { unit }: Reduced): Promise<string | und
     for (const member of membersOf(path, own)) {
       const model = modelOfUnit(path, unit, [...settings, ...settingsOf(member)]);
       const verdict = await verdictOf(model, { only: checks, maxStates });
-      const { met, found } = expectationText(checkExpectation(endings, verdict, model), verdict);
+      const { met, found } = expectationText(checkExpectation(endings, verdict), verdict);
       if (met === false) return `${name}: ${found}`;
     }
   }

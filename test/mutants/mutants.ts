@@ -51,7 +51,7 @@ export function areNoticed(path: string, list: readonly Mutant[]): void {
       for (const settings of membersOf(path, own)) {
         const model = modelOf(path, { edits, config: own.name, settings });
         const verdict = await verdictOf(model, { only: own.checks });
-        if (checkExpectation(withoutCounts(own.outcomes), verdict, model).met === false) return;
+        if (checkExpectation(withoutCounts(own.outcomes), verdict).met === false) return;
       }
       expect.fail(`${noticedBy} ends as it expects`);
     },

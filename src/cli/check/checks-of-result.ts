@@ -46,16 +46,6 @@ export function checksOfResult(result: JobResult, request: CheckRequest): readon
       }),
     ),
     ...(request.strict ? warnings : []).map((warning) => checkedWarning(warning, about)),
-    ...job.model.unchecked.map(
-      ({ name, kind, span }): Checked => ({
-        ...about,
-        name: `${kind} ${name}`,
-        verdict: "inconclusive",
-        rule: "inconclusive",
-        message: "not executed yet",
-        place: span,
-      }),
-    ),
   ];
   const all = head ? [{ ...head, seconds: verdict.statistics.seconds }, ...others] : [];
   return job.member.length === 0

@@ -22,7 +22,6 @@ import {
   profileText,
   simulationJson,
   simulationText,
-  uncheckedLine,
   verdictLine,
   wantedLine,
 } from "../../report/index.ts";
@@ -140,7 +139,6 @@ export function present(result: JobResult, request: CheckRequest, context: Comma
       request.symmetry === "auto" && verdict.symmetry ? asymmetryLines(verdict.symmetry, paint, width) : "",
       namedOrderLine(job.model, paint, width),
       exceptionLines(job.model, paint, width),
-      uncheckedLine(job.model.unchecked, paint, width),
       expectation || job.wanted ? "" : nothingStatedLine(job.model, verdict, paint, width),
     ];
     for (const note of notes) if (note !== "") print(note);

@@ -6,7 +6,7 @@ export const exitCodes = {
   holds: 0,
   /** An expectation was missed, `fmt --check` would change a file, a replay went stale, a scenario failed. */
   missed: 1,
-  /** A limit was reached, or what was asked is not executed yet. */
+  /** A limit was reached. */
   inconclusive: 3,
   assumption: 10,
   deadlock: 11,

@@ -50,8 +50,6 @@ export interface Model {
   readonly constraints: readonly Expr[];
   /** What initial states must satisfy beyond their initialisers. */
   readonly initially: readonly Expr[];
-  /** What this model says that is not executed yet: named with every verdict, never dropped silently. */
-  readonly unchecked: readonly Unchecked[];
   /** Axioms that the model says it does not satisfy, with its reason: shown with every verdict. */
   readonly exceptions: readonly Exception[];
   /** What a variant leaves out of its base, with its reason: shown with every verdict, too. */
@@ -64,12 +62,6 @@ export interface Parameter {
   readonly name: string;
   /** As it is shown: `3`, `True`, or the source text of a structured value. */
   readonly shown: string;
-  readonly span: Span;
-}
-
-export interface Unchecked {
-  readonly name: string;
-  readonly kind: "property" | "liveness axiom" | "history" | "possible";
   readonly span: Span;
 }
 

@@ -42,7 +42,7 @@ export function lowerClaims(
   }
   claims.fairness.push(...lowerFairnessOf(context, unit, names));
   const seen = new Map<string, { readonly span: Span }>();
-  for (const claim of [...claims.properties, ...claims.temporal.properties, ...claims.unchecked]) {
+  for (const claim of [...claims.properties, ...claims.temporal.properties]) {
     if (claim.name === "deadlock")
       context.report(
         "duplicate-name",

@@ -1,11 +1,13 @@
 /** What a model claims: its invariants, its goals, and the axioms of the theories that it satisfies. */
+
 import type { Span } from "../../source/index.ts";
 import type { Cites, Expression, MappingDeclaration, PropertyDeclaration, Unit } from "../../syntax/tree.ts";
 import { declare } from "../declarations/declare.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { condition, typed } from "../expressions/expected.ts";
 import type { Fairness, TemporalProperty } from "../model/behaviours.ts";
-import type { Binder, Citation, Define, Expr, Property, Unchecked } from "../model/model.ts";
+import { literalOf } from "../model/builders.ts";
+import type { Binder, Citation, Define, Expr, Property } from "../model/model.ts";
 import { bool, integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
@@ -20,7 +22,6 @@ export interface Claims {
   /** What is said about behaviours. */
   readonly temporal: Collection;
   readonly fairness: Fairness[];
-  readonly unchecked: Unchecked[];
 }
 
 export const citations = (cites: readonly Cites[]): Citation[] =>
@@ -46,7 +47,6 @@ export function lowerProperty(
 ): void {
   const name = node.name.text;
   const cites = citations([...node.cites, ...(node.cites.length === 0 ? unitCites : [])]);
-  const later = (kind: Unchecked["kind"]) => claims.unchecked.push({ name, kind, span: node.span });
   const whole = (formula: Expr) => (theory ? theory.wrap(formula) : formula);
   const { form, modifier, span } = node;
   if (modifier === "step" && form !== "invariant" && form !== "axiom")
@@ -62,8 +62,8 @@ export function lowerProperty(
   const { formula, temporal, reaching } = formulaOf(context, { ...own, reaching: mayReach }, node.formula);
   if (isAboutBehaviours || (isOpen && temporal)) {
     // What is not understood is not taken apart.
-    if (context.diagnostics.length > mistakes) later(kindOf(form));
-    else behaviour(claims, { name, kind: kindOf(form), cites, span, theory: theory?.name }, whole(formula));
+    const understood = context.diagnostics.length > mistakes ? literalOf(true, span) : whole(formula);
+    behaviour(claims, { name, kind: kindOf(form), cites, span, theory: theory?.name }, understood);
   } else if (reaching && context.diagnostics.length === mistakes) {
     const always: Expr = { kind: "temporal", operator: "always", operands: [whole(formula)], type: bool, span };
     behaviour(claims, { name, kind: "invariant", cites, span, theory: theory?.name }, always);
@@ -112,7 +112,7 @@ export function lowerSatisfies(
       });
     }
   }
-  const own: Claims = { properties: [], temporal: claims.temporal, fairness: [], unchecked: [] };
+  const own: Claims = { properties: [], temporal: claims.temporal, fairness: [] };
   const satisfied = {
     name: theory.name.text,
     wrap: (formula: Expr) => quantified(binders, formula, formula.span),
@@ -129,7 +129,6 @@ export function lowerSatisfies(
       theory: theory.name.text,
     });
   }
-  claims.unchecked.push(...own.unchecked);
 }
 
 /** ∀ binders: formula. */

@@ -79,7 +79,6 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),
     cut: statistics.cut,
     within: within(model, statistics),
-    unchecked: model.unchecked.map((item) => ({ name: item.name, kind: item.kind, source: source(item.span) })),
     ...(model.exceptions.length === 0
       ? {}
       : { exceptions: model.exceptions.map(({ theory, axiom, because }) => ({ theory, axiom, because })) }),

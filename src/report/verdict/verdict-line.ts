@@ -2,7 +2,7 @@
  * The verdict in one line: what holds, within which bounds, and how much was explored; then what the model says that was
  * not looked at. The bounds are part of the verdict, never left out.
  */
-import { type Model, namedOrders, type Unchecked } from "../../ir/index.ts";
+import { type Model, namedOrders } from "../../ir/index.ts";
 import { positionAt } from "../../source/index.ts";
 import { type Statistics, type SymmetryUse, type Verdict, verdictKind } from "../../trace/index.ts";
 import { count, duration, plural } from "../text/numbers.ts";
@@ -100,7 +100,7 @@ export function verdictLine(
         break;
       }
       mark = paint.warning("?");
-      text = `${name} is inconclusive: ${verdict.limit ? limitTexts[verdict.limit] : "a part of what it says is not executed yet"}; ${foundSoFar(verdict)}${bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`}`;
+      text = `${name} is inconclusive: ${limitTexts[verdict.limit!]}; ${foundSoFar(verdict)}${bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`}`;
       break;
     default:
       mark = paint.bad("✗");
@@ -171,19 +171,10 @@ export function namedOrderLine(model: Model, paint: Paint, width: number): strin
 
 /** Says of a model that holds without stating anything what that means; empty when it states something. */
 export function nothingStatedLine(model: Model, verdict: Verdict, paint: Paint, width: number): string {
-  const stated = [model.properties, model.behaviours.properties, model.runs, model.unchecked, model.exceptions];
+  const stated = [model.properties, model.behaviours.properties, model.runs, model.exceptions];
   if (verdictKind(verdict) !== "holds" || stated.some((items) => items.length > 0)) return "";
   const text = "it states nothing: deadlocks, model errors and assertions are looked for";
   return wrap(text, width - 4, "  ")
     .map((line) => `  ${paint.faint(line)}`)
-    .join("\n");
-}
-
-/** `unchecked: Liveness (property), …`; empty when everything was looked at. */
-export function uncheckedLine(unchecked: readonly Unchecked[], paint: Paint, width: number): string {
-  if (unchecked.length === 0) return "";
-  const text = unchecked.map((item) => `${item.name} (${item.kind})`).join(", ");
-  return wrap(`unchecked: ${text}`, width - 4, "  ")
-    .map((line) => `  ${paint.warning(line)}`)
     .join("\n");
 }

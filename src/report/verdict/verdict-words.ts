@@ -31,9 +31,4 @@ export const verdictWords: Readonly<Record<string, Rule>> = {
     explanation:
       "What holds, holds within these bounds. Beyond them nothing is known: try larger ones, until more of the same is all that comes.",
   },
-  unchecked: {
-    title: "What the model states and this program can't decide yet",
-    explanation:
-      "Such a verdict is inconclusive, whatever else holds: exit code 3. docs/language.md lists what is executed.",
-  },
 };
