@@ -40,10 +40,11 @@ export const nameFor = (word: string, names: readonly string[]): string | undefi
   names.includes(word) ? word : names.find((name) => name === synonyms.get(word));
 
 /** A value whole, and unlike every other one. */
-export const wholeText = (value: Json): string =>
-  typeof value === "string" && /^[\w.:-]+$/.test(value) && !/^(null|true|false|-?\d.*)$/.test(value)
-    ? value
-    : canonical(value);
+export function wholeText(value: Json): string {
+  if (isList(value)) return `[${value.map(wholeText).join(" ")}]`;
+  const isWord = typeof value === "string" && /^[\w.:-]+$/.test(value) && !/^(null|true|false|-?\d.*)$/.test(value);
+  return isWord ? value : canonical(value);
+}
 
 export function onlyLooks({ body, result }: TypedOperation): boolean {
   let changes = false;
@@ -79,9 +80,16 @@ export function loggedCall(
   const isAttempt = type?.kind === "bool" && !onlyLooks(operation);
   const answer = type && (isAttempt ? result !== false : result);
   if (type && answer === undefined) return `the operation \`${call.name}\` has no result`;
-  const text = answer === undefined || (isAttempt && answer && !other) ? asked : `${asked} → ${wholeText(answer)}`;
-  const identity = `${isAnswered} ${text}${said.includes(undefined) ? ` by ${logged.client}` : ""}`;
+  const told = answer === undefined || (isAttempt && answer && !other) ? "" : ` → ${wholeText(answer)}`;
+  const identity = `${isAnswered} ${asked}${told}${said.includes(undefined) ? ` by ${logged.client}` : ""}`;
+  const text = isList(answer) && said.length === 1 && fillsIn(answer, said[0]) ? `${call.name}${told}` : asked + told;
   return { operation, given: given as Json[], answer, isAnswered, text, identity };
+}
+
+/** Whether an answer repeats the question, with values in place of `null`: then it says all. */
+function fillsIn(answer: Json | undefined, question: Json | undefined): boolean {
+  if (!isList(answer) || !isList(question)) return question === null || answer === question;
+  return answer.length === question.length && answer.every((item, at) => fillsIn(item, question[at]));
 }
 
 /** By its own name or that of its type. */
