@@ -26,15 +26,26 @@ describe.each(subjects.filter((_, at) => isSampled(at, 2)))("$object", (subject)
   });
 });
 
+it.runIf(isFull)("is the same in the engine where ways are too many to be numbered", () => {
+  const text = `use "lockstep/objects/register" model Wide
+    history ops: Register by Client with { Value = 0..999 }
+    process Client as c[1..4] {
+      action write(new in 1..2) when idle(ops, self) { invoke ops.write(new) }
+      action read when idle(ops, self) { invoke ops.read() }
+      action end when not idle(ops, self) { respond ops with Some(1) } }
+    invariant Linear: linearizable(ops)`;
+  expect(compare(modelFrom(text), 300).difference).toBeUndefined();
+});
+
 const mistakes: readonly (readonly [what: string, file: string, replace: string, by: string])[] = [
-  ["one call too few takes effect", "monitor", "next(levels.at(-1)!)", "levels.at(-1)"],
+  ["one call too few takes effect", "monitor", "length: cardinality(clients)", "length: cardinality(clients) - 1"],
   ["a call takes effect twice", "monitor", "terms.is(effectIn(one, anybody), 0)", "literalOf(true, span)"],
   ["an answer needs no effect", "monitor", "caseIndex > 0", "true"],
   ["any result will do", "monitor", 'comparison("=", result, answer, span)', "literalOf(true, span)"],
   ["an effect outlives its answer", "monitor", "client, notYet)", "client, effectIn(one, client))"],
   ["a call stays open", "monitor", "assignFor(open, client, closed, place),", ""],
   ["a call changes nothing", "monitor", 'terms.field(after, "holds")', 'terms.field(one, "holds")'],
-  ["open calls have to take effect", "monitor", 'terms.sets("union", level, deeper)', "deeper"],
+  ["open calls have to take effect", "monitor", 'terms.sets("union", name, deeper)', "deeper"],
   ["ways are dropped that follow from no kept one", "monitor", "next(all)", "next(closure)"],
   ["`return` goes on", "perform", "return this.done(values);", "return rest(values);"],
   ["`require` is passed over", "perform", "rest(values), this.impossible)", "rest(values), rest(values))"],

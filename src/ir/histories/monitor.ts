@@ -5,7 +5,7 @@
  */
 import { assignFor, assignment, comparison, literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Expr, ModelHistory, Stmt, Variable } from "../model/model.ts";
-import { cardinality } from "../model/type-facts.ts";
+import { cardinality, sizeOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import type { Monitor } from "../names/names.ts";
 import type { Signature } from "./perform.ts";
@@ -18,6 +18,8 @@ type AddGhost = (name: string, initial: Expr, clients?: Type) => Variable;
 const fewWays = 256;
 /** By the number of clients, from one. */
 const usualRoom = [1, 16, 32, 64];
+/** On average, how many ways may follow from one while an answer is looked at: all orders of some of three calls. */
+const mostPerWay = 16;
 
 export const wayType = ({ holds, effect }: Signature, clients: Type): Type => ({
   kind: "record",
@@ -89,16 +91,19 @@ export function monitorOf(
       terms.is(outcome, 1),
     );
   };
+  // The engine sets memory aside for the worst case, which grows with the factorial of the clients.
+  const atOnce: Type = { kind: "set", item: way, max: sizeOf(ways.type) * mostPerWay };
+  const limited = (set: Expr) => (sizeOf(set.type) > sizeOf(atOnce) ? terms.as(atOnce, set) : set);
   // The ways, those with one more call, with two more, … up to one for each client.
-  const levels = Array.from({ length: cardinality(clients) }, () => terms.name("level", { kind: "set", item: way }));
+  let deepest = readOf(ways, undefined, span);
+  const levels = Array.from({ length: cardinality(clients) }, () => {
+    const level = { name: terms.name("level", deepest.type), value: deepest };
+    deepest = limited(next(level.name));
+    return level;
+  });
   const closure = levels.reduceRight(
-    (deeper, level, at) =>
-      terms.bind(
-        level,
-        at === 0 ? readOf(ways, undefined, span) : next(levels[at - 1]!),
-        terms.sets("union", level, deeper),
-      ),
-    next(levels.at(-1)!),
+    (deeper, { name, value }) => terms.bind(name, value, limited(terms.sets("union", name, deeper))),
+    deepest,
   );
 
   return {

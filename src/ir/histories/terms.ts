@@ -1,7 +1,9 @@
 /** The expressions that a monitor is written in, all at the place of its history. */
+
 import type { Span } from "../../source/index.ts";
 import { localOf } from "../model/builders.ts";
 import type { Binder, Define, Expr, MatchArm } from "../model/model.ts";
+import { sizeOf } from "../model/type-facts.ts";
 import { bool, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 
@@ -83,11 +85,13 @@ export class Terms {
   }
 
   setOf(value: Expr, binders: readonly Binder[], where: Expr): Expr {
-    return { kind: "setOf", value, binders, where, type: { kind: "set", item: value.type }, span: this.span };
+    const max = binders.reduce((all, { domain }) => all * sizeOf(domain.type), 1);
+    return { kind: "setOf", value, binders, where, type: { kind: "set", item: value.type, max }, span: this.span };
   }
 
   sets(operator: "union" | "minus", left: Expr, right: Expr): Expr {
-    return { kind: "setOperation", operator, left, right, type: right.type, span: this.span };
+    const max = sizeOf(left.type) + (operator === "union" ? sizeOf(right.type) : 0);
+    return { kind: "setOperation", operator, left, right, type: { ...left.type, max } as Type, span: this.span };
   }
 
   define(name: string, types: readonly Type[], body: (...parameters: Expr[]) => Expr): Define {
