@@ -55,7 +55,7 @@ function traceEvent(record: Fields, line: number): EventOrMistake {
   return {
     ...event,
     name,
-    call: { name, ...given({ key, value, expected }), ...(Object.keys(more).length > 0 && { more }) },
+    call: { name, key, value, expected, ...(Object.keys(more).length > 0 && { more }) },
   };
 }
 
@@ -76,31 +76,20 @@ function jepsenEvent(record: Fields, line: number, reading: Reading): EventOrMis
   if (typeof process !== "number") return undefined; // The nemesis, which is no client.
   const name = plainName(record.f);
   if (name === "") return { mistake: "an operation has a name, `f`" };
-  const event = { kind, client: String(process), name, line, ...given({ error }) };
+  const client = String(process);
   let { key, value } = record;
   if (reading.keyed) {
     if (!isList(value) || value.length !== 2) {
       // What went wrong may stand where the value was.
-      if (kind === "info" || kind === "fail") return event;
+      if (kind === "info" || kind === "fail") return { kind, client, name, line, error };
       return { mistake: "with `--keyed`, a value is a pair of a key and a value" };
     }
     [key, value] = value as [Json, Json];
   }
-  if (kind === "invoke") return { ...event, ...began(name, key, value) };
-  return kind === "ok" ? { ...event, result: value } : event;
-}
-
-function began(name: string, key: Json | undefined, value: Json | undefined): Pick<HistoryEvent, "call"> {
+  if (kind !== "invoke") return { kind, client, name, line, error, result: value };
   // An absence can be written; elsewhere it is only the place of the result to come.
   const written = name === "write" || name === "put" ? value : (value ?? undefined);
-  return { call: { name, ...given({ key, value: written }) } };
+  return { kind, client, name, line, call: { name, key, value: written } };
 }
 
 const plainName = (name: Json | undefined): string => (typeof name === "string" ? name.replace(/^:/, "") : "");
-
-/** The fields that are there. */
-function given<Name extends string>(fields: Readonly<Record<Name, Json | undefined>>): { readonly [K in Name]?: Json } {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as {
-    readonly [K in Name]?: Json;
-  };
-}

@@ -59,23 +59,12 @@ function misplaced(event: HistoryEvent, begun: HistoryEvent | undefined): Unfitt
 
 function finish(begun: HistoryEvent, end: HistoryEvent, begin: number, place: number): Operation {
   const operation = pending(begun, begin);
-  switch (end.kind) {
-    case "info":
-      return { ...operation, lastLine: end.line };
-    case "fail":
-      return { ...operation, outcome: "fail", end: place, lastLine: end.line };
-    default: {
-      const { result } = end;
-      return {
-        ...operation,
-        outcome: "ok",
-        ...(result === undefined ? {} : { result }),
-        ...(end.id === undefined && result !== undefined && result === operation.call.value && { isEchoed: true }),
-        end: place,
-        lastLine: end.line,
-      };
-    }
-  }
+  if (end.kind === "info") return { ...operation, lastLine: end.line };
+  const { client, call, firstLine } = operation;
+  const outcome = end.kind === "fail" ? "fail" : "ok";
+  const result = outcome === "ok" ? end.result : undefined;
+  const isEchoed = end.id === undefined && result === call.value;
+  return { client, call, outcome, result, isEchoed, begin, end: place, firstLine, lastLine: end.line };
 }
 
 function pending({ client, call, line }: HistoryEvent, begin: number): Operation {

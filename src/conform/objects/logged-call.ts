@@ -67,7 +67,7 @@ export function loggedCall(
   const other = plain.result || logged.isEchoed ? undefined : answering.get(`${plain.name} ${typeof result}`);
   const operation = operations.find(({ name }) => name === other) ?? plain;
 
-  const said = argumentsOf(plain.name === "add" ? { value: 1, ...call } : call, operation, takesKey);
+  const said = argumentsOf(plain.name === "add" ? { ...call, value: call.value ?? 1 } : call, operation, takesKey);
   const given = operation.parameters.map((parameter, at) =>
     said[at] === undefined && isCalled("Client", parameter) ? logged.client : said[at],
   );
