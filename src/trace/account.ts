@@ -11,11 +11,11 @@ import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behavio
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { explain, type Reason } from "./explain.ts";
-import { type Unexplained, unexplainedIn, withoutMonitor } from "./histories/unexplained.ts";
 import { type ImageAccount, imageOf } from "./image.ts";
 import { failedRow, type Row, type Story, tell } from "./story.ts";
 import { oneLine } from "./text/expressions.ts";
 import { shower } from "./text/show.ts";
+import { type Unexplained, unexplainedIn, withoutMonitor } from "./unexplained.ts";
 import type { Finding } from "./verdict.ts";
 
 export interface Account {

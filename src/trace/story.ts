@@ -15,7 +15,7 @@ import {
 } from "../interpreter/index.ts";
 import type { Variable } from "../ir/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
-import { eventsOf } from "./histories/events.ts";
+import { eventsOf } from "./client-events.ts";
 import { isVariant, stateChanges, timerText } from "./text/changes.ts";
 import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
 import { shower } from "./text/show.ts";

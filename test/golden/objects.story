@@ -80,7 +80,7 @@ invariant Counted: linearizable(ops)
 --
 
 $ check counts.spec
-| ✗ invariant Counted violated    5 steps, shortest    counts.spec:11
+| ✗ invariant Counted violated    5 steps, shortest    counts.spec:10
 |   #  process  action  history         what changed
 |   1  –        add(1)  1 calls add(1)  –
 |   2  –        add(2)  2 calls add(1)  –
@@ -93,22 +93,20 @@ $ check counts.spec
 |   before this order did: add(1) by 1, add(1) by 2 · then Counter has total = 2
 |   again  npx check counts.spec
 |
-| ✗ Counts fails for Ways=16, Reads=False
-|   13 states · 24 transitions · depth 6 · 0.0 s
+| ✗ Counts fails for Reads=False  13 states · 24 transitions · depth 6 · 0.0 s
 exit 12
 $ check counts.spec --set Reads=True
-| ✗ assertion failed    2 steps, shortest    counts.spec:10
+| ✗ assertion failed    2 steps, shortest    counts.spec:9
 |   #  process  action   history         what changed
 |   1  –        read(1)  1 calls read()  –
 |   2  –        answer                   ✗ fails here
 |   end    model  not answered: {1}
 |   why    `read` is open, and this is no result of it: `respond ops with …`
-|          10 │ …wer { for r in Request where ¬idle(ops, r) { respond ops by r } }
-|             │                                               ^^^^^^^^^^^^^^^^
+|          9 │ …swer { for r in Request where ¬idle(ops, r) { respond ops by r } }
+|            │                                                ^^^^^^^^^^^^^^^^
 |   again  npx check counts.spec --set Reads=True
 |
-| ✗ Counts fails for Ways=16, Reads=True
-|   10 states · 16 transitions · depth 3 · 0.0 s
+| ✗ Counts fails for Reads=True  10 states · 16 transitions · depth 3 · 0.0 s
 exit 14
 
 -- crowded.spec --
@@ -164,19 +162,17 @@ exit 75
 $ check history skew.edn
 | ✗ skew.edn is not linearizable as a set of registers
 |   4 events · 2 operations · 3 configurations · 0.0 s
-|   fails  txn [[":r",":y",null],[":w",…,[":w",":x",2]] by client 1, lines 2–4: no
-|          order explains it
+|   fails  txn → [[:r :y null] [:w :x 2]] by client 1, lines 2–4: no order
+|          explains it
 |   prefix before its answer in line 4, 1 operation can be explained, in this
 |          order:
 |     #  client  operation                     lines  afterwards
-|     1  0       txn                           1–3    value = {:x: None, :y:
-|                  [[":r",":x",null],[":w",…,           Some(1)}
-|                  [":w",":y",1]]
+|     1  0       txn → [[:r :x null] [:w :y    1–3    value = {:x: None, :y:
+|                  1]]                                  Some(1)}
 |   open   then none of these goes on:
 |     client  operation                      lines  why not
-|     1       txn                            2–4    value = {:x: None, :y:
-|               [[":r",":y",null],[":w",…,[           Some(1)}
-|               ":w",":x",2]]
+|     1       txn → [[:r :y null] [:w :x     2–4    value = {:x: None, :y:
+|               2]]                                   Some(1)}
 exit 12
 $ check history fenced.jsonl --initial {"newest":7}
 | ✓ fenced.jsonl before line 5 is linearizable as a lock with leases

@@ -19,7 +19,7 @@ import {
 import type * as ir from "../../src/ir/index.ts";
 import type { Json } from "../../src/log/index.ts";
 import { createRandom, type Random } from "../../src/simulation/random.ts";
-import { unexplainedIn } from "../../src/trace/histories/unexplained.ts";
+import { unexplainedIn } from "../../src/trace/unexplained.ts";
 import { declarationOf, freeClients, modelFrom, type Subject } from "./free-clients.ts";
 
 function draw(type: ir.Type, random: Random): Value {

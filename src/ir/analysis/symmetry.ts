@@ -10,7 +10,7 @@
 
 import type { Span } from "../../source/index.ts";
 import type { Action, Expr, Model, Property } from "../model/model.ts";
-import { type ModelNode, nodesOf } from "../model/nodes.ts";
+import { type ModelNode, reachableFrom } from "../model/nodes.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Loop } from "./independence.ts";
 import { type NamedOrder, namedOrderOf } from "./row-order.ts";
@@ -54,7 +54,7 @@ export function sortsOf(model: Model): readonly Sort[] {
     .filter(({ ordered, members }) => !ordered && members.length > 1)
     .map((process): Sort => ({ name: process.name, members: process.members, process }));
   const types = new Map<string, Sort>();
-  for (const node of nodesOf([model.variables, model.messages, model.actions, model.properties])) {
+  for (const node of reachableFrom([model.variables, model.messages, model.actions, model.properties])) {
     if (node.kind !== "symmetric" || node.ordered !== false) continue;
     const members = node.members as readonly string[];
     if (members.length > 1) types.set(String(node.name), { name: String(node.name), members });
@@ -106,7 +106,7 @@ const stepParts = (model: Model): readonly Part[] => [
 
 /** The loops and rounds of a model that run in the order of names, although these should mean nothing. */
 export function namedOrders(model: Model): readonly NamedOrder[] {
-  return [...nodesOf(model.actions)].flatMap((node) => rowsIn(node, model) ?? []);
+  return [...reachableFrom(model.actions)].flatMap((node) => rowsIn(node, model) ?? []);
 }
 
 const isLoop = (node: object): node is Loop => "binders" in node && "unordered" in node;
@@ -128,7 +128,7 @@ export function asymmetryOf(
   properties: readonly Property[],
 ): Asymmetry | undefined {
   for (const part of partsOf(model, properties)) {
-    for (const node of nodesOf(part.content)) {
+    for (const node of reachableFrom(part.content)) {
       const span = node.span as Span | undefined;
       if (node.kind === "member" && members.includes(String(node.name)))
         return { type: name, reason: `${part.name} names ${String(node.name)}`, span };
@@ -148,7 +148,7 @@ function bindsUnordered(node: ModelNode, members: readonly string[]): boolean {
   return binders.some(
     ({ domain, local }) =>
       domain.type.kind !== "seq" &&
-      [...nodesOf(local.type)].some(
+      [...reachableFrom(local.type)].some(
         (type) =>
           Array.isArray(type.members) && (type.members as readonly string[]).some((one) => members.includes(one)),
       ),

@@ -4,7 +4,7 @@ import type { Span } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { takersOf } from "../model/handshakes.ts";
 import type { Action, Expr } from "../model/model.ts";
-import { nodesOf } from "../model/nodes.ts";
+import { reachableFrom } from "../model/nodes.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { checkIsDelivered } from "../names/handshake-rules.ts";
@@ -60,7 +60,7 @@ export function refuseCircle(context: Context, names: Names, asked: () => readon
   const tried = new Set(asked());
   for (const action of tried) {
     for (const { handlers } of takersOf(names, action)) for (const handler of handlers) tried.add(handler);
-    for (const { kind, actions } of nodesOf(action)) {
+    for (const { kind, actions } of reachableFrom(action)) {
       if (kind !== "enabled") continue;
       if (actions === asked)
         context.report("recursion", span, "whether this is enabled depends on whether it is", {

@@ -5,7 +5,7 @@ import { block } from "../code/statements.ts";
 import { declareField } from "../declarations/declare.ts";
 import { coerce, typed } from "../expressions/expected.ts";
 import type { Stmt, TypedObject, TypedOperation, Variable } from "../model/model.ts";
-import { nodesOf } from "../model/nodes.ts";
+import { reachableFrom } from "../model/nodes.ts";
 import { blocksOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
@@ -101,7 +101,7 @@ const returns = (statements: readonly Stmt[]): boolean =>
 /** What the object would depend on beside its fields: the model's state, or the names of members. */
 function refuseOutside(context: Context, object: TypedObject): void {
   const own = new Set<unknown>([...object.fields, ...object.operations.map(({ result }) => result)]);
-  for (const part of nodesOf(object)) {
+  for (const part of reachableFrom(object)) {
     const span = (part.span as Span | undefined) ?? object.span;
     if ((part.variable && !own.has(part.variable)) || part.kind === "sent" || part.kind === "enabled")
       context.report("object", span, `${object.name} can't look at the model: it has its own fields only`, {

@@ -1,16 +1,16 @@
 /** Who asks whether a history is linearizable. Its monitor multiplies the states, so it is left out where nobody does. */
 import type { Model, ModelHistory, Property, TemporalProperty } from "../model/model.ts";
-import { nodesOf } from "../model/nodes.ts";
+import { reachableFrom } from "../model/nodes.ts";
 
 const asks = (part: unknown, { witness }: ModelHistory): boolean =>
-  [...nodesOf(part)].some(({ local }) => local === witness);
+  [...reachableFrom(part)].some(({ local }) => local === witness);
 
 /** Whether a property says `linearizable` of this history. */
 export function isAboutHistory({ formula }: Property | TemporalProperty, history: ModelHistory, model: Model): boolean {
   const { atoms, goals } = model.behaviours;
   const isIn = (part: unknown): boolean =>
     asks(part, history) ||
-    [...nodesOf(part)].some(
+    [...reachableFrom(part)].some(
       ({ kind, atom, goal }) =>
         (kind === "state" && isIn(atoms[Number(atom)])) || (kind === "canReach" && isIn(goals[Number(goal)])),
     );

@@ -3,7 +3,7 @@
 export type ModelNode = Readonly<Record<string, unknown>>;
 
 /** Every object that hangs together with `start`, each once. */
-export function* nodesOf(start: unknown): Generator<ModelNode> {
+export function* reachableFrom(start: unknown): Generator<ModelNode> {
   const seen = new Set<object>();
   const waiting: unknown[] = [start];
   while (waiting.length > 0) {

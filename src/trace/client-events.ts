@@ -10,7 +10,7 @@ import {
   type State,
   type Value,
   type Variant,
-} from "../../interpreter/index.ts";
+} from "../interpreter/index.ts";
 import {
   type ClientEvent,
   type Expr,
@@ -21,10 +21,10 @@ import {
   type Stmt,
   type TypedOperation,
   type Variable,
-} from "../../ir/index.ts";
-import { stateAt, type Trace } from "../behaviours/trace.ts";
-import { sameLabel } from "../match.ts";
-import { shower } from "../text/show.ts";
+} from "../ir/index.ts";
+import { stateAt, type Trace } from "./behaviours/trace.ts";
+import { sameLabel } from "./match.ts";
+import { shower } from "./text/show.ts";
 
 export interface Invocation {
   readonly history: ModelHistory;

@@ -10,12 +10,12 @@ import {
   type State,
   type Value,
   type Variant,
-} from "../../interpreter/index.ts";
-import { isAboutHistory, type Model, type ModelHistory, type Property, type TemporalProperty } from "../../ir/index.ts";
-import { spanText } from "../../source/index.ts";
-import type { Trace } from "../behaviours/trace.ts";
-import { shower } from "../text/show.ts";
-import { eventsOf, type Invocation, type TracedEvent } from "./events.ts";
+} from "../interpreter/index.ts";
+import { isAboutHistory, type Model, type ModelHistory, type Property, type TemporalProperty } from "../ir/index.ts";
+import { spanText } from "../source/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
+import { eventsOf, type Invocation, type TracedEvent } from "./client-events.ts";
+import { shower } from "./text/show.ts";
 
 export interface Unexplained {
   readonly why: string;
