@@ -137,7 +137,9 @@ class PairSearch {
     const own = ["action", "step", "handler"] as const;
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind)));
     const actions = [...kinds].flatMap((kind) => own.flatMap((one) => model.actionsOf(kind, one)));
-    const never = [...new Set(actions.map(({ name }) => name))].filter((name) => !this.taken.has(name));
+    // One that only writes ghosts or a history, as a query does, has no body here, and leaves nothing to be seen.
+    const visible = actions.filter(({ kind, body }) => kind !== "action" || body.length > 0);
+    const never = [...new Set(visible.map(({ name }) => name))].filter((name) => !this.taken.has(name));
     const { steps, cut, unsent } = this;
     return { pairs: this.pairs.length, steps, cut, unsent, never, isComplete, ...(parting ? { parting } : {}) };
   }

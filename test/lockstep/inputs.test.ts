@@ -26,6 +26,14 @@ it("ask for one value, and the model does not write two to come to another", asy
     );
 });
 
+it("need not be taken where the model only writes ghosts", async () => {
+  const lamp: Process = {
+    recover: () => ({ lit: false }),
+    step: (_, { type }) => (type === "light" ? { state: { lit: true } } : undefined),
+  };
+  expect((await lockstep("lamp.spec", { Lamp: lamp })).never).toEqual(["dim"]);
+});
+
 it("are not enough when the code does nothing with any of them", async () => {
   const deaf: Process = { ...taker(3), step: () => undefined };
   expect(await failureOf("pool.spec", { Taker: deaf })).toContain(
