@@ -1,13 +1,16 @@
 /** Every protocol of `src/protocols`, by the name of its folder. */
 import type { Explained, Subject } from "./subject.ts";
 import { byzantineGenerals } from "./subjects/byzantine-generals.ts";
+import { chainReplication } from "./subjects/chain-replication.ts";
 import { conflictResolution } from "./subjects/conflict-resolution.ts";
 import { keyValueStore } from "./subjects/key-value-store.ts";
 import { multiPaxos } from "./subjects/multi-paxos.ts";
+import { multiPrimary } from "./subjects/multi-primary.ts";
 import { optimisticTransactions } from "./subjects/optimistic-transactions.ts";
 import { paxos } from "./subjects/paxos.ts";
 import { pbft } from "./subjects/pbft.ts";
 import { quorumReplication } from "./subjects/quorum-replication.ts";
+import { primaryBackup } from "./subjects/primary-backup.ts";
 import { raft } from "./subjects/raft.ts";
 import { raftCompaction } from "./subjects/raft-compaction.ts";
 import { raftMembership } from "./subjects/raft-membership.ts";
@@ -20,7 +23,10 @@ import { zab } from "./subjects/zab.ts";
 export const subjects: { readonly [protocol: string]: Subject } = {
   "byzantine-generals": byzantineGenerals,
   "key-value-store": keyValueStore,
+  "chain-replication": chainReplication,
   "multi-paxos": multiPaxos,
+  "multi-primary": multiPrimary,
+  "primary-backup": primaryBackup,
   "conflict-resolution": conflictResolution,
   "optimistic-transactions": optimisticTransactions,
   paxos,

@@ -1,0 +1,41 @@
+/** Chain replication (van Renesse and Schneider, OSDI 2004): a linearizable key–value store on servers that are fail-stop. */
+import type { Me, Protocol } from "lockstep";
+import { contract } from "./contract.ts";
+import { master } from "./master.ts";
+import { ChainReplication } from "./model.ts";
+import type { Update } from "./objects.ts";
+import { missing, properties } from "./properties.ts";
+import { type Answer, server } from "./server.ts";
+import { workload } from "./workload.ts";
+
+/** Executed a second time, it would fail. */
+const updateOf = (n: number): Update => ({ client: `c${n}`, sequence: 1, key: `k${n}`, expected: null, value: n });
+const requestOf = (n: number) => ({ type: "update", update: updateOf(n) });
+
+/** In lock-step every request comes to every server, any number of times. */
+const inputs = ({ name, parameters }: Me) => [
+  ...Array.from({ length: parameters.Updates }, (_, at) => ({ ...requestOf(at + 1), from: "client" })),
+  { type: "query", from: "client", sequence: 1, key: "k1" },
+  { type: "repeat", from: name },
+];
+
+const chainReplication: Protocol = {
+  model: ChainReplication,
+  runs: { "restart.total": 1 },
+  processes: {
+    Master: { ...master, inputs: () => [{ type: "announce", from: "master" }] },
+    Server: { ...server, inputs },
+  },
+  values: { Update: updateOf },
+  contract,
+  goal: {
+    requests: [{ ...requestOf(1), to: "Server" }],
+    isAnswer: (answer: Answer) => answer.type === "reply" && answer.result === true,
+    missing,
+  },
+  workload,
+  object: "kv",
+  waits: { repeat: [200, 300] },
+  properties,
+};
+export default chainReplication;

@@ -1,0 +1,60 @@
+/** The master (§3.1): it takes failed servers out of the chain, adds new ones, and tells each what the chain is. */
+import { type Me, type Process, rules, type Turn } from "lockstep";
+import type { Master, Server } from "./model.ts";
+
+interface Own {
+  readonly inputs: { readonly type: "announce" };
+}
+
+export const foundersOf = ({ nodes, parameters }: Me): readonly Server["name"][] =>
+  nodes.Server.slice(0, parameters.Founders);
+
+export const master: Process<Master, Own> = {
+  recover(disk, me) {
+    const chain = foundersOf(me);
+    const incarnations = Object.fromEntries(me.nodes.Server.map((name) => [name, chain.includes(name) ? 1 : 0]));
+    return { epoch: 0, chain, extending: false, incarnations, ...disk };
+  },
+
+  detector: (server) => ({ type: "notice", server }),
+
+  step: rules<Master, Own>({
+    notice(turn, { server }) {
+      const { state } = turn;
+      if (!state.chain.includes(server)) return;
+      const chain = state.chain.filter((other) => other !== server);
+      const extending = state.extending && server !== state.chain.at(-1);
+      // If nobody else has the history, the chain waits for this server's disk.
+      if (chain.length > (extending ? 1 : 0)) publish(turn, { epoch: state.epoch + 1, chain, extending });
+    },
+
+    Join(turn, { from, incarnation }) {
+      const { epoch, chain, extending, incarnations } = turn.state;
+      if (incarnation <= incarnations[from]!) return;
+      const next = { epoch: epoch + 1, incarnations: { ...incarnations, [from]: incarnation } };
+      if (chain.includes(from)) publish(turn, next);
+      else if (!extending) publish(turn, { ...next, chain: [...chain, from], extending: true });
+    },
+
+    Copied(turn, { epoch }) {
+      if (turn.state.extending && epoch === turn.state.epoch) publish(turn, { extending: false });
+    },
+
+    announce,
+    restart: announce,
+  }),
+};
+
+function publish(turn: Turn<Master, Own>, changes: Partial<Master["state"]>): void {
+  turn.update(changes);
+  turn.store(changes);
+  announce(turn);
+}
+
+/** Again and again, since nobody acknowledges it. The first chain is known to all. */
+function announce({ state: { incarnations, ...configuration }, send, later }: Turn<Master, Own>): void {
+  if (configuration.epoch === 0) return;
+  for (const to of configuration.chain)
+    send({ type: "Configure", to, ...configuration, incarnation: incarnations[to]! });
+  later({ type: "announce", after: "repeat" });
+}

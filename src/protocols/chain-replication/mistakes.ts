@@ -1,0 +1,95 @@
+/** Mistakes that people make in chain replication. Sections are those of van Renesse and Schneider. */
+
+export const mistakes = {
+  "the head answers queries": {
+    rule: "§3: query processing",
+    edits: [["server.ts", "chain.at(-1)!, from", "chain[0]!, from"]],
+    shows: "and not [client: ask s2]",
+  },
+  "any server takes updates": {
+    rule: "§3: update processing",
+    edits: [["server.ts", "chain[0]!, update.client", "turn.me.name, update.client"]],
+    shows: "s2.hist [u1] []",
+  },
+  "the head replies to a repeated update that the tail lacks": {
+    rule: "§3: reply generation",
+    edits: [["server.ts", "if (session.number <= acked) reply", "reply"]],
+    shows: "s1 answers [c1], and not []",
+  },
+  "a repeated update is executed again": {
+    rule: "§2: updates are not idempotent",
+    edits: [["server.ts", "session.sequence < update.sequence", "session.sequence <= update.sequence"]],
+    shows: "s1.hist [u1, u1]",
+  },
+  "an update overtakes another": {
+    rule: "§3.1: update propagation invariant",
+    edits: [["server.ts", "number === turn.state.hist.length + 1", "number > turn.state.hist.length"]],
+    shows: "s2.hist [u2]",
+    search: 2,
+  },
+  "an update leaves Sent when it is forwarded": {
+    rule: "§3.1: inprocess requests invariant",
+    edits: [["server.ts", "  if (to) {", "  if (to) { if (updates.length > 0) keep(turn, { acked: hist.length });"]],
+    shows: "s1.acked 1 0",
+  },
+  "a failed head stays in the chain": {
+    rule: "§3.1: failure of the head",
+    edits: [["master.ts", "!state.chain.includes(server)", "state.chain.indexOf(server) < 1"]],
+    shows: "s1 stays in the chain",
+    search: 1,
+  },
+  "a new tail does not answer what it had forwarded": {
+    rule: "§3.1: failure of the tail",
+    edits: [["server.ts", "passOn(turn, state.acked);", "if (neighbour(turn, 1)) passOn(turn, state.acked);"]],
+    shows: "s1.acked 0 1",
+    search: 1,
+  },
+  "a new successor does not get Sent": {
+    rule: "§3.1: failure of other servers",
+    edits: [["server.ts", "passOn(turn, state.acked);", "if (!neighbour(turn, 1)) passOn(turn, state.acked);"]],
+    shows: "no others s1→s2 Forward",
+    search: 1,
+  },
+  "a new tail serves before it has the history": {
+    rule: "§3.1: extending a chain",
+    edits: [["server.ts", 'chain, phase: "Copying"', 'chain, phase: "Serving"']],
+    shows: "s2.phase Serving Copying",
+  },
+  "a new tail is left alone before it has the history": {
+    rule: "§3.1: extending a chain",
+    edits: [["master.ts", "(extending ? 1 : 0)", "0"]],
+    shows: "master.epoch 2 1",
+    search: 4,
+  },
+  "a server that comes back goes on as if nothing had happened": {
+    rule: "§3: servers are fail-stop",
+    edits: [["server.ts", 'turn.update({ phase: "Outside" });', ""]],
+    shows: "s1.phase Serving Outside",
+    search: 1,
+  },
+  "repair keeps a write that never reached the tail": {
+    link: "https://github.com/basho/machi/issues/60",
+    edits: [
+      [
+        "server.ts",
+        "{ hist, acked: hist.length }",
+        "{ hist: [...hist, ...turn.state.hist.slice(hist.length)], acked: hist.length }",
+      ],
+    ],
+    shows: "s1.hist [u1] []",
+    search: 1,
+  },
+  "a write of an earlier epoch is executed": {
+    link: "https://github.com/CorfuDB/CorfuDB/issues/1528",
+    edits: [
+      ["server.ts", '"Serving" || epoch !== turn.state.epoch) return', '"Serving" || epoch > turn.state.epoch) return'],
+    ],
+    shows: "s2.hist [u1] []",
+    search: 1,
+  },
+  "a server that has missed a new epoch is not told again": {
+    link: "https://github.com/CorfuDB/CorfuDB/issues/491",
+    edits: [["master.ts", 'later({ type: "announce", after: "repeat" });', ""]],
+    shows: "master starts no timer",
+  },
+} as const;

@@ -1,0 +1,155 @@
+/** A server of the chain (§3): head, tail, both or neither, as the master has last said. */
+import { type Process, rules, type Turn } from "lockstep";
+import { foundersOf } from "./master.ts";
+import type { Server as Names } from "./model.ts";
+import { apply, type Objects, replay, type Update } from "./objects.ts";
+
+type Server = Names<Update>;
+
+export type State = Server["state"] & {
+  readonly objects: Objects;
+  /** How much of the history is in the copy for a new tail. What came later is forwarded. */
+  readonly copied: number;
+};
+
+export type Answer =
+  | { readonly type: "reply"; readonly sequence: number; readonly result: unknown }
+  | { readonly type: "redirect"; readonly server: string | null };
+
+interface Own {
+  readonly state: State;
+  readonly inputs:
+    | { readonly type: "query"; readonly sequence: number; readonly key: string }
+    | { readonly type: "repeat" };
+  readonly sends: Answer & { readonly to: string };
+}
+
+type Turning = Turn<Server, Own>;
+
+export const server: Process<Server, Own> = {
+  recover({ hist = [], acked = 0, incarnation = 1 }, me) {
+    const chain = foundersOf(me);
+    const phase = chain.includes(me.name) ? "Serving" : "Outside";
+    return { hist, acked, incarnation, epoch: 0, chain, phase, objects: replay(hist), copied: 0 };
+  },
+
+  step: rules<Server, Own>({
+    /** Query processing. */
+    query(turn, { from, sequence, key }) {
+      const { chain, objects } = turn.state;
+      if (serves(turn, chain.at(-1)!, from))
+        turn.send({ type: "reply", to: from, sequence, result: objects.values.get(key, null) });
+    },
+
+    /** Update processing. If the tail's reply was lost, the head repeats it. */
+    update(turn, { update }) {
+      const { chain, objects, acked } = turn.state;
+      if (!serves(turn, chain[0]!, update.client)) return;
+      const session = objects.sessions.get(update.client);
+      if (!session || session.sequence < update.sequence) accept(turn, update);
+      else if (session.number <= acked) reply(turn, update);
+    },
+
+    Forward(turn, { epoch, number, update }) {
+      if (turn.state.phase !== "Serving" || epoch !== turn.state.epoch) return;
+      if (number === turn.state.hist.length + 1) accept(turn, update);
+      else if (number <= turn.state.acked) acknowledge(turn);
+    },
+
+    Ack(turn, { epoch, number }) {
+      if (turn.state.phase !== "Serving" || epoch !== turn.state.epoch || number <= turn.state.acked) return;
+      keep(turn, { acked: number });
+      acknowledge(turn);
+    },
+
+    /** §3.1. The master repeats itself, and so the copy is repeated until it has arrived. */
+    Configure(turn, { epoch, chain, extending, incarnation }) {
+      const { state, me } = turn;
+      if (incarnation !== state.incarnation || epoch < state.epoch) return;
+      if (epoch > state.epoch) {
+        if (extending && chain.at(-1) === me.name) return turn.update({ epoch, chain, phase: "Copying" });
+        turn.update({ epoch, chain, phase: "Serving", copied: state.hist.length });
+        passOn(turn, state.acked);
+        if (turn.state.acked === state.acked) acknowledge(turn);
+      }
+      if (extending && chain.at(-2) === me.name)
+        turn.send({ type: "Copy", to: chain.at(-1)!, epoch, hist: state.hist.slice(0, turn.state.copied) });
+    },
+
+    /** §3.1, extending a chain. */
+    Copy(turn, { epoch, hist }) {
+      if (epoch !== turn.state.epoch) return;
+      if (turn.state.phase === "Copying") {
+        keep(turn, { hist, acked: hist.length });
+        turn.update({ phase: "Serving", objects: replay(hist) });
+        acknowledge(turn);
+      }
+      turn.send({ type: "Copied", to: "master", epoch });
+    },
+
+    /** The chain may have gone on without it. */
+    restart(turn) {
+      keep(turn, { incarnation: turn.state.incarnation + 1 });
+      turn.update({ phase: "Outside" });
+      repeat(turn);
+    },
+
+    start: repeat,
+    repeat,
+  }),
+};
+
+const neighbour = ({ state: { chain }, me }: Turning, side: 1 | -1) => chain[chain.indexOf(me.name) + side];
+
+/** Whether it is this end of the chain. Otherwise the client is told who is, if that is known. */
+function serves({ state, me, send }: Turning, end: string, client: string): boolean {
+  const server = state.phase === "Serving" ? end : null;
+  if (server !== me.name) send({ type: "redirect", to: client, server });
+  return server === me.name;
+}
+
+function accept(turn: Turning, update: Update): void {
+  const { hist, objects } = turn.state;
+  turn.update({ hist: [...hist, update], objects: apply(objects, update, hist.length) });
+  turn.append({ hist: [update] });
+  passOn(turn, hist.length);
+}
+
+/** Reply generation: the updates after so many go to the successor, or are answered if there is none. */
+function passOn(turn: Turning, after: number): void {
+  const { hist, epoch } = turn.state;
+  const updates = hist.slice(after);
+  const to = neighbour(turn, 1);
+  if (to) {
+    for (const [at, update] of updates.entries())
+      turn.send({ type: "Forward", to, epoch, number: after + at + 1, update });
+  } else if (updates.length > 0) {
+    keep(turn, { acked: hist.length });
+    for (const update of updates) reply(turn, update);
+    acknowledge(turn);
+  }
+}
+
+/** A client waits for its last update only. */
+function reply({ state, send }: Turning, { client }: Update): void {
+  const { sequence, result } = state.objects.sessions.get(client)!;
+  send({ type: "reply", to: client, sequence, result });
+}
+
+function acknowledge(turn: Turning): void {
+  const { epoch, acked } = turn.state;
+  const to = neighbour(turn, -1);
+  if (to && acked > 0) turn.send({ type: "Ack", to, epoch, number: acked });
+}
+
+function repeat(turn: Turning): void {
+  const { phase, incarnation, acked } = turn.state;
+  if (phase === "Outside") turn.send({ type: "Join", to: "master", incarnation });
+  if (phase === "Serving") passOn(turn, acked);
+  turn.later({ type: "repeat", after: "repeat" });
+}
+
+function keep(turn: Turning, changes: Partial<Server["disk"]>): void {
+  turn.update(changes);
+  turn.store(changes);
+}

@@ -1,0 +1,24 @@
+/** A client. It asks any server, or the one that it is redirected to, and repeats its request until there is a reply (§2). */
+import type { Client } from "lockstep";
+import type { Answer } from "./server.ts";
+
+const mostTries = 200;
+
+export function* workload({ kind, ...fields }: { readonly kind: string }, client: Client) {
+  const { name, operation: sequence, nodes, random } = client;
+  const request =
+    kind === "get"
+      ? { type: "query", sequence, ...fields }
+      : { type: "update", update: { client: name, sequence, ...fields } };
+  let hint: string | null = null;
+  for (let tries = 0; tries < mostTries; tries++) {
+    const to: string = hint ?? nodes.Server![Math.floor(random() * nodes.Server!.length)]!;
+    let answer: Answer | undefined = yield { to, request, within: 300 };
+    hint = answer?.type === "redirect" ? answer.server : null;
+    // The chain is being mended.
+    if (answer?.type === "redirect" && tries > 0) answer = yield { within: 100 };
+    while (answer?.type === "reply" && answer.sequence < sequence) answer = yield { within: 300 };
+    if (answer?.type === "reply") return answer.result;
+  }
+  return undefined;
+}

@@ -1,0 +1,80 @@
+/** What a primary owes beside its model, which knows neither the data nor timers. */
+import { type Call, effectsOf } from "lockstep";
+import { idOf, type Request } from "./database.ts";
+import type { State } from "./primary.ts";
+import { type Write, writesOf } from "./write-log.ts";
+
+interface PrimaryCall extends Call {
+  readonly before?: State;
+  readonly after: State;
+}
+
+const isStable = ({ time }: Write, { vector }: State): boolean => Object.values(vector).every((clock) => time <= clock);
+const find = ({ log }: State, { client, sequence }: Request) =>
+  writesOf(log).find(({ request }) => request.client === client && request.sequence === sequence);
+
+/** From the log alone, without the databases. */
+function resultOf(asked: Request, { log }: State): unknown {
+  const done = new Set<string>();
+  let current: unknown = null;
+  for (const { request } of writesOf(log)) {
+    if (request.key !== asked.key || done.has(idOf(request))) continue;
+    if (idOf(request) === idOf(asked)) break;
+    done.add(idOf(request));
+    if (request.kind === "put" || request.expected === current) current = request.value;
+  }
+  return asked.kind === "get" ? current : asked.kind === "put" || asked.expected === current;
+}
+
+function requestsDue({ me, before, input, after }: PrimaryCall): readonly Request[] {
+  if (input?.type === "request") return [{ ...input, client: input.from }];
+  if (input?.type !== "News") return [];
+  const settled = writesOf(after.log).filter(
+    (write) => write.origin === me.name && isStable(write, after) && !isStable(write, before!),
+  );
+  return settled.map(({ request }) => request);
+}
+
+export const contract = {
+  "the log is in the order of timestamps": ({ me, before, after }: PrimaryCall) => {
+    if (before === after) return undefined;
+    const all: readonly string[] = me.nodes.Primary;
+    const stamps = writesOf(after.log).map(({ time, origin }) => time * all.length + all.indexOf(origin));
+    return stamps.some((stamp, at) => stamp <= stamps[at - 1]!)
+      ? `${me.name} has a write out of order, or twice`
+      : undefined;
+  },
+
+  "a client is told what the log makes of its request, and again when that is final": (call: PrimaryCall) => {
+    const { me, after, steps } = call;
+    const due = requestsDue(call).flatMap((request) => {
+      const write = find(after, request);
+      const type = write && isStable(write, after) ? "stable" : "tentative";
+      return type === "tentative" && me.parameters.Waits
+        ? []
+        : [`${idOf(request)} ${type} ${resultOf(request, after)}`];
+    });
+    const answers = effectsOf(call).sent.filter(({ to }) => !me.peers.includes(to));
+    const told = answers.map(({ to, sequence, type, result }) => `${to} ${sequence} ${type} ${result}`);
+    if (`${told}` !== `${due}`) return `${me.name} answers [${told}], and not [${due}]`;
+    return steps.length > 1 ? `${me.name} answers before it has written` : undefined;
+  },
+
+  "news are written, and nothing else": (call: PrimaryCall) => {
+    const { me, before, input, after } = call;
+    if (!before) return undefined;
+    const isNews =
+      input.type === "request"
+        ? (input.kind !== "get" || me.parameters.Waits) && !find(before, requestsDue(call)[0]!)
+        : me.peers.some((peer) => after.vector[peer] !== before.vector[peer]);
+    const { length } = effectsOf(call).written;
+    return length === Number(isNews) ? undefined : `${me.name} writes ${length} times`;
+  },
+
+  "every peer is asked again and again": (call: PrimaryCall) => {
+    const { me, input } = call;
+    const due = input?.type === "pull" ? [input.peer] : ["start", "restart"].includes(input?.type) ? me.peers : [];
+    const next = effectsOf(call).timers.map(({ peer }) => peer);
+    return `${next}` === `${due}` ? undefined : `${me.name} will ask [${next}], and not [${due}]`;
+  },
+};

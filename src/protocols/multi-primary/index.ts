@@ -1,0 +1,38 @@
+/**
+ * Multi-primary replication (Terry et al., "Managing Update Conflicts in Bayou", SOSP 1995): a key–value store that is written
+ * at any primary. The model's parameter `Waits` says whether clients get tentative results, or only final ones.
+ */
+import type { Me, Protocol } from "lockstep";
+import { contract } from "./contract.ts";
+import { MultiPrimary } from "./model.ts";
+import { type News, primary, type State } from "./primary.ts";
+import { missing, properties } from "./properties.ts";
+import { workload } from "./workload.ts";
+import { type Write, writesOf } from "./write-log.ts";
+
+const stamps = (writes: readonly Write[]) => writes.map(({ time, origin }) => ({ time, origin }));
+
+/** For lock-step: a client at each primary wants the same seat, and one more goes from one to the other. */
+const inputs = ({ name, peers, parameters }: Me) => [
+  ...[`near ${name}`, "roamer"]
+    .slice(0, parameters.Writes)
+    .map((from) => ({ type: "request", from, sequence: 1, kind: "cas", key: "seat", expected: null, value: from })),
+  { type: "request", from: "reader", sequence: 1, kind: "get", key: "seat" },
+  ...peers.map((peer) => ({ type: "pull", from: name, peer })),
+];
+
+const multiPrimary: Protocol = {
+  model: MultiPrimary,
+  set: { "partition.total": 0, "restart.total": 0 },
+  runs: { Primaries: 3, "duplication.total": 1, "partition.total": 1, "restart.total": 1 },
+  processes: { Primary: { ...primary, inputs, shows: { log: ({ log }: State) => stamps(writesOf(log)) } } },
+  messages: { News: ({ writes, vector }: News) => ({ writes: stamps(writes), vector }) },
+  contract,
+  goal: { missing },
+  workload,
+  object: "kv",
+  linearizable: ({ Waits }) => Waits,
+  waits: { antiEntropy: [150, 250] },
+  properties,
+};
+export default multiPrimary;

@@ -1,0 +1,32 @@
+/** What Terry et al. promise of all primaries together (§5, §6): one order of stable writes, and in the end one database. */
+import type { State } from "./primary.ts";
+import type { Write } from "./write-log.ts";
+
+type States = ReadonlyMap<string, State>;
+
+export function properties() {
+  /** What has been stable anywhere. */
+  const order: Write[] = [];
+  return {
+    StableIsFinal(states: States) {
+      for (const [name, { log }] of states) {
+        order.push(...log.stable.slice(order.length));
+        const at = log.stable.findIndex(
+          ({ time, origin }, at) => order[at]!.time !== time || order[at]!.origin !== origin,
+        );
+        if (at >= 0) return `${name} has another stable write in place ${at + 1}`;
+      }
+      return undefined;
+    },
+  };
+}
+
+export function missing(states: States): string | undefined {
+  const [first] = states.values();
+  for (const [name, { log }] of states) {
+    if (log.tentative.length > 0) return `${name} has writes that are not stable`;
+    const { values, results } = first!.log.full;
+    if (!log.full.values.equals(values) || !log.full.results.equals(results)) return `${name} has not converged`;
+  }
+  return undefined;
+}

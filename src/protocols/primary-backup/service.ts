@@ -1,0 +1,31 @@
+/** What committed requests are applied to: a key–value store that remembers what it has last answered each client. */
+import { Map as ImmutableMap } from "immutable";
+
+/** A client numbers its requests 1, 2, …, and waits for each before the next. */
+export interface Request {
+  readonly client: string;
+  readonly sequence: number;
+  readonly kind: "get" | "put" | "cas";
+  readonly key: string;
+  readonly value?: unknown;
+  readonly expected?: unknown;
+}
+
+export interface Service {
+  readonly values: ImmutableMap<string, unknown>;
+  readonly sessions: ImmutableMap<string, { readonly sequence: number; readonly result: unknown }>;
+}
+
+export const emptyService: Service = { values: ImmutableMap(), sessions: ImmutableMap() };
+
+export function apply(
+  { values, sessions }: Service,
+  { client, sequence, kind, key, value, expected }: Request,
+): Service {
+  const current = values.get(key, null);
+  const writes = kind === "put" || (kind === "cas" && expected === current);
+  return {
+    values: writes ? values.set(key, value) : values,
+    sessions: sessions.set(client, { sequence, result: kind === "get" ? current : writes }),
+  };
+}

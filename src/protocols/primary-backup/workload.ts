@@ -1,0 +1,20 @@
+/** A client. It looks for the primary, and repeats its request until there is a response. */
+import type { Client } from "lockstep";
+import type { Answer } from "./replica.ts";
+
+const mostTries = 200;
+
+export function* workload(operation: object, { name, operation: sequence, nodes, random }: Client) {
+  const request = { type: "request", request: { client: name, sequence, ...operation } };
+  let primary: string | undefined;
+  for (let tries = 0; tries < mostTries; tries++) {
+    const to: string = primary ?? nodes.Replica![Math.floor(random() * nodes.Replica!.length)]!;
+    let answer: Answer | undefined = yield { to, request, within: 300 };
+    primary = answer?.type === "redirect" ? answer.primary : undefined;
+    // A failover takes its time.
+    if (primary && tries > 0) answer = yield { within: 100 };
+    while (answer?.type === "response" && answer.sequence < sequence) answer = yield { within: 300 };
+    if (answer?.type === "response") return answer.result;
+  }
+  return undefined;
+}
