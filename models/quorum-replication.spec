@@ -168,18 +168,35 @@ satisfies Quorums with {
 
 reachable ReadsAWrite: lastRead ≠ blank ∧ lastAsked ≠ {}
 
+/// A write has reached only r1. Who reads it there brings it to a quorum before it answers.
+run readRepair {
+  c1.write(v1)
+  deliver Query to r1; deliver Holds
+  c1.retry
+  deliver Query to r2; deliver Holds
+  deliver Store to r1; deliver Stored
+  c2.read
+  deliver Query to r1; deliver Holds
+  c2.retry
+  deliver Query to r3; deliver Holds
+  expect disabled c2.answer
+  deliver Store from c2 to r3; deliver Stored
+  c2.answer
+  expect r3.copy.value = Some(v1)
+}
+
 check default { } expect holds
 /// A write that is under way, and two reads.
 check three { Operations = 3 } checks Linearizable, NoInversion expect holds
 check faults { Coordinators = 1, InFlight = 2, restart.total = 1 } expect holds
 check readOne { Values = 2, reads = One, writes = All } checks Linearizable expect holds
 check writeOne { reads = All, writes = One } checks Linearizable expect holds
-/// R + W ≤ N.
+/// R + W ≤ N: a client does not even read its own write.
 check stale for reads in {One, Quorum}, writes in {One, Quorum} where reads = One ∨ writes = One { Coordinators = 1 }
-  expect violates NoStaleRead
+  expect violates Linearizable
 check lost { Replicas = 2, reads = One, writes = One } expect violates NoLostWrite
 check disjoint { writes = One } expect violates Overlap
 check repairable { reads = One, writes = One, Coordinators = 1 } checks Repairable expect holds
 /// R + W > N is not enough.
-check inversion { AwaitsRepair = False, Operations = 3 } expect violates Linearizable
+check inversion { AwaitsRepair = False, Operations = 3 } expect violates NoInversion
 check deep { Operations = 3, InFlight = 2 } expect holds

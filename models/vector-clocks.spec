@@ -128,4 +128,4 @@ check faults { Sites = 2, Events = 5, restart.total = 1, duplication.total = 1 }
 check scalar { stamp = ScalarClock } expect violates StrongClockCondition
 /// A version vector is no clock: it does not see messages.
 check versions { stamp = VersionVector } expect violates ClockCondition
-check deep { Events = 8 } expect holds
+check deep { Events = 7, restart.total = 1, duplication.total = 1 } expect holds

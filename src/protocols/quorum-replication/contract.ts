@@ -36,6 +36,15 @@ export const contract = {
     return isAskedOnce && timers.length === 1 ? undefined : `${me.name} does not ask, now and later`;
   },
 
+  "a read that has its write quorum repairs exactly if its answers differ": (call: Call) => {
+    const { me, before, input, after } = call;
+    if (input?.type !== "Holds" || !before.operation || after.operation || !me.parameters.AwaitsRepair)
+      return undefined;
+    const agree = Object.values(before.replies).every((copy) => isSame(copy, input.copy));
+    const repairs = effectsOf(call).sent.some(({ type }) => type === "Store");
+    return repairs === agree ? `${me.name} ${agree ? "repairs for nothing" : "leaves a replica stale"}` : undefined;
+  },
+
   "only news are written": (call: Call) =>
     effectsOf(call).written.length > 0 && isSame(call.before, call.after)
       ? `${call.me.name} writes what is written already`

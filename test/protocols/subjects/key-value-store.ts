@@ -1,6 +1,8 @@
 /** How the key–value store is tried. */
 import { mistakes } from "../../../src/protocols/key-value-store/mistakes.ts";
-import type { Subject } from "../subject.ts";
+import { equivalent, type Subject } from "../subject.ts";
+
+const unread = equivalent("`caller` is read only while there is a request, and is set with each");
 
 export const keyValueStore: Subject = {
   code: ["database.ts", "replica.ts", "session.ts"],
@@ -21,4 +23,5 @@ export const keyValueStore: Subject = {
     answers: /^"?tea"?$/m,
   },
   mistakes,
+  explained: { "session.ts session.recover: drop field 5": unread, "session.ts session.Answer: drop field 8": unread },
 };

@@ -4,13 +4,14 @@ import type { Subject } from "../subject.ts";
 
 export const quorumReplication: Subject = {
   code: ["coordinator.ts", "replica.ts"],
-  // One operation; majorities and repair; late messages; rivals, with R + W ≤ N; repair in the background; crashes.
+  // One operation; majorities and repair; late messages; rivals, with R + W ≤ N; two kinds of repair in the background; crashes.
   searches: [
     [{ Replicas: 2, Operations: 1 }, 89],
     [{}, 680],
     [{ Replicas: 1, InFlight: 2 }, 190],
     [{ Replicas: 2, Coordinators: 2, reads: "One", writes: "One" }, 2541],
     [{ Replicas: 2, reads: "One", writes: "All", AwaitsRepair: false }, 117],
+    [{ Replicas: 2, reads: "All", writes: "One" }, 181],
     [{ Replicas: 2, "restart.total": 1 }, 695],
   ],
   seeds: 100,
