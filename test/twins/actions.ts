@@ -2,7 +2,7 @@
 
 import { aboutSender, couldHappen, separated } from "./environment-questions.ts";
 import { domain, truth } from "./expressions.ts";
-import { contentsOf, heads, received } from "./networks.ts";
+import { contentsOf, heads, isHandshake, received } from "./networks.ts";
 import {
   combined,
   type Envelope,
@@ -76,6 +76,8 @@ export interface Act extends Switch {
   readonly parameters: readonly { readonly name: string; readonly values: readonly Value[] }[];
   readonly lines: () => readonly string[];
   readonly steps: (state: State, notes: Notes) => readonly Step[];
+  /** Of a handler of handshakes: how it ends a step that has begun in `before`. */
+  readonly takes?: (state: State, notes: Notes, before: State) => readonly Step[];
 }
 
 /** What code does, and not the environment. */
@@ -132,7 +134,7 @@ export function action(
   const parameters = Array.from({ length: dice.one(body ? [0, 0, 1] : [0, 0, 0, 0, 1, 1, 1, 2]) }, () =>
     hand.fresh("p", name),
   );
-  let scope: Scope = { ...scopeOf(hand, "code", owner), returns: true };
+  let scope: Scope = { ...scopeOf(hand, "code", owner), returns: true, offers: true };
   const domains = parameters.map((parameter) => {
     const from = domain(hand, scope, 1);
     scope = withKnown(scope, local(parameter, from.item));
@@ -178,6 +180,7 @@ export function action(
 /** What is done with a message: by one handler, or by two with the same condition or opposite ones. */
 export function handlers(hand: Hand, message: Message, owner: Kind): readonly Act[] {
   const { dice, world } = hand;
+  const isStep = !isHandshake(world, message);
   const sender = dice.chance(80) ? hand.fresh("p", `${owner.sort.name} ${message.name}`) : undefined;
   const fields = Object.entries(message.fields).map(
     ([name, type]): Known => ({
@@ -194,6 +197,7 @@ export function handlers(hand: Hand, message: Message, owner: Kind): readonly Ac
   const scope: Scope = {
     ...withKnown(scopeOf(hand, "code", owner), ...fields, ...from),
     sender: message.from,
+    offers: isStep,
     returns: true,
   };
   const condition = dice.chance(45) ? truth(hand, scope, 1) : undefined;
@@ -201,8 +205,24 @@ export function handlers(hand: Hand, message: Message, owner: Kind): readonly Ac
   const name = `${owner.sort.name}.on ${message.name}`;
   const acts = ways.map((wanted) => {
     const code = block(hand, scope, dice.between(0, 3), 1);
-    const bound = dice.chance(15) ? guards(hand, scope) : [];
+    const bound = dice.chance(15) ? [piece<Guarded>(hand, truth(hand, scope, 1))] : [];
     const test = condition && (wanted ? condition.text : `not ${condition.text}`);
+    const steps = (state: State, notes: Notes, before?: State) =>
+      deliveries(world, message, owner, state)
+        .filter(({ forged }) => !(before && forged))
+        .flatMap(({ envelope, forged }) => {
+          const names = {
+            "!msg": envelope.fields,
+            "!sender": envelope.from,
+            ...(sender ? { [sender]: envelope.from } : {}),
+          };
+          const place: Place = { ...placeIn(state, notes, envelope.to, before), names };
+          if (condition && Boolean(condition.of(place)) !== wanted) return [];
+          const label: Label = { name, kind: "handler", self: envelope.to, values: {}, envelope, forged };
+          if (!allow(bound, place)) return [{ label, kind: "cut" } as const];
+          const after = forged ? state : received(world, state, message.network, envelope);
+          return endingsOf(doing(code), { ...place, state: after }, label);
+        });
     return piece<Act>(hand, {
       name,
       short: `on ${message.name}`,
@@ -214,23 +234,11 @@ export function handlers(hand: Hand, message: Message, owner: Kind): readonly Ac
           `on ${message.name}${sender ? ` from ${sender}` : ""}${test ? ` when ${test}` : ""}${guardText(bound, "bound")}`,
           textOf(code),
         ),
-      steps: (state, notes) =>
-        deliveries(world, message, owner, state).flatMap(({ envelope, forged }) => {
-          const names = {
-            "!msg": envelope.fields,
-            "!sender": envelope.from,
-            ...(sender ? { [sender]: envelope.from } : {}),
-          };
-          const place: Place = { ...placeIn(state, notes, envelope.to), names };
-          if (condition && Boolean(condition.of(place)) !== wanted) return [];
-          const label: Label = { name, kind: "handler", self: envelope.to, values: {}, envelope, forged };
-          if (!allow(bound, place)) return [{ label, kind: "cut" } as const];
-          const after = forged ? state : received(world, state, message.network, envelope);
-          return endingsOf(doing(code), { ...place, state: after }, label);
-        }),
+      steps,
+      takes: isStep ? undefined : steps,
     });
   });
-  world.actions.push({ name, short: `on ${message.name}`, owner });
+  if (isStep) world.actions.push({ name, short: `on ${message.name}`, owner });
   return acts;
 }
 
@@ -274,7 +282,11 @@ export function task(
   { name, steps, shared }: Kind["tasks"][number],
 ): { readonly lines: () => readonly string[]; readonly acts: readonly Act[] } {
   const { dice } = hand;
-  const scope: Scope = { ...scopeOf(hand, "code", owner), steps: { task: name, names: [...steps, "done"] } };
+  const scope: Scope = {
+    ...scopeOf(hand, "code", owner),
+    offers: true,
+    steps: { task: name, names: [...steps, "done"] },
+  };
   const acts = steps.map((step, position): Act => {
     const guard = guards(hand, scope);
     const code = block(hand, scope, dice.between(1, 2), 1);

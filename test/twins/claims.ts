@@ -113,7 +113,7 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
 
 /** That each action is taken at last, or again and again: random formulas seldom depend on what exactly is fair, and these do. */
 export function progressClaims(hand: Hand, { acts }: Twin): readonly Claim[] {
-  const actions = new Map(acts.filter(({ name }) => name !== "round").map((act) => [act.name, act]));
+  const actions = new Map(acts.filter(({ name, takes }) => name !== "round" && !takes).map((act) => [act.name, act]));
   return [...actions.values()].map(({ name: action, short, owner }) => {
     const [name, isOnce] = [hand.fresh("Live"), hand.dice.chance(70)];
     const each = owner && owner.sort.members.length < 4 && hand.dice.chance(40) ? owner.sort : undefined;

@@ -206,6 +206,8 @@ const usualCapacity = 8;
 
 const networkOf = ({ dice, isRoomy }: Hand, rounds: boolean): Network => {
   if (rounds) return { discipline: "synchronous", capacity: undefined, each: false, overflow: "error" };
+  if (dice.chance(12))
+    return { discipline: dice.one(["unordered", "fifo"]), capacity: 0, each: false, overflow: "error" };
   const discipline = dice.one(["unordered", "unordered", "fifo", "fifo", "set"] as const);
   if (isRoomy && discipline !== "set" && dice.chance(10))
     return { discipline, capacity: usualCapacity, each: false, overflow: "error" };

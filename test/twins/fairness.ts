@@ -1,5 +1,6 @@
 /** What a twin says is fair: each declaration with the conditions that it stands for. */
 import { type Act, isOfCode, type Label } from "./actions.ts";
+import { isHandshake } from "./networks.ts";
 import { combined, same, setOf } from "./state.ts";
 import { everybody, type Hand, hasFault, piece, type Switch } from "./world.ts";
 
@@ -32,7 +33,9 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
         (label) =>
           label.self === member && fits(label),
     );
-  const sent = world.messages.filter(({ network }) => world.networks[network]!.discipline !== "synchronous");
+  const sent = world.messages.filter(
+    (one) => world.networks[one.network]!.discipline !== "synchronous" && !isHandshake(world, one),
+  );
   return dice.made<Fair | undefined>(
     [
       [

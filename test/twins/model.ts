@@ -20,6 +20,7 @@ import {
 import { define, procedure } from "./definitions.ts";
 import { truth } from "./expressions.ts";
 import { faultSteps, isHurried, type Surroundings, timeSteps, trying } from "./faults.ts";
+import { withHandshakes } from "./handshakes.ts";
 import { read } from "./reads.ts";
 import { type RoundHandler, roundAct, roundHandlers } from "./rounds.ts";
 import { sending } from "./sending.ts";
@@ -78,7 +79,13 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
   const wide = dice.chance(1) ? counter(hand) : undefined;
   if (wide) shared.push(wide.act);
   const rounds = own.flatMap((code) => code.rounds);
-  const acts = [...own.flatMap((code) => code.acts), ...shared];
+  const acts = [
+    ...withHandshakes(
+      world,
+      own.flatMap((code) => code.acts),
+    ),
+    ...shared,
+  ];
   if (world.rounds !== undefined) acts.push(roundAct(hand, rounds));
   const restart =
     (code: readonly Statement[]): Run =>

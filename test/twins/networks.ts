@@ -30,6 +30,12 @@ function roomFor(network: Network, inFlight: readonly Envelope[], envelope: Enve
   return network.capacity - (network.each ? inFlight.filter(isAlike) : inFlight).length;
 }
 
+export const isHandshake = ({ networks }: World, { network }: Message): boolean => networks[network]!.capacity === 0;
+
+/** The handshake of a step that has not ended yet. */
+export const offered = ({ networks }: World, state: State): Envelope | undefined =>
+  state.networks.filter((_envelopes, at) => networks[at]!.capacity === 0).flat()[0];
+
 /** Sends one envelope to each; the ways differ where only some of them fit and the rest is dropped. */
 export function send(
   world: World,
@@ -51,6 +57,8 @@ export function send(
     ...place,
     state: changed(place.state, message.network, arranged(network, [...inFlight, ...kept])),
   });
+  if (network.capacity === 0)
+    return [arriving.length > 0 && offered(world, place.state) ? { ...place, flow: "failed" } : sending(arriving)];
   if (network.discipline === "synchronous") {
     // One of a kind for each receiver; sending the same once more changes nothing.
     const others = (envelope: Envelope) =>

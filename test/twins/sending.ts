@@ -1,6 +1,6 @@
 /** `send`, `broadcast` and `reply`. */
 import { domain, value } from "./expressions.ts";
-import { send } from "./networks.ts";
+import { isHandshake, send } from "./networks.ts";
 import type { Expr, Place, Value } from "./state.ts";
 import type { Made } from "./statements.ts";
 import { everybody, type Hand, memberOf, type Scope } from "./world.ts";
@@ -15,6 +15,8 @@ export function sending(hand: Hand, scope: Scope): Made | undefined {
   );
   if (!self || usable.length === 0) return undefined;
   const message = dice.one(usable);
+  if (isHandshake(world, message) && !scope.offers) return undefined;
+  const many = isHandshake(world, message) ? 0 : 1;
   const fields = Object.entries(message.fields).map(([name, type]) => [name, value(hand, scope, type, 1)] as const);
   if (fields.some(([, of]) => of === undefined)) return undefined;
   const given = dice.chance(50) ? fields : fields.toReversed();
@@ -28,7 +30,21 @@ export function sending(hand: Hand, scope: Scope): Made | undefined {
   const receiver = (): Expr | undefined => value(hand, scope, memberOf(kind), 0);
   return dice.made<Made | undefined>(
     [
-      [4, () => to(`broadcast ${message.name}${text}`, (place) => members.filter((member) => member !== place.self))],
+      [
+        many ? 0 : 5,
+        () => {
+          const name = hand.fresh("x");
+          return {
+            lines: () => [`pick ${name} in ${kind.sort.name} { send ${message.name}${text} to ${name} }`],
+            run: (place) =>
+              kind.sort.members.flatMap((member) => send(world, place, message, [member], content(place))),
+          };
+        },
+      ],
+      [
+        4 * many,
+        () => to(`broadcast ${message.name}${text}`, (place) => members.filter((member) => member !== place.self)),
+      ],
       [
         5,
         () => {
@@ -37,7 +53,7 @@ export function sending(hand: Hand, scope: Scope): Made | undefined {
         },
       ],
       [
-        3,
+        3 * many,
         () => {
           const some = domain(hand, scope, 1);
           if (some.item.kind !== "member" || some.item.sort !== kind.sort) return undefined;

@@ -41,7 +41,13 @@ export function makeModel(dice: Dice, isRoomy = false): TwinModel {
       ...(isAboutBehaviours ? progressClaims(hand, twin) : []),
       ...(isRoomy ? someClaims(hand, false) : []),
     ],
-    fair: isAboutBehaviours || isRoomy || dice.chance(15) ? declareFairness(hand, twin.acts) : [],
+    fair:
+      isAboutBehaviours || isRoomy || dice.chance(15)
+        ? declareFairness(
+            hand,
+            twin.acts.filter(({ takes }) => !takes),
+          )
+        : [],
     // What nobody owes is no way on: without an excuse, that shows as a deadlock.
     terminal: formulas(hasFault(hand.world, "byzantine") ? 10 : 40),
     abstractions: dice.some([satisfied, refined], isRoomy ? 30 : 12).map((make) => make(hand)),

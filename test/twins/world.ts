@@ -132,6 +132,8 @@ export interface Scope {
   readonly sender?: readonly Kind[];
   /** In a round: messages whose inbox may be read. */
   readonly inboxes?: readonly Message[];
+  /** Whether a handshake may be sent here. */
+  readonly offers?: boolean;
   /** Whether `return` ends something here. */
   readonly returns?: boolean;
   readonly steps?: { readonly task: string; readonly names: readonly string[] };
