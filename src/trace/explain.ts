@@ -10,6 +10,7 @@ import {
   type Connective,
   type Expr,
   type Local,
+  mentions,
   partsOf,
   type SetOperator,
   type StateRead,
@@ -270,6 +271,8 @@ class Descent {
       const shown = this.show(value, expression.type);
       if (shown !== text) lines.set(text, shown);
     };
+    // Names that a comprehension or a pattern binds have no one value.
+    const inner = new Set<number>();
     const collect = (expression: Expr, truth: boolean | undefined, scope: Frame): void => {
       if (expression.kind === "quantifier") return;
       if (expression.kind === "not") {
@@ -283,16 +286,23 @@ class Descent {
       }
       // Nodes that a built-in such as `partitioned(p, q)` is made of have its text, which is not what they mean.
       if (desugared(expression)) return;
-      if (readable(expression) && expression.type.kind !== "bool") {
+      if (readable(expression) && expression.type.kind !== "bool" && !mentions(expression, inner)) {
         add(expression, scope);
         return;
       }
+      for (const { id } of boundBy(expression)) inner.add(id);
       const below = expression.kind === "logic" && expression.operator === "and" && truth === true ? true : undefined;
       for (const part of partsOf(expression)) collect(part, below, scope);
     };
     for (const fact of facts) if (fact.expression) collect(fact.expression, fact.truth, fact.scope);
     return [...lines].map(([text, value]) => `${text} = ${value}`);
   }
+}
+
+function boundBy(expression: Expr): readonly Local[] {
+  if (expression.kind === "match") return expression.arms.flatMap(({ binds }) => binds.flatMap((local) => local ?? []));
+  if (expression.kind === "choose") return [expression.binder.local];
+  return "binders" in expression ? expression.binders.map(({ local }) => local) : [];
 }
 
 /** Whether a fact needs parentheses between others. */

@@ -41,6 +41,12 @@ describe("the way to the sub-expression at fault", () => {
       "",
     ]);
   });
+  test.each(["{ p.vote for p in P where total > 0 } = {}", "match chosen { Some(p): len(p.seen), None: 0 } = total"])(
+    "no value is asked of a name that %s binds",
+    (formula) => {
+      expect(why(`invariant I: ${formula}`, "p1.commit")[2]).toContain("total = 2");
+    },
+  );
   test("definitions are looked into, with their parameters", () => {
     expect(why("invariant I: forall a, b in P: agree(a, b)", "p1.commit", "p3.abort")[0]).toBe(
       "p1.vote = Committed & p3.vote = Aborted",
