@@ -31,6 +31,7 @@ export { isHandshake, type Takers, takersOf } from "./model/handshakes.ts";
 export { isFixed, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
 export { blocksOf, conjunctsOf, partsOf } from "./model/parts.ts";
+export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
 export { cardinality, hasInterchangeable, mostTicks } from "./model/type-facts.ts";
 export * from "./model/types.ts";

@@ -184,6 +184,8 @@ export const operations: readonly Operation[] = [
   operation("int", "{ [$1 > 0]: $3, [$2 > 0]: 1 }[True]", [...two, "int"], (a, b, c) =>
     a > 0 === b > 0 ? undefined : a > 0 ? c : 1,
   ),
+  operation("int", "({ [1]: 0, [2]: $1 } with { [1]: $2 })[$3]", [...two, "int"], (a, b, c) => [b, a][c - 1]),
+  operation("seq", "({ a: [], b: 0 } with { a: $1 }).a", ["seq"], (a) => a),
   operation("int", "($1, $2).1", two, (_a, b) => b),
   operation("bool", "{ a: $1, b: $2 } = { b: $1, a: $2 }", two, (a, b) => a === b),
   operation(

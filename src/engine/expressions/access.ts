@@ -1,5 +1,5 @@
 /** Parts of values in generated code: variables, fields, items of maps and sequences, slices, copies with parts changed. */
-import type { Expr, PathStep, Type, Variable } from "../../ir/index.ts";
+import { type Expr, type PathStep, type Type, type Variable, widenAt } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { type Address, addressCode, offsetBy, type Value } from "../code/representation.ts";
@@ -207,7 +207,7 @@ export function withChanges(expr: Extract<Expr, { kind: "with" }>, scope: Scope)
   let base = evaluate(expr.base, scope);
   for (const { path, value } of expr.changes) {
     const changed = evaluate(value, scope);
-    const type = widenAt(base.type, path, changed.type);
+    const type = widenAt(base.type, path, changed.type, joinTypes);
     const at = routine.temporary(Math.max(1, shapes.cells(type)));
     const held = hold(routine, changed);
     const before = [
@@ -218,22 +218,6 @@ export function withChanges(expr: Extract<Expr, { kind: "with" }>, scope: Scope)
     base = shapes.isScalar(type) ? scalar(type, [before, i32.load(at.base, at.offset)]) : stored(type, at, before);
   }
   return base;
-}
-
-/** The type with room for a part of another type. */
-function widenAt(type: Type, path: readonly PathStep[], inner: Type): Type {
-  const [step, ...rest] = path;
-  if (!step) return joinTypes(type, inner);
-  if (step.kind === "field") {
-    const widen = (name: string, own: Type): Type => (name === step.name ? widenAt(own, rest, inner) : own);
-    if (type.kind === "record")
-      return { kind: "record", fields: type.fields.map(({ name, type: own }) => ({ name, type: widen(name, own) })) };
-    if (type.kind === "tuple") return { kind: "tuple", items: type.items.map((own, at) => widen(String(at), own)) };
-    return type;
-  }
-  if (type.kind === "map") return { ...type, value: widenAt(type.value, rest, inner) };
-  if (type.kind === "seq") return { ...type, item: widenAt(type.item, rest, inner) };
-  return type;
 }
 
 /** Where the part at `path` of the value at a place lies; fails where there is none. */

@@ -2,6 +2,7 @@
 import { closest, type Span } from "../../source/index.ts";
 import type { Expression, Setting } from "../../syntax/tree.ts";
 import type { Expr, PathStep } from "../model/model.ts";
+import { widenAt } from "../model/paths.ts";
 import { compatible, includes, join, showType } from "../model/relations.ts";
 import { isOrderedType } from "../model/type-facts.ts";
 import { type Field, integer, never, type Type } from "../model/types.ts";
@@ -200,7 +201,7 @@ export function withExpression(
     const change = changed(context, scope, base.type, setting);
     if (!change) continue;
     changes.push({ path: change.path, value: change.value });
-    type = join(type, base.type);
+    type = widenAt(type, change.path, change.value.type, join);
   }
   return { kind: "with", base, changes, type, span: node.span };
 }
@@ -222,5 +223,10 @@ function changed(
     type = next.type;
   }
   const value = typed(context, scope, setting.value, type, "the new value");
-  return { path, value: coerce(context, value, type, "the new value", includes(type, value.type)) };
+  // A copy is not stored: its type grows with the value. Only the keys of a map can't.
+  const both = join(type, value.type);
+  return {
+    path,
+    value: coerce(context, value, type, "the new value", includes(both, type) && includes(both, value.type)),
+  };
 }

@@ -1,0 +1,19 @@
+/** What changing a part of a value does to its type. */
+import type { PathStep } from "./code.ts";
+import type { Type } from "./types.ts";
+
+/** The type with room for a part of another type. */
+export function widenAt(type: Type, path: readonly PathStep[], inner: Type, join: (a: Type, b: Type) => Type): Type {
+  const [step, ...rest] = path;
+  if (!step) return join(type, inner);
+  if (step.kind === "field") {
+    const widen = (name: string, own: Type): Type => (name === step.name ? widenAt(own, rest, inner, join) : own);
+    if (type.kind === "record")
+      return { kind: "record", fields: type.fields.map(({ name, type: own }) => ({ name, type: widen(name, own) })) };
+    if (type.kind === "tuple") return { kind: "tuple", items: type.items.map((own, at) => widen(String(at), own)) };
+    return type;
+  }
+  if (type.kind === "map") return { ...type, value: widenAt(type.value, rest, inner, join) };
+  if (type.kind === "seq") return { ...type, item: widenAt(type.item, rest, inner, join) };
+  return type;
+}
