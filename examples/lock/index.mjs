@@ -82,6 +82,9 @@ export default {
   // Where it assumes synchrony: after so many milliseconds, no fault of a simulated run holds anything up.
   // longestDelay: 500,
 
+  // Where the model has `fault drift`: in simulated runs, timers of a slow clock take up to a tenth longer.
+  // clockDrift: 0.1,
+
   // What steps owe in time. Finds a retry that comes too early.
   // timing: (now) => {
   //   let last = -1;

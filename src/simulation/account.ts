@@ -41,7 +41,7 @@ export function accountOfRun({ violation, chronicle, history }: SimulatedRun, pl
   };
 }
 
-function neededFor({ faults, loss, duplication, reordering, clients, liars = {} }: RunPlan): readonly string[] {
+function neededFor({ faults, loss, duplication, reordering, clients, liars = {}, drift }: RunPlan): readonly string[] {
   const names = { crash: ["crash", "crashes"], partition: ["partition", "partitions"], pause: ["pause", "pauses"] };
   const befallen = Object.entries(names).flatMap(([kind, [one, several]]) => {
     const count = faults.filter((fault) => fault.kind === kind).length;
@@ -50,6 +50,7 @@ function neededFor({ faults, loss, duplication, reordering, clients, liars = {} 
   return [
     ...Object.keys(liars).map((name) => `lies of ${name}`),
     ...befallen,
+    ...(drift ? ["slow clocks"] : []),
     ...(loss > 0 ? ["lost messages"] : []),
     ...(duplication > 0 ? ["doubled messages"] : []),
     ...(reordering ? ["reordered messages"] : []),

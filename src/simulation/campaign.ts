@@ -46,7 +46,7 @@ export function simulatorOf(protocol: Protocol, models: Models): Simulator {
   const scene = sceneOf(protocol, models);
   return {
     isPlayed: false,
-    missing: scene.hazards.missing.map((kind) => `fault ${kind}`),
+    missing: scene.hazards.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
     run(seed, write) {
       const plan = drawnPlan(scene, seed);
       const lines: string[] = [];

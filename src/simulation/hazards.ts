@@ -20,20 +20,11 @@ export interface Hazards {
   readonly pause: boolean;
   /** Whether a partition is more than messages that are late: failure detectors take who is cut off for failed. */
   readonly partition: boolean;
-  /** Faults that the model has, and simulated runs have not. */
-  readonly missing: readonly Fault["kind"][];
+  /** Whose clock may be slow. */
+  readonly drift: readonly string[];
 }
 
 const all = Number.POSITIVE_INFINITY;
-const simulated: ReadonlySet<Fault["kind"]> = new Set([
-  "crash",
-  "restart",
-  "loss",
-  "duplication",
-  "partition",
-  "pause",
-  "byzantine",
-]);
 
 export function hazardsOf({ faults, actions, processes, networks, messages }: Model): Hazards {
   const declared = faults.filter(({ total, atOnce }) => total !== 0 && atOnce !== 0);
@@ -67,6 +58,8 @@ export function hazardsOf({ faults, actions, processes, networks, messages }: Mo
     doubles: befalls("duplication"),
     pause: has("pause") || !actions.some(({ kind }) => kind === "tick"),
     partition: has("partition"),
-    missing: declared.map(({ kind }) => kind).filter((kind) => !simulated.has(kind)),
+    drift: processes
+      .filter(({ name }) => declared.some(({ kind, of }) => kind === "drift" && of.includes(name)))
+      .flatMap(({ members }) => members),
   };
 }

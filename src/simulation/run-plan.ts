@@ -23,6 +23,8 @@ export interface RunPlan {
   readonly faults: readonly PlannedFault[];
   /** The byzantine nodes, each with the seed of its lies. */
   readonly liars?: { readonly [node: string]: number };
+  /** Nodes whose clocks are slow, each with the part by which its timers take longer. */
+  readonly drift?: { readonly [node: string]: number } | undefined;
   /** Which part of the messages is lost, which arrives twice. */
   readonly loss: number;
   readonly duplication: number;

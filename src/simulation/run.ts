@@ -255,13 +255,14 @@ class Simulation implements NodeWorld {
     node.take(isSeveral ? Object.assign({}, flight.message, { to: flight.to }) : flight.message, flight);
   }
 
-  startTimer(after: unknown, runOut: () => boolean): void {
+  startTimer(node: string, after: unknown, runOut: () => boolean): void {
     const [from, to] = waitOf(after, this.scene.protocol.waits);
     this.longestWait = Math.max(this.longestWait, to);
     const ring = () => {
       if (runOut()) this.agenda.after(20, ring);
     };
-    this.agenda.after(this.random.between(from, to), ring);
+    const wait = this.random.between(from, to);
+    this.agenda.after(wait + Math.floor(wait * (this.plan.drift?.[node] ?? 0)), ring);
   }
 
   now = (): number => this.agenda.now;

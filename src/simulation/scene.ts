@@ -14,6 +14,7 @@ import {
   nodesOf,
   type Protocol,
   parametersOf,
+  processesOf,
   sendersOf,
   traceHeaderOf,
   Values,
@@ -136,7 +137,16 @@ export function headerOf(protocol: Protocol, model: Model, bounding: Models["bou
 export function drawnPlan({ protocol, nodes, hazards, scale, conspiracies }: Scene, seed: number): RunPlan {
   const random = createRandom(seed);
   const names = nodes.map(({ me }) => me.name);
-  const plan = drawPlan(random.fork(), names, hazards, paceOf(scale, protocol.longestDelay));
+  const { longestDelay, clockDrift = 0 } = protocol;
+  const drawn = drawPlan(random.fork(), names, hazards, paceOf(scale, longestDelay));
+  const mayDrift = nodes.filter(
+    ({ me }) => clockDrift > 0 && processesOf(me).some((one) => hazards.drift.includes(one)),
+  );
+  // Often as slow as it may be: that is what a margin has to bear.
+  const slow = mayDrift
+    .filter(() => random.chance(0.5))
+    .map(({ me }) => [me.name, clockDrift * random.pick([1, random.fraction()])]);
+  const plan = slow.length > 0 ? { ...drawn, drift: Object.fromEntries(slow) } : drawn;
   if (!conspiracies) return plan;
   const liars = random.pick(conspiracies).map((name) => [name, random.between(0, 2 ** 31 - 1)]);
   return { ...plan, liars: Object.fromEntries(liars) };

@@ -46,7 +46,13 @@ export function shortened(first: Shortened, runWith: (plan: RunPlan) => Simulate
     const size = sizeOf(best.plan);
     before = tries;
     fewerFaults(() => best.plan, attempt);
-    for (const none of [{ loss: 0 }, { duplication: 0 }, { lateness: 0 }, { reordering: false }] as const)
+    for (const none of [
+      { loss: 0 },
+      { duplication: 0 },
+      { lateness: 0 },
+      { reordering: false },
+      { drift: undefined },
+    ] as const)
       if (isLess(none, best.plan)) attempt(none);
     for (const name of ["clients", "operations"] as const)
       for (let step = best.plan[name] >> 1; step > 0; step >>= 1)

@@ -29,7 +29,7 @@ export interface NodeWorld {
   now(): number;
   send(outgoing: Outgoing, occurrence: Occurrence): void;
   /** Calls back when the timer has run out; and again a little later when the node can not take it yet. */
-  startTimer(after: unknown, runOut: () => boolean): void;
+  startTimer(node: string, after: unknown, runOut: () => boolean): void;
   /** A step begins to be carried out, a node recovers. */
   happens(node: SimulatedNode, what: Occurrence["what"], cause?: number): Occurrence;
   /** The step has happened. */
@@ -152,7 +152,7 @@ export class SimulatedNode implements Ground {
     const cause = this.occurrence?.number;
     this.timers.set(key, start);
     this.timed.add(input.type);
-    this.world.startTimer(after, () => {
+    this.world.startTimer(this.name, after, () => {
       if (this.timers.get(key) !== start) return false;
       if (this.isPaused) return true;
       this.timers.delete(key);

@@ -50,6 +50,7 @@ export const protocolParts: { readonly [name in keyof Required<Protocol>]: Part 
   linearizable: { isRight: isFunction, what: "a function of the model's parameters" },
   waits: { isRight: isRecord, what: "an object of ranges in milliseconds: `{ patience: [150, 300] }`" },
   longestDelay: { isRight: (value) => typeof value === "number" && value >= 100, what: "100 milliseconds or more" },
+  clockDrift: { isRight: (value) => typeof value === "number" && value > 0, what: "a number above 0, such as 0.1" },
   timing: { isRight: isFunction, what: "a function" },
   properties: { isRight: isFunction, what: "a function" },
   encoding: {
