@@ -2,7 +2,7 @@
  * An input that is called like an action of the model asks for it, with these parameters. The model may have several values to
  * choose from, but who is asked to write one must not write another.
  */
-import { equal, type Step, type Value } from "../../interpreter/index.ts";
+import { equal, type Refusal, type Step, type Value } from "../../interpreter/index.ts";
 import type { Action } from "../../ir/index.ts";
 import type { Variables } from "../../log/index.ts";
 import { Misread } from "./model-value.ts";
@@ -27,6 +27,21 @@ export function* otherParameters(steps: readonly Step[], asked: AskedAction) {
 export const isAsked = ({ label: { action, parameters } }: Step, asked: AskedAction): boolean =>
   action.name !== asked.name ||
   parameters.every(({ name, value }) => equal(asked.parameters.get(name) ?? value, value));
+
+/** Numbers that were asked for, and lie beyond the type of their parameter: it may be a bound that has to grow. */
+export function* beyondTheirTypes(action: Action, self: string, asked: AskedAction | undefined): Generator<Refusal> {
+  if (action.name !== asked?.name) return;
+  for (const { local, domain } of action.parameters) {
+    const value = asked.parameters.get(local.name);
+    if (domain.kind !== "domain" || domain.of.kind !== "int" || typeof value !== "number") continue;
+    const { low, high } = domain.of;
+    if (low <= value && value <= high) continue;
+    const reason = `${local.name} = ${value} is outside ${low}..${high}`;
+    const place = { span: domain.span, values: [] };
+    const failure = { kind: "error", rule: "range", message: reason, ...place } as const;
+    yield { label: { action, self, parameters: [], picks: [], forged: false }, reason, failure, ...place };
+  }
+}
 
 /** What is told under the names of an action's parameters. */
 export function parametersTold(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {

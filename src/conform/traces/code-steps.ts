@@ -5,7 +5,7 @@
 import type { Envelope, Machine, Refusal, State, Step, Value } from "../../interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind } from "../../ir/index.ts";
 import type { EventLine } from "../../log/index.ts";
-import { type AskedAction, isAsked } from "./asked-action.ts";
+import { type AskedAction, beyondTheirTypes, isAsked } from "./asked-action.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import { guessesOf, isWorthGuessing, manyValues, tooManyValues } from "./model/guesses.ts";
 
@@ -146,6 +146,7 @@ function follow(
     // The key of a state is as long as all its logs.
     layer = next.length < 2 ? next : [...new Map(next.map((way) => [machine.key(way.target), way])).values()];
   }
+  if (found.length === 0) for (const action of actions) refused.push(...beyondTheirTypes(action, self, asked));
   if (found.length === 0 || hidesSome) refusals.push(...refused);
   return found;
 }

@@ -325,7 +325,7 @@ export class Matcher {
     const actions = this.model.actions.filter((action) => action.kind === fault.fault && action.process === kind);
     const restart = fault.fault === "restart" ? fault : undefined;
     const inPlace = !this.model.actions.some((action) => action.kind === "crash" && action.process === kind);
-    const holdsUp = fault.fault === "pause" || fault.fault === "resume";
+    const holdsUp = (fault.fault === "pause" || fault.fault === "resume") && actions.length === 0;
     const { logged } = this.header;
     // Where the model has no crashes, one that changes nothing is a pause; `restart` says what is there afterwards.
     const isSpared = logged.steps === true && actions.length === 0 && (!restart || restart.set !== undefined);

@@ -1,5 +1,5 @@
 /**
- * What may happen without a line in the log: time, which nobody logs; what the mapping declares, with its reason; faults,
+ * What may happen without a line in the log: time and its drift, which nobody logs; what the mapping declares, with its reason; faults,
  * where the header says that they are not logged and the model declares them. And what must have happened by the end:
  * messages that the log calls lost.
  */
@@ -23,7 +23,9 @@ const longestTimer = ({ variables }: Model): number =>
 export function silentSteps({ lean: model, budgets }: FittedModel, survey: Survey, mapping: Mapping): SilentSteps {
   const { losses } = survey;
   const declared = new Set(Object.keys(mapping.silent ?? {}));
-  const actions = model.actions.filter(({ name, kind }) => kind === "tick" || (declared.has(name) && !isFault(kind)));
+  const actions = model.actions.filter(
+    ({ name, kind }) => kind === "tick" || kind === "drift" || (declared.has(name) && !isFault(kind)),
+  );
   const faults = new Map<string, number | undefined>();
   const inOrder = model.networks.some(({ discipline }) => discipline === "fifo");
   if (inOrder && isAlwaysTold("loss", survey) && losses.length > 0) faults.set("loss", losses.length);

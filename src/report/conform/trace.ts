@@ -225,7 +225,8 @@ function noteLines({ conformance, mapping }: ConformanceAccount): readonly strin
     notes.push(`\`${name}\` may happen silently: ${reason}`);
   const held = (["pause", "partition"] as const).flatMap((kind) => {
     const times = survey.faults.get(kind) ?? 0;
-    return times > 0 ? [plural(times, kind)] : [];
+    const isFollowed = fitted.lean.actions.some((action) => action.kind === kind);
+    return times > 0 && !isFollowed ? [plural(times, kind)] : [];
   });
   if (survey.losses.length > 0 && !survey.header.logged.msg)
     notes.push(

@@ -6,7 +6,7 @@
 import { isAboutHistory, lower, type Model, type Program, settingName } from "../../../ir/index.ts";
 import type { Json } from "../../../log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../source/index.ts";
-import { type Declaration, readSettings, type Setting, type Unit } from "../../../syntax/index.ts";
+import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../syntax/index.ts";
 import type { Survey } from "../log/survey.ts";
 import { isAlwaysTold } from "../log/told.ts";
 import { boundingParameters } from "./bounds.ts";
@@ -127,7 +127,7 @@ function constantText(value: Json): string | undefined {
 /**
  * Budgets of the faults that the model declares: as many as the log tells of, where it tells of all. Losses in a network
  * without order need no step, because what is lost is as good as what never arrives. Pauses and partitions only hold
- * things up.
+ * things up, unless something is urgent: time does not wait for who is paused.
  */
 function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): readonly Setting[] {
   const { faults, nodes } = survey;
@@ -138,7 +138,9 @@ function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): r
   }
   const count = (kind: Parameters<typeof faults.get>[0]) => faults.get(kind) ?? 0;
   const settings: string[] = [];
-  for (const kind of ["partition", "pause"]) if (declared.has(kind)) settings.push(`${kind}.total = 0`);
+  const pauses = unit.declarations.flatMap(nodesIn).some(({ urgent }) => urgent) ? count("pause") : 0;
+  if (declared.has("partition")) settings.push("partition.total = 0");
+  if (declared.has("pause")) settings.push(`pause.total = ${pauses}`);
   // What the log tells of has happened, whether it tells of all or not.
   if (declared.has("crash") && (isAlwaysTold("crash", survey) || count("crash") > 0))
     settings.push(`crash.total = ${count("crash")}`, `crash.atOnce = ${Math.max(1, nodes.size)}`);
