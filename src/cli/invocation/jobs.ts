@@ -1,8 +1,10 @@
 /** The configurations of a model that somebody asks for: by options of a function, or by those of the command line. */
+
 import { type Job, selectJobs } from "../../checker/index.ts";
 import { boundingParameters } from "../../conform/index.ts";
 import { link } from "../../ir/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
+import { namesIn } from "../../syntax/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import { worthTelling } from "./mistakes.ts";
 import { parseSettings } from "./settings.ts";
@@ -56,8 +58,13 @@ const textOf = (value: unknown): string => (typeof value === "boolean" ? (value 
 export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): Job["model"] {
   const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
   const bounding = unit ? boundingParameters(unit) : new Set<string>();
+  // A budget of 0 takes a fault out of the model, with its variables: the larger model has to have the same ones.
+  const budgets = unit?.declarations.filter(({ kind }) => kind === "fault").flatMap(namesIn) ?? [];
+  const isOff = (name: string, shown: string) => shown === "0" && budgets.includes(name);
   const more = model.parameters.flatMap(({ name, shown }) =>
-    bounding.has(name) && Number.isSafeInteger(Number(shown)) ? [`${name}=${Math.max(4, 2 * Number(shown))}`] : [],
+    bounding.has(name) && !isOff(name, shown) && Number.isSafeInteger(Number(shown))
+      ? [`${name}=${Math.max(4, 2 * Number(shown))}`]
+      : [],
   );
   const found = jobsOf(path, { ...wanted, settings: [...(wanted.settings ?? []), ...more], largeSets: true }, from);
   return "jobs" in found ? found.jobs[0].model : model;
