@@ -85,5 +85,13 @@ async function bundled(root: string, name: string, changed: ReadonlyMap<string, 
     },
   });
   const processes = Object.entries(protocol.processes).map(([kind, process]) => [kind, counted(process)]);
-  return { ...protocol, processes: Object.fromEntries(processes) };
+  // Lock-step remembers steps, and may ask for the goal any number of times between two calls.
+  const goal: Protocol["goal"] = protocol.goal && {
+    ...protocol.goal,
+    missing(...given) {
+      meter.turns = 0;
+      return protocol.goal?.missing(...given);
+    },
+  };
+  return { ...protocol, goal, processes: Object.fromEntries(processes) };
 }
