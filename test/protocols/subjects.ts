@@ -4,6 +4,8 @@ import { byzantineGenerals } from "./subjects/byzantine-generals.ts";
 import { chainReplication } from "./subjects/chain-replication.ts";
 import { conflictResolution } from "./subjects/conflict-resolution.ts";
 import { keyValueStore } from "./subjects/key-value-store.ts";
+import { failureDetector } from "./subjects/failure-detector.ts";
+import { leaseLock } from "./subjects/lease-lock.ts";
 import { multiPaxos } from "./subjects/multi-paxos.ts";
 import { multiPrimary } from "./subjects/multi-primary.ts";
 import { optimisticTransactions } from "./subjects/optimistic-transactions.ts";
@@ -11,6 +13,7 @@ import { paxos } from "./subjects/paxos.ts";
 import { pbft } from "./subjects/pbft.ts";
 import { quorumReplication } from "./subjects/quorum-replication.ts";
 import { primaryBackup } from "./subjects/primary-backup.ts";
+import { pnCounter } from "./subjects/pn-counter.ts";
 import { raft } from "./subjects/raft.ts";
 import { raftCompaction } from "./subjects/raft-compaction.ts";
 import { raftMembership } from "./subjects/raft-membership.ts";
@@ -28,10 +31,13 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   "multi-primary": multiPrimary,
   "primary-backup": primaryBackup,
   "conflict-resolution": conflictResolution,
+  "failure-detector": failureDetector,
+  "lease-lock": leaseLock,
   "optimistic-transactions": optimisticTransactions,
   paxos,
   pbft,
   "quorum-replication": quorumReplication,
+  "pn-counter": pnCounter,
   raft,
   saga,
   "three-phase-commit": threePhaseCommit,

@@ -1,0 +1,38 @@
+/**
+ * The heartbeat failure detector with timeouts that adapt (Chandra and Toueg, "Unreliable Failure Detectors for Reliable
+ * Distributed Systems", JACM 1996, §9.1), for nodes that may come back.
+ */
+import type { Me, Protocol } from "lockstep";
+import { contract } from "./contract.ts";
+import { FailureDetector } from "./model.ts";
+import { monitor, type Peer, type State, suspectsOf } from "./monitor.ts";
+import { missing, period, timing } from "./properties.ts";
+import { workload } from "./workload.ts";
+
+const ofEach = (show: (peer: Peer) => number) => (state: State) =>
+  Object.fromEntries(Object.entries(state.peers).map(([name, peer]) => [name, show(peer)]));
+
+const shows = {
+  suspects: suspectsOf,
+  timeout: ofEach(({ timeout }) => timeout),
+  silence: ofEach(({ timeout, credit }) => timeout - (credit ?? 0)),
+  epochs: ofEach(({ epoch }) => epoch),
+};
+
+/** For lock-step: one client waits, for the first node to trust its peers again. */
+const inputs = ({ name, peers, nodes }: Me) => [
+  { type: "beat", from: name },
+  { type: "watch", from: "client", ...(name === nodes.Node[0] && { known: peers }) },
+];
+
+const failureDetector: Protocol = {
+  model: FailureDetector,
+  runs: { Nodes: 3, Timeout: 2, Longest: 20, "duplication.total": 1, "partition.total": 1 },
+  processes: { Node: { ...monitor, inputs, shows } },
+  contract,
+  goal: { missing },
+  workload,
+  waits: { period: [period, period] },
+  timing,
+};
+export default failureDetector;

@@ -1,0 +1,40 @@
+/** Completeness and accuracy (§2.3), as far as a run that ends can show them. */
+import type { Call } from "lockstep";
+import { type State, suspectsOf } from "./monitor.ts";
+
+/** Milliseconds between two beats. */
+export const period = 300;
+
+/** When nothing fails any more, exactly those are suspected who are down. */
+export function missing(states: ReadonlyMap<string, State>): string | undefined {
+  for (const [name, state] of states)
+    for (const peer of Object.keys(state.peers))
+      if (suspectsOf(state).includes(peer) === states.has(peer))
+        return states.has(peer) ? `${name} suspects ${peer}, which is up` : `${name} trusts ${peer}, which is down`;
+  return undefined;
+}
+
+export function timing(now: () => number) {
+  /** By node and peer: the last heartbeat that counted, the node's beats since, and the suspicions that were wrong. */
+  const links = new Map<string, { epoch: number; at: number; beats: number; mistakes: number }>();
+  return {
+    "a peer is suspected after its timeout, which each mistake makes longer": ({ me, before, input, after }: Call) => {
+      const { Timeout, Longest } = me.parameters;
+      for (const peer of me.peers) {
+        const key = `${me.name} ${peer}`;
+        if (!input) links.set(key, { epoch: 0, at: now(), beats: 0, mistakes: 0 });
+        const link = links.get(key)!;
+        if (input?.type === "beat") link.beats++;
+        if (input?.from === peer && input.epoch >= link.epoch) {
+          if (input.epoch === link.epoch && suspectsOf(before).includes(peer)) link.mistakes++;
+          Object.assign(link, { epoch: input.epoch, at: now(), beats: 0 });
+        }
+        const timeout = Math.min(Timeout + link.mistakes, Longest);
+        const isSuspected = suspectsOf(after).includes(peer);
+        if (isSuspected ? now() - link.at < timeout * period : link.beats > timeout)
+          return `${me.name} ${isSuspected ? "suspects" : "trusts"} ${peer} after ${now() - link.at} ms of silence`;
+      }
+      return undefined;
+    },
+  };
+}

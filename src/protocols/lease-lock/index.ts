@@ -1,0 +1,69 @@
+/**
+ * A lock with leases (Gray and Cheriton, SOSP 1989) and fencing tokens (the sequencers of Burrows, "The Chubby lock service",
+ * OSDI 2006): the service, its clients, and the storage that the lock protects.
+ */
+import type { Call, Me, Protocol } from "lockstep";
+import { client, type State } from "./client.ts";
+import { contract } from "./contract.ts";
+import { LeaseLock } from "./model.ts";
+import { service } from "./service.ts";
+import { storage } from "./storage.ts";
+import { workload } from "./workload.ts";
+
+const shows = {
+  isAsking: ({ pending }: State) => pending !== null,
+  token: ({ lease }: State) => lease?.token ?? 0,
+  spare: ({ lease }: State) => (lease?.expiry === "first" ? "Second" : "First"),
+};
+
+/** For lock-step: the first holder writes, and the second one reads. */
+const inputs = ({ name }: Me) => [
+  { type: "acquire", from: "client" },
+  { type: "access", from: "client", token: 1, sequence: 1, value: 7 },
+  { type: "access", from: "client", token: 2, sequence: 2 },
+  { type: "release", from: "client", token: 1 },
+  { type: "ask", from: name },
+  { type: "idle", from: name },
+];
+
+function timing() {
+  let current: number | undefined;
+  return {
+    /** With pauses, only the tokens protect the storage. */
+    "a lease ends at its holder before it ends at the service": ({ me, before, after }: Call) => {
+      if ("Service" in me.names) current = after.holder ? after.token : undefined;
+      const stale = [before?.lease, after.lease].find((lease) => lease && lease.token !== current);
+      return stale && me.parameters.Pauses === 0 ? `${me.name} still holds token ${stale.token}` : undefined;
+    },
+  };
+}
+
+const leaseLock: Protocol = {
+  model: LeaseLock,
+  set: { Lease: 2, Margin: 1, InFlight: 1, "drift.total": 0, "crash.total": 0 },
+  runs: {
+    Clients: 3,
+    Lease: 4,
+    Margin: 2,
+    // Else `check conform` begins again each time that it doubles this.
+    MaxAsks: 1_000_000,
+    "drift.total": 1,
+    "crash.total": 1,
+    "duplication.total": 1,
+    "partition.total": 1,
+  },
+  processes: { Service: service, Client: { ...client, inputs, shows }, Storage: storage },
+  messages: { Access: ({ token }) => ({ token }) },
+  contract,
+  goal: {
+    requests: [{ type: "acquire", to: "c1" }],
+    isAnswer: ({ type }) => type === "acquired",
+    missing: (states) => (states.get("service")?.holder ? "the lock is not free again" : undefined),
+  },
+  workload,
+  object: "counter",
+  // One tick in a term of two, as in the model.
+  clockDrift: 0.5,
+  timing,
+};
+export default leaseLock;

@@ -1,0 +1,52 @@
+/**
+ * An application that makes a counter of the storage: it takes the lock, reads, writes the sum and lets go. Whenever something
+ * goes wrong it begins again. The counter is linearizable only if nobody writes between a holder's read and its write.
+ */
+import type { Ask, Client } from "lockstep";
+
+interface Message {
+  readonly type: string;
+  readonly token?: number | undefined;
+  readonly sequence?: number;
+  readonly value?: number;
+}
+
+type Asking<Result> = Generator<Ask, Result | undefined, (Message & { readonly from: string }) | undefined>;
+
+const mostTries = 200;
+const within = 500;
+/** Now and then the work takes longer than a term. */
+const longWork = 1500;
+
+export function* workload({ kind, value }: { kind: string; value: number }, client: Client): Asking<unknown> {
+  const { operation: sequence, nodes, random } = client;
+  const anybody = () => nodes.Client![Math.floor(random() * nodes.Client!.length)]!;
+  let to = anybody();
+  for (let tries = 0; tries < mostTries; tries++) {
+    let answer = yield { to, request: { type: "acquire" }, within };
+    const isWaiting = answer?.type === "waiting";
+    while (answer && (answer.type !== "acquired" || answer.from !== to)) answer = yield { within };
+    if (!answer) {
+      if (!isWaiting) to = anybody();
+      continue;
+    }
+    const request = { type: "access", token: answer.token, sequence };
+    let done = yield* call(to, request, "read");
+    if (done && kind === "add") {
+      if (random() < 0.1) yield { within: longWork };
+      done = yield* call(to, { ...request, value: done.value! + value }, "written");
+    }
+    yield* call(to, { type: "release", token: answer.token }, "lost");
+    if (done) return kind === "add" || done.value;
+  }
+  return undefined;
+}
+
+function* call(to: string, request: Message, wanted: string): Asking<Message> {
+  for (let answer = yield { to, request, within }; answer; answer = yield { within }) {
+    if (answer.token !== request.token) continue;
+    if (answer.type === wanted && answer.sequence === request.sequence) return answer;
+    if (answer.type === "lost") break;
+  }
+  return undefined;
+}

@@ -1,0 +1,31 @@
+/**
+ * The PN-counter (Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data
+ * Types", INRIA RR-7506, 2011): a counter that goes up and down at any replica.
+ */
+import type { Me, Protocol } from "lockstep";
+import { contract } from "./contract.ts";
+import { PnCounter } from "./model.ts";
+import { missing, properties } from "./properties.ts";
+import { replica } from "./replica.ts";
+import { workload } from "./workload.ts";
+
+/** For lock-step: two updates, also late or twice. */
+const inputs = ({ name, peers }: Me) => [
+  { type: "increment", from: "client", sequence: 1, amount: 1 },
+  { type: "decrement", from: "client", sequence: 2, amount: 1 },
+  { type: "read", from: "client", sequence: 3 },
+  ...peers.map((peer) => ({ type: "send", from: name, peer })),
+];
+
+const pnCounter: Protocol = {
+  model: PnCounter,
+  set: { MaxCount: 2, InFlight: 1 },
+  runs: { Replicas: 3, "duplication.total": 1, "partition.total": 1 },
+  processes: { Replica: { ...replica, inputs } },
+  contract,
+  goal: { missing },
+  workload,
+  waits: { retry: [200, 300] },
+  properties,
+};
+export default pnCounter;

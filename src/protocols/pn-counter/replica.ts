@@ -1,0 +1,110 @@
+/**
+ * A replica of the counter (§2.2.1, §3.1.3). It answers from its own disk, without asking anybody, and sends its state to each
+ * peer until that one has acknowledged it.
+ */
+import { type Process, rules, type Turn } from "lockstep";
+import { type Counter, countOf, merged, type Vector, versionOf, zeros } from "./counter.ts";
+import type { Replica } from "./model.ts";
+
+interface Disk extends Counter {
+  /** By client, its last update here. Merging is idempotent, and updating is not. */
+  readonly sessions: { readonly [client: string]: { readonly sequence: number; readonly isRefused: boolean } };
+}
+
+export interface State extends Disk {
+  /** By peer, the latest version of this replica that it has acknowledged. */
+  readonly acked: Vector;
+}
+
+interface Update {
+  readonly type: "increment" | "decrement";
+  readonly from: string;
+  readonly amount: number;
+  readonly sequence: number;
+}
+
+export interface Answer {
+  readonly type: "counted" | "refused";
+  readonly sequence: number;
+  readonly value: number;
+}
+
+/** Updates have a number here, which the model's have not. */
+type Names = Omit<Replica, "inputs"> & { readonly inputs: Exclude<Replica["inputs"], Pick<Update, "type">> };
+
+interface Own {
+  readonly state: State;
+  readonly disk: Disk;
+  readonly inputs: Update | { readonly type: "read"; readonly sequence: number };
+  readonly sends: Answer & { readonly to: string };
+}
+
+type Turning = Turn<Names, Own>;
+
+export const replica: Process<Names, Own> = {
+  recover(disk, { nodes }) {
+    const none = zeros(nodes.Replica);
+    return { P: none, N: none, sessions: {}, acked: none, ...disk };
+  },
+
+  step: rules<Names, Own>({
+    increment: (turn, request) => update(turn, request, "P", true),
+
+    /** §3.1.4: the guard sees only what has come here, so the counter may go below zero all the same. */
+    decrement(turn, request) {
+      update(turn, request, "N", !turn.me.parameters.Guarded || request.amount <= countOf(turn.state));
+    },
+
+    read({ state, send }, { from, sequence }) {
+      send({ type: "counted", to: from, sequence, value: countOf(state) });
+    },
+
+    send({ state, send, later }, { peer }) {
+      if (state.acked[peer]! >= versionOf(state)) return;
+      send({ type: "State", to: peer, P: state.P, N: state.N });
+      later({ type: "send", peer, after: "retry" });
+    },
+
+    /** News are passed on: whoever made them may be gone before it has told everybody. */
+    State(turn, message) {
+      const theirs = message as Counter;
+      const both = merged(turn.state, theirs);
+      if (versionOf(both) > versionOf(turn.state)) {
+        keep(turn, both);
+        spread(turn);
+      }
+      turn.send({ type: "Ack", to: message.from, version: versionOf(theirs) });
+    },
+
+    Ack({ state: { acked }, update }, { from, version }) {
+      update({ acked: { ...acked, [from]: Math.max(acked[from]!, version) } });
+    },
+
+    restart: spread,
+  }),
+};
+
+function update(turn: Turning, { from, sequence, amount }: Update, side: keyof Counter, isAllowed: boolean): void {
+  const { state, me } = turn;
+  const last = state.sessions[from]?.sequence;
+  if (last === undefined || sequence > last) {
+    // An entry that went down would be undone by the next merge.
+    const isRefused = !(isAllowed && Number.isSafeInteger(amount) && amount > 0);
+    keep(turn, { sessions: { ...state.sessions, [from]: { sequence, isRefused } } });
+    if (!isRefused) {
+      keep(turn, { [side]: { ...state[side], [me.name]: state[side][me.name]! + amount } });
+      spread(turn);
+    }
+  } else if (sequence !== last) return;
+  const type = turn.state.sessions[from]!.isRefused ? "refused" : "counted";
+  turn.send({ type, to: from, sequence, value: countOf(turn.state) });
+}
+
+function keep(turn: Turning, changes: Partial<Disk>): void {
+  turn.update(changes);
+  turn.store(changes);
+}
+
+function spread(turn: Turning): void {
+  for (const peer of turn.me.peers) turn.later({ type: "send", peer, after: 0 });
+}
