@@ -6,7 +6,7 @@ param Length = 1000000000  // of a transaction: enough for any log; a model sets
 
 /// Read or write, the register, and the value. That of a read is filled in by the answer.
 type Access = (Mode, Key, Option<Value>)
-type Mode = R | W
+type Mode = R | W  // a model declares the same, and says `with { Mode = Mode }`
 type Accesses = Seq<Access, Length>
 
 define written(accesses: Accesses, key: Key) = [a.2 for a in accesses where a.0 = W ∧ a.1 = key]

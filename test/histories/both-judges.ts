@@ -118,7 +118,7 @@ export class Judges {
         const after = runner.perform(own.operation, own.given, fields);
         // Now and then an update is lost, or what can't be done is said to be.
         if ("fields" in after && !random.chance(0.1)) fields = after.fields;
-        if ("fields" in after || random.chance(0.7)) own.effect = "fields" in after ? after : {};
+        if ("fields" in after || random.chance(0.1)) own.effect = "fields" in after ? after : {};
       } else {
         const { name, result } = own.operation;
         const answer = result && ((random.chance(0.2) ? undefined : own.effect.result) ?? draw(result.type, random));

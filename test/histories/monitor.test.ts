@@ -1,9 +1,11 @@
 /** `linearizable(ops)` says what `check history` says, in both evaluators; and the comparison shows mistakes planted in it. */
+
 import { describe, expect, it } from "vitest";
 import type * as ir from "../../src/ir/index.ts";
 import { plantIn } from "../conform/variant.ts";
 import { compare } from "../engine/differential.ts";
 import { isFull, isSampled } from "../sample.ts";
+import { compareReduced } from "../symmetry/comparison.ts";
 import { Judges } from "./both-judges.ts";
 import { freeClients, modelFrom, subjects } from "./free-clients.ts";
 
@@ -35,6 +37,22 @@ it.runIf(isFull)("is the same in the engine where ways are too many to be number
       action end when not idle(ops, self) { respond ops with Some(1) } }
     invariant Linear: linearizable(ops)`;
   expect(compare(modelFrom(text), 300).difference).toBeUndefined();
+});
+
+it.runIf(isFull)("is renamed with clients and values", async () => {
+  const text = `use "lockstep/objects/queue" model Atomic
+    type Value = symmetric v[1..2]
+    history ops: Queue by Client with { Capacity = 2 }
+    state items: Seq<Value, 2> = []
+    process Client as c[1..2] {
+      durable got: Option<Value> = None
+      action give(v in Value) when idle(ops, self) and len(items) < 2 { invoke ops.enqueue(v); append v to items }
+      action take when idle(ops, self) and items != [] { invoke ops.dequeue(); got := Some(head(items)); items := tail(items) }
+      action end when not idle(ops, self) { respond ops with got; got := None } }
+    invariant Linear: linearizable(ops)`;
+  const { differences, verdict, orbits, states } = await compareReduced(modelFrom(text), 6000);
+  expect({ differences, verdict }).toEqual({ differences: [], verdict: "holds" });
+  expect(orbits).toBeLessThan(states / 3);
 });
 
 const mistakes: readonly (readonly [what: string, file: string, replace: string, by: string])[] = [

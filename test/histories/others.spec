@@ -10,7 +10,7 @@ object Bank {
     for order in orders {
       match order {
         Deposit(amount) { account.balance += amount }
-        Withdraw(amount) { if account.frozen { return 0 } account.balance -= amount }
+        Withdraw(amount) { if account.frozen { return 0 }; account.balance -= amount }
         Freeze { account.frozen := True }
       }
     }
