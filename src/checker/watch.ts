@@ -48,7 +48,13 @@ export class Watch {
   part(place: string): World {
     const show = (progress: ProgressFigures | string) =>
       this.show(typeof progress === "string" ? place : `${place}, ${progress.states.toLocaleString("en")} states`);
-    return { ...this.#world, showProgress: () => ({ show, clear() {} }) };
+    // Work that is ended from outside is the only one to hear of the interrupt.
+    const endable: World["endable"] = (work, milliseconds) => {
+      const done = this.#world.endable(work, milliseconds);
+      if ("ended" in done && done.ended === "interrupted") this.limit = done.ended;
+      return done;
+    };
+    return { ...this.#world, endable, showProgress: () => ({ show, clear() {} }) };
   }
 
   /** Whether to stop. */

@@ -45,13 +45,9 @@ export async function checkFamily(
   async function checkMember(at: number): Promise<Phase<JobResult>> {
     const place = `${count(at + 1)} of ${count(family.members.length)}`;
     watch.show(place);
-    const {
-      value: job,
-      diagnostics,
-      refuted,
-    } = watch.endable(() => {
-      const phase = family.jobOf(family.members[at]!);
-      return { ...phase, refuted: reuses && phase.value && refuteJob(phase.value, known) };
+    const { job, diagnostics, refuted } = watch.endable(() => {
+      const { value: job, diagnostics } = family.jobOf(family.members[at]!);
+      return { job, diagnostics, refuted: reuses && job && refuteJob(job, known) };
     });
     if (refuted) return { value: refuted, diagnostics };
     const mistakes = job && request.engine === "compiled" ? limitsOfJobs([job]) : diagnostics;
@@ -79,9 +75,8 @@ export async function checkFamily(
       const isShown = showsEach || worst([code, codeOfResult(result)]) !== code;
       if (isShown || request.traceOut !== undefined) watch.clear();
       code = worst([code, results.add({ ...result, warnings: [] }, isShown)]);
-      if (code === exitCodes.interrupted) break;
     }
-    summary.end(watch.seconds, code === exitCodes.interrupted ? "interrupted" : watch.limit);
+    summary.end(watch.seconds, watch.limit);
   } catch (error) {
     if (limitOf(error) === undefined) throw error;
     summary.end(watch.seconds, limitOf(error));
