@@ -6,6 +6,7 @@ import {
   Counterexamples,
   checkJob,
   type Family,
+  type Job,
   type JobRequest,
   type JobResult,
   limitOf,
@@ -42,13 +43,12 @@ export async function checkFamily(
   // A member that has a line of its own says there what it says alone.
   const reuses = expectsViolation && asked.compares && !asked.continue && !showsEach && !summary.listsEach;
 
+  let ahead: Prepared[] = [];
   async function checkMember(at: number): Promise<Phase<JobResult>> {
     const place = `${count(at + 1)} of ${count(family.members.length)}`;
     watch.show(place);
-    const { job, diagnostics, refuted } = watch.endable(() => {
-      const { value: job, diagnostics } = family.jobOf(family.members[at]!);
-      return { job, diagnostics, refuted: reuses && job && refuteJob(job, known) };
-    });
+    if (ahead.length === 0) ahead = watch.endable(() => prepare(family, at, reuses ? known : undefined, watch));
+    const { value: job, diagnostics, refuted } = ahead.shift()!;
     if (refuted) return { value: refuted, diagnostics };
     const mistakes = job && request.engine === "compiled" ? limitsOfJobs([job]) : diagnostics;
     if (!job || mistakes.length > 0) return { diagnostics: mistakes };
@@ -92,4 +92,24 @@ export async function checkFamily(
   print(summary.text(paint, width));
   for (const warning of warnings) print(diagnosticText(warning, paint, width, "warning"));
   return code;
+}
+
+interface Prepared extends Phase<Job> {
+  readonly refuted?: JobResult;
+}
+
+/** An interrupt can get lost where one piece of endable work ends and the next begins: so a piece has many members. */
+const piece = { seconds: 0.5, members: 64 };
+
+/** Members from this position on, up to the first that needs a search. */
+function prepare(family: Family, from: number, known: Counterexamples | undefined, watch: Watch): Prepared[] {
+  const until = watch.seconds + piece.seconds;
+  const prepared: Prepared[] = [];
+  for (const member of family.members.slice(from, from + piece.members)) {
+    const phase = family.jobOf(member);
+    const refuted = known && phase.value && refuteJob(phase.value, known);
+    prepared.push({ ...phase, refuted });
+    if (!refuted || watch.seconds > until) break;
+  }
+  return prepared;
 }

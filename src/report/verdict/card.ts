@@ -33,7 +33,8 @@ export function card(account: Account, options: CardOptions): string {
   }
   if (account.blocked.length > 0) lines.push(...blocked(account.blocked, options));
   if (account.advice) lines.push(...labelled("hint", account.advice, width, paint.faint));
-  if (options.again) lines.push(...labelled("again", options.again, width, paint.faint));
+  // A command that is broken into lines can't be pasted.
+  if (options.again) lines.push(...labelled("again", options.again, Number.POSITIVE_INFINITY, paint.faint));
   return lines.join("\n");
 }
 
