@@ -368,6 +368,8 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "signa
   readonly workload?: Workload;
   /** What clients see of it. Finds histories that are not linearizable. */
   readonly object?: "register" | "kv" | "queue" | "lock" | "counter";
+  /** Whether that is promised with these parameters of the model. If not, clients do the same, and simulated runs do not judge it. */
+  readonly linearizable?: (parameters: Me["parameters"]) => boolean;
   /** Milliseconds, for timers whose `after` is a name. */
   readonly waits?: {
     readonly [name: string]: readonly [from: number, to: number];
@@ -379,7 +381,7 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "signa
     readonly [rule: string]: (call: Call) => string | undefined;
   };
   /** What holds of all nodes together, and why not, in runs that are longer than the model's bounds. One for each run: it may remember. */
-  readonly properties?: () => {
+  readonly properties?: (parameters: Me["parameters"]) => {
     readonly [name: string]: (states: ReadonlyMap<string, Anything>) => string | undefined;
   };
   /** On the wire and on the disk; JSON without. */
@@ -451,7 +453,7 @@ export interface Turn<K extends Kind = Untyped, O extends Own = object> {
 /**
  * How a client has one operation of the `object` done: it yields what it asks, and is given the answer, or nothing when none has
  * come in time. What it returns is the result; nothing: whether it has happened is unknown. Without an `object` there is one
- * operation, which is all that a client does.
+ * operation, which is all that a client does. Who returns before it has asked anything passes the operation over.
  */
 export type Workload = (operation: Anything, client: Client) => Generator<Ask, unknown, Anything>;
 /** Kinds of processes that nobody has written down. */
