@@ -1,5 +1,6 @@
 /** Steps of code in a model whose parameters and quantifiers have far too many values to go through. */
 import { expect, it } from "vitest";
+import { isFull } from "../sample.ts";
 import { hold, verdictOf } from "./logs.ts";
 
 const model = `model Plans
@@ -27,4 +28,14 @@ it.each([
     { end: { planner: 2 } },
   ];
   expect(verdictOf(hold(model, lines.map((line) => `${JSON.stringify(line)}\n`).join("")))).toBe(verdict);
+});
+
+it.runIf(isFull)("gives up a property that is too expensive for one state, and looks at the others", () => {
+  const claims =
+    "invariant Endless: ∀ a, b, c ∈ 1..2000: a + b + c > 2 ∨ planner.seen\ninvariant Cheap: ¬planner.seen\n";
+  const logged = { variables: [], args: false, msg: false, pre: false, faults: true };
+  const header = { trace: "lockstep/1", model: "Plans", constants: {}, nodes: ["planner"], logged, order: ["lines"] };
+  const outcome = hold(model + claims, `${JSON.stringify(header)}\n{"end":{"planner":0}}\n`);
+  const looked = new Map(Object.entries({ Endless: 0, Cheap: 1 }));
+  expect(outcome).toMatchObject({ conformance: { path: { abandoned: ["Endless"], looked } } });
 });

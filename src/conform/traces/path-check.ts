@@ -67,6 +67,8 @@ export class PathCheck {
   private readonly watched: readonly Watched[];
   private readonly taken = new Map<number, number>();
   private readonly mostWork: number;
+  /** For one property in the last state, and for all together in another. */
+  private readonly mostAtOnce: number;
   private readonly expected: number;
   private readonly real: ReadonlySet<string>;
   private work = 0;
@@ -83,6 +85,7 @@ export class PathCheck {
   constructor(model: Model, mostWork: number, expected: number, real: ReadonlySet<string>) {
     this.model = model;
     this.mostWork = mostWork;
+    this.mostAtOnce = Math.max(mostWork, defaultLimits.work);
     this.expected = Math.max(1, expected);
     this.real = real;
     const count = () => {
@@ -174,7 +177,8 @@ export class PathCheck {
       if (this.assumptions.has(one.property.name)) continue;
       const known = this.holdsStill(one, before, state);
       const began = this.work;
-      one.current = known || (one.work <= share && this.evaluate(one, state, before, place));
+      one.current =
+        known || (one.work <= share && this.evaluate(one, state, before, place, this.mostAtOnce / this.watched.length));
       one.work += this.work - began;
       if (one.current) one.looked += 1;
     }
@@ -185,7 +189,7 @@ export class PathCheck {
     for (const one of this.watched) {
       if (!this.state || this.broken) return;
       if (one.current || one.property.kind === "step invariant" || this.assumptions.has(one.property.name)) continue;
-      one.current = this.evaluate(one, this.state, undefined, place);
+      one.current = this.evaluate(one, this.state, undefined, place, this.mostAtOnce);
       if (one.current) one.looked += 1;
       else this.abandoned.push(one.property.name);
     }
@@ -203,8 +207,9 @@ export class PathCheck {
     state: State,
     before: State | undefined,
     place: LogPosition | undefined,
+    most: number,
   ): boolean {
-    this.deadline = this.work + Math.max(this.mostWork, defaultLimits.work);
+    this.deadline = this.work + most;
     try {
       const result = this.machine.property(property, state, before);
       if ("value" in result && result.value) return true;

@@ -219,7 +219,10 @@ function findMisfit(type: Type, value: Value, order: Order): Misfit | undefined 
     }
     case "seq": {
       const list = value as List<Value>;
-      return over(list.size, type.max) ?? first(list.keys(), (at) => within(type.item, list.get(at)!, `[${at + 1}]`));
+      // A log of thousands is stored again with each entry.
+      const known = fitting.get(type.item);
+      const at = list.findIndex((item) => !known?.has(item as object) && misfit(type.item, item, order) !== undefined);
+      return over(list.size, type.max) ?? (at < 0 ? undefined : within(type.item, list.get(at)!, `[${at + 1}]`));
     }
     case "bag": {
       const items = order.items(value);
