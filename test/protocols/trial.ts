@@ -35,7 +35,7 @@ async function firstCard<Item>(items: readonly Item[], attempt: (item: Item) => 
   }
 }
 
-function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds: readonly number[]) {
+function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds: Iterable<number>) {
   for (const runs of clusters) {
     const tried = { ...protocol, runs };
     const simulator = simulatorIn(tried);
@@ -98,11 +98,8 @@ export async function trial(name: string): Promise<void> {
         expect(card).toContain(shows);
       }
       if (by === "simulation" || (by === "both" && isFull)) {
-        const found = firstViolation(
-          wrong,
-          clusters,
-          [mistake.seed ?? [], ...Range(1, Math.max(seeds, 200) + 1)].flat(),
-        );
+        const among = (tried: Iterable<number>) => firstViolation(wrong, clusters, tried);
+        const found = (mistake.seed && among([mistake.seed])) || among(Range(1, Math.max(seeds, 200) + 1));
         expect(found, "a run that breaks a rule").toBeDefined();
         // For its card a run is shortened, which takes hundreds of runs more.
         if (by === "simulation" && !found!.text.includes(shows))

@@ -1,6 +1,6 @@
 /**
- * What may go wrong in OM(m). No bug of a system that runs it was found on record: the links are to the same mistakes in other
- * byzantine protocols.
+ * Mistakes to plant in OM(m), by the steps and assumptions of §3. With a link, an implementation had it:
+ * the last three a small one of OM(m), the others one of another byzantine protocol.
  */
 export const mistakes = {
   "the commander does not send his own value": {
@@ -78,5 +78,28 @@ export const mistakes = {
       ],
     ],
     shows: "crash",
+  },
+  "the last round does not count in the decision (jeffcav)": {
+    link: "https://github.com/jeffcav/byzantine-generals/commit/11e114903dee02869dec7a65de6b02bf158289de",
+    edits: [
+      ["calls.ts", "if (isInnermost(call, me)) return own;", "if (call.length >= me.parameters.M - 1) return own;"],
+    ],
+    shows: "g2.decision Some(Attack) Some(Retreat)",
+  },
+  "the only message of a round is expected from the commander (jeffcav)": {
+    link: "https://github.com/jeffcav/byzantine-generals/commit/fa9cda9cde332096d809e8e8330f1398ccb1aab9",
+    edits: [
+      [
+        "general.ts",
+        "from === commanderOf(call, me) &&",
+        "from === commanderOf(me.peers.length === 2 ? [] : call, me) &&",
+      ],
+    ],
+    shows: "who waits for a value takes it",
+  },
+  "a lieutenant who starts after the commander never gets the order (jeffcav)": {
+    link: "https://github.com/jeffcav/byzantine-generals/commit/69b57e878551aea767aff71d74bb4727ccbaf512",
+    edits: [["general.ts", "=> tell(turn, [from])", "=> isCommander(turn.me) || tell(turn, [from])"]],
+    shows: "who is asked says it all again",
   },
 } as const;

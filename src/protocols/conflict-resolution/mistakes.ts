@@ -1,4 +1,4 @@
-/** Mistakes that people make when they resolve conflicts. Sections are those of Shapiro et al., unless somebody else is named. */
+/** Mistakes to plant in conflict resolution, by the sections of Shapiro et al. unless others are named. With a link, an implementation had it. */
 
 export const mistakes = {
   "an update does not count itself": {

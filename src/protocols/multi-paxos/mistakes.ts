@@ -1,4 +1,4 @@
-/** Mistakes to plant in Multi-Paxos: one for each rule of the paper, and some that were reported of real implementations. */
+/** Mistakes to plant in Multi-Paxos, by the rules of the paper. With a link, an implementation had it. */
 export const mistakes = {
   "a server does not write its number": {
     rule: "§2.5",
@@ -122,5 +122,30 @@ export const mistakes = {
       ["learner.ts", "tallies: tallies.delete(slot), ", ""],
     ],
     shows: "keeps slot 1 open",
+  },
+  "a promise tells of the last slot only (Paxi)": {
+    link: "https://github.com/ailidani/paxi/commit/f6326832c48e4bcfb9a6a6e0609de4268a64d11b",
+    edits: [["acceptor.ts", "slot >= first", "slot >= first && !turn.state.accepted.has(slot + 1)"]],
+    shows: "Promise[2, {1: None, 2:",
+    search: 3,
+  },
+  "the promises for one number still count for the next (Paxi)": {
+    link: "https://github.com/ailidani/paxi/commit/8f82ced590a00c56928ce736554806827d1efd64",
+    edits: [["proposer.ts", "...noBallot, round,", "...noBallot, promises: turn.state.promises, round,"]],
+    shows: "p1.promises {a1} {}",
+    search: 1,
+  },
+  "logs of different lengths are merged from their ends (OCons)": {
+    link: "https://github.com/Cjen1/OCons/pull/21",
+    edits: [
+      [
+        "proposer.ts",
+        "Number(key);",
+        "Number(key) + Math.max(0, turn.state.highest.size - Object.keys(accepted).length);",
+      ],
+    ],
+    shows: "are chosen for slot",
+    seed: 72,
+    by: "simulation",
   },
 } as const;

@@ -1,4 +1,4 @@
-/** Mistakes that people make in optimistic transactions: against the rules of Kung and Robinson, and in committing over several nodes. */
+/** Mistakes to plant in optimistic transactions, by the rules of Kung and Robinson. With a link, an implementation had it. */
 
 export const mistakes = {
   "pages are written before the decision": {

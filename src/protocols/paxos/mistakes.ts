@@ -1,4 +1,4 @@
-/** Mistakes to plant in Paxos: one for each rule of the paper, and some that were reported of real implementations. */
+/** Mistakes to plant in Paxos, by the rules of the paper. With a link, an implementation had it. */
 export const mistakes = {
   "one promise is enough": {
     rule: "phase 2 (a)",

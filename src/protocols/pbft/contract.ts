@@ -1,7 +1,7 @@
 /** What nodes owe beside their model, which may always wait. A change of view would hide most of what they leave undone. */
 import { type Call, effectsOf } from "lockstep";
 import { outcomeSince } from "./service.ts";
-import { sign } from "./signatures.ts";
+import { isSigned } from "./signatures.ts";
 import type { State } from "./types.ts";
 
 interface ReplicaCall extends Call {
@@ -14,7 +14,7 @@ const owed = (complaint: string, isKept: (call: ReplicaCall) => boolean) => (cal
   !call.input || !call.me.names.Replica || isKept(call as ReplicaCall) ? undefined : `${call.me.name} ${complaint}`;
 
 const starts = ({ steps }: Call, timer: string): boolean =>
-  steps.some(({ later = [] }) => [later].flat().some(({ type, after }) => type === timer && after !== undefined));
+  steps.some(({ later }) => later && [later].flat().some(({ type, after }) => type === timer && after !== undefined));
 const fits = ({ me, after }: ReplicaCall, sequence: number): boolean =>
   Math.ceil((sequence - after.checkpoint.sequence) / (2 * me.parameters.Period)) === 1;
 const leads = ({ me, after }: ReplicaCall, name: string): boolean => name === `r${after.view % (me.peers.length + 1)}`;
@@ -49,7 +49,10 @@ export const contract = {
     if (before !== after || view !== after.view || !fits(call, sequence)) return true;
     if (type === "PrePrepare")
       return (
-        !after.active || sequence in after.preprepared || !leads(call, from) || signature !== sign("client", [request])
+        !after.active ||
+        sequence in after.preprepared ||
+        !leads(call, from) ||
+        !isSigned(signature, "client", [request])
       );
     const isDone =
       type === "Prepare" ? after.prepared[sequence]?.view === view : type === "Commit" && sequence in after.committed;
@@ -123,8 +126,8 @@ export const contract = {
   ),
 
   "what it has said is on its disk": owed("writes too much, or too little", ({ before, after, steps }) => {
-    const { outbox = before.outbox, ...rest } = steps[0]?.store ?? {};
-    return outbox.length === after.outbox.length && !("votes" in rest) && rest.view !== before.view;
+    const { outbox = before.outbox, votes, view } = steps[0]?.store ?? {};
+    return outbox.length === after.outbox.length && !votes && view !== before.view;
   }),
 
   "§4.5.2: the timer runs while it waits": owed("suspects the primary too early, or too late", (call) => {

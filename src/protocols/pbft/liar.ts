@@ -80,6 +80,6 @@ export const liar: Process = {
         return lie ? { ...truth, ...lie, to } : [];
       }),
     );
-    return { ...rest, state, send: told };
+    return { state, send: told, ...rest };
   },
 };

@@ -1,4 +1,4 @@
-/** Mistakes to be planted: one for each rule of the paper, and some that real implementations had. */
+/** Mistakes to plant in PBFT, by the sections of the paper. With a link, an implementation had it. */
 
 export const mistakes = {
   "the client believes the first reply": {

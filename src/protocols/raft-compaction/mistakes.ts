@@ -1,4 +1,4 @@
-/** Mistakes that people make with snapshots, by the sections of Ongaro's thesis; with a link, a real implementation had it. */
+/** Mistakes to plant in snapshots, by the sections of Ongaro's thesis. With a link, an implementation had it. */
 export const mistakes = {
   "a snapshot leaves the sessions out": {
     rule: "§6.3",
@@ -59,7 +59,7 @@ export const mistakes = {
     shows: "s3.log [] [{term: 1}]",
     search: 2,
   },
-  "a log that conflicts with the snapshot stays, as in HashiCorp's Raft": {
+  "a log that conflicts with the snapshot stays (HashiCorp's Raft)": {
     rule: "figure 5.3, rule 7",
     link: "https://github.com/hashicorp/raft/pull/704",
     edits: [["snapshots.ts", "hasEntry(state, lastIndex, lastTerm)", "true"]],
@@ -72,13 +72,13 @@ export const mistakes = {
     shows: "the store of s3 is not what 1 entries make it",
     search: 1,
   },
-  "an entry that was discarded counts as a conflict, as in Openraft": {
+  "an entry that was discarded counts as a conflict (Openraft)": {
     link: "https://github.com/databendlabs/openraft/issues/511",
     edits: [["../raft/log.ts", "index < discarded(state) || (", "index >= discarded(state) && ("]],
     shows: "AppendEntriesResponse[1, False,",
     search: 2,
   },
-  "entries from the log's beginning are appended again behind a snapshot, as in Redis's Raft": {
+  "entries from the log's beginning are appended again behind a snapshot (Redis's Raft)": {
     link: "https://github.com/RedisLabs/raft/issues/49",
     edits: [
       [

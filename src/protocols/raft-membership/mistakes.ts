@@ -1,6 +1,6 @@
-/** Mistakes that people make in changes of membership, by the sections of Ongaro's thesis; with a link, a real implementation had it. */
+/** Mistakes to plant in changes of membership, by the sections of Ongaro's thesis. With a link, an implementation had it. */
 export const mistakes = {
-  "a leader changes the members before it has committed an entry of its term, as in Axon Server": {
+  "a leader changes the members before it has committed an entry of its term (Axon Server)": {
     rule: "raft-dev, 2015",
     link: "https://github.com/AxonIQ/axon-server-se/pull/120",
     edits: [["changes.ts", "termAt(state, state.commitIndex) !== state.currentTerm", "false"]],
@@ -69,7 +69,7 @@ export const mistakes = {
     shows: "s1.commitIndex 2 0",
     search: 2,
   },
-  "a configuration stays in force when its entry is overwritten, as in Zeebe": {
+  "a configuration stays in force when its entry is overwritten (Zeebe)": {
     link: "https://github.com/camunda/camunda/issues/57393",
     edits: [
       [
@@ -81,7 +81,7 @@ export const mistakes = {
     shows: "s1 goes by s1,s2,s3 and s3, and not by s1,s2,s3",
     search: 4,
   },
-  "a server that comes back overlooks a change that is not committed, as in jraft": {
+  "a server that comes back overlooks a change that is not committed (jraft)": {
     link: "https://github.com/andy-yx-chen/jraft/issues/1",
     edits: [
       [

@@ -1,7 +1,4 @@
-/**
- * Mistakes that people make in Raft, each planted in the right server: what shows that the tests would find them. The rules of the
- * paper come first, then what the model does not miss, and the contract does.
- */
+/** Mistakes to plant in Raft, by the rules of the paper. With a link, an implementation had it. */
 
 import { termAt } from "./log.ts";
 import { server } from "./server.ts";
@@ -194,19 +191,19 @@ export const mistakes = {
     edits: [["replication.ts", "Math.min(leaderCommit, matchIndex)", "matchIndex"]],
     shows: "s2.commitIndex 1 0",
   },
-  "a vote is forgotten when the leader is heard, as in Zeebe": {
+  "a vote is forgotten when the leader is heard (Zeebe)": {
     link: "https://github.com/camunda/camunda/pull/5368",
     edits: [
       ["state.ts", "  return true;", "  if (turn.state.votedFor) persist(turn, { votedFor: null });\n  return true;"],
     ],
     shows: "s2.votedFor None Some(s1)",
   },
-  "a candidate that asks again is refused the vote it was given, as reported of willemt/raft": {
+  "a candidate that asks again is refused the vote it was given (willemt/raft)": {
     link: "https://github.com/willemt/raft/pull/116",
     edits: [["election.ts", " || votedFor === candidate", ""]],
     shows: "RequestVoteResponse[1, False] s2→s1 RequestVoteResponse[1, True]",
   },
-  "a heartbeat commits nothing, as in Amino.Run": {
+  "a heartbeat commits nothing (Amino.Run)": {
     link: "https://github.com/amino-os/Amino.Run/pull/143",
     edits: [["replication.ts", "commitUpTo(turn, Math", "if (entries.length > 0) commitUpTo(turn, Math"]],
     shows: "s2.commitIndex 0 1",

@@ -1,4 +1,4 @@
-/** Mistakes to plant: against the rules of the paper, by section, and those that engines for sagas had. */
+/** Mistakes to plant in sagas, by the sections of the paper. With a link, an implementation had it. */
 export const mistakes = {
   "a saga ends before its last transaction": {
     rule: "§1",

@@ -1,5 +1,7 @@
-/** Mistakes to plant: one for each transition of Skeen's automata and each part of termination and recovery. The linked ones are of
- * systems with two-phase commit, in parts that this protocol has too: no reports about three-phase commit itself were found. */
+/**
+ * Mistakes to plant in three-phase commit, by Skeen's transitions, termination and recovery. With a link, an implementation had it:
+ * the last three a small one of this protocol, the others one of two-phase commit.
+ */
 export const mistakes = {
   "the coordinator commits without the buffer state": {
     rule: "w1 → p1",
@@ -112,5 +114,25 @@ export const mistakes = {
     link: "https://github.com/reboot-dev/reboot/pull/162",
     edits: [["site.ts", "!yes ? { send }", "!yes ? { send: { ...send, yes: false } }"]],
     shows: "Vote[False]",
+  },
+  "the coordinator waits for the acknowledgement of a site that has failed (tylermcdonnell/3PC)": {
+    link: "https://github.com/tylermcdonnell/3PC/commit/83f801b3e8934add06badf3ec6c104edfacbebcd",
+    edits: [
+      ["coordinator.ts", "awaited.length === 0 ? decide(state, true)", "silent.length === 0 ? decide(state, true)"],
+    ],
+    shows: "s1 is still Prepared",
+  },
+  "only who has acknowledged is told of the commit (tylermcdonnell/3PC)": {
+    link: "https://github.com/tylermcdonnell/3PC/commit/9270f60741bfc0b359e3349b930a00ea2b39e764",
+    edits: [
+      ["coordinator.ts", "? decide(state, true)", "? { ...decide(state, true), acknowledged: answers }"],
+      ["coordinator.ts", '"Decision", to,', '"Decision", to: state.acknowledged ?? to,'],
+    ],
+    shows: "no others s1→s2 Decision[True]",
+  },
+  "a decision that is heard in recovery is not written (ethanp/three-phase-commit)": {
+    link: "https://github.com/ethanp/three-phase-commit/commit/6e5a8c4624e49ae996f72dc3cc6bf8fc4af764f5",
+    edits: [["site.ts", "changed.length > 0 ?", "changed.length > 0 && !state.recovering ?"]],
+    shows: "s1.phase on disk Waiting Aborted",
   },
 } as const;

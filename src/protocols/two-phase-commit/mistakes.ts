@@ -1,7 +1,4 @@
-/**
- * Mistakes that people make in two-phase commit, each planted in the right code: what shows that the tests would find them. A
- * card has `shows` in it. Rules have the names of the actions in Gray and Lamport's specification.
- */
+/** Mistakes to plant in two-phase commit, by the actions of Gray and Lamport's specification. With a link, an implementation had it. */
 import { effectsOf, type Process, type Step } from "lockstep";
 import { coordinator } from "./coordinator.ts";
 import { manager } from "./resource-manager.ts";

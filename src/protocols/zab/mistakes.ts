@@ -1,4 +1,4 @@
-/** Each step of the paper's §IV done wrong, and bugs of ZooKeeper: what shows that the tests would find them. */
+/** Mistakes to plant in Zab, by the steps of §IV. With a link, an implementation had it. */
 const acceptance = "persist(turn, { currentEpoch: turn.state.acceptedEpoch, history });";
 
 export const mistakes = {
