@@ -50,6 +50,7 @@ export const mistakes = {
     edits: [["general.ts", "from === commanderOf(call, me) && ", ""]],
     shows: "receives",
     by: "both",
+    seed: 92,
   },
   "the absence of a value is noticed in the first round only": {
     rule: "A3",
@@ -61,6 +62,7 @@ export const mistakes = {
     edits: [["index.ts", "round: [2000, 2000]", "round: [50, 50]"]],
     shows: "does not hold",
     by: "simulation",
+    seed: 4,
   },
   "a traitor's second message counts, too": {
     link: "https://github.com/hyperledger-archives/fabric/issues/370",

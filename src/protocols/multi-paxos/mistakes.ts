@@ -132,8 +132,7 @@ export const mistakes = {
   "the promises for one number still count for the next (Paxi)": {
     link: "https://github.com/ailidani/paxi/commit/8f82ced590a00c56928ce736554806827d1efd64",
     edits: [["proposer.ts", "...noBallot, round,", "...noBallot, promises: turn.state.promises, round,"]],
-    shows: "p1.promises {a1} {}",
-    search: 1,
+    shows: "where promises = {a1}",
   },
   "logs of different lengths are merged from their ends (OCons)": {
     link: "https://github.com/Cjen1/OCons/pull/21",

@@ -40,6 +40,7 @@ export const mistakes = {
     },
     shows: "r1.vote Aborted Prepared",
     by: "both",
+    seed: 8,
   },
   "votes are told without being written": {
     processes: { ResourceManager: changed(manager, (steps) => steps.map((step) => ({ ...step, store: undefined }))) },
@@ -76,12 +77,14 @@ export const mistakes = {
     shows: "r1 is prepared, and does not say so",
     lacks: "r1 is still Prepared",
     by: "both",
+    seed: 4,
   },
   "a manager that comes back prepared does not ask": {
     processes: { ResourceManager: changed(manager, (steps, _state, { type }) => (type === "restart" ? [] : steps)) },
     shows: "r1 does not start the timer `inquiry`",
     lacks: "r1 is still Prepared",
     by: "both",
+    seed: 7,
   },
   "who hears of the commit forgets it": {
     rule: "§3.1, RMRcvCommitMsg",
@@ -117,6 +120,7 @@ export const mistakes = {
     },
     shows: "r1 sends Prepared to coordinator, and the model has no such message",
     by: "both",
+    seed: 4,
   },
   "a step has a name that the model does not know": {
     processes: {
@@ -140,6 +144,7 @@ export const mistakes = {
     processes: { Coordinator: changed(coordinator, (steps) => steps.map((step) => ({ ...step, store: undefined }))) },
     shows: "coordinator.committed on disk False True",
     by: "both",
+    seed: 4,
   },
   "the coordinator loses patience after it has committed": {
     rule: "§3.1, TMAbort",
