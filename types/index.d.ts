@@ -376,6 +376,8 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "signa
   };
   /** Of a protocol that assumes synchrony: after so many milliseconds, no fault of a simulated run holds anything up. */
   readonly longestDelay?: number;
+  /** Where the model has `fault drift`: in simulated runs, timers of a slow clock take longer by at most this part, as 0.1. */
+  readonly clockDrift?: number;
   /** What steps owe in time. Finds elections that begin too early, retries that come too often. One for each run: it may remember. */
   readonly timing?: (now: () => number) => {
     readonly [rule: string]: (call: Call) => string | undefined;
