@@ -198,5 +198,5 @@ check lost { Replicas = 2, reads = One, writes = One } expect violates NoLostWri
 check disjoint { writes = One } expect violates Overlap
 check repairable { reads = One, writes = One, Coordinators = 1 } checks Repairable expect holds
 /// R + W > N is not enough.
-check inversion { AwaitsRepair = False, Operations = 3 } expect violates NoInversion
+check inversion { AwaitsRepair = False, Replicas = 2, reads = One, Operations = 3 } expect violates NoInversion
 check deep { Operations = 3, InFlight = 2 } expect holds
