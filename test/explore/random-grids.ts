@@ -1,5 +1,5 @@
 /**
- * Counters that only go up, with tens or hundreds of thousands of states: tables grow, caches forget, and workers share levels. All
+ * Counters that go up, with tens or hundreds of thousands of states: tables grow, caches forget, and workers share levels. All
  * figures are products, and each claim hangs on a single state or step somewhere inside.
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
@@ -30,6 +30,8 @@ function writeGrid(dice: Dice) {
     `state ${name}: 0..${most * stride} = 0`,
     `action up${name} when ${name} < ${most * stride} { ${name} += ${stride} }`,
   ]);
+  // From the end back to the start: then all states are one component.
+  const isRing = dice.chance(35);
   const isStrong = dice.chance(50);
   const claims = dice.some<readonly [text: string, holds: boolean]>(
     [
@@ -38,13 +40,17 @@ function writeGrid(dice: Dice) {
       ["reachable There: spot", true],
       [`refines Climb with { ${axes.map(({ name }) => `${name} = ${name}`)} }`, false],
       ["property Ends: eventually end", isStrong],
-      ["property EndsOrTurns: (eventually always end) or always eventually taken(back)", true],
-      ["property Once: always (taken(back) => always (x0 > 0 or spot))", axes[0]!.spot > 1],
-      ["possible Turns: always eventually spot", !isStrong],
+      ["property EndsOrTurns: (eventually always end) or always eventually taken(back)", !isRing],
+      ["property Once: always (taken(back) => always (x0 > 0 or spot))", !isRing && axes[0]!.spot > 1],
+      ["possible Turns: always eventually spot", isRing || !isStrong],
+      [
+        `property Slopes: ${axes.map(({ name, stride }) => `(forall rest in 0..6: ${name} div ${stride} mod 7 = rest leadsto (end or spot))`).join(" and ")}`,
+        true,
+      ],
       ["invariant CanEnd: canReach(end)", true],
       [
         `invariant Before: canReach(spot) <=> ${axes.map(({ name, spot, stride }) => `${name} <= ${spot * stride}`).join(" and ")}`,
-        true,
+        !isRing,
       ],
     ],
     35,
@@ -60,17 +66,18 @@ function writeGrid(dice: Dice) {
     "action leave when spot { x0 += 1 }",
     `fair weak (${axes.map(({ name }) => `up${name}`).join(" | ")}) as Up`,
     `fair ${isStrong ? "strong" : "weak"} leave`,
+    ...(isRing ? [`action anew when end { ${axes.map(({ name }) => `${name} := 0`).join("; ")} }`] : []),
     ...(isTerminal ? ["terminal when end"] : []),
-    ...dice.some(["constraint x0 >= 0"], 30),
+    ...dice.some(["constraint x0 >= 0"], 40),
     ...claims.map(([claim]) => claim),
     "model Climb",
     ...counters,
   ].join("\n");
   const wanted = {
     states,
-    transitions: 3 + sum(({ most }) => (states / (most + 1)) * most),
+    transitions: (isRing ? 4 : 3) + sum(({ most }) => (states / (most + 1)) * most),
     depth: 1 + sum(({ most }) => most),
-    deadlocks: !isTerminal,
+    deadlocks: !isTerminal && !isRing,
     ...Object.fromEntries(claims.map(([claim, holds]) => [/[A-Z]\w+/.exec(claim)![0], holds ? "holds" : "violated"])),
   };
   return {

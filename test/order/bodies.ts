@@ -4,7 +4,20 @@ import fc from "fast-check";
 const value = fc.integer({ min: 0, max: 2 });
 const number = fc.oneof(
   value.map(String),
-  fc.constantFrom("g", "p.x", "m[p]", "k", "g + 1", "p.x + 1", "m[p] + 1", "k + 1", "len(seen)"),
+  fc.constantFrom(
+    "g",
+    "p.x",
+    "m[p]",
+    "k",
+    "g + 1",
+    "p.x + 1",
+    "m[p] + 1",
+    "k + 1",
+    "len(seen)",
+    "own(p)",
+    "all",
+    "pair.a",
+  ),
 );
 const condition = fc.oneof(
   fc
@@ -14,7 +27,11 @@ const condition = fc.oneof(
 );
 const changes = fc.oneof(
   fc
-    .tuple(fc.constantFrom("g", "p.x", "m[p]", "k"), fc.constantFrom(":=", ":=", "+=", "-="), number)
+    .tuple(
+      fc.constantFrom("g", "p.x", "m[p]", "k", "pair.a", "pair.b"),
+      fc.constantFrom(":=", ":=", "+=", "-="),
+      number,
+    )
     .map((parts) => parts.join(" ")),
   fc.constantFrom(
     "k += 1",
@@ -63,6 +80,9 @@ state values: Set<0..2> = {}
 state flag: Bool = False
 state done: Bool = False
 state k: 0..9 = 0
+state pair: { a: 0..4, b: 0..4 } = { a: 1, b: 1 }
+define own(who: Node) = m[who]
+define all = count(who in Node where own(who) = who.x)
 `;
 
 /** One action with a loop; the initial states tell the members apart in several ways. */

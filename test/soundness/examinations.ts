@@ -1,6 +1,7 @@
 /** The ways in which random models are looked at, each with an oracle of its own; `npm run soundness` goes through all. */
 
 import fc from "fast-check";
+import { lookAtLadder } from "../cli/random-ladders.ts";
 import { compare as compareStates } from "../engine/differential.ts";
 import { lookAtGrid } from "../explore/random-grids.ts";
 import { compare as compareBehaviour } from "../liveness/compare.ts";
@@ -9,6 +10,7 @@ import { edgeModel } from "../liveness/random-edges.ts";
 import { lookAtFormulas } from "../liveness/random-graphs.ts";
 import { bodies, modelWith, networks } from "../order/bodies.ts";
 import { judgements } from "../order/judgements.ts";
+import { lookAtEachValue } from "../sums/each-value.ts";
 import { lookAtStores } from "../sums/stores.ts";
 import { lookAtSums } from "../sums/sums.ts";
 import { compareBehaviours } from "../symmetry/behaviours.ts";
@@ -145,13 +147,15 @@ async function lookAtLoops(seed: number, run: number, print = false): Promise<Fi
 /** `docs/soundness.md` says what each is about. */
 export const examinations: readonly Examination[] = [
   { name: "walks", share: 24, look: lookAtWalk },
-  { name: "twins", share: 14, look: lookAtTwin },
-  { name: "mazes", share: 14, look: lookAtMaze },
+  { name: "twins", share: 12, look: lookAtTwin },
+  { name: "mazes", share: 13, look: lookAtMaze },
   { name: "formulas", share: 4, look: lookAtFormulas },
-  { name: "sums", share: 4, look: lookAtSums },
+  { name: "sums", share: 3, look: lookAtSums },
   { name: "stores", share: 8, look: lookAtStores },
+  { name: "values", share: 2, look: lookAtEachValue },
+  { name: "ladders", share: 3, look: lookAtLadder },
   { name: "steps", share: 5, look: lookAtSteps },
-  { name: "evaluators", share: 4, look: lookAtEvaluators },
+  { name: "evaluators", share: 3, look: lookAtEvaluators },
   { name: "behaviours", share: 3, look: lookAtBehaviours },
   { name: "symmetry", share: 6, look: lookAtSymmetry },
   { name: "crowds", share: 7, look: lookAtCrowds },

@@ -5,6 +5,7 @@ import { arranged, compared, placeOf, type Tree, type Trees } from "./shapes.ts"
 interface Values {
   readonly item: Tree;
   readonly int: number;
+  readonly large: number;
   readonly bool: number;
   readonly Set: Trees;
   readonly Seq: Trees;
@@ -42,7 +43,37 @@ const inTurn = (kind: Sort, items: Trees) => (kind === "Set" ? items.toReversed(
 const changed = (items: Trees, at: number, item: Tree) =>
   at >= 1 && at <= items.length ? items.with(at - 1, item) : undefined;
 
+const exact = (result: number) => (Number.isSafeInteger(result) ? result : undefined);
+const rest = (a: number, b: number) => (a % b < 0 ? (a % b) + Math.abs(b) : a % b);
+const large = ["large", "large"] as const;
+
+/** What goes through all values of the type of items, which has so many. */
+export const overType = (size: number): readonly Rule[] => [
+  rule("large", "len(Item)", [], () => size),
+  rule("large", "count(@ in Item where @ notin $1)", ["Set"], (a) => size - a.length),
+  rule("large", "len(Item minus $1)", ["Set"], (a) => size - a.length),
+  rule("Seq", "[@ for @ in Item where @ in $1]", ["Set"], (a) => a.toReversed()),
+  rule("Set", "Item intersect $1", ["Set"], (a) => a),
+  rule("item", "choose @ in Item where @ in $1", ["Bag"], (a) => a[0]),
+  rule("bool", "{ @: @ in $1 for @ in Item }[$2]", ["Seq", "item"], (a, b) => placeOf(a, b) >= 0),
+  rule("bool", "({ @: False for @ in Item } with { [$1]: True })[$2]", ["item", "item"], isSame),
+];
+
 export const expressions: readonly Rule[] = [
+  rule("large", "$1 + $2", large, (a, b) => exact(a + b)),
+  rule("large", "$1 - $2", large, (a, b) => exact(a - b)),
+  rule("large", "$1 * $2", large, (a, b) => exact(a * b)),
+  rule("large", "$1 div $2", large, (a, b) =>
+    b === 0 ? undefined : Number((BigInt(a) - BigInt(rest(a, b))) / BigInt(b)),
+  ),
+  rule("large", "$1 mod $2", large, (a, b) => exact(rest(a, b))),
+  rule("large", "min($1, $2)", large, Math.min),
+  rule("large", "max({$1, - $2})", large, (a, b) => Math.max(a, -b)),
+  rule("large", "abs($1)", ["large"], Math.abs),
+  rule("large", "sum(@ for @ in [$1, $2])", large, (a, b) => exact(a + b)),
+  rule("bool", "$1 < $2", large, (a, b) => a < b),
+  rule("bool", "$1 in $2..$3", [...large, "large"], (a, b, c) => b <= a && a <= c),
+  rule("item", "both($1, $2)[$3]", ["item", "item", "int"], (a, b, c) => [a, b][c - 1]),
   ...sorts.flatMap((sort) => [
     rule(sort, "if $1 then $2 else $3", ["bool", sort, sort], (is, a, b) => (is ? a : b)),
     rule("bool", "$1 = $2", [sort, sort], isSame),

@@ -25,7 +25,7 @@ export const arranged = {
 
 export interface Shape {
   readonly text: string;
-  /** At least as many as it has values. */
+  /** How many values it has. */
   readonly size: number;
   draw(dice: Dice): Tree;
   has(value: Tree): boolean;
@@ -82,10 +82,23 @@ export function variant(text: string, cases: Readonly<Record<string, readonly Sh
 
 export const option = (item: Shape): Shape => variant(`Option<${item.text}>`, { None: [], Some: [item] });
 
+/** How many there are of each length up to `most`, together. */
+function collections(kind: keyof typeof arranged, items: number, most: number): number {
+  let [ofLength, all] = [1, 1];
+  for (let length = 1; length <= most; length++) {
+    ofLength =
+      kind === "Seq"
+        ? ofLength * items
+        : (ofLength * (kind === "Set" ? items - length + 1 : items + length - 1)) / length;
+    all += ofLength;
+  }
+  return all;
+}
+
 /** Only a set of few values may go without a `most`. */
 export const collection = (kind: keyof typeof arranged, item: Shape, most?: number): Shape => ({
   text: `${kind}<${item.text}${most ? `, ${most}` : ""}>`,
-  size: most ? (item.size + 1) ** most : 2 ** item.size,
+  size: most ? collections(kind, item.size, most) : 2 ** item.size,
   draw: (dice) =>
     arranged[kind](Array.from({ length: Math.min(dice.between(0, 4), most ?? 4) }, () => item.draw(dice))),
   has: (value: Trees) => value.length <= (most ?? value.length) && value.every(item.has),
@@ -112,7 +125,7 @@ export const map = ([type, first]: Keys, item: Shape, name: string): Shape => ({
     [...entries].sort(([a], [b]) => Number(a) - Number(b)).map(([, one]) => item.read(one)),
 });
 
-const ranges = [
+export const ranges = [
   [0, 1],
   [0, 2],
   [1, 3],

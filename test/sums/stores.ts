@@ -9,13 +9,14 @@ import type { Action } from "../../src/ir/index.ts";
 import { differenceIn } from "../engine/differential.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { modelIn } from "../soundness/examine.ts";
-import { expressions, type Rule, type Sort, statements } from "./containers.ts";
+import { expressions, overType, type Rule, type Sort, statements } from "./containers.ts";
 import {
   collection,
   compared,
   integers,
   map,
   option,
+  ranges,
   record,
   type Shape,
   someShapes,
@@ -57,13 +58,17 @@ function variablesOf(dice: Dice, lines: string[]): readonly Variable[] {
     "type Decoy = Nothing | Something",
     "type Tagged = Two(y: Item, x: Item) | Nothing | Just(z: Item)",
     "define second(one: Item, other: Item) = other",
+    "define both(one: Item, other: Item) = { at_: if at_ = 1 then one else other for at_ in 1..2 }",
     "define laboured(one: Item) = if exists w1, w2 in 0..150: w1 = w2 then one else item1",
   );
   return [few(narrow), few(wide)].flatMap((item, at) => {
     const most = () => dice.between(2, 4) + at;
+    const [low, high] = dice.one(ranges);
     const shapes: Readonly<Record<Sort, Shape>> = {
       item,
       int: at === 0 ? integers(0, 2) : { ...integers(-1, 40), draw: () => dice.between(1, 3) },
+      large:
+        at === 0 ? integers(low, high) : { ...integers(-(2 ** 51), 2 ** 51), draw: () => dice.one(dice.one(ranges)) },
       bool: truths,
       Set: collection("Set", item, item.size <= 128 && dice.chance(50) ? undefined : most()),
       Seq: collection("Seq", item, most()),
@@ -96,6 +101,8 @@ function writeStores(dice: Dice) {
   const lines = ["model Stores", "type Level = level[9..11] ordered", `state row: 0..${rows.at(-1)} in {${rows}}`];
   const variables = variablesOf(dice, lines);
   const variable = (wanted: Sort) => dice.one(variables.filter(({ sort }) => sort === wanted));
+  const { size } = variables.findLast(({ sort }) => sort === "item")!.shape;
+  const ofType = size <= 300 ? overType(size) : [];
   let names = 0;
   const operand = (sort: Sort): Term => {
     if (dice.chance(70)) return variable(sort);
@@ -103,9 +110,9 @@ function writeStores(dice: Dice) {
     const term = applied(rule, rule.takes.map(variable), `x${names++}`);
     return { ...term, text: `(${term.text})` };
   };
-  const changes = Array.from({ length: 24 }, () => {
-    const isStatement = dice.chance(40);
-    const rule = dice.one(isStatement ? statements : expressions);
+  const changes = Array.from({ length: 36 }, () => {
+    const isStatement = dice.chance(35);
+    const rule = dice.one(isStatement ? statements : [...expressions, ...ofType]);
     const target = variable(rule.gives);
     const { text, values } = applied(
       rule,

@@ -88,7 +88,9 @@ async function check(lowered: () => Job, way: Way): Promise<Verdict> {
     deadlock: true,
     memory: 2 ** 26,
     ...requests[way],
-    ...(way === "symmetry" ? { renaming: allSymmetry(model) } : {}),
+    ...(way === "symmetry"
+      ? { renaming: { ...allSymmetry(model), fewStates: model.actions.length % 3 === 0 ? 10 : 0 } }
+      : {}),
   };
   return checkModel(createMachine(model), request, createFakeHost(new Map()));
 }

@@ -208,7 +208,7 @@ const networkOf = ({ dice, isRoomy }: Hand, rounds: boolean): Network => {
   if (rounds) return { discipline: "synchronous", capacity: undefined, each: false, overflow: "error" };
   if (dice.chance(12))
     return { discipline: dice.one(["unordered", "fifo"]), capacity: 0, each: false, overflow: "error" };
-  const discipline = dice.one(["unordered", "unordered", "fifo", "fifo", "set"] as const);
+  const discipline = dice.one(["unordered", "unordered", "fifo", "fifo", "set", "set"] as const);
   if (isRoomy && discipline !== "set" && dice.chance(10))
     return { discipline, capacity: usualCapacity, each: false, overflow: "error" };
   const unlimited = discipline === "set" && dice.chance(50);
@@ -288,6 +288,7 @@ export function declareFaults(hand: Hand, { faults }: Profile): void {
       ? (["loss", "loss", "duplication", "duplication", "partition", "partition"] as const)
       : []),
     ...(world.messages.length > 0 ? (["byzantine", "byzantine", "byzantine"] as const) : []),
+    ...(world.rounds !== undefined ? (["byzantine", "byzantine", "byzantine"] as const) : []),
     ...(timed ? (["drift", "drift", "drift", "drift"] as const) : []),
   ];
   for (const kind of new Set(

@@ -32,7 +32,7 @@ export function environment(hand: Hand, scope: Scope): Expr | undefined {
       asked("partition", () => partitions(hand, one, dice.one(everybody))),
       [2, () => timers(hand, scope, one)],
       [2, () => tasks(hand, scope, one)],
-      [2, () => sent(hand, scope)],
+      [6, () => sent(hand, scope)],
       [scope.mode === "formula" ? 2 : 0, () => couldHappen(hand, scope)],
     ],
     () => undefined,

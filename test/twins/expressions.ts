@@ -88,7 +88,7 @@ export function truth(hand: Hand, scope: Scope, depth: number): Expr {
       [5, () => comparison(hand, scope, depth)],
       [6, () => equation(hand, scope, depth)],
       [2, () => membership(hand, scope, depth)],
-      [3, () => environment(hand, scope)],
+      [5, () => environment(hand, scope)],
       [2, () => isCase(hand, scope)],
       [deep * 2, () => negated(inner())],
       [deep * 5, () => joined(hand, inner(), inner())],

@@ -69,7 +69,7 @@ export function roundHandlers(hand: Hand, owner: Kind): readonly RoundHandler[] 
     ];
   });
   const scope: Scope = {
-    ...withKnown(scopeOf(hand, "code", owner), ...inboxes, ...heard),
+    ...withKnown(scopeOf(hand, "code", owner), ...inboxes, ...heard, ...heard),
     inboxes: read,
     returns: true,
   };

@@ -27,7 +27,7 @@ export async function lookAtWalk(seed: number, run: number, print = false) {
   const model = rolled((dice) => makeModel(dice, true), seed, run);
   const { dice } = model.twin.hand;
   if (model.twin.starts().length > mostBranches) return undefined;
-  const runs = (dice.chance(15) && ifDecided(() => scenarios(model.twin, newNotes()))) || [];
+  const runs = (dice.chance(25) && ifDecided(() => scenarios(model.twin, newNotes()))) || [];
   const text = disguised(dice, textOf(model)).replace(/^model Twin.*/m, (head) =>
     [head, ...runs.map((one) => one.text)].join("\n"),
   );
