@@ -4,6 +4,8 @@ import fc from "fast-check";
 import { lookAtLadder } from "../cli/random-ladders.ts";
 import { compare as compareStates } from "../engine/differential.ts";
 import { lookAtGrid } from "../explore/random-grids.ts";
+import { Judges } from "../histories/both-judges.ts";
+import { subjects } from "../histories/free-clients.ts";
 import { compare as compareBehaviour } from "../liveness/compare.ts";
 import { livenessModel } from "../liveness/random.ts";
 import { edgeModel } from "../liveness/random-edges.ts";
@@ -99,6 +101,12 @@ function ofEngine(text: string, states: number): readonly string[] {
   return difference ? [`engine: ${difference}`] : [];
 }
 
+/** The judges throw where they differ. */
+async function lookAtHistories(seed: number, run: number): Promise<undefined> {
+  const judges = new Judges(subjects[run % subjects.length]!);
+  for (let at = 0; at < 10; at++) judges.judge(1000 * seed + 10 * run + at);
+}
+
 async function lookAtGrids(seed: number, run: number, print = false): Promise<Finding | undefined> {
   team ??= await withWorkers();
   return lookAtGrid(seed, run, print, team.startWorker);
@@ -152,8 +160,9 @@ export const examinations: readonly Examination[] = [
   { name: "formulas", share: 4, look: lookAtFormulas },
   { name: "sums", share: 3, look: lookAtSums },
   { name: "stores", share: 8, look: lookAtStores },
-  { name: "values", share: 2, look: lookAtEachValue },
-  { name: "ladders", share: 3, look: lookAtLadder },
+  { name: "values", share: 1, look: lookAtEachValue },
+  { name: "ladders", share: 2, look: lookAtLadder },
+  { name: "histories", share: 2, look: lookAtHistories },
   { name: "steps", share: 5, look: lookAtSteps },
   { name: "evaluators", share: 3, look: lookAtEvaluators },
   { name: "behaviours", share: 3, look: lookAtBehaviours },

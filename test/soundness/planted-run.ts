@@ -48,7 +48,7 @@ export function edited(root: string, { edits }: Planted): ReadonlyMap<string, st
 function lookFor(root: string, one: Planted, minutes: number, more: readonly string[]) {
   const copy = mkdtempSync(join(tmpdir(), "planted-"));
   try {
-    for (const name of ["src", "test", "package.json", "tsconfig.json"])
+    for (const name of ["src", "spec", "test", "package.json", "tsconfig.json"])
       cpSync(join(root, name), join(copy, name), { recursive: true });
     symlinkSync(join(root, "node_modules"), join(copy, "node_modules"));
     for (const [file, text] of edited(root, one)!) writeFileSync(join(copy, file), text);

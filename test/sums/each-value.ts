@@ -28,7 +28,10 @@ function writeModel(dice: Dice) {
   ];
   if (isFew)
     claims.push(
-      [`property Each: forall v in Item: v in {${names}} <=> always eventually it = v`, true],
+      [
+        `property Each: forall v in Item, b in Bool, p in Node: v in {${names}} <=> always eventually (it, mark) = (v, (b, p))`,
+        true,
+      ],
       [`property Never: forall v in Item: always (it = v => v != ${one})`, false],
     );
   const text = [
@@ -37,9 +40,10 @@ function writeModel(dice: Dice) {
     `type Count = 0..${dice.one([7, 300])}`,
     "state told: Set<(Node, Item), 2> = {}",
     `message Tell { it: Item, n: Count } network set ${dice.one(["", "capacity 2", "capacity 2 each"])}`,
-    "process Node as n[1..2] ordered { action tell when len(told) < 2 { insert (self, it) into told; broadcast Tell { it, n: 7 } } }",
-    `action set(v in {${names}}) { it := v }`,
-    ...(isFew ? ["fair strong set for each v"] : []),
+    "process Node as n[1..2] ordered { action tell when len(told) < 2 { insert (self, it) into told; broadcast Tell { it, n: 7 } }",
+    `  action set(v in {${names}}, b in Bool) { it := v; mark := (b, self) } }`,
+    "state mark: (Bool, Node) = (False, n1)",
+    ...(isFew ? [`fair ${dice.one(["weak", "strong"])} set for each ${dice.one(["v, b", "b, v"])}`] : []),
     ...claims.map(([claim]) => claim),
     ...["Copy", "Lame"].flatMap((name) => [
       `model ${name}`,

@@ -82,6 +82,7 @@ function writeModel(dice: Dice): string {
   const conditions = [
     "@.x = 0",
     "@.x > #.x",
+    "∀ r ∈ Node: r.x ≤ @.x",
     "enabled(@.rise)",
     "∃ r ∈ Node: r.x > 0",
     ...traits.flatMap((one) => one.conditions),
@@ -98,7 +99,7 @@ function writeModel(dice: Dice): string {
     ...traits.map(({ own }) => `  ${own}`),
     "}",
     ...(dice.chance(10) ? [`constraint ${crowded}`] : []),
-    ...dice.some(fair, dice.one([40, 75])).map((target) => `fair ${strength()} ${target}`),
+    ...dice.some(fair, dice.one([40, 75, 100])).map((target) => `fair ${strength()} ${target}`),
     ...claims(dice, conditions, count),
     ...(hasValues && dice.chance(50) ? ["property Written: ∀ v ∈ Value: □ ◇ value = v"] : []),
     "terminal when True",
@@ -116,9 +117,9 @@ function writeModel(dice: Dice): string {
 
 function claims(dice: Dice, conditions: readonly string[], count: number): readonly string[] {
   const names = ["p", "q"].slice(0, dice.one([0, 1, 1, 1, count > 3 ? 2 : 1]));
-  const atom = (): string => {
+  const atom = (among = conditions): string => {
     const [one = "a", other = "b"] = dice.chance(50) ? names : names.toReversed();
-    const text = dice.one(conditions);
+    const text = dice.one(among);
     const free = [...(text.includes("@") ? [one] : []), ...(text.includes("#") ? [other] : [])].filter(
       (name) => !names.includes(name),
     );
@@ -140,10 +141,11 @@ function claims(dice: Dice, conditions: readonly string[], count: number): reado
     // Quantifiers under and between operators. Whoever one claim follows is followed in all, so all have one shape.
     const sign = () => dice.one(["□", "◇", "□", "◇", "¬", "□ ◇", "◇ □", ""]);
     const inner = () =>
-      `${sign()} (${about(dice.one(["∀", "∃"]))}${dice.one(["□ @", "◇ @", "@ ∧ ◇ @", "@ ∨ □ @", "@ until @"])})`;
+      `${sign()} (${about(dice.one(["∀", "∃"]))}${dice.one(["□ @", "◇ @", "@ ∧ ◇ @", "@ ∨ □ @", "@ until @", "@ ∧ ◇ True", "@ ∨ □ False"])})`;
     const shape = dice.chance(75) ? inner() : `(${inner()}) ${dice.one(["→", "∨", "∧", "until"])} (${inner()})`;
     const kind = dice.one(["property", "possible"]);
-    return [1, 2, 3, 4].map((number) => `${kind} P${number}: ${shape.replaceAll("@", atom)}`);
+    const own = conditions.filter((text) => text.includes("@"));
+    return [1, 2, 3, 4, 5, 6].map((number) => `${kind} P${number}: ${shape.replaceAll("@", () => atom(own))}`);
   }
   return [1, 2, 3].map((number) =>
     dice.made(

@@ -146,10 +146,9 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
 }
 
 /** `for each x`: one condition for every value that the parameter can have, in an action or in a group of two. */
-function fairToEach(hand: Hand, acts: readonly Act[]): Fair {
+function fairToEach(hand: Hand, act: Act, other: Act): Fair {
   const { dice } = hand;
   const strength = dice.one(["weak", "strong"] as const);
-  const [act, other] = [dice.one(acts), dice.one(acts)];
   const names = (dice.chance(50) ? act.parameters : [dice.one(act.parameters)]).map(({ name }) => name);
   const valuesIn = ({ parameters }: Act, wanted: string) =>
     parameters.find(({ name }) => name === wanted)?.values ?? [];
@@ -188,8 +187,10 @@ export function declareFairness(hand: Hand, all: readonly Act[]): readonly Fair[
     return [piece<Fair>(hand, { ...first, text, conditions: [...first.conditions, ...second.conditions] })];
   };
   const taking = acts.filter(({ parameters }) => parameters.length > 0);
-  const ofEach = taking.length > 0 && dice.chance(45) ? [fairToEach(hand, taking)] : [];
-  return [...Array.from({ length: dice.between(0, 4) }, one).flat(), ...ofEach].map((fair) => {
+  const ofEach = dice
+    .some(taking, hand.isRoomy ? 70 : 45 / taking.length)
+    .map((act) => fairToEach(hand, act, dice.one(taking)));
+  return [...Array.from({ length: dice.between(0, hand.isRoomy ? 8 : 4) }, one).flat(), ...ofEach].map((fair) => {
     if (dice.chance(85)) return fair;
     const [name, counts] = [hand.fresh("Fair"), dice.chance(50)];
     const text = `${fair.text.replace(/ for each|$/, ` when ${name}$&`)} param ${name} = ${counts ? "True" : "False"}`;

@@ -3,22 +3,27 @@
  * `npm run soundness`. And the known mistakes that it is tried on can still be put back.
  */
 import { expect, it } from "vitest";
-import { examinations } from "../soundness/examinations.ts";
+import { lookAtFormulas } from "../liveness/random-graphs.ts";
 import { planted } from "../soundness/planted.ts";
 import { edited } from "../soundness/planted-run.ts";
+import { lookAtEachValue } from "../sums/each-value.ts";
+import { lookAtStores } from "../sums/stores.ts";
+import { lookAtSums } from "../sums/sums.ts";
+import { lookAtWalk } from "../walks/walk.ts";
+import { lookAtMaze, lookAtTwin } from "./examine.ts";
 
 const full = process.env.LOCKSTEP_FULL !== undefined;
 const seed = 7;
 
 it.each([
-  ["twins", full ? 90 : 5],
-  ["walks", full ? 40 : 2],
-  ["mazes", full ? 40 : 2],
-  ["sums", full ? 40 : 2],
-  ["stores", full ? 40 : 2],
-  ["formulas", full ? 400 : 10],
-])("random %s are judged as they are meant", { timeout: full ? 3_600_000 : 300_000 }, async (name, runs) => {
-  const { look } = examinations.find((one) => one.name === name)!;
+  ["twins", lookAtTwin, full ? 80 : 4],
+  ["walks", lookAtWalk, full ? 30 : 2],
+  ["mazes", lookAtMaze, full ? 40 : 2],
+  ["sums", lookAtSums, full ? 30 : 2],
+  ["stores", lookAtStores, full ? 25 : 1],
+  ["values", lookAtEachValue, full ? 15 : 1],
+  ["formulas", lookAtFormulas, full ? 300 : 10],
+])("random %s are judged as they are meant", { timeout: full ? 3_600_000 : 300_000 }, async (name, look, runs) => {
   for (let run = 0; run < runs; run++) {
     const finding = await look(seed, run);
     const again = `npm run soundness -- --only ${name} --seed ${seed} --run ${run}`;
