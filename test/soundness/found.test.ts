@@ -5,6 +5,14 @@ import { jobIn } from "./examine.ts";
 
 it.each([
   [
+    "delivery is one condition, however many kinds of processes receive",
+    `model M message Ping network set
+    process A as a { durable x: Bool = False action ping { send Ping to a; send Ping to b } on Ping { x := ¬x } }
+    process B as b { durable got: Bool = False on Ping { got := True } }
+    fair weak ping, deliver Ping property P: ◇ b.got`,
+    "P: violated 1+2",
+  ],
+  [
     "what is added to a bag is one, also right of `in`",
     "model M state bag: Bag<0..2, 3> = {} invariant P: 1 ∈ bag ∪ {1}",
     "P: holds",

@@ -6,7 +6,8 @@
 import { type Dice, rolled } from "../soundness/dice.ts";
 
 /** Model number `run` of the models of `seed`. */
-export const crowdModel = (seed: number, run: number): string => rolled(writeModel, seed, run);
+export const crowdModel = (seed: number, run: number): string =>
+  rolled(run % 3 === 0 ? writeModel : writeTurns, seed, run);
 
 /** What a model has beside a counter in each member. In `conditions`, @ is a member and # another. */
 interface Trait {
@@ -115,11 +116,46 @@ function writeModel(dice: Dice): string {
   ].join("\n");
 }
 
+/**
+ * Quantifiers under and between temporal operators. The members take turns, so that what is true of each at some time is never true
+ * of all at once. Whoever one claim follows is followed in all, so all have one shape.
+ */
+function writeTurns(dice: Dice): string {
+  const sign = () => dice.one(["□", "◇", "□", "◇", "¬", "□ ◇", "◇ □", "¬ ◇", "¬ □", ""]);
+  const bodies = [
+    "□ @",
+    "◇ @",
+    "□ ◇ @",
+    "@ ∧ ◇ @",
+    "@ ∨ □ @",
+    "@ until @",
+    "@ ∧ ◇ True",
+    "@ ⇝ @",
+    "∃ q ∈ Node: q ≠ p ∧ ◇ (q.inside ∧ @)",
+  ];
+  const inner = () => `${sign()} (${dice.one(["∀", "∃"])} p ∈ Node: ${dice.one(bodies)})`;
+  const shape = dice.chance(65) ? inner() : `(${inner()}) ${dice.one(["→", "∨", "∧", "until"])} (${inner()})`;
+  const atom = () => dice.one(["", "¬"]) + dice.one(["p.inside", "p.inside", "(latest = p)", "free"]);
+  const kind = dice.one(["property", "possible"]);
+  return [
+    "model Turns",
+    "state latest: Node in Node",
+    `process Node as n[1..${dice.between(3, 4)}] {`,
+    "  shared inside: Bool = False",
+    `  action enter when free ${dice.one(["", "", "∧ latest ≠ self ", "bound latest ≠ self "])}{ inside := True }`,
+    "  action leave when inside { inside := False; latest := self }",
+    "}",
+    "define free = ∀ r ∈ Node: ¬r.inside",
+    `fair ${dice.one(["weak", "strong", "strong"])} Node`,
+    ...[1, 2, 3, 4, 5].map((number) => `${kind} P${number}: ${shape.replaceAll("@", atom)}`),
+  ].join("\n");
+}
+
 function claims(dice: Dice, conditions: readonly string[], count: number): readonly string[] {
   const names = ["p", "q"].slice(0, dice.one([0, 1, 1, 1, count > 3 ? 2 : 1]));
-  const atom = (among = conditions): string => {
+  const atom = (): string => {
     const [one = "a", other = "b"] = dice.chance(50) ? names : names.toReversed();
-    const text = dice.one(among);
+    const text = dice.one(conditions);
     const free = [...(text.includes("@") ? [one] : []), ...(text.includes("#") ? [other] : [])].filter(
       (name) => !names.includes(name),
     );
@@ -137,16 +173,6 @@ function claims(dice: Dice, conditions: readonly string[], count: number): reado
       () => (depth > 0 ? `(${formula(0)}) ${dice.one(["→", "∨", "∧"])} (${formula(0)})` : `□ ${atom()}`),
     ])();
   const about = (sign: string) => (names.length > 0 ? `${sign} ${names.join(", ")} ∈ Node: ` : "");
-  if (names.length === 1 && count < 5 && dice.chance(50)) {
-    // Quantifiers under and between operators. Whoever one claim follows is followed in all, so all have one shape.
-    const sign = () => dice.one(["□", "◇", "□", "◇", "¬", "□ ◇", "◇ □", ""]);
-    const inner = () =>
-      `${sign()} (${about(dice.one(["∀", "∃"]))}${dice.one(["□ @", "◇ @", "@ ∧ ◇ @", "@ ∨ □ @", "@ until @", "@ ∧ ◇ True", "@ ∨ □ False"])})`;
-    const shape = dice.chance(75) ? inner() : `(${inner()}) ${dice.one(["→", "∨", "∧", "until"])} (${inner()})`;
-    const kind = dice.one(["property", "possible"]);
-    const own = conditions.filter((text) => text.includes("@"));
-    return [1, 2, 3, 4, 5, 6].map((number) => `${kind} P${number}: ${shape.replaceAll("@", () => atom(own))}`);
-  }
   return [1, 2, 3].map((number) =>
     dice.made(
       [

@@ -64,7 +64,7 @@ function conditionsOf(context: Context, names: Names, node: FairDeclaration, tar
   const kinds = [...new Set(actions.map(({ process }) => process))];
   // A group of steps of one kind of process is a condition for each of its members; of several kinds, one for all.
   const groups =
-    kinds.length === 1 || target.grouped
+    kinds.length === 1 || target.grouped || isDelivery
       ? [actions]
       : kinds.map((kind) => actions.filter(({ process }) => process === kind));
   return groups.flatMap((group) => {
