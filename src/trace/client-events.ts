@@ -89,7 +89,13 @@ function notesOf(trace: Trace, model: Model, sites: readonly Site[]): readonly (
   const logs = [undefined, ...model.processes].map(
     (process, at): Variable => ({ ...variables[0]!, id: -1 - at, process }),
   );
-  const recorder = createMachine({ ...model, variables: [...variables, ...logs] });
+  const logOf = (process?: ProcessKind) => logs.find((log) => log.process === process)!;
+  const actions = model.actions.map((action) => ({
+    ...action,
+    body: recording(action.body, sites, logOf()),
+    rounds: action.rounds?.map((one) => ({ ...one, body: recording(one.body, sites, logOf(one.process)) })),
+  }));
+  const recorder = createMachine({ ...model, actions, variables: [...variables, ...logs] });
   const valuesOf = (state: State, some = variables) =>
     some.map((variable) => ownersOf(variable).map((owner) => state.get(variable, owner)));
   const inFlight = (state: State) =>
@@ -98,12 +104,8 @@ function notesOf(trace: Trace, model: Model, sites: readonly Site[]): readonly (
     );
   return trace.steps.map(({ label, target }, index) => {
     const before = stateAt(trace, index);
-    const logOf = (process?: ProcessKind) => logs.find((log) => log.process === process)!;
-    const rounds = label.action.rounds?.map((one) => ({
-      ...one,
-      body: recording(one.body, sites, logOf(one.process)),
-    }));
-    const action = { ...label.action, body: recording(label.action.body, sites, logOf()), rounds };
+    const action = actions[label.action.id]!;
+    const handshake = label.handshake && { ...label.handshake, handler: actions[label.handshake.handler.id]! };
     const empty = logs.map((log) => ownersOf(log).map(() => List<Value>()));
     const parameters = new Map(label.parameters.map(({ name, value }) => [name, value]));
     const wanted = List(valuesOf(target).flat());
@@ -114,7 +116,8 @@ function notesOf(trace: Trace, model: Model, sites: readonly Site[]): readonly (
         parameters,
       })
       .steps.find(
-        (step) => sameLabel(step.label, { ...label, action }) && equal(List(valuesOf(step.target).flat()), wanted),
+        (step) =>
+          sameLabel(step.label, { ...label, action, handshake }) && equal(List(valuesOf(step.target).flat()), wanted),
       );
     return again
       ? valuesOf(again.target, logs)

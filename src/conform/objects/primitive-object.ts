@@ -10,7 +10,7 @@ import { effectOfPrimitive, type Primitive } from "./primitive.ts";
 import { impossibleAnswer, isUnlimited, Specializer } from "./specialize.ts";
 import { narrowValues } from "./unique-values.ts";
 
-/** Nothing where the interpreter is if only to say what is wrong with a value. */
+/** Nothing where the interpreter is needed, if only to say what is wrong with a value. */
 export function primitiveObject(
   { fields, operations }: TypedObject,
   calls: ReadonlyMap<Operation, LoggedCall>,

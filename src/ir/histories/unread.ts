@@ -5,8 +5,8 @@ import { reachableFrom } from "../model/nodes.ts";
 const asks = (part: unknown, { witness }: ModelHistory): boolean =>
   [...reachableFrom(part)].some(({ local }) => local === witness);
 
-/** Whether a property says `linearizable` of this history. */
-export function isAboutHistory({ formula }: Property | TemporalProperty, history: ModelHistory, model: Model): boolean {
+/** Whether a property says `linearizable` of this history; a refinement may, in its mapping. */
+export function isAboutHistory(property: Property | TemporalProperty, history: ModelHistory, model: Model): boolean {
   const { atoms, goals } = model.behaviours;
   const isIn = (part: unknown): boolean =>
     asks(part, history) ||
@@ -14,7 +14,7 @@ export function isAboutHistory({ formula }: Property | TemporalProperty, history
       ({ kind, atom, goal }) =>
         (kind === "state" && isIn(atoms[Number(atom)])) || (kind === "canReach" && isIn(goals[Number(goal)])),
     );
-  return isIn(formula);
+  return asks(property, history) || isIn(property.formula);
 }
 
 /** The names of the histories that neither these properties ask about, nor anything else in the model. */

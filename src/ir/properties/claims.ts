@@ -1,4 +1,4 @@
-/** What a unit claims: properties, theories that it satisfies, fairness, refinements and histories. */
+/** What a unit claims: properties, theories that it satisfies, fairness and refinements. */
 import type { Span } from "../../source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
