@@ -223,4 +223,4 @@ check candidate { Founders = 1, Requests = 1, restart.total = 1 } checks CommitI
 check answersEarly { AnswersEarly = True } expect violates Linearizable
 /// A deposed primary does not know that it is.
 check readsAlone { ReadsAlone = True, Requests = 1 } expect violates Linearizable
-check deep { Requests = 3, Versions = 2 } checks CommitInvariant, Linearizable expect holds
+check deep { Versions = 3, restart.total = 1 } checks CommitInvariant, Linearizable expect holds

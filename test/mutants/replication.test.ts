@@ -6,7 +6,12 @@ type Row = readonly [what: string, before: string, after: string, breaks: string
 const without = (model: string, rows: readonly Row[]) =>
   mutants(
     `models/${model}.spec`,
-    rows.map(([what, before, after, breaks, config]) => ({ what, edits: [[before, after]], breaks, config })),
+    rows.map(([what, before, after, breaks, config = "default"]) => ({
+      what,
+      edits: [[before, after]],
+      breaks,
+      config,
+    })),
   );
 
 without("chain-replication", [

@@ -66,7 +66,7 @@ export const contract = {
     return count === Number(isNews || wasLost) ? undefined : `${me.name} acknowledges ${count} times`;
   },
 
-  "only news are written": (call: Call) =>
+  "only what is new is written": (call: Call) =>
     effectsOf(call).written.some((fields) => Object.keys(fields).every((name) => fields[name] === call.before[name]))
       ? `${call.me.name} writes what is written already`
       : undefined,

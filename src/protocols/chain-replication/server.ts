@@ -4,7 +4,10 @@ import { foundersOf } from "./master.ts";
 import type { Server as Names } from "./model.ts";
 import { apply, type Objects, replay, type Update } from "./objects.ts";
 
-type Server = Names<Update>;
+/** A query has fields here, and joining takes no input. */
+type Server = Omit<Names<Update>, "inputs"> & {
+  readonly inputs: Exclude<Names<Update>["inputs"], { readonly type: "join" | "query" }>;
+};
 
 export type State = Server["state"] & {
   readonly objects: Objects;

@@ -60,7 +60,7 @@ export const contract = {
     return steps.length > 1 ? `${me.name} answers before it has written` : undefined;
   },
 
-  "news are written, and nothing else": (call: PrimaryCall) => {
+  "what is new is written, and nothing else": (call: PrimaryCall) => {
     const { me, before, input, after } = call;
     if (!before) return undefined;
     const isNews =

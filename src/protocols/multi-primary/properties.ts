@@ -8,6 +8,14 @@ export function properties() {
   /** What has been stable anywhere. */
   const order: Write[] = [];
   return {
+    /** Otherwise the same writes come again and again, and logs grow without end. */
+    VectorCoversLog(states: States) {
+      for (const [name, { log, vector }] of states)
+        if (log.tentative.some(({ time, origin }) => !(time <= vector[origin]!)))
+          return `${name} has a write that its vector does not cover`;
+      return undefined;
+    },
+
     StableIsFinal(states: States) {
       for (const [name, { log }] of states) {
         order.push(...log.stable.slice(order.length));

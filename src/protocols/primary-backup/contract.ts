@@ -49,7 +49,7 @@ export const contract = {
     return !call.after.prepared.some((one) => one.client === client && one.sequence >= sequence) && "drops a request";
   }),
 
-  "news are written, once, before anything leaves": ofReplicas((call) => {
+  "what is new is written, once, before anything leaves": ofReplicas((call) => {
     if (call.steps.length > 1) return "sends before it has written";
     return effectsOf(call).written.some(({ committed }) => committed === call.before.committed) && "commits nothing";
   }),

@@ -1,6 +1,6 @@
 /** How multi-primary replication is tried. */
 import { mistakes } from "../../../src/protocols/multi-primary/mistakes.ts";
-import type { Subject } from "../subject.ts";
+import { equivalent, type Subject } from "../subject.ts";
 
 export const multiPrimary: Subject = {
   code: ["database.ts", "primary.ts", "write-log.ts"],
@@ -17,4 +17,7 @@ export const multiPrimary: Subject = {
     answers: /^yes$/m,
   },
   mistakes,
+  explained: {
+    "write-log.ts emptyLog: drop field 4": equivalent("it only goes to `extended`, which makes `full` anew"),
+  },
 };
