@@ -191,6 +191,6 @@ check twoFailures { Servers = 2, crash.total = 2, restart.total = 1 }
   expect holds
 /// Without fail-stop: a tail that is only cut off goes on answering queries.
 check cutOff { Servers = 2, crash.total = 0, partition.total = 1 } expect violates Linearizable
-check deep { Founders = 1, Updates = 2 }
+check deep { Founders = 1, Updates = 2, restart.total = 1 }
   checks Linearizable, UpdatePropagation, InprocessRequests, SameEverywhere
   expect holds

@@ -1,17 +1,21 @@
 /** Chain, primary–backup and multi-primary replication, without one rule each. */
+import { describe } from "vitest";
+import { isFull } from "../sample.ts";
 import { mutants } from "./mutants.ts";
 
 type Row = readonly [what: string, before: string, after: string, breaks: string, config?: string];
 
 const without = (model: string, rows: readonly Row[]) =>
-  mutants(
-    `models/${model}.spec`,
-    rows.map(([what, before, after, breaks, config = "default"]) => ({
-      what,
-      edits: [[before, after]],
-      breaks,
-      config,
-    })),
+  describe.runIf(isFull)(model, () =>
+    mutants(
+      `models/${model}.spec`,
+      rows.map(([what, before, after, breaks, config = "default"]) => ({
+        what,
+        edits: [[before, after]],
+        breaks,
+        config,
+      })),
+    ),
   );
 
 without("chain-replication", [
