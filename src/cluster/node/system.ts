@@ -95,7 +95,9 @@ export function systemOf(
       });
       // Nor what clients have in mind.
       const variables = Object.entries(header.logged.variables).filter(([node]) => called.has(node));
-      const watched = nodes.some(({ code }) => code.detector) ? { watched: [...called.keys()] } : {};
+      // Time would wait for ever for what is urgent at a node that has ended.
+      const isEndNoticed = nodes.some(({ code }) => code.detector) || model.actions.some(({ urgent }) => urgent);
+      const watched = isEndNoticed ? { watched: [...called.keys()] } : {};
       return { ...header, ...told, ...watched, logged: { ...header.logged, variables: Object.fromEntries(variables) } };
     },
   };

@@ -46,7 +46,8 @@ async function merge(inputs: readonly TraceInput[], to: string): Promise<Merged 
   const alone = parts.filter(({ node }) => node !== undefined).length < 2;
   for (const input of inputs) {
     input.isOfMany = alone;
-    input.clock = header.order.includes("vc") ? "vc" : "ts";
+    // Where silence means something, the order matters beyond the clocks, and `check conform` tries that of the lines first.
+    input.clock = header.order.includes("vc") && !header.watched ? "vc" : "ts";
     await input.advance();
   }
   checkOwners(inputs);
@@ -207,8 +208,8 @@ class TraceInput {
       this.events++;
       this.counts.set(line.node, (this.counts.get(line.node) ?? 0) + 1);
       const clock = Object.values(line.vc ?? {});
-      if (this.clock === "ts") this.weight = line.ts?.[0] ?? this.weight;
-      else this.weight = clock.reduce((sum, count) => sum + count, 0);
+      if (this.clock === "ts" && line.ts) this.weight = line.ts[0];
+      else if (line.vc) this.weight = clock.reduce((sum, count) => sum + count, 0);
     } else if ("operation" in line) this.fresh = this.operations++ === 0;
     else if ("gap" in line) this.claim(line.gap);
     else if ("node" in line) this.claim(line.node);

@@ -31,20 +31,22 @@ type AfterRestart = Pick<FaultLine & { fault: "restart" }, "set" | "msg" | "cont
 export class NodeTrace {
   private readonly node: string;
   private readonly storage: Storage;
+  private readonly tellsTime: boolean;
   private i = 0;
   private written = 0;
   private known: VectorClock = {};
   /** The start of which it has told last. */
   private start = 0;
 
-  private constructor(node: string, storage: Storage) {
+  private constructor(node: string, storage: Storage, tellsTime: boolean) {
     this.node = node;
+    this.tellsTime = tellsTime;
     this.storage = storage;
   }
 
   /** Continues a trace, or begins one. */
   static open(storage: Storage, path: string, node: string, header: HeaderLine, past: Past): NodeTrace | Failure {
-    const trace = new NodeTrace(node, storage);
+    const trace = new NodeTrace(node, storage, header.watched !== undefined);
     const lines = trace.readLines();
     const [first, ...rest] = lines ?? [];
     if (!lines || (first && !isDeepStrictEqual(first, header))) {
@@ -69,10 +71,18 @@ export class NodeTrace {
   /** Numbers the events of a step; `seen` is the clock of the message that was received. They are not written yet. */
   place(events: readonly LoggedEvent[], seen: VectorClock | undefined): readonly EventLine[] {
     if (seen) this.known = mergeClocks(this.known, seen);
+    // Microseconds, on a clock that all processes of the machine share.
+    const now = Number(process.hrtime.bigint() / 1000n);
     return events.map((event) => {
       this.i++;
       this.known = { ...this.known, [this.node]: this.i };
-      return { node: this.node, i: this.i, ...event, vc: this.known };
+      return {
+        node: this.node,
+        i: this.i,
+        ...event,
+        vc: this.known,
+        ...(this.tellsTime && { ts: [now, now] as const }),
+      };
     });
   }
 

@@ -17,8 +17,7 @@ export const leaseLock: Subject = {
   runs: [{ Pauses: 1 }],
   cluster: {
     options: ["--set", "Clients=2"],
-    script:
-      "add 3; ann: acquire c1; kill c1; kill service; kill storage; start c1; start service; start storage; add 4; read",
+    script: "add 3; ann: acquire c1; kill c1; kill service; kill storage; start service; start storage; add 4; read",
     answers: /^7$/m,
   },
   mistakes,
