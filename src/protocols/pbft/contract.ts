@@ -126,7 +126,9 @@ export const contract = {
   ),
 
   "what it has said is on its disk": owed("writes too much, or too little", ({ before, after, steps }) => {
-    const { outbox = before.outbox, votes, view } = steps[0]?.store ?? {};
+    const written = steps[0]?.store;
+    if (written && Object.keys(written).length === 0) return false;
+    const { outbox = before.outbox, votes, view } = written ?? {};
     return outbox.length === after.outbox.length && !votes && view !== before.view;
   }),
 
