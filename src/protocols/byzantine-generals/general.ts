@@ -43,10 +43,10 @@ const oralMessages: Rules<General, Own> = {
   begin(turn, { order = "Retreat" }) {
     if (turn.state.round > 0) return;
     if (isCommander(turn.me)) {
-      keep(turn, { round: 1, decision: order });
+      turn.keep({ round: 1, decision: order });
       tell(turn, turn.me.peers);
     } else {
-      keep(turn, { round: 1 });
+      turn.keep({ round: 1 });
       listen(turn);
     }
   },
@@ -62,7 +62,7 @@ const oralMessages: Rules<General, Own> = {
   endRound(turn) {
     if (!isWaiting(turn.state)) return;
     const { round } = turn.state;
-    keep(turn, { round: round + 1 });
+    turn.keep({ round: round + 1 });
     const missed = awaited(turn).filter(({ length }) => length < round);
     hear(turn, missed, "Retreat");
     if (isWaiting(turn.state)) turn.later({ type: "endRound", after: "round" });
@@ -92,8 +92,9 @@ export const step = rules<General, Own>({ ...oralMessages, ...retransmission });
 /** Step (2): he acts as the commander of OM(m − 1) with the value that he has got. Step (3), if it was the last one. */
 function hear(turn: Turning, calls: readonly Call[], order: Order): void {
   const values = { ...turn.state.values, ...Object.fromEntries(calls.map((call) => [keyOf(call), order])) };
-  keep(turn, { values });
-  if (awaited(turn).length === 0) keep(turn, { decision: resultOf([], values, turn.me) });
+  // Before anybody is told: who forgets a value, and passes on another, is one traitor more.
+  turn.keep({ values });
+  if (awaited(turn).length === 0) turn.keep({ decision: resultOf([], values, turn.me) });
   for (const call of calls) passOn(turn, call, turn.me.peers);
 }
 
@@ -119,12 +120,6 @@ function listen(turn: Turning): void {
 function ask({ send, later }: Turning, to: Me<General>["peers"]): void {
   send({ type: "Listening", to });
   later({ type: "remind", after: "remind" });
-}
-
-/** On the disk before anybody is told: who forgets a value, and passes on another, is one traitor more. */
-function keep({ update, store }: Turning, changes: Partial<State>): void {
-  update(changes);
-  store(changes);
 }
 
 const isWaiting = ({ round, decision }: State): boolean => round > 0 && !decision;

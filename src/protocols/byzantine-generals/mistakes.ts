@@ -72,7 +72,7 @@ export const mistakes = {
   "a value is passed on before it is on the disk": {
     link: "https://github.com/Telcoin-Association/telcoin-network/issues/934",
     edits: [
-      ["general.ts", "keep(turn, { values });", "turn.update({ values });"],
+      ["general.ts", "turn.keep({ values });", "turn.update({ values });"],
       [
         "general.ts",
         "passOn(turn, call, turn.me.peers);",

@@ -46,8 +46,7 @@ export const master: Process<Master, Own> = {
 };
 
 function publish(turn: Turn<Master, Own>, changes: Partial<Master["state"]>): void {
-  turn.update(changes);
-  turn.store(changes);
+  turn.keep(changes);
   announce(turn);
 }
 

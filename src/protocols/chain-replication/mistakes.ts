@@ -29,7 +29,7 @@ export const mistakes = {
   },
   "an update leaves Sent when it is forwarded": {
     rule: "§3.1: inprocess requests invariant",
-    edits: [["server.ts", "  if (to) {", "  if (to) { if (updates.length > 0) keep(turn, { acked: hist.length });"]],
+    edits: [["server.ts", "  if (to) {", "  if (to) { if (updates.length > 0) turn.keep({ acked: hist.length });"]],
     shows: "s1.acked 1 0",
   },
   "a failed head stays in the chain": {

@@ -61,7 +61,7 @@ export const server: Process<Server, Own> = {
 
     Ack(turn, { epoch, number }) {
       if (turn.state.phase !== "Serving" || epoch !== turn.state.epoch || number <= turn.state.acked) return;
-      keep(turn, { acked: number });
+      turn.keep({ acked: number });
       acknowledge(turn);
     },
 
@@ -83,7 +83,7 @@ export const server: Process<Server, Own> = {
     Copy(turn, { epoch, hist }) {
       if (epoch !== turn.state.epoch) return;
       if (turn.state.phase === "Copying") {
-        keep(turn, { hist, acked: hist.length });
+        turn.keep({ hist, acked: hist.length });
         turn.update({ phase: "Serving", objects: replay(hist) });
         acknowledge(turn);
       }
@@ -92,7 +92,7 @@ export const server: Process<Server, Own> = {
 
     /** The chain may have gone on without it. */
     restart(turn) {
-      keep(turn, { incarnation: turn.state.incarnation + 1 });
+      turn.keep({ incarnation: turn.state.incarnation + 1 });
       turn.update({ phase: "Outside" });
       repeat(turn);
     },
@@ -127,7 +127,7 @@ function passOn(turn: Turning, after: number): void {
     for (const [at, update] of updates.entries())
       turn.send({ type: "Forward", to, epoch, number: after + at + 1, update });
   } else if (updates.length > 0) {
-    keep(turn, { acked: hist.length });
+    turn.keep({ acked: hist.length });
     for (const update of updates) reply(turn, update);
     acknowledge(turn);
   }
@@ -150,9 +150,4 @@ function repeat(turn: Turning): void {
   if (phase === "Outside") turn.send({ type: "Join", to: "master", incarnation });
   if (phase === "Serving") passOn(turn, acked);
   turn.later({ type: "repeat", after: "repeat" });
-}
-
-function keep(turn: Turning, changes: Partial<Server["disk"]>): void {
-  turn.update(changes);
-  turn.store(changes);
 }

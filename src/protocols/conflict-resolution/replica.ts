@@ -69,7 +69,7 @@ export const replica: Process<Names, Own> = {
         const time = state.time + 1;
         const clock = { ...state.clock, [me.name]: state.clock[me.name]! + 1 };
         merge(turn, { versions: [{ value, writer: me.name, time, clock }], time, clock });
-        keep(turn, { sessions: { ...state.sessions, [from]: sequence } });
+        turn.keep({ sessions: { ...state.sessions, [from]: sequence } });
         spread(turn);
       }
       answer(turn, from, sequence);
@@ -95,16 +95,11 @@ export const replica: Process<Names, Own> = {
 function merge(turn: Turning, theirs: Payload): void {
   const { versions, time, clock } = turn.state;
   const news = theirs.versions.filter((version) => !hasSeen(clock, version));
-  keep(turn, {
+  turn.keep({
     versions: resolve([...versions, ...news], policies[turn.me.parameters.policy]!),
     time: Math.max(time, theirs.time),
     clock: join(clock, theirs.clock),
   });
-}
-
-function keep(turn: Turning, changes: Partial<State>): void {
-  turn.update(changes);
-  turn.store(changes);
 }
 
 function spread(turn: Turning): void {

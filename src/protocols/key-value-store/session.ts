@@ -56,9 +56,9 @@ export const session: Omit<Process<Names, Own>, "shows"> = {
       if (id.sequence !== request?.id.sequence) return;
       const isPut = request.value !== null;
       const last = { number: caller!.number, result: isPut || (write?.value ?? null) };
-      if (isPut) keep(turn, { writeVector: { ...writeVector, [from]: numberOf(write!) } });
-      else keep(turn, { readVector: join(readVector, clock) });
-      keep(turn, { request: null, caller: null, clients: { ...clients, [caller!.from]: last } });
+      if (isPut) turn.keep({ writeVector: { ...writeVector, [from]: numberOf(write!) } });
+      else turn.keep({ readVector: join(readVector, clock) });
+      turn.keep({ request: null, caller: null, clients: { ...clients, [caller!.from]: last } });
       turn.send({ type: "done", to: caller!.from, ...last });
     },
 
@@ -93,7 +93,7 @@ function begin(
     const zero = tableOf(me.nodes.Replica, 0);
     const needs = join(afterReads ? state.readVector : zero, afterWrites ? state.writeVector : zero);
     const id = { session: me.name, sequence: state.sequence + 1 };
-    keep(turn, { sequence: id.sequence, request: { id, key, value, needs }, caller: { from, number, replica } });
+    turn.keep({ sequence: id.sequence, request: { id, key, value, needs }, caller: { from, number, replica } });
     ask(turn);
   }
 }
@@ -102,9 +102,4 @@ function ask({ state: { request, caller }, send, later }: Turning): void {
   if (!request) return;
   send({ type: "Ask", to: caller!.replica, request });
   later({ type: "timeout", after: "timeout" });
-}
-
-function keep(turn: Turning, changes: Partial<State>): void {
-  turn.update(changes);
-  turn.store(changes);
 }

@@ -17,7 +17,7 @@ export const service: Process<Service, Own> = {
     Acquire(turn, { from, request }) {
       const { holder, token } = turn.state;
       if (holder && (holder.client !== from || request <= holder.request)) return;
-      keep(turn, { holder: { client: from, request }, token: token + 1 });
+      turn.keep({ holder: { client: from, request }, token: token + 1 });
       grant(turn, request);
     },
 
@@ -51,11 +51,6 @@ function extend({ me, later }: Turning): void {
 }
 
 function free(turn: Turning): void {
-  keep(turn, { holder: null });
+  turn.keep({ holder: null });
   turn.later({ type: "lease", after: null });
-}
-
-function keep(turn: Turning, changes: Partial<Service["disk"]>): void {
-  turn.update(changes);
-  turn.store(changes);
 }

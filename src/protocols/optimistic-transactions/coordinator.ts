@@ -102,7 +102,7 @@ export const coordinator: Process<Names<Coordinator>, Own> = {
 /** §2, tbegin. */
 function begin(turn: Turning): void {
   if (turn.state.phase !== "Idle" || turn.state.queue.length === 0) return;
-  keep(turn, { attempt: turn.state.attempt + 1 });
+  turn.keep({ attempt: turn.state.attempt + 1 });
   turn.update({ phase: "Reading" });
   proceed(turn);
 }
@@ -137,7 +137,7 @@ function commit(turn: Turning): void {
   const { client, sequence, transaction } = queue[0]!;
   const stores = participants(turn);
   const session = { sequence, ...execute(transaction, copies, turn.me).result };
-  keep(turn, {
+  turn.keep({
     committed: { ...committed, ...Object.fromEntries(stores.map((store) => [store, attempt])) },
     sessions: { ...sessions, [client]: session },
   });
@@ -156,8 +156,3 @@ function abort(turn: Turning): void {
 
 const participants = ({ state, me }: Turning): readonly string[] =>
   me.nodes.Store.filter((store) => Object.keys(state.copies).some((page) => homeOf(page, me) === store));
-
-function keep(turn: Turning, changes: Partial<Disk>): void {
-  turn.update(changes);
-  turn.store(changes);
-}

@@ -58,14 +58,14 @@ export const mistakes = {
   },
   "a proposer does not write its number": {
     rule: "§2.5",
-    edits: [["node.ts", "keep(turn, { round });", "turn.update({ round });"]],
+    edits: [["node.ts", "turn.keep({ round });", "turn.update({ round });"]],
     shows: "p1.round on disk 0 1",
   },
   "a promise is told before it is written": {
     rule: "§2.5",
     edits: [
-      ["node.ts", "keep(turn, { promised: number });", ""],
-      ["node.ts", "turn.state.accepted });", "turn.state.accepted }); keep(turn, { promised: number });"],
+      ["node.ts", "turn.keep({ promised: number });", ""],
+      ["node.ts", "turn.state.accepted });", "turn.state.accepted }); turn.keep({ promised: number });"],
     ],
     shows: "after 1 of 2 writes",
     search: 3,

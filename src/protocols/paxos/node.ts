@@ -37,7 +37,7 @@ const proposing: Rules<Roles, Own> = {
   prepare(turn) {
     if (turn.state.decided) return;
     const round = turn.state.round + 1;
-    keep(turn, { round });
+    turn.keep({ round });
     turn.update({ phase: "Preparing", promises: [], highest: null });
     turn.send({ type: "Prepare", to: turn.me.nodes.Acceptor, number: numberOf(round, turn.me) });
     wait(turn);
@@ -64,7 +64,7 @@ const accepting: Rules<Roles, Own> = {
   /** Phase 1 (b): it promises to accept nothing below this number, and tells what it has accepted. */
   Prepare(turn, { from, number }) {
     if (number <= turn.state.promised) return;
-    keep(turn, { promised: number });
+    turn.keep({ promised: number });
     turn.send({ type: "Promise", to: from, number, accepted: turn.state.accepted });
   },
 
@@ -72,7 +72,7 @@ const accepting: Rules<Roles, Own> = {
   Accept(turn, { number, value }) {
     const { promised, accepted } = turn.state;
     if (number < promised) return;
-    if (number !== numberIn(accepted)) keep(turn, { promised: number, accepted: { number, value } });
+    if (number !== numberIn(accepted)) turn.keep({ promised: number, accepted: { number, value } });
     turn.send({ type: "Accepted", to: turn.me.nodes.Learner, number, value });
   },
 };
@@ -85,7 +85,7 @@ const learning: Rules<Roles, Own> = {
     const acceptors = added(tally?.number === number ? tally.acceptors : [], from);
     if (!isMajority(acceptors, turn)) return turn.update({ tally: { number, acceptors } });
     turn.update({ tally: undefined });
-    keep(turn, { decided: value });
+    turn.keep({ decided: value });
   },
 
   question: ({ state, send }, { from }) => send({ type: "answer", to: from, decided: state.decided }),
@@ -106,11 +106,6 @@ export const node: Process<Roles, Own> = {
 /** For a decision, before it proposes something itself. */
 function wait({ me, later }: Turning): void {
   if (me.names.Proposer !== undefined) later({ type: "prepare", after: "patience" });
-}
-
-function keep({ update, store }: Turning, changes: Partial<Own["disk"]>): void {
-  update(changes);
-  store(changes);
 }
 
 const numberIn = (proposal: Proposal): number => proposal?.number ?? 0;

@@ -70,7 +70,7 @@ export const replica: Process<Names, Own> = {
       const theirs = message as Counter;
       const both = merged(turn.state, theirs);
       if (versionOf(both) > versionOf(turn.state)) {
-        keep(turn, both);
+        turn.keep(both);
         spread(turn);
       }
       turn.send({ type: "Ack", to: message.from, version: versionOf(theirs) });
@@ -90,19 +90,14 @@ function update(turn: Turning, { from, sequence, amount }: Update, side: keyof C
   if (last === undefined || sequence > last) {
     // An entry that went down would be undone by the next merge.
     const isRefused = !(isAllowed && Number.isSafeInteger(amount) && amount > 0);
-    keep(turn, { sessions: { ...state.sessions, [from]: { sequence, isRefused } } });
+    turn.keep({ sessions: { ...state.sessions, [from]: { sequence, isRefused } } });
     if (!isRefused) {
-      keep(turn, { [side]: { ...state[side], [me.name]: state[side][me.name]! + amount } });
+      turn.keep({ [side]: { ...state[side], [me.name]: state[side][me.name]! + amount } });
       spread(turn);
     }
   } else if (sequence !== last) return;
   const type = turn.state.sessions[from]!.isRefused ? "refused" : "counted";
   turn.send({ type, to: from, sequence, value: countOf(turn.state) });
-}
-
-function keep(turn: Turning, changes: Partial<Disk>): void {
-  turn.update(changes);
-  turn.store(changes);
 }
 
 function spread(turn: Turning): void {

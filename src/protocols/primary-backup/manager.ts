@@ -19,8 +19,7 @@ export const manager: Process<Manager, Own> = {
   step: rules<Manager, Own>({
     Propose(turn, { config }) {
       if (config.version !== turn.state.config.version + 1) return;
-      turn.update({ config });
-      turn.store({ config });
+      turn.keep({ config });
       announce(turn);
     },
     announce,

@@ -51,7 +51,7 @@ export const mistakes = {
       [
         "replica.ts",
         "if (leads) commit(turn);",
-        "if (leads) keep(turn, { prepared: state.prepared.slice(0, state.committed) });",
+        "if (leads) turn.keep({ prepared: state.prepared.slice(0, state.committed) });",
       ],
     ],
     shows: "r1.prepared [] [q1]",

@@ -76,7 +76,7 @@ export const replica: Process<Replica, Own> = {
       const { state, me } = turn;
       if (config.version <= state.config.version) return;
       const leads = config.primary === me.name;
-      keep(turn, { config, proposal: null, reconciled: leads, inherited: leads ? state.prepared.length : 0 });
+      turn.keep({ config, proposal: null, reconciled: leads, inherited: leads ? state.prepared.length : 0 });
       turn.update({ acked: nothingFrom(me.nodes.Replica) });
       if (leads) commit(turn);
       report(turn);
@@ -98,7 +98,7 @@ export const replica: Process<Replica, Own> = {
     Reconcile(turn, message) {
       const { reconciled, prepared, committed } = turn.state;
       if (!hears(turn, message) || reconciled) return;
-      keep(turn, { prepared: [...prepared.slice(0, committed), ...message.requests], reconciled: true });
+      turn.keep({ prepared: [...prepared.slice(0, committed), ...message.requests], reconciled: true });
       report(turn);
     },
 
@@ -129,7 +129,7 @@ function applyUpTo(turn: Turning, serial: number): readonly Request[] {
   const { prepared, committed, service } = turn.state;
   if (serial <= committed) return [];
   const requests = prepared.slice(committed, serial);
-  keep(turn, { committed: serial });
+  turn.keep({ committed: serial });
   turn.update({ service: requests.reduce(apply, service) });
   return requests;
 }
@@ -186,11 +186,6 @@ function hears(turn: Turning, { from, version }: { readonly from: Name; readonly
 
 function propose(turn: Turning, backups: readonly Name[]): void {
   const proposal = { version: turn.state.config.version + 1, primary: turn.me.name, backups };
-  keep(turn, { proposal });
+  turn.keep({ proposal });
   turn.send({ type: "Propose", to: "manager", config: proposal });
-}
-
-function keep(turn: Turning, changes: Partial<Replica["disk"]>): void {
-  turn.update(changes);
-  turn.store(changes);
 }

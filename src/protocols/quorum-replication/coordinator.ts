@@ -92,7 +92,7 @@ function begin(turn: Turning, request: Operation): void {
   if (last && sequence <= last.sequence) turn.send({ type: "done", to, ...last });
   else if (operation) turn.send({ type: "busy", to, sequence });
   else {
-    keep(turn, { round: round + 1, operation: request });
+    turn.keep({ round: round + 1, operation: request });
     ask(turn);
   }
 }
@@ -113,11 +113,11 @@ function propagate(turn: Turning, operation: Operation): void {
   if (operation.type === "write") {
     const writer = me.nodes.Coordinator.indexOf(me.name) + 1;
     const chosen = { version: newest.version + 1, writer, round: state.round, value: operation.value };
-    keep(turn, { operation: { ...operation, chosen } });
+    turn.keep({ operation: { ...operation, chosen } });
     turn.update({ replies: {} });
     ask(turn);
   } else {
-    keep(turn, { operation: { ...operation, chosen: newest } });
+    turn.keep({ operation: { ...operation, chosen: newest } });
     turn.update({ replies: currentOf(state.replies) });
     const isStale = copies.some((copy) => compare(copy, newest) < 0);
     if (isStale || !hasQuorum(turn, me.parameters.writes)) ask(turn);
@@ -131,12 +131,7 @@ function finish(turn: Turning): void {
   const { writes, AwaitsRepair } = turn.me.parameters;
   if (!hasQuorum(turn, writes) && (type === "write" || AwaitsRepair)) return;
   const last = { sequence, result: type === "write" || chosen!.value };
-  keep(turn, { operation: null, sessions: { ...turn.state.sessions, [from]: last } });
+  turn.keep({ operation: null, sessions: { ...turn.state.sessions, [from]: last } });
   turn.update({ replies: {} });
   turn.send({ type: "done", to: from, ...last });
-}
-
-function keep(turn: Turning, changes: Partial<Disk>): void {
-  turn.update(changes);
-  turn.store(changes);
 }

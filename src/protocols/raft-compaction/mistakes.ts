@@ -49,7 +49,7 @@ export const mistakes = {
   },
   "a snapshot is acknowledged without being stored": {
     rule: "figure 5.3, rule 5",
-    edits: [["snapshots.ts", "persist(turn, { snapshot, log })", "turn.update({ snapshot, log })"]],
+    edits: [["snapshots.ts", "turn.keep({ snapshot, log })", "turn.update({ snapshot, log })"]],
     shows: "s3.snapshot on disk",
     search: 1,
   },

@@ -2,7 +2,7 @@
 import { Map as ImmutableMap } from "immutable";
 import { configurationAt, discarded, entriesAfter, entriesUpTo, hasEntry, termAt } from "../raft/log.ts";
 import { leads } from "../raft/replication.ts";
-import { follows, persist } from "../raft/state.ts";
+import { follows } from "../raft/state.ts";
 import type { Core, Rules, ServerName, ServerState, Snapshot } from "../raft/types.ts";
 
 type Message =
@@ -39,7 +39,7 @@ const compaction = (raft: Core["rules"]): Rules<Compaction> => ({
   takeSnapshot(turn) {
     const { state } = turn;
     if (state.lastApplied > discarded(state))
-      persist(turn, { snapshot: snapshotOf(state), log: entriesAfter(state, state.lastApplied) });
+      turn.keep({ snapshot: snapshotOf(state), log: entriesAfter(state, state.lastApplied) });
   },
 
   /** A leader that has discarded the next entry that a follower needs sends its snapshot instead. */
@@ -61,7 +61,7 @@ const compaction = (raft: Core["rules"]): Rules<Compaction> => ({
     const { lastIndex, lastTerm } = snapshot;
     if (lastIndex <= discarded(state)) return answer(lastIndex); // rule 5
     const log = hasEntry(state, lastIndex, lastTerm) ? entriesAfter(state, lastIndex) : []; // rules 6 and 7
-    persist(turn, { snapshot, log });
+    turn.keep({ snapshot, log });
     turn.update({ commitIndex: Math.max(state.commitIndex, lastIndex) });
     if (state.lastApplied < lastIndex) turn.update(machineOf(snapshot)); // rule 8
     answer(lastIndex);

@@ -2,7 +2,7 @@
 
 import { lastIndexOf, termAt } from "./log.ts";
 import { tellFollowers } from "./replication.ts";
-import { forAll, isMajority, isMember, observeTerm, otherMembers, persist } from "./state.ts";
+import { forAll, isMajority, isMember, observeTerm, otherMembers } from "./state.ts";
 import type { Rules, Turn } from "./types.ts";
 
 export const election: Rules = {
@@ -10,7 +10,7 @@ export const election: Rules = {
   timeout(turn) {
     const { state, me, later } = turn;
     if (state.role !== "Leader") {
-      persist(turn, { currentTerm: state.currentTerm + 1, votedFor: me.name });
+      turn.keep({ currentTerm: state.currentTerm + 1, votedFor: me.name });
       turn.update({ role: "Candidate", votesGranted: [me.name] });
       for (const peer of otherMembers(turn)) later({ type: "requestVote", peer, after: 0 });
     }
@@ -35,7 +35,7 @@ export const election: Rules = {
     const ownLogTerm = termAt(turn.state, ownLogIndex);
     const isUpToDate = lastLogTerm > ownLogTerm || (lastLogTerm === ownLogTerm && lastLogIndex >= ownLogIndex);
     const voteGranted = term === currentTerm && (votedFor === null || votedFor === candidate) && isUpToDate;
-    if (voteGranted && votedFor === null) persist(turn, { votedFor: candidate });
+    if (voteGranted && votedFor === null) turn.keep({ votedFor: candidate });
     turn.send({ type: "RequestVoteResponse", to: candidate, term: currentTerm, voteGranted });
     if (voteGranted) turn.later({ type: "timeout", after: "election" });
   },

@@ -194,7 +194,7 @@ export const mistakes = {
   "a vote is forgotten when the leader is heard (Zeebe)": {
     link: "https://github.com/camunda/camunda/pull/5368",
     edits: [
-      ["state.ts", "  return true;", "  if (turn.state.votedFor) persist(turn, { votedFor: null });\n  return true;"],
+      ["state.ts", "  return true;", "  if (turn.state.votedFor) turn.keep({ votedFor: null });\n  return true;"],
     ],
     shows: "s2.votedFor None Some(s1)",
   },

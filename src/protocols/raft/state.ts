@@ -1,5 +1,5 @@
-/** What the rules of the paper share: members, majorities, persistent state, and what a newer term does (§5.1). */
-import type { PersistentState, ServerName, ServerState, Turn } from "./types.ts";
+/** What the rules of the paper share: members, majorities, and what a newer term does (§5.1). */
+import type { ServerName, ServerState, Turn } from "./types.ts";
 
 const configurationOf = ({ state, me }: Turn) => state.configuration ?? [me.nodes.Server];
 
@@ -12,16 +12,10 @@ export const otherMembers = (turn: Turn): readonly ServerName[] => turn.me.peers
 export const isMajority = (turn: Turn, servers: readonly ServerName[]): boolean =>
   configurationOf(turn).every((members) => 2 * members.filter((one) => servers.includes(one)).length > members.length);
 
-/** Figure 2: persistent state is updated on stable storage before the server answers. */
-export function persist({ update, store }: Turn, changes: Partial<PersistentState>): void {
-  update(changes);
-  store(changes);
-}
-
 /** §5.1: whoever sees a newer term takes it over and becomes a follower. */
 export function observeTerm(turn: Turn, term: number): void {
   if (term <= turn.state.currentTerm) return;
-  persist(turn, { currentTerm: term, votedFor: null });
+  turn.keep({ currentTerm: term, votedFor: null });
   becomeFollower(turn);
 }
 

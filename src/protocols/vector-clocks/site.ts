@@ -104,8 +104,8 @@ export const site: Omit<Process<Names, Own>, "shows"> = {
       const order = compare(version, file.version);
       if (order === "after") {
         const isOpen = rival && compare(version, rival.version) === "concurrent";
-        keep(turn, { file: { version, content }, rival: isOpen ? rival : null });
-      } else if (order === "concurrent" && !rival) keep(turn, { rival: { version, content } });
+        turn.keep({ file: { version, content }, rival: isOpen ? rival : null });
+      } else if (order === "concurrent" && !rival) turn.keep({ rival: { version, content } });
       record(turn, { clock: join(turn.state.clock, clock), cause: [from, clock[from]!] });
     },
 
@@ -123,7 +123,7 @@ function change(turn: Turning, request: Change & { from: string }, replaced: Vec
   const { from, base = {}, content } = request;
   const isCurrent = compare(base, replaced) === "equal";
   if (isCurrent) {
-    keep(turn, { file: { version: increment(replaced, turn.me.name), content }, rival });
+    turn.keep({ file: { version: increment(replaced, turn.me.name), content }, rival });
     record(turn, { clock: turn.state.clock });
   }
   answer(turn, from, isCurrent ? "holds" : "stale");
@@ -134,11 +134,6 @@ function record(turn: Turning, following: Event): void {
   const event = { ...following, clock: increment(following.clock, turn.me.name) };
   turn.update({ clock: event.clock, journal: [...turn.state.journal, event] });
   turn.append({ journal: [event] });
-}
-
-function keep(turn: Turning, changes: Partial<Files>): void {
-  turn.update(changes);
-  turn.store(changes);
 }
 
 function answer({ state: { file, rival, clock }, send }: Turning, to: string, type: "holds" | "stale"): void {

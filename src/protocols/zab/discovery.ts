@@ -1,11 +1,11 @@
 /** Phase 1, discovery: a quorum promises a new epoch, and the leader finds the history in which it begins. */
 import { lookForLeader, trust } from "./election.ts";
-import { including, isQuorum, leadershipOf, note, othersOf, persist } from "./state.ts";
+import { including, isQuorum, leadershipOf, note, othersOf } from "./state.ts";
 import { admit, synchronize } from "./synchronization.ts";
 import type { Name, Rules, Turn } from "./types.ts";
 
 function promise(turn: Turn, epoch: number): void {
-  persist(turn, { acceptedEpoch: epoch });
+  turn.keep({ acceptedEpoch: epoch });
   trust(turn);
 }
 

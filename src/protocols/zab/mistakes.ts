@@ -1,5 +1,5 @@
 /** Mistakes to plant in Zab, by the steps of §IV. With a link, an implementation had it. */
-const acceptance = "persist(turn, { currentEpoch: turn.state.acceptedEpoch, history });";
+const acceptance = "turn.keep({ currentEpoch: turn.state.acceptedEpoch, history });";
 
 export const mistakes = {
   "the new epoch is no later than what was promised": {
@@ -131,14 +131,14 @@ export const mistakes = {
       [
         "synchronization.ts",
         acceptance,
-        "persist(turn, { currentEpoch: turn.state.acceptedEpoch }); turn.append({ history: [] }); persist(turn, { history });",
+        "turn.keep({ currentEpoch: turn.state.acceptedEpoch }); turn.append({ history: [] }); turn.keep({ history });",
       ],
     ],
     shows: "s2 writes [first,later]",
   },
   "a promise is in memory, and not on disk (ZOOKEEPER-2307)": {
     link: "https://github.com/apache/zookeeper/pull/1145",
-    edits: [["discovery.ts", "persist(turn, { acceptedEpoch: epoch });", "turn.update({ acceptedEpoch: epoch });"]],
+    edits: [["discovery.ts", "turn.keep({ acceptedEpoch: epoch });", "turn.update({ acceptedEpoch: epoch });"]],
     shows: "s2.acceptedEpoch on disk 0 1",
   },
 } as const;

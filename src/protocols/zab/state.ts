@@ -1,11 +1,5 @@
-/** What the phases share: stable storage, quorums, and whose messages count. */
-import type { Disk, Leadership, Name, State, Turn } from "./types.ts";
-
-/** One write, whole or not at all, which is synced before any later message leaves. */
-export function persist({ update, store }: Turn, changes: Partial<Disk>): void {
-  update(changes);
-  store(changes);
-}
+/** What the phases share: quorums, and whose messages count. */
+import type { Leadership, Name, State, Turn } from "./types.ts";
 
 /** Changes what a leader knows. */
 export function note({ state, update }: Turn, changes: Partial<Leadership>): Leadership {

@@ -1,12 +1,12 @@
 /** Phase 2, synchronization: a quorum has the initial history on disk before anything of it is delivered, or anything new proposed. */
 import { acknowledge, commit } from "./broadcast.ts";
 import { trust } from "./election.ts";
-import { including, leadershipOf, note, othersOf, persist } from "./state.ts";
+import { including, leadershipOf, note, othersOf } from "./state.ts";
 import type { History, Name, Rules, Turn } from "./types.ts";
 
 /** f.2.1, in one write: with the new epoch and its old history, a server would win the next discovery, and lose transactions. */
 function acceptLeader(turn: Turn, history: History): void {
-  persist(turn, { currentEpoch: turn.state.acceptedEpoch, history });
+  turn.keep({ currentEpoch: turn.state.acceptedEpoch, history });
   turn.update({ phase: "Synchronization" });
   trust(turn);
 }
