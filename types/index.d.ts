@@ -444,6 +444,8 @@ export interface Turn<K extends Kind = Untyped, O extends Own = object> {
   readonly update: (changes: Partial<StateOf<K, O>>) => void;
   /** Replaces these fields on the disk. What is written with no message in between is one write, whole or not at all. */
   readonly store: (fields: Partial<DiskOf<K, O>>) => void;
+  /** Both: in the memory and on the disk. */
+  readonly keep: (changes: Partial<DiskOf<K, O>>) => void;
   /** Adds to lists on the disk. */
   readonly append: (items: NonNullable<Step<K, O>["append"]>) => void;
   readonly send: (...messages: readonly SendOf<K, O>[]) => void;
