@@ -1,5 +1,6 @@
 /** Mistakes that give wrong verdicts, as small edits of the sources: what the search for wrong verdicts has to find. */
 import { plantedBlindly } from "./planted-blindly.ts";
+import { plantedLast } from "./planted-last.ts";
 
 export interface Planted {
   readonly name: string;
@@ -161,4 +162,5 @@ export const planted: readonly Planted[] = [
     edits: [["src/explore/liveness/refined-graph.ts", "(graph.orbits && abstract", "(graph.none && abstract"]],
   },
   ...plantedBlindly,
+  ...plantedLast,
 ];
