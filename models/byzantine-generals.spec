@@ -168,7 +168,9 @@ run traitorousCommander {
 }
 
 check default { } expect holds
-/// Theorem 1: n > 3m is enough. Five generals may be left without a majority; seven with two traitors are `deep`.
+/// Four lieutenants may be left without a majority.
+check five { Generals = 5 } expect holds
+/// Theorem 1: n > 3m is enough. Seven generals with two traitors are `deep`.
 check enough for Generals in 3..6, M in 1..2 where Generals > 3 * M { } expect holds
 /// And it is needed. `three-generals.spec` tries other algorithms.
 check few for Generals in 3..5, M in 1..2 where M + 2 ≤ Generals ∧ Generals ≤ 3 * M { } expect violates IC1 or IC2

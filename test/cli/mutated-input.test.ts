@@ -24,10 +24,12 @@ async function check(
 
 /** What the models use, beside them and in the package. */
 const theories: [string, string][] = ["spec", "test/examples"].flatMap((folder) =>
-  readdirSync(join(root, folder)).map((name): [string, string] => [
-    folder === "spec" ? `package/spec/${name}` : name,
-    readFileSync(join(root, folder, name), "utf8"),
-  ]),
+  readdirSync(join(root, folder))
+    .filter((name) => name.endsWith(".spec"))
+    .map((name): [string, string] => [
+      folder === "spec" ? `package/spec/${name}` : name,
+      readFileSync(join(root, folder, name), "utf8"),
+    ]),
 );
 
 async function answers(text: string | Uint8Array): Promise<void> {

@@ -30,7 +30,7 @@ export function prepareRuns(
   wishes: RunWishes,
   files: Files,
 ): { readonly simulator: Simulator; readonly model: Model } | { readonly diagnostics: readonly Diagnostic[] } {
-  const { processes, workload, goal } = definition.protocol;
+  const { processes, workload, goal, object } = definition.protocol;
   const models = protocolModels(definition, wishes, files);
   if ("diagnostics" in models) return models;
   const { model } = models;
@@ -42,8 +42,10 @@ export function prepareRuns(
     problemWithLiars(model, definition.protocol) ??
     problemWithMessages(model, definition.protocol);
   if (problem !== undefined) return refuse(problem);
+  const loaded = object && loadObject(object, files);
+  if (loaded && !loaded.value) return { diagnostics: loaded.diagnostics };
   const isTraced = wishes.traceOut !== undefined;
-  const simulator = simulatorOf(definition.protocol, { ...models, isTraced });
+  const simulator = simulatorOf(definition.protocol, { ...models, specification: loaded?.value, isTraced });
   const unreachable = simulator.isPlayed ? problemWithPlay(model, processes, goal) : undefined;
   if (unreachable !== undefined) return refuse(unreachable);
   if (simulator.isPlayed && workload)
@@ -86,11 +88,8 @@ export function protocolModels(
   // What the definition says of runs holds of them, and bounds nothing.
   const own = Object.keys(protocol.runs ?? {});
   const bounding = new Set([...(unit ? boundingParameters(unit) : [])].filter((name) => !own.includes(name)));
-  const object = protocol.object && loadObject(protocol.object, files);
-  if (object && !object.value) return { diagnostics: object.diagnostics };
   return {
     model,
-    specification: object?.value,
     bounding,
     sizes,
     sized(counts) {

@@ -225,9 +225,12 @@ exit 3
 $ check lockstep two-phase
 ! error[usage] there is no protocol `two-phase`
 !   hint     name the folder of a protocol, or one of the package's:
-!            byzantine-generals, conflict-resolution, multi-paxos,
-!            optimistic-transactions, paxos, pbft, raft, raft-compaction,
-!            raft-membership, saga, three-phase-commit, two-phase-commit, zab
+!            byzantine-generals, chain-replication, conflict-resolution,
+!            failure-detector, key-value-store, lease-lock, multi-paxos,
+!            multi-primary, optimistic-transactions, paxos, pbft, pn-counter,
+!            primary-backup, quorum-replication, raft, raft-compaction,
+!            raft-membership, saga, three-phase-commit, two-phase-commit,
+!            vector-clocks, zab
 exit 151
 $ check lockstep two-phase-commit --model nowhere.spec
 ! error[usage] `nowhere.spec` has no model
