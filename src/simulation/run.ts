@@ -2,12 +2,10 @@
  * One simulated run: all nodes and clients of a protocol in one process, in virtual time. Its seed and its plan determine all
  * that happens, so that a run which shows a mistake can be had again. The first rule that is broken ends it.
  */
-
 import type { Specification } from "../conform/index.ts";
 import { corrupted, type Me, type Protocol, processesOf } from "../lockstep/index.ts";
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../log/index.ts";
 import { Complaint, type Outgoing, type TypedData, viewOf, waitOf } from "../runtime/index.ts";
-import { assert } from "../source/index.ts";
 import { Agenda } from "./agenda.ts";
 import { Chronicle, type Occurrence } from "./chronicle.ts";
 import { Clients } from "./clients.ts";
@@ -26,6 +24,7 @@ import { ToldClients } from "./told-clients.ts";
 /** What is simulated, the same in every run. */
 export interface Scene {
   readonly protocol: Protocol;
+  /** There is one where the protocol has an `object`. */
   readonly specification?: Specification;
   readonly parameters: Me["parameters"];
   readonly nodes: readonly NodePlan[];
@@ -201,8 +200,7 @@ class Simulation implements NodeWorld {
     const { object, workload, linearizable } = this.scene.protocol;
     if (linearizable?.(this.scene.parameters) === false) return undefined;
     if (this.referee.violation || !object || !workload) return undefined;
-    assert(this.scene.specification, "who makes a scene says what its object means");
-    const fault = faultOfHistory(this.scene.specification, this.operations);
+    const fault = faultOfHistory(this.scene.specification!, this.operations);
     if (fault) this.referee.broken("history", object, fault.why, fault.about, fault.at);
     return fault;
   }
