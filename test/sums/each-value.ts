@@ -51,13 +51,33 @@ function writeModel(dice: Dice) {
       `action set(v in {${names}}) ${name === "Lame" ? `when it != ${one} or v != ${other}` : ""} { it := v }`,
     ]),
   ].join("\n");
-  return { text, claims };
+  return { text, claims, post: writePost(dice, declared(narrow.text), names) };
+}
+
+/** Up to three of the values in flight, between fields that fill cells: the states are their bags, or their sequences. */
+function writePost(dice: Dice, declarations: readonly string[], names: readonly string[]) {
+  const discipline = dice.one(["unordered", "fifo"]);
+  const filler = () => `0..${2 ** dice.one([1, 16, 30, 40]) - 1}`;
+  const text = [
+    "model Post",
+    ...declarations,
+    `message Letter { before: ${filler()}, it: Item, after: ${filler()} } from Sender to Receiver`,
+    `network ${discipline} capacity 3 ${dice.one(["", "each"])} overflow block`,
+    `process Sender as sender { action post(v in {${names}}) { send Letter { before: 1, it: v, after: 1 } to receiver } }`,
+    "process Receiver as receiver { on Letter { } }",
+  ].join("\n");
+  const n = names.length;
+  return { text, states: discipline === "fifo" ? 1 + n + n ** 2 + n ** 3 : ((n + 1) * (n + 2) * (n + 3)) / 6 };
 }
 
 export async function lookAtEachValue(seed: number, run: number, print = false) {
-  const { text, claims } = rolled(writeModel, seed, run);
-  if (print) console.log(text);
-  const { verdict } = await check(text, { engine: run % 4 === 3 ? "interpreter" : "compiled", memory: 2 ** 27 });
+  const { text, claims, post } = rolled(writeModel, seed, run);
+  if (print) console.log(`${text}\n${post.text}`);
+  const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", memory: 2 ** 27 } as const;
+  const { states } = (await check(post.text, request)).verdict.statistics;
+  if (states !== post.states)
+    return { differences: [`${states} states, not ${post.states}`], shrunk: async () => post.text };
+  const { verdict } = await check(text, request);
   const differences = claims.flatMap(([claim, holds]) => {
     const found = verdict.properties.find(({ name }) => name === claim.split(/\W/)[1])?.verdict;
     return found === (holds ? "holds" : "violated") ? [] : [`${claim}: ${found} found`];

@@ -191,8 +191,11 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
   const owed = [1, 2].map(() => [dice.one(pairs), ...dice.some(pairs, 10)]);
   const moves = [dice.one(pairs), ...dice.some(pairs, 90)];
   const barred = dice.one([0, 3, 3, 3, 3, 3]);
+  // What is owed from there is cut by a bound: it is enabled, and never taken.
+  const cut = dice.one([0, 1, 3, 3]);
+  const uncut = (some: typeof pairs) => some.filter(([from]) => from !== cut);
   const stays = range(0, 2).map((area) => [area, area] as const);
-  const allowed = [...owed.flat(), ...stays, ...moves.filter(([from]) => from !== barred)];
+  const allowed = [...uncut(owed.flat()), ...stays, ...moves.filter(([from]) => from !== barred)];
   const lastStart = dice.one([0, 1, 2, 2, 2]);
   // The mapping says what the parameter is; or else that of the same name here does; or else its declaration.
   const said = dice.one(["mapping", "here", "there"]);
@@ -216,7 +219,7 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
     (some: typeof pairs): Written["formula"] =>
     (_place, { atoms, events }) => {
       const atom = atoms.push((state) => !some.some(([from]) => from === areas[spotOf(state)])) - 1;
-      const event = events.push((label) => isAmong(some, label)) - 1;
+      const event = events.push((label) => isAmong(uncut(some), label)) - 1;
       const disabled = nested(strength === "weak" ? "always" : "eventually", { kind: "state", atom });
       return { kind: "or", operands: [disabled, nested("always", { kind: "taken", event })] };
     };
@@ -238,7 +241,7 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
       `state area: 0..2 ${start}`,
       `action move bound area != ${barred} { pick goal in 0..2 where (area, goal) in ${listed(moves)}; area := goal }`,
       "action rest { }",
-      `process Node as n[1..2] ordered { action owed(goal in 0..2) when (area, goal, index(self)) in ${listed(rows)} { area := goal } }`,
+      `process Node as n[1..2] ordered { action owed(goal in 0..2) when (area, goal, index(self)) in ${listed(rows)} bound goal = area or area != ${cut} { area := goal } }`,
       `fair ${strength} ${target}`,
       // These play no part.
       `constraint area = 0 invariant Low: area = 0 check default { ${last} = ${saying("nowhere")} } expect holds`,
