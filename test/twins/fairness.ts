@@ -201,7 +201,7 @@ export function declareFairness(hand: Hand, all: readonly Act[]): readonly Fair[
 /** Time passes where it can. */
 const fairTime: Condition = { strength: "weak", fits: ({ kind }) => kind === "tick" };
 
-export const allFair = (declared: readonly Fair[]): readonly Condition[] => [
+export const allFair = (declared: readonly Fair[], { world }: Hand): readonly Condition[] => [
   ...declared.filter(({ on }) => on).flatMap(({ conditions }) => conditions),
-  fairTime,
+  ...(world.kinds.some(({ timers }) => timers.length > 0) ? [fairTime] : []),
 ];

@@ -104,7 +104,7 @@ function byDefinition(model: TwinModel, mostStates: number): Expected | undefine
   const fails = inside.some(({ failures }) => failures.length > 0);
   const judged = {
     graph,
-    fairness: allFair(fair),
+    fairness: allFair(fair, twin.hand),
     steps: ({ state }: Node) => twin.steps(state, notes),
   };
   const abstract = abstractions.flatMap(({ on, claims: own }) => own.map((one) => ({ ...one, on, isTemporal: false })));

@@ -204,7 +204,7 @@ class Walk {
       // What is strongly fair is weakly fair.
       return ["weak", strength].map((word) => `${word} ${labelText(this.#labels[steps[0]!]![0])}, steps ${steps}`);
     };
-    const wanted = allFair(this.#model.fair).flatMap(({ strength, fits }) =>
+    const wanted = allFair(this.#model.fair, this.#model.twin.hand).flatMap(({ strength, fits }) =>
       counted(strength, ([label]) => fits(label)),
     );
     const found = this.#machine.model.behaviours.fairness.flatMap(({ strength, patterns }) =>
