@@ -1,4 +1,4 @@
-/** The fifth ten of those in `planted-blindly.ts`. */
+/** The fifth and the sixth ten of those in `planted-blindly.ts`. */
 export const plantedLast = [
   {
     name: "a paused process still takes part in synchronous rounds",
@@ -87,6 +87,122 @@ export const plantedLast = [
         "src/interpreter/expressions/operators.ts",
         "inLeft(item) + inRight(item)",
         "Math.max(inLeft(item), inRight(item))",
+      ],
+    ],
+  },
+  {
+    name: "on a fifo, `capacity N each` is counted for each kind of message, not for the whole channel",
+    edits: [
+      [
+        "src/engine/network/changes.ts",
+        'network.discipline === "fifo" ? [plan.from, plan.to] : [plan.tag, plan.from, plan.to]',
+        "[plan.tag, plan.from, plan.to]",
+      ],
+    ],
+  },
+  {
+    name: "the guard of a round's handler sees what earlier handlers of the same round have changed",
+    edits: [
+      [
+        "src/engine/actions/rounds.ts",
+        "holds(guard, { ...past, past: past.state, inboxes })",
+        "holds(guard, { ...scope, inboxes })",
+      ],
+    ],
+  },
+  {
+    name: "the `where` of a loop is asked of each item when its turn comes, not of all before the first",
+    edits: [
+      ["src/engine/actions/statements.ts", "if (!where && binders.every(", "if (binders.every("],
+      [
+        "src/engine/actions/statements.ts",
+        "eachAssignment(binders, undefined, scope,",
+        "eachAssignment(binders, where, scope,",
+      ],
+    ],
+  },
+  {
+    name: "the timers of a process stand still while it is paused",
+    edits: [
+      [
+        "src/ir/environment/ticks.ts",
+        "body: countDown(context, timers, undefined, span),",
+        "body: countDown(context, timers, undefined, span, parts.variables),",
+      ],
+      [
+        "src/ir/environment/ticks.ts",
+        "except: Expr | undefined, span: Span): Stmt[] {",
+        "except: Expr | undefined, span: Span, all: readonly Variable[] = []): Stmt[] {",
+      ],
+      [
+        "src/ir/environment/ticks.ts",
+        'return [{ kind: "for", binders: [{ local, domain: domainOf(of, span) }], where, body,',
+        'const paused = all.find(({ role, process }) => role === "paused" && process === timer.process);\n    const awake = paused && negation(readOf(paused, owner, span), span);\n    return [{ kind: "for", binders: [{ local, domain: domainOf(of, span) }], where: where ?? awake, body,',
+      ],
+    ],
+  },
+  {
+    name: "fairness to a whole process also owes its restart and its resumption",
+    edits: [
+      [
+        "src/ir/properties/fairness.ts",
+        "candidate.process === kind && ownKinds.has(candidate.kind)",
+        "candidate.process === kind && isOwed(candidate)",
+      ],
+    ],
+  },
+  {
+    name: "among orbits, alternatives about different members count as clauses of their own, so too few members are followed",
+    edits: [
+      [
+        "src/ir/analysis/followed.ts",
+        "more.map((other) => clauseOf([...one, ...other]))",
+        "more.flatMap((other) => [one, other])",
+      ],
+    ],
+  },
+  {
+    name: "a step of one fair action of the abstract model counts for all that are fair and enabled there",
+    edits: [
+      [
+        "src/explore/liveness/abstract-engine.ts",
+        "return [...(this.#known[before]!.taken.get(after) ?? [])];",
+        "return this.#known[before]!.taken.has(after) ? this.enabled(before) : [];",
+      ],
+    ],
+  },
+  {
+    name: "of `a recurs or b lasts`, a is met only by steps that change something, not by staying where it is true",
+    edits: [
+      [
+        "src/explore/liveness/fairness/fair.ts",
+        "      for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
+        "",
+      ],
+      [
+        "src/explore/liveness/fairness/fair.ts",
+        "      count += staying;\n",
+        "      count += staying;\n      if (staying > 0 && graph.changes(state, step))\n        for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
+      ],
+    ],
+  },
+  {
+    name: "in the interpreter, which computes initial states, a sum over assignments counts equal summands once",
+    edits: [
+      [
+        "src/interpreter/expressions/bind.ts",
+        "sumOf(summands, expr, scope)",
+        "sumOf([...new Set(summands)], expr, scope)",
+      ],
+    ],
+  },
+  {
+    name: "the guard of who takes a handshake is asked in the state before the sender's code ran",
+    edits: [
+      [
+        "src/engine/actions/handshake.ts",
+        "holds(formula, scope)",
+        "holds(formula, { ...scope, state: scope.past, changes: false })",
       ],
     ],
   },
