@@ -23,6 +23,7 @@ function formulaOf(dice: Dice, size: number, leaf: () => Formula): Formula {
       [1, () => not(one())],
       [3, two(and)],
       [3, two(or)],
+      [1, two((left, right) => or(always(eventually(left)), eventually(always(right))))],
       [3, two(until)],
       [2, two((left, right) => not(until(left, right)))],
     ],

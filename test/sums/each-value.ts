@@ -54,7 +54,7 @@ function writeModel(dice: Dice) {
   return { text, claims, post: writePost(dice, declared(narrow.text), names) };
 }
 
-/** Up to three of the values in flight, between fields that fill cells: the states are their bags, or their sequences. */
+/** Up to three messages in flight, with values between fields that fill cells: the states are their bags, or their sequences. */
 function writePost(dice: Dice, declarations: readonly string[], names: readonly string[]) {
   const discipline = dice.one(["unordered", "fifo"]);
   const filler = () => `0..${2 ** dice.one([1, 16, 30, 40]) - 1}`;
@@ -62,11 +62,13 @@ function writePost(dice: Dice, declarations: readonly string[], names: readonly 
     "model Post",
     ...declarations,
     `message Letter { before: ${filler()}, it: Item, after: ${filler()} } from Sender to Receiver`,
+    "message Card from Sender to Receiver",
     `network ${discipline} capacity 3 ${dice.one(["", "each"])} overflow block`,
-    `process Sender as sender { action post(v in {${names}}) { send Letter { before: 1, it: v, after: 1 } to receiver } }`,
-    "process Receiver as receiver { on Letter { } }",
+    `process Sender as sender { action post(v in {${names}}) { send Letter { before: 1, it: v, after: 1 } to receiver }`,
+    "  action greet { send Card to receiver } }",
+    "process Receiver as receiver { on Letter { } on Card { } }",
   ].join("\n");
-  const n = names.length;
+  const n = names.length + 1;
   return { text, states: discipline === "fifo" ? 1 + n + n ** 2 + n ** 3 : ((n + 1) * (n + 2) * (n + 3)) / 6 };
 }
 
