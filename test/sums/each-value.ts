@@ -57,19 +57,23 @@ function writeModel(dice: Dice) {
 /** Up to three messages in flight, with values between fields that fill cells: the states are their bags, or their sequences. */
 function writePost(dice: Dice, declarations: readonly string[], names: readonly string[]) {
   const discipline = dice.one(["unordered", "fifo"]);
+  const each = dice.one(["", "each"]);
   const filler = () => `0..${2 ** dice.one([1, 16, 30, 40]) - 1}`;
   const text = [
     "model Post",
     ...declarations,
     `message Letter { before: ${filler()}, it: Item, after: ${filler()} } from Sender to Receiver`,
     "message Card from Sender to Receiver",
-    `network ${discipline} capacity 3 ${dice.one(["", "each"])} overflow block`,
+    `network ${discipline} capacity 3 ${each} overflow block`,
     `process Sender as sender { action post(v in {${names}}) { send Letter { before: 1, it: v, after: 1 } to receiver }`,
     "  action greet { send Card to receiver } }",
     "process Receiver as receiver { on Letter { } on Card { } }",
   ].join("\n");
   const n = names.length + 1;
-  return { text, states: discipline === "fifo" ? 1 + n + n ** 2 + n ** 3 : ((n + 1) * (n + 2) * (n + 3)) / 6 };
+  if (discipline === "fifo") return { text, states: 1 + n + n ** 2 + n ** 3 };
+  const bags = (kinds: number) => ((kinds + 1) * (kinds + 2) * (kinds + 3)) / 6;
+  // Without order, `each` counts letters and cards apart.
+  return { text, states: each ? bags(n - 1) * bags(1) : bags(n) };
 }
 
 export async function lookAtEachValue(seed: number, run: number, print = false) {
