@@ -156,8 +156,9 @@ function selectModel(path: string, program: Program, unit: Unit, choice: Choice)
       ],
     };
   }
+  const standard = standardOf(known);
   const phases = chosen.map((configuration) => {
-    const meant = { path, program, unit, configuration, choice, isStandard: configuration === standardOf(known) };
+    const meant = { path, program, unit, configuration, choice, isStandard: configuration === standard };
     return configuration.family ? selectFamily(meant) : selectJob(meant);
   });
   const diagnostics = onceEach(phases.flatMap((phase) => phase.diagnostics));

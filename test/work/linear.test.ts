@@ -22,7 +22,10 @@ beforeAll(async () => {
     packages: "external",
     logLevel: "silent",
   });
-  const output = execFileSync(process.execPath, [path.join(folder, "count.js"), ...names], { encoding: "utf8" });
+  // Optimised code does not count its calls, and when it takes over differs from run to run.
+  const output = execFileSync(process.execPath, ["--no-opt", path.join(folder, "count.js"), ...names], {
+    encoding: "utf8",
+  });
   for (const line of output.trim().split("\n")) {
     const { name, work } = JSON.parse(line) as { readonly name: string; readonly work: readonly number[] };
     counts.set(name, work);
