@@ -1,20 +1,7 @@
 /** The lock with leases, the PN-counter and the failure detector, without one rule each. */
-import { mutants } from "./mutants.ts";
+import { brokenRules } from "./mutants.ts";
 
-type Row = readonly [what: string, before: string, after: string, breaks: string, config?: string];
-
-const without = (model: string, rows: readonly Row[]) =>
-  mutants(
-    `models/${model}.spec`,
-    rows.map(([what, before, after, breaks, config = "default"]) => ({
-      what,
-      edits: [[before, after]],
-      breaks,
-      config,
-    })),
-  );
-
-without("lease-lock", [
+brokenRules("lease-lock", [
   ["the service does not wait for the term", "expire when expired(lease)", "expire", "Honoured"],
   ["no allowance for clocks", "first: 0..Lease-Margin", "first: 0..Lease", "Honoured"],
   ["the term counts from the grant", "stop second } else", "start first } else", "Honoured"],
@@ -31,7 +18,7 @@ without("lease-lock", [
   ["the fence is forgotten in a crash", "durable highest", "volatile highest", "Fenced"],
 ]);
 
-without("pn-counter", [
+brokenRules("pn-counter", [
   ["a merge adds", "max(P[r], msg.P[r])", "min(P[r] + msg.P[r], MaxCount)", "NothingCountsTwice"],
   ["the last state wins", "max(P[r], msg.P[r])", "msg.P[r]", "Monotonic"],
   ["decrements are not merged", "max(N[r], msg.N[r])", "N[r]", "Exact"],
@@ -41,7 +28,7 @@ without("pn-counter", [
   ["counts are forgotten in a crash", "durable P", "volatile P", "Monotonic"],
 ]);
 
-without("failure-detector", [
+brokenRules("failure-detector", [
   ["nobody is timed out", "insert q into suspects", "silence[q] := 0", "does not reach Adapted"],
   [
     "a suspicion is dropped after a while",
@@ -55,7 +42,7 @@ without("failure-detector", [
 ]);
 
 const hear = "hear(peer, msg.epoch)";
-without("failure-detector-timed", [
+brokenRules("failure-detector-timed", [
   ["timeouts do not adapt", hear, `${hear}; timeout[peer] := Timeout`, "EventualAccuracy"],
   ["a suspicion is final", hear, `${hear}; suspects := old(suspects)`, "EventualAccuracy"],
   ["a heartbeat does not end the silence", hear, `${hear}; silence := old(silence)`, "EventualAccuracy"],

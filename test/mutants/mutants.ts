@@ -39,6 +39,20 @@ export function mutants(path: string, list: readonly Mutant[]): void {
   });
 }
 
+type Row = readonly [what: string, before: string, after: string, breaks: string, config?: string];
+
+/** Mutants of one edit each, under a check of a file of `models`. */
+export const brokenRules = (model: string, rows: readonly Row[]): void =>
+  mutants(
+    `models/${model}.spec`,
+    rows.map(([what, before, after, breaks, config = "default"]) => ({
+      what,
+      edits: [[before, after]],
+      breaks,
+      config,
+    })),
+  );
+
 /** As `check FILE --all` would, for `npm run test:full`. */
 export function areNoticed(path: string, list: readonly Mutant[]): void {
   const others = list.filter(({ settings }) => isFull && settings !== undefined);

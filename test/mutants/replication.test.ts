@@ -1,22 +1,9 @@
 /** Chain, primary–backup and multi-primary replication, without one rule each. */
 import { describe } from "vitest";
 import { isFull } from "../sample.ts";
-import { mutants } from "./mutants.ts";
+import { brokenRules } from "./mutants.ts";
 
-type Row = readonly [what: string, before: string, after: string, breaks: string, config?: string];
-
-const without = (model: string, rows: readonly Row[]) =>
-  describe.runIf(isFull)(model, () =>
-    mutants(
-      `models/${model}.spec`,
-      rows.map(([what, before, after, breaks, config = "default"]) => ({
-        what,
-        edits: [[before, after]],
-        breaks,
-        config,
-      })),
-    ),
-  );
+const without: typeof brokenRules = (model, rows) => describe.runIf(isFull)(model, () => brokenRules(model, rows));
 
 without("chain-replication", [
   ["the head answers queries", "query when isTail", "query when isHead", "Linearizable"],

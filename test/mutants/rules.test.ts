@@ -3,17 +3,9 @@
  * file. One rule has no mutant: a follower that takes the snapshot of an earlier leader (figure 5.3 of Ongaro's thesis) does no
  * harm, since snapshots hold what is committed.
  */
-import { mutants } from "./mutants.ts";
+import { brokenRules } from "./mutants.ts";
 
-type Row = readonly [what: string, before: string, after: string, breaks: string, config?: string];
-
-const rules = (model: string, rows: readonly Row[]): void =>
-  mutants(
-    `models/${model}.spec`,
-    rows.map(([what, before, after, breaks, config]) => ({ what, edits: [[before, after]], breaks, config })),
-  );
-
-rules("three-phase-commit", [
+brokenRules("three-phase-commit", [
   ["a site that votes no says yes", "reply Vote { yes }", "reply Vote { yes: True }", "deadlocks"],
   ["a vote against counts", "self = s1 ∧ msg.yes {", "self = s1 {", "deadlocks"],
   [
@@ -57,7 +49,7 @@ rules("three-phase-commit", [
   ["a site that comes back does not say that it has failed", "    broadcast Recovered\n", "", "deadlocks"],
 ]);
 
-rules("saga", [
+brokenRules("saga", [
   ["§4: the log does not say how the saga stands", "durable status", "volatile status", "Durability"],
   [
     "§4: a request that is lost is not repeated",
@@ -89,7 +81,7 @@ rules("saga", [
   ["§1: a compensation undoes nothing", "if outcome[saga_] = Done { free += 1 }", "", "ExactlyOnce"],
 ]);
 
-rules("byzantine-generals", [
+brokenRules("byzantine-generals", [
   [
     "step (1): the commander does not send his own value",
     "if depth = 1 then order else",
@@ -126,7 +118,7 @@ rules("byzantine-generals", [
   ],
 ]);
 
-rules("optimistic-transactions", [
+brokenRules("optimistic-transactions", [
   [
     "§4: the beginning is noted at the end of the read phase",
     "    finishNumber := counter\n",
@@ -172,7 +164,7 @@ rules("optimistic-transactions", [
   ],
 ]);
 
-rules("conflict-resolution", [
+brokenRules("conflict-resolution", [
   ["a write does not advance the time", "    time += 1\n", "", "LastWins"],
   [
     "a replica does not take over what others have seen",
@@ -192,7 +184,7 @@ rules("conflict-resolution", [
   ["a merge keeps what was replaced", "where ∀ w ∈ mine ∪ theirs: ¬replaces(w, v)", "", "OnlyConflictsStay", "merge"],
 ]);
 
-rules("raft-membership", [
+brokenRules("raft-membership", [
   [
     "§4.1: a server uses a configuration only when it is committed",
     "i in 1..lastLogIndex where log[i].content is Change",
@@ -229,7 +221,7 @@ rules("raft-membership", [
   ],
 ]);
 
-rules("raft-compaction", [
+brokenRules("raft-compaction", [
   ["§5.1: the snapshot is lost in a crash", "durable snapshot", "volatile snapshot", "CommittedIsKept", "restarts"],
   [
     "figure 5.3: entries are kept behind a snapshot that they conflict with",
@@ -252,14 +244,14 @@ rules("raft-compaction", [
   ],
 ]);
 
-rules("voting", [
+brokenRules("voting", [
   ["an acceptor votes below its promise", "∧ b ≥ promised", "∧ True", "Consensus"],
   ["a promise is taken back", " when b > promised", "", "Consensus"],
   ["the quorum need not have promised", "(∀ a ∈ Q: a.promised ≥ b)", "True", "Consensus"],
   ["a minority is a quorum", "where isQuorum(Q)", "where Q ≠ {}", "Consensus"],
 ]);
 
-rules("transaction-commit", [
+brokenRules("transaction-commit", [
   ["a manager commits before all are prepared", " ∧ canCommit {", " {", "Consistent"],
   ["a manager aborts after another has committed", " ∧ notCommitted {", " {", "Consistent"],
 ]);
