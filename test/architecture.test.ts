@@ -33,6 +33,39 @@ const table: Readonly<Record<string, readonly string[]>> = {
   lockstep: ["source", "ir", "interpreter", "trace", "log", "runtime", "conform"],
   // Runs of anybody's code in virtual time.
   simulation: ["source", "ir", "interpreter", "trace", "log", "runtime", "conform", "lockstep"],
+  // What an editor asks about a text.
+  language: ["source", "syntax", "ir", "checker"],
+  // What pictures are drawn from, as plain data.
+  view: [
+    "source",
+    "syntax",
+    "ir",
+    "interpreter",
+    "engine",
+    "explore",
+    "trace",
+    "checker",
+    "conform",
+    "lockstep",
+    "simulation",
+    "report",
+  ],
+  // The browser as a host.
+  page: [
+    "source",
+    "syntax",
+    "ir",
+    "explore",
+    "checker",
+    "report",
+    "language",
+    "view",
+    "preact",
+    "@preact",
+    "@codemirror",
+    "@lezer",
+    "comlink",
+  ],
   cli: [
     "source",
     "syntax",
@@ -49,6 +82,12 @@ const table: Readonly<Record<string, readonly string[]>> = {
     "lockstep",
     "simulation",
     "report",
+    "language",
+    "view",
+    "@modelcontextprotocol",
+    "zod",
+    "vscode-languageserver",
+    "vscode-languageserver-textdocument",
     "commander",
     "jiti",
     "node",
@@ -56,7 +95,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Who may touch files, processes and the clock. */
-const touchesTheWorld = (name: string): boolean => ["cli", "cluster"].includes(roomOf(name));
+const touchesTheWorld = (name: string): boolean => ["cli", "cluster", "page"].includes(roomOf(name));
 
 /** Files that other rooms may import beside a room's `index.ts`: the tree is all that `ir` knows of syntax. */
 const doors = new Set(["syntax/tree.ts"]);
@@ -77,7 +116,15 @@ const mutual: readonly { readonly files: readonly [string, string]; readonly bec
   },
 ];
 /** Where the program and its threads start. */
-const entries = new Set(["cli.ts", "cli/host/worker.ts"]);
+const entries = new Set([
+  "cli.ts",
+  "cli/host/worker.ts",
+  "page/main.tsx",
+  "page/alone.tsx",
+  "page/worker.ts",
+  "page/thread.ts",
+  "page/isolation.ts",
+]);
 const mostLines = 400;
 const mostFiles = 25;
 
@@ -89,6 +136,8 @@ const imports = files.flatMap((file) => file.imports);
 
 /** The room of a file; `cli.ts` and `index.ts` at the root belong to the room of the command line. */
 const roomOf = (name: string): string => (name.includes("/") ? (name.split("/")[0] ?? "") : "cli");
+/** A package, or the scope of several; Node's modules are one. */
+const packageOf = (name: string): string => (name === "lockstep" ? "package" : name.replace(/[:/].*/, ""));
 const folderOf = (name: string): string => (name.includes("/") ? path.dirname(name) : "cli");
 const namesOf = (wrong: (file: (typeof files)[number]) => boolean): readonly string[] =>
   files.filter(wrong).map(({ name }) => name);
@@ -104,9 +153,8 @@ describe("the rooms of src", () => {
   it("import only what the table allows", () => {
     const wrong = imports.filter(({ from, to, external }) => {
       const room = roomOf(from);
-      const target = external ? (to.startsWith("node:") ? "node" : to === "lockstep" ? "package" : to) : roomOf(to);
-      if (target === room || (target === "node" && touchesTheWorld(from))) return false;
-      return !table[room]?.includes(target);
+      const target = external ? packageOf(to) : roomOf(to);
+      return target !== room && !table[room]?.includes(target);
     });
     expect(wrong).toEqual([]);
   });
@@ -180,7 +228,7 @@ describe("folders of src", () => {
 
 describe("files in src", () => {
   it("have names in kebab-case that say something", () => {
-    expect(namesOf(({ name }) => !/^[a-z0-9]+(-[a-z0-9]+)*(\/[a-z0-9]+(-[a-z0-9]+)*)*\.ts$/.test(name))).toEqual([]);
+    expect(namesOf(({ name }) => !/^[a-z0-9]+(-[a-z0-9]+)*(\/[a-z0-9]+(-[a-z0-9]+)*)*\.tsx?$/.test(name))).toEqual([]);
     expect(namesOf(({ name }) => /util|helper|misc|common/.test(name))).toEqual([]);
   });
 
@@ -198,6 +246,11 @@ describe("files in src", () => {
       ({ name, text }) => !isDefinition(name) && /^export default\b|\bas default\b/m.test(text),
     );
     expect(byDefault).toEqual([]);
+  });
+
+  it("leave the browser to the page", () => {
+    const browser = /\b(?:navigator|localStorage)\.\w|\bdocument\.(?:body|query|create|getE)|\bHTML\w*Element\b/;
+    expect(namesOf(({ name, text }) => roomOf(name) !== "page" && browser.test(text))).toEqual([]);
   });
 
   it("leave files, processes and the clock to the command line and to nodes that are processes", () => {

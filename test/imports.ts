@@ -45,7 +45,7 @@ function read(root: string, name: string): SourceFile {
 
 export const filesBelow = (root: string): readonly SourceFile[] =>
   readdirSync(root, { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".ts"))
+    .filter((name) => /\.tsx?$/.test(name))
     .sort()
     .map((name) => read(root, name));
 

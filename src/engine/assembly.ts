@@ -48,43 +48,43 @@ export interface SearchExports {
   /** Makes the state whose words are at `tail` the representative of its images, where states have such. */
   readonly represent: () => void;
   /** Not 0: some state had too many images to compare them all. Only where members are mentioned together. */
-  readonly gaveUp?: WebAssembly.Global;
+  readonly gaveUp?: WebAssembly.Global<"i32">;
   /** Not 0: in some state a quantifier over members that stand for each other has no value for one of them. */
-  readonly orderShows?: WebAssembly.Global;
-  readonly tail: WebAssembly.Global;
-  readonly out: WebAssembly.Global;
-  readonly logTail: WebAssembly.Global;
+  readonly orderShows?: WebAssembly.Global<"i32">;
+  readonly tail: WebAssembly.Global<"i32">;
+  readonly out: WebAssembly.Global<"i32">;
+  readonly logTail: WebAssembly.Global<"i32">;
   /** The position of the last logged state's parent: positions in the log are differences. */
-  readonly logged: WebAssembly.Global;
-  readonly parent: WebAssembly.Global;
+  readonly logged: WebAssembly.Global<"i32">;
+  readonly parent: WebAssembly.Global<"i32">;
   /** Of the state that is looked at, in its level. */
-  readonly position: WebAssembly.Global;
-  readonly ordinal: WebAssembly.Global;
-  readonly mode: WebAssembly.Global;
+  readonly position: WebAssembly.Global<"i32">;
+  readonly ordinal: WebAssembly.Global<"i32">;
+  readonly mode: WebAssembly.Global<"i32">;
   /** What is being done with the state: one of the bits of `mode`. */
-  readonly phase: WebAssembly.Global;
+  readonly phase: WebAssembly.Global<"i32">;
   /** Of what has just failed. */
-  readonly site: WebAssembly.Global;
+  readonly site: WebAssembly.Global<"i32">;
   /** How many more states may be entered before `pressure` is called. */
-  readonly room: WebAssembly.Global;
+  readonly room: WebAssembly.Global<"i32">;
   /** Not 0: nothing is entered any more, and `run` returns before the next state. */
-  readonly halted: WebAssembly.Global;
-  readonly fullTables: WebAssembly.Global;
-  readonly transitions: WebAssembly.Global<bigint>;
-  readonly constrained: WebAssembly.Global<bigint>;
-  readonly fresh: WebAssembly.Global<bigint>;
-  readonly cut: WebAssembly.Global<bigint>;
+  readonly halted: WebAssembly.Global<"i32">;
+  readonly fullTables: WebAssembly.Global<"i32">;
+  readonly transitions: WebAssembly.Global<"i64">;
+  readonly constrained: WebAssembly.Global<"i64">;
+  readonly fresh: WebAssembly.Global<"i64">;
+  readonly cut: WebAssembly.Global<"i64">;
   /** Where steps are written down: the number of the state whose words are at `tail`, 0 when it is not known. */
   readonly find?: () => number;
   /** The number of the next new state, and how much is added for the one after it. */
-  readonly nextNumber?: WebAssembly.Global;
-  readonly numberStride?: WebAssembly.Global;
+  readonly nextNumber?: WebAssembly.Global<"i32">;
+  readonly numberStride?: WebAssembly.Global<"i32">;
   /** Where steps, starts of states among them, and predicates end. */
-  readonly stepTail?: WebAssembly.Global;
-  readonly startTail?: WebAssembly.Global;
-  readonly atomTail?: WebAssembly.Global;
+  readonly stepTail?: WebAssembly.Global<"i32">;
+  readonly startTail?: WebAssembly.Global<"i32">;
+  readonly atomTail?: WebAssembly.Global<"i32">;
   /** A predicate of some state has no value. */
-  readonly failed?: WebAssembly.Global;
+  readonly failed?: WebAssembly.Global<"i32">;
 }
 
 export type AssemblyOptions = Omit<RuntimeOptions, "tables" | "exact"> &

@@ -52,18 +52,18 @@ export interface GraphExports {
   readonly find: (enter: number) => number;
   /** Enters the states from `tail` to an address, and writes their numbers to another. New ones go to `out`. */
   readonly enter: (end: number, numbers: number) => void;
-  readonly tail: WebAssembly.Global;
+  readonly tail: WebAssembly.Global<"i32">;
   /** Where the words of new states, the steps, the starts of states among them, and predicates end. */
-  readonly out: WebAssembly.Global;
-  readonly stepTail: WebAssembly.Global;
-  readonly startTail: WebAssembly.Global;
-  readonly atomTail: WebAssembly.Global;
+  readonly out: WebAssembly.Global<"i32">;
+  readonly stepTail: WebAssembly.Global<"i32">;
+  readonly startTail: WebAssembly.Global<"i32">;
+  readonly atomTail: WebAssembly.Global<"i32">;
   /** States that have numbers. */
-  readonly count: WebAssembly.Global;
+  readonly count: WebAssembly.Global<"i32">;
   /** A predicate of the last state that was looked at has no value. */
-  readonly failed: WebAssembly.Global;
+  readonly failed: WebAssembly.Global<"i32">;
   /** The rest is there where members are renamed. */
-  readonly annotationTail?: WebAssembly.Global;
+  readonly annotationTail?: WebAssembly.Global<"i32">;
   /** The state at `tail` becomes its representative, or its image under the list. */
   readonly represent?: () => void;
   readonly rename?: () => void;

@@ -186,9 +186,9 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
   const unpack = exported("unpack");
   const expand = exported("expand");
   const inside = assembly.isConstrained ? exported("inside") : undefined;
-  const cut = instance.exports.cut as WebAssembly.Global<bigint>;
+  const cut = instance.exports.cut as WebAssembly.Global<"i64">;
   const input = new Uint32Array(memory.buffer, places.parent, wordCount);
-  const label = instance.exports.label as WebAssembly.Global<number> | undefined;
+  const label = instance.exports.label as WebAssembly.Global<"i32"> | undefined;
   for (const { address, values } of assembly.labels?.tables ?? [])
     new Int32Array(memory.buffer, address, values.length).set(values);
   return {

@@ -70,8 +70,8 @@ export class Harness {
   readonly layout: Layout;
   readonly #memory: WebAssembly.Memory;
   readonly #exports: Record<string, (...values: number[]) => number>;
-  readonly #cut: WebAssembly.Global<bigint>;
-  readonly #site: WebAssembly.Global<number>;
+  readonly #cut: WebAssembly.Global<"i64">;
+  readonly #site: WebAssembly.Global<"i32">;
   readonly #words: number;
   readonly #cur: number;
   readonly wasm: Uint8Array;
@@ -150,8 +150,8 @@ export class Harness {
       },
     });
     this.#exports = instance.exports as Record<string, (...values: number[]) => number>;
-    this.#cut = instance.exports.cut as WebAssembly.Global<bigint>;
-    this.#site = instance.exports.site as WebAssembly.Global<number>;
+    this.#cut = instance.exports.cut as WebAssembly.Global<"i64">;
+    this.#site = instance.exports.site as WebAssembly.Global<"i32">;
   }
 
   #call(name: string, ...values: number[]): number {

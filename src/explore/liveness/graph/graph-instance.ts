@@ -94,7 +94,7 @@ export class GraphInstance {
     const { count, out, stepTail, startTail, atomTail, annotationTail } = this.#exports;
     const { output, steps, starts, atoms, annotations } = this.#assembly.places;
     if (count.value > this.#assembly.states) throw new Larger();
-    const part = (from = 0, end?: WebAssembly.Global) => this.#words.subarray(from / 4, (end?.value ?? 0) / 4);
+    const part = (from = 0, end?: WebAssembly.Global<"i32">) => this.#words.subarray(from / 4, (end?.value ?? 0) / 4);
     this.#take({
       states: part(output, out),
       steps: part(steps, stepTail),
