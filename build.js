@@ -3,6 +3,7 @@
  * separate modules take, and the package needs no other one. A file that would be the same is left alone: nobody who runs it
  * notices a build. With `--names`, functions keep theirs: for profiles and stack traces.
  */
+import { createHash } from "node:crypto";
 import {
   chmodSync,
   existsSync,
@@ -14,7 +15,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { brotliCompressSync, constants } from "node:zlib";
+import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
 import { build } from "esbuild";
 
 const folder = "dist";
@@ -64,9 +65,49 @@ const files = new Map(
   outputFiles.map(({ path, contents }) => [relative(folder, path).replaceAll("\\", "/"), Buffer.from(contents)]),
 );
 
+/** Compressing takes longer than all the rest: what the last build has compressed is taken again. */
+function addCompressed(name, text) {
+  const path = join(folder, `${name}.br`);
+  const last = existsSync(path) && readFileSync(path);
+  const params = { [constants.BROTLI_PARAM_QUALITY]: process.env.SMALL ? 9 : 2, [constants.BROTLI_PARAM_LGWIN]: 22 };
+  const isSame = last && brotliDecompressSync(last).equals(Buffer.from(text));
+  files.set(`${name}.br`, isSame ? last : brotliCompressSync(text, { params }));
+}
+
+const page = await build({
+  entryPoints: ["main.tsx", "alone.tsx", "worker.ts", "thread.ts", "isolation.ts", "style.css", "index.html"]
+    .map((name) => `src/page/${name}`)
+    .filter(existsSync),
+  outdir: "page",
+  bundle: true,
+  format: "esm",
+  target: "es2022",
+  loader: { ".html": "copy" },
+  minify: !process.argv.includes("--names"),
+  legalComments: "none",
+  metafile: true,
+  write: false,
+});
+const { "alone.js": script = "", ...pageFiles } = Object.fromEntries(
+  page.outputFiles.map(({ path, text }) => [relative("page", path), text]),
+);
+const hash = createHash("sha256").update(script).digest("base64");
+pageFiles["alone.html"] = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; img-src data: blob:">
+<title>Lockstep</title>
+<style>${pageFiles["style.css"]}</style>
+<script type="application/json" id="data"></script>
+<script type="module">${script}</script>
+<body></body>
+</html>
+`;
+for (const [name, text] of Object.entries(pageFiles)) addCompressed(`page/${name}`, text);
+
 for (const name of compressed) {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
-  files.set(`${name}.br`, brotliCompressSync(readFileSync(`node_modules/jiti/dist/${name}`), { params }));
+  addCompressed(name, readFileSync(`node_modules/jiti/dist/${name}`));
   files.set(
     name,
     Buffer.from(`const text = require("node:fs").readFileSync(\`\${__filename}.br\`);
@@ -96,7 +137,7 @@ export default protocol;
 
 // The licences of what is bundled ask to come along; many packages have the same.
 const packages = new Map();
-for (const path of Object.keys(metafile.inputs)) {
+for (const path of Object.keys({ ...metafile.inputs, ...page.metafile.inputs })) {
   const [home, name] = /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path) ?? [];
   const licence = home && readdirSync(home).find((file) => /^licen[cs]e/i.test(file));
   if (!licence) continue;

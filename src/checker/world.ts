@@ -37,10 +37,10 @@ interface Computer {
   readonly cores: number;
   /** Bytes of memory that nobody uses. */
   freeMemory(): number;
-  /** Of this process so far, all threads together. */
-  cpuSeconds(): number;
+  /** Of this process so far, all threads together. A browser says neither this nor the next. */
+  cpuSeconds(): number | undefined;
   /** The most memory that this process has had, in bytes. */
-  peakMemory(): number;
+  peakMemory(): number | undefined;
   sleep(milliseconds: number): Promise<void>;
   readonly startWorker: StartWorker;
 }

@@ -7,6 +7,7 @@ import type { Subcommand } from "../invocation/subcommand.ts";
 type Load = () => Promise<Subcommand>;
 
 export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
+  ["view", async () => (await import("../view/view.ts")).view],
   ["fmt", async () => (await import("./fmt.ts")).fmt],
   ["show", async () => (await import("./show.ts")).show],
   ["explain", async () => (await import("./explain.ts")).explainCommand],

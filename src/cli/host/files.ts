@@ -17,7 +17,7 @@ export type Files = Pick<Host, "kind" | "read" | "packageFolder">;
 const mostBytes = 32 * 1024 * 1024;
 /** What else the first word of a command line may be: near enough, it was meant. */
 export const subcommandNames =
-  "fmt show explain new conform types lockstep simulate code node cluster merge history".split(" ");
+  "view fmt show explain new conform types lockstep simulate code node cluster merge history".split(" ");
 
 /** The text of one file, or why there is none. */
 export function readSource(

@@ -1,0 +1,41 @@
+/** What a page is told of the disk: the package's models, the one that is to be opened, and what that uses. Nothing else. */
+import { basename, join, relative, resolve, sep } from "node:path";
+import { link } from "../../ir/index.ts";
+import { type Site, textLibrary } from "../../view/index.ts";
+import { expandPaths, readSource } from "../host/files.ts";
+import type { Host } from "../host/host.ts";
+
+const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
+
+export interface ReadSite {
+  readonly site: Site;
+  /** Where the model and the files that it uses were looked for. */
+  readonly paths: readonly string[];
+}
+
+/** Reads the site as it is now, whenever it is called. */
+export function siteReader(host: Host, path: string | undefined, config: string | undefined): () => ReadSite {
+  const textAt = (place: string) => {
+    const read = readSource(host, place);
+    return "source" in read ? read.source.text : undefined;
+  };
+  const folders = ["examples", "models", "spec"].map((name) => join(host.packageFolder, name));
+  const own = new Map(expandPaths(host, folders).files.map((place) => [nameIn(host.packageFolder, place), place]));
+  // A `spec/consensus.spec` of the user must not be taken for the package's: then his names begin with that of his folder.
+  const clashes = [...own].some(([name, place]) => resolve(name) !== resolve(place) && host.kind(name));
+  const base = !clashes ? "." : folders.some((folder) => basename(folder) === basename(resolve())) ? "../.." : "..";
+  return () => {
+    const files = Object.fromEntries([...own].map(([name, place]) => [name, textAt(place) ?? ""]));
+    if (path === undefined) return { site: { files }, paths: [] };
+    const paths = new Set<string>();
+    const library = textLibrary((name) => {
+      const place = own.get(name) ?? resolve(base, name);
+      paths.add(place);
+      return textAt(place);
+    });
+    const inPackage = nameIn(host.packageFolder, path);
+    const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), config };
+    link(opened.path, library);
+    return { site: { files: { ...files, ...Object.fromEntries(library.texts) }, opened }, paths: [...paths] };
+  };
+}

@@ -1,0 +1,4 @@
+/** What pictures are drawn from, as plain data. */
+
+export { isolationHeaders } from "./isolation-headers.ts";
+export { type Site, type TextLibrary, textLibrary } from "./site.ts";
