@@ -14,11 +14,12 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
 import { build } from "esbuild";
 
 const folder = "dist";
+const keepsNames = process.argv.includes("--names");
 /** Protocols that come along: each is a file that `check` finds by its name. */
 const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));
 /** jiti, which loads programs of users, and the Babel that it looks for beside itself: half of all code, and seldom needed. */
@@ -37,6 +38,11 @@ const { outputFiles, metafile } = await build({
     worker: "src/cli/host/worker.ts",
     ...Object.fromEntries(protocols.map((name) => [`protocols/${name}/index`, `src/protocols/${name}/index.ts`])),
   },
+  // What cores import gets a small part of its own this way, which the bundler of a user can take without the checker.
+  stdin: {
+    contents: 'export * from "./rules.ts"; export * from "./effects.ts";',
+    resolveDir: "src/lockstep/definition",
+  },
   outdir: folder,
   bundle: true,
   platform: "node",
@@ -48,22 +54,15 @@ const { outputFiles, metafile } = await build({
   // Only `check code` needs it, and it is several times as large as all the rest: it is the project's.
   external: ["ts-morph"],
   plugins: [jitiBeside],
-  minifyIdentifiers: !process.argv.includes("--names"),
+  minifyIdentifiers: !keepsNames,
   minifyWhitespace: true,
   minifySyntax: true,
   legalComments: "none",
-  banner: {
-    // What parts that were written for CommonJS expect to be there.
-    js: `#!/usr/bin/env node
-import { createRequire as __createRequire } from "node:module";
-const require = __createRequire(import.meta.url);`,
-  },
+  define: { "import.meta.url": "__url" },
   metafile: true,
   write: false,
 });
-const files = new Map(
-  outputFiles.map(({ path, contents }) => [relative(folder, path).replaceAll("\\", "/"), Buffer.from(contents)]),
-);
+const files = new Map();
 
 /** Compressing takes longer than all the rest: what the last build has compressed is taken again. */
 function addCompressed(name, text) {
@@ -74,6 +73,49 @@ function addCompressed(name, text) {
   files.set(`${name}.br`, isSame ? last : brotliCompressSync(text, { params }));
 }
 
+/** What all code finds: `require` is for parts that were written for CommonJS. */
+const preamble = `#!/usr/bin/env node
+import { createRequire as __createRequire } from "node:module";
+const __url = import.meta.url, require = __createRequire(__url);
+`;
+
+/** Of a large module only imports and exports stay: what is between them lies beside it, compressed (decision 0033). */
+function shellOf(name, text, imports) {
+  const isListed = (path) => imports.some((listed) => basename(listed.path) === basename(path));
+  const statements = [];
+  const given = ["require", "__url", "__import"];
+  const localNames = (clause) => clause.match(/[\w$]+(?= ?(?:[,}]|$))/g) ?? [];
+  const [last, exported] = /export\{([^}]*)\};\n$/.exec(text);
+  const body = text
+    .slice(0, -last.length)
+    .replace(/\bimport(?:([\w$ ,*{}]+)from)?"([^"]+)";/g, (statement, clause = "", path) => {
+      if (!isListed(path)) return statement;
+      statements.push(statement);
+      given.push(...localNames(clause));
+      return "";
+    })
+    .replace(/\bimport\("([^"]+)"\)/g, (call, path) => (isListed(path) ? `__${call}` : call));
+  const results = [...new Set(exported.split(",").map((item) => item.split(" ")[0]))].filter(
+    (id) => !given.includes(id),
+  );
+  addCompressed(name, `(function(${given}){"use strict";${body};return[${results}]})`);
+  return `${statements.join("")}
+const __import = (path) => import(path), __file = require("node:url").fileURLToPath(__url);
+const [${results}] = require("node:vm").runInThisContext(
+  require("node:zlib").brotliDecompressSync(require("node:fs").readFileSync(__file + ".br")).toString(), __file)(${given});
+${last}`;
+}
+
+for (const { path, text } of outputFiles) {
+  const name = relative(folder, path).replaceAll("\\", "/");
+  const isLarge = name.startsWith("part-") && text.length > 24_000 && !keepsNames;
+  files.set(
+    name,
+    Buffer.from(preamble + (isLarge ? shellOf(name, text, metafile.outputs[`${folder}/${name}`].imports) : text)),
+  );
+}
+files.delete("stdin.js");
+
 const page = await build({
   entryPoints: ["main.tsx", "alone.tsx", "worker.ts", "thread.ts", "isolation.ts", "style.css", "index.html"]
     .map((name) => `src/page/${name}`)
@@ -83,7 +125,7 @@ const page = await build({
   format: "esm",
   target: "es2022",
   loader: { ".html": "copy" },
-  minify: !process.argv.includes("--names"),
+  minify: !keepsNames,
   legalComments: "none",
   metafile: true,
   write: false,

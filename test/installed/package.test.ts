@@ -5,6 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { buildSync } from "esbuild";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readPage } from "../docs/page.ts";
 import { installedProject } from "./package.ts";
@@ -42,6 +43,22 @@ it("is one folder of less than 4 MB", () => {
   const onDisk = (name: string) => Math.ceil(statSync(path.join(installed, name)).size / 4096) * 4096;
   const size = below(installed).reduce((sum, name) => sum + onDisk(name), 0);
   expect(size).toBeLessThan(4_000_000);
+});
+
+it("lets a bundler take what cores import, without the checker", () => {
+  const folder = folderWith({
+    "core.js": 'import { effectsOf, rules } from "lockstep"; console.log(typeof effectsOf, typeof rules);',
+  });
+  const [bundle] = buildSync({
+    entryPoints: [path.join(folder, "core.js")],
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    write: false,
+  }).outputFiles;
+  expect(bundle?.text.length).toBeLessThan(10_000);
+  const ran = spawnSync(process.execPath, ["--input-type=module"], { input: bundle?.text, encoding: "utf8" });
+  expect(ran.stdout).toBe("function function\n");
 });
 
 it("has the pages and files that its pages link to", () => {
