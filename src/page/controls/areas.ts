@@ -1,0 +1,16 @@
+/** F6 goes from area to area, and back with Shift. An area is an element with `data-area`. */
+
+const focusable = ':is([tabindex="0"], [contenteditable="true"], button, select, input):not(:disabled)';
+
+/** A listener for the `keydown` of the document. */
+export function moveBetweenAreas(event: KeyboardEvent): void {
+  if (event.key !== "F6") return;
+  event.preventDefault();
+  const areas = [...document.querySelectorAll<HTMLElement>("[data-area]")].flatMap((area) => {
+    const candidates = [area, ...area.querySelectorAll<HTMLElement>(focusable)];
+    const entrance = candidates.find((element) => element.matches(focusable) && element.checkVisibility());
+    return entrance ? [{ area, entrance }] : [];
+  });
+  const here = areas.findLastIndex(({ area }) => area.contains(document.activeElement));
+  areas.at(event.shiftKey ? Math.max(0, here) - 1 : (here + 1) % areas.length)?.entrance.focus();
+}

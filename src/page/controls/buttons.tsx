@@ -1,0 +1,73 @@
+/** Buttons that the playground and a page that stands alone have in common. */
+import { type Signal, useSignal } from "@preact/signals";
+import { useMedia } from "./screen.ts";
+
+interface Choice<Value extends string> {
+  readonly chosen: Signal<Value>;
+  /** Value → the words on its button. */
+  readonly among: Readonly<Record<Value, string>>;
+}
+
+/** One button for each value, of which one is pressed. */
+export function Switch<Value extends string>({ chosen, among }: Choice<Value>) {
+  return (Object.keys(among) as Value[]).map((value) => (
+    <button key={value} type="button" aria-pressed={chosen.value === value} onClick={() => (chosen.value = value)}>
+      {among[value]}
+    </button>
+  ));
+}
+
+export type Part = "model" | "result";
+
+/** On a phone: the value of `<main data-shown>`. */
+export const Parts = ({ shown }: { readonly shown: Signal<Part> }) => (
+  <nav class="parts" aria-label="Model or result">
+    <Switch chosen={shown} among={{ model: "Model", result: "Result" }} />
+  </nav>
+);
+
+export function ThemeButton() {
+  const preferred = useMedia("(prefers-color-scheme: dark)") ? "dark" : "light";
+  const chosen = useSignal(document.documentElement.dataset.theme);
+  const other = (chosen.value ?? preferred) === "dark" ? "Light" : "Dark";
+  const change = () => {
+    chosen.value = other.toLowerCase();
+    document.documentElement.dataset.theme = chosen.value;
+  };
+  return (
+    <button type="button" aria-label={`${other} theme`} onClick={change}>
+      {other}
+    </button>
+  );
+}
+
+interface Copied {
+  readonly label: string;
+  readonly text: () => string | Promise<string>;
+  readonly class?: string;
+}
+
+/** It says how it went until it loses the focus, and keeps its width meanwhile. */
+export function CopyButton({ label, text, ...rest }: Copied) {
+  const outcome = useSignal("");
+  async function copy(button: HTMLElement) {
+    button.style.minWidth = `${button.getBoundingClientRect().width}px`;
+    try {
+      await navigator.clipboard.writeText(await text());
+      outcome.value = "Copied";
+    } catch {
+      outcome.value = "The browser forbids copying";
+    }
+  }
+  return (
+    <button
+      type="button"
+      aria-live="polite"
+      onClick={(event) => copy(event.currentTarget)}
+      onBlur={() => (outcome.value = "")}
+      {...rest}
+    >
+      {outcome.value || label}
+    </button>
+  );
+}
