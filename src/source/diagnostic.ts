@@ -2,6 +2,7 @@
  * What is wrong with a user's input. Mistakes of users are values, not exceptions: a phase returns what it could make of
  * its input together with every mistake that it found. `report/` makes text of them.
  */
+import type { Fix } from "./fix.ts";
 import type { RuleId } from "./rules.ts";
 import type { Span } from "./text.ts";
 
@@ -15,6 +16,8 @@ export interface Diagnostic {
   readonly found?: string;
   /** What to do: "did you mean `term`?" */
   readonly hint?: string;
+  /** The same as edits, where the replacement is known. */
+  readonly fix?: Fix;
   /** Other places that matter: the first of two declarations with the same name. */
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
 }

@@ -2,6 +2,7 @@
 export { codesOf, lookingAlike, mixesAlike } from "./alike.ts";
 export { assert, InternalError, isLackOfMemory, unreachable } from "./assert.ts";
 export type { Diagnostic, Phase } from "./diagnostic.ts";
+export { applyEdits, before, behind, type Edit, type Fix, replace } from "./fix.ts";
 export { formerHint } from "./former-words.ts";
 export { habitHint } from "./habits.ts";
 export type { Rule } from "./rule.ts";
