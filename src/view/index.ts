@@ -2,3 +2,4 @@
 
 export { isolationHeaders } from "./isolation-headers.ts";
 export { type Site, type TextLibrary, textLibrary } from "./site.ts";
+export * from "./run/index.ts";
