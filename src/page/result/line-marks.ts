@@ -1,0 +1,33 @@
+/** What a result says about the lines of a model's text. */
+import type { Reader } from "./reader.ts";
+
+export interface LineMark {
+  /** `lit`: it ran in the step in focus. `false`: the property. `count`: of an action's steps; `never` if there were none. */
+  readonly kind: "lit" | "false" | "count" | "never";
+  /** For the gutter. */
+  readonly sign?: string;
+}
+
+const compact = new Intl.NumberFormat("en", { notation: "compact" });
+
+/** By line, from 1. The first entry that is `lit` is the one to scroll to. */
+export function lineMarks({ result, run, step, view }: Reader, path: string): ReadonlyMap<number, LineMark> {
+  const marks = new Map<number, LineMark>();
+  if (view.value === "summary") {
+    const counts = new Map<number, number>();
+    for (const { place, steps } of result.value?.actions ?? [])
+      if (place.path === path) counts.set(place.first, (counts.get(place.first) ?? 0) + steps);
+    for (const [line, count] of counts)
+      marks.set(line, { kind: count > 0 ? "count" : "never", sign: compact.format(count) });
+    return marks;
+  }
+  const { steps, place, tone } = run.value ?? {};
+  const ran = view.value === "steps" ? (steps?.[step.value]?.places ?? []) : [];
+  for (const { first, last } of ran.filter((lines) => lines.path === path))
+    for (let line = first; line <= last; line++)
+      if (!marks.has(line)) marks.set(line, { kind: "lit", sign: line === first ? String(step.value) : undefined });
+  if (tone === "bad" && place?.path === path)
+    for (let line = place.first; line <= place.last; line++)
+      marks.set(line, { kind: "false", sign: line === place.first ? "✗" : undefined });
+  return marks;
+}
