@@ -36,6 +36,8 @@ const { outputFiles, metafile } = await build({
     log: "src/log/index.ts",
     // The threads of a search.
     worker: "src/cli/host/worker.ts",
+    // A command in a process of its own.
+    child: "src/cli/child.ts",
     ...Object.fromEntries(protocols.map((name) => [`protocols/${name}/index`, `src/protocols/${name}/index.ts`])),
   },
   // What cores import gets a small part of its own this way, which the bundler of a user can take without the checker.

@@ -118,6 +118,7 @@ const mutual: readonly { readonly files: readonly [string, string]; readonly bec
 /** Where the program and its threads start. */
 const entries = new Set([
   "cli.ts",
+  "cli/child.ts",
   "cli/host/worker.ts",
   "page/main.tsx",
   "page/alone.tsx",

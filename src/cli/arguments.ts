@@ -153,6 +153,7 @@ function parseWith(
     )
     .option("--models <folder>", "of theories: where their models are (default: models/ beside them)", collect, [])
     .option("--strict", "exit 15 when there are warnings: actions never enabled, implications about nothing, …")
+    .option("--watch", "check again whenever a file is saved")
     .option("--json", "print one JSON document instead of text")
     .option("-q, --quiet", "print violations and mistakes only");
   offerReports(program)
@@ -172,6 +173,9 @@ function parseWith(
       const request: CheckRequest = { paths, ...flags, ...(options as Omit<CheckRequest, "paths">) };
       const { replay } = request;
       work = (context) => (replay === undefined ? runCheck(request, context) : replayTrace(request, replay, context));
+      if (!options.watch) return;
+      const once = args.filter((arg) => arg !== "--watch");
+      work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, paths, context);
     });
   for (const [name, subcommand] of declared)
     subcommand?.declare(configure(program.command(name)), (called) => (work = called));

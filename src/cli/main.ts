@@ -38,6 +38,18 @@ export async function main(args: readonly string[], given: Host): Promise<ExitCo
   }
 }
 
+/** The same, as all that a process does. */
+export async function mainOfProcess(args: readonly string[], host: Host): Promise<void> {
+  // A mapping may end this process, or wait for what never comes: then Node ends with 0 or 13, which are verdicts of ours.
+  const onEarlyExit = () => {
+    process.stderr.write("There is no verdict: the program was ended from within, or waits for what never comes.\n");
+    process.exitCode = 70;
+  };
+  process.once("exit", onEarlyExit);
+  process.exitCode = await main(args, host);
+  process.off("exit", onEarlyExit);
+}
+
 /** An error of ours. */
 function confess(error: unknown, host: Host): ExitCode {
   const message = error instanceof Error ? error.message : String(error);

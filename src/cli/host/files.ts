@@ -12,6 +12,15 @@ import { shortest } from "./whereabouts.ts";
 
 /** What reading models needs of the world. */
 export type Files = Pick<Host, "kind" | "read" | "packageFolder">;
+type Folders = Pick<Host, "kind" | "list">;
+
+/** With `texts` in place of the files at these absolute paths: what an editor has not saved. */
+export const withTexts = <T extends Files>(files: T, texts: ReadonlyMap<string, string>): T => ({
+  ...files,
+  kind: (path: string) => (texts.has(resolve(path)) ? "file" : files.kind(path)),
+  read: (path: string) =>
+    texts.has(resolve(path)) ? new TextEncoder().encode(texts.get(resolve(path))) : files.read(path),
+});
 
 /** Nothing larger is even read; the parser has a limit of its own. */
 const mostBytes = 32 * 1024 * 1024;
@@ -73,7 +82,7 @@ function isUtf8(bytes: Uint8Array): boolean {
 
 /** The files that `paths` mean: a folder means every .spec file below it. */
 export function expandPaths(
-  host: Host,
+  host: Folders,
   paths: readonly string[],
 ): { readonly files: readonly string[]; readonly diagnostics: readonly Diagnostic[] } {
   const files = new Set<string>();
@@ -97,7 +106,7 @@ export function expandPaths(
   return { files: [...files], diagnostics };
 }
 
-function specsBelow(host: Host, folder: string, depth: number): readonly string[] {
+function specsBelow(host: Folders, folder: string, depth: number): readonly string[] {
   const files: string[] = [];
   const folders: string[] = [];
   for (const name of host.list(folder)) {
@@ -110,7 +119,7 @@ function specsBelow(host: Host, folder: string, depth: number): readonly string[
   return [...files, ...folders.flatMap((path) => specsBelow(host, path, depth + 1))];
 }
 
-function missingFile(host: Host, path: string): Diagnostic {
+function missingFile(host: Folders, path: string): Diagnostic {
   const folder = dirname(path);
   const near = closest(path, [...host.list(folder).map((name) => join(folder, name)), ...subcommandNames]);
   const withEnding = host.kind(`${path}.spec`) === "file" ? `${path}.spec` : undefined;

@@ -1,0 +1,58 @@
+/** `--watch`: the same check again whenever something is saved that the last one has read, or has looked for in vain. */
+import { eraseLine } from "../../report/index.ts";
+import { runApart } from "../host/apart.ts";
+import { expandPaths } from "../host/files.ts";
+import { watchSaves } from "../host/saves.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
+
+/** `args`: the command line without `--watch`. Its own lines go to the errors, so that the output is that of the checks. */
+export async function checkOnSave(
+  args: readonly string[],
+  paths: readonly string[],
+  context: CommandContext,
+): Promise<ExitCode> {
+  const mistyped = expandPaths(context.host, paths).diagnostics.filter(({ rule }) => rule === "missing-file");
+  context.tell(mistyped);
+  let code: ExitCode | undefined = mistyped.length > 0 ? exitCodes.usage : undefined;
+  while (code === undefined) code = await checkUntilSaved(args, context);
+  return code;
+}
+
+/** An exit code when there is to be no other check. */
+async function checkUntilSaved(args: readonly string[], { host }: CommandContext): Promise<ExitCode | undefined> {
+  const note = (text: string) => host.errors.write(`${host.errors.isTerminal ? eraseLine : ""}${text}\n`);
+  const stop = new AbortController();
+  const stopped = new Promise((resolve) => stop.signal.addEventListener("abort", resolve));
+  let saved: readonly string[] = [];
+  let isInterrupted = false;
+  let hasInputs = false;
+  const watcher = watchSaves((paths) => {
+    saved = paths;
+    stop.abort();
+  });
+  const forget = host.onInterrupt(() => {
+    isInterrupted = true;
+    stop.abort();
+  });
+  const onInput = (path: string, stamp: string) => {
+    hasInputs = true;
+    watcher.add(path, stamp);
+  };
+  const { code, errors } = await runApart(args, host, { sharesOutput: true, signal: stop.signal, onInput });
+  if (stop.signal.aborted) note("Stopped.");
+  else if (code === undefined) note(errors.trim() || "No verdict: the system ended the check. `--memory` may help.");
+  if (hasInputs && !stop.signal.aborted) {
+    note("\nWaiting for a save; Ctrl-C ends.");
+    await stopped;
+  }
+  watcher.close();
+  forget();
+  if (isInterrupted) return exitCodes.interrupted;
+  // It came to no file, so no save can mend it.
+  if (!hasInputs) return code === exitCodes.usage ? code : exitCodes.internal;
+  const others = saved.length > 1 ? ` and ${saved.length - 1} more` : "";
+  const title = `── ${new Date().toTimeString().slice(0, 8)}  ${saved.at(-1)}${others} changed `;
+  note(`\n${title.padEnd(host.errors.columns - 1, "─")}\n`);
+  return undefined;
+}

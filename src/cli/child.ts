@@ -1,0 +1,55 @@
+/** The program as `host/apart.ts` starts it: its arguments come as a message, and it tells what it reads and how far it is. */
+import { once } from "node:events";
+import { resolve, sep } from "node:path";
+import { Worker } from "node:worker_threads";
+import { eraseLine } from "../report/index.ts";
+import type { ChildNews, ChildOrder } from "./host/apart.ts";
+import { withTexts } from "./host/files.ts";
+import { createHost, type Host } from "./host/host.ts";
+import { stampOf } from "./host/saves.ts";
+import { mainOfProcess } from "./main.ts";
+
+const tell = (news: ChildNews) => process.send?.(news, () => {});
+
+function tellingInputs(host: Host): Host {
+  const folders: string[] = [];
+  const note = (input: string) => tell({ input, stamp: stampOf(input) });
+  return {
+    ...host,
+    kind(path) {
+      // A folder's stamp stands for the names below it.
+      if (folders.some((folder) => resolve(path).startsWith(folder))) return host.kind(path);
+      note(path);
+      const kind = host.kind(path);
+      if (kind === "folder") folders.push(resolve(path) + sep);
+      return kind;
+    },
+    read(path) {
+      note(path);
+      return host.read(path);
+    },
+  };
+}
+
+/** Progress is what a terminal would write over. */
+function tellingProgress(host: Host): Host {
+  const write = (text: string) => {
+    if (!text.startsWith(eraseLine)) host.errors.write(text);
+    else if (text !== eraseLine) tell({ progress: text.slice(eraseLine.length) });
+  };
+  return { ...host, errors: { write, isTerminal: true, columns: 120 } };
+}
+
+// No search outlives a parent that was killed. It takes a thread to see to that: this one may never pause.
+const watchdog = `setInterval(() => {
+  try { if (process.ppid === ${process.ppid}) return process.kill(process.ppid, 0); } catch {}
+  process.kill(process.pid, "SIGKILL");
+}, 500)`;
+new Worker(watchdog, { eval: true }).unref();
+
+const [order] = (await once(process, "message")) as [ChildOrder];
+let host: Host = { ...createHost(import.meta.url), command: order.command };
+if (order.texts) host = withTexts(host, order.texts);
+if (order.tellsInputs) host = tellingInputs(host);
+if (order.tellsProgress) host = tellingProgress(host);
+await mainOfProcess(order.args, host);
