@@ -1,0 +1,2 @@
+/** What an editor asks about a text, whatever the editor. */
+export type * from "./answers.ts";
