@@ -1,0 +1,120 @@
+/**
+ * A state space as it is drawn and walked through: plain data. States have numbers from 0, in the order of a breadth-first
+ * search, and a state's level is its number of steps from the start.
+ */
+import type { BlockedData, LineRange, MistakeData, RunData, WatchedData } from "../run/index.ts";
+
+/** How far the search has come. It counts as the checker does with `--continue --symmetry off`. */
+export interface Extent {
+  readonly states: number;
+  readonly transitions: number;
+  readonly depth: number;
+  /** Steps that a bound cuts, or that leave the constraints. */
+  readonly cut: number;
+  /** Why it can't go on; absent while it can. */
+  readonly end?: "complete" | "memory" | "depth";
+}
+
+/** `action`: the one by which the search first reached a state. */
+export type Grouping = "level" | "action" | { readonly expression: string };
+
+/** The states of one action, or with one value. Those of one column in it are a fold. */
+export interface Band {
+  readonly name: string;
+  readonly states: number;
+  /** Of an action: all its steps, those to known states included. */
+  readonly steps?: number;
+  /** By column: how many states there are, and how many of them have a flaw. */
+  readonly counts: readonly number[];
+  readonly flawed: readonly number[];
+}
+
+export interface GraphNode {
+  readonly level: number;
+  readonly band: number;
+  /** The state before it on a shortest way. */
+  readonly parent?: number;
+  readonly successors: readonly number[];
+  /** `state`: an invariant is false, or it is a deadlock. `step`: one from here fails, or violates a property. */
+  readonly flaw?: "state" | "step";
+}
+
+export interface Chart {
+  readonly extent: Extent;
+  readonly by: Grouping;
+  readonly bands: readonly Band[];
+  readonly levelsPerColumn: number;
+  /** All states, where there are few. */
+  readonly graph?: readonly GraphNode[];
+}
+
+/** A state in its fold; `rank` counts from 0. */
+export interface FoldPlace {
+  readonly band: number;
+  readonly column: number;
+  readonly rank: number;
+}
+
+/** One of the initial states, or of the steps of a state. Its name finds it again in a model that was edited. */
+export interface Turn {
+  readonly ordinal: number;
+  readonly name: string;
+}
+
+/** An initial state, then steps. */
+export type Route = readonly Turn[];
+
+export interface WalkData {
+  /** As far as it can be taken. */
+  readonly route: Route;
+  /** Absent where the model has no initial state. */
+  readonly run?: RunData;
+  /** Of each state on the way that the last chart has. */
+  readonly places: readonly ((FoldPlace & { readonly state: number }) | null)[];
+}
+
+/** `OneHolder is false`, `deadlock`. */
+export interface Flaw {
+  readonly text: string;
+  readonly place?: LineRange;
+}
+
+export interface Offer extends Turn {
+  readonly changes: readonly string[];
+  /** Of the step, and of the state after it. */
+  readonly flaws: readonly Flaw[];
+  /** Where it leads, if the search has been there. */
+  readonly state?: number;
+}
+
+/** At the end of a route. The empty route offers the initial states. */
+export interface Situation {
+  /** Of the state, and of the step that led to it. */
+  readonly flaws: readonly Flaw[];
+  /** What else there is to say: `Elected is reached`, `outside the constraints`. */
+  readonly notes: readonly string[];
+  readonly offers: readonly Offer[];
+  /** How many there are, listed or not. */
+  readonly offerCount: number;
+  /** Steps that lead to no state. */
+  readonly failures: readonly Flaw[];
+  readonly cut: readonly string[];
+  readonly blocked: readonly BlockedData[];
+}
+
+/** Long work is done a slice a call: to stop it, stop calling. Walks need no search. */
+export interface LiveSpace {
+  search(): Extent;
+  /** Of the states found so far. While the answer says how many are `grouped`, ask again. */
+  chart(by: Grouping): Chart | { readonly grouped: number } | { readonly mistake: MistakeData };
+  /** A shortest one: to a state, to a place in the last chart, or to the next state with a flaw. */
+  routeTo(goal: number | FoldPlace | { readonly flawedAfter: number }): Route;
+  /** Of one of the result's runs. */
+  routeOfRun(run: number): Route;
+  walk(route: Route): WalkData;
+  /** Lists the first `most` offers that have all of the `words`. */
+  situation(route: Route, most: number, words: string): Situation;
+  watch(route: Route, expression: string): WatchedData;
+  /** For Graphviz, where the chart has a graph. */
+  dot(): string;
+}
