@@ -5,7 +5,7 @@ import { useMedia } from "./screen.ts";
 interface Choice<Value extends string> {
   readonly chosen: Signal<Value>;
   /** Value → the words on its button. */
-  readonly among: Readonly<Record<Value, string>>;
+  readonly among: Readonly<Partial<Record<Value, string>>>;
 }
 
 /** One button for each value, of which one is pressed. */

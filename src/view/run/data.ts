@@ -18,7 +18,12 @@ export interface PageData {
   readonly results: readonly ResultData[];
   /** The texts of the models that their places lie in, by path. Logs and code are not among them. */
   readonly files: Readonly<Record<string, string>>;
+  /** Of those texts, in their order. */
+  readonly colours?: Readonly<Record<string, readonly Coloured[]>>;
 }
+
+/** Offsets of a piece of one line. */
+export type Coloured = readonly [start: number, end: number, kind: "keyword" | "comment"];
 
 /** Of a configuration, a family, a log, a history, code beside its model, or simulated runs. */
 export interface ResultData {

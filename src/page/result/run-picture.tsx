@@ -1,0 +1,99 @@
+/** A run as a picture for a document: without a focus, and always with the line that says within what it was found. */
+import type { ResultData, RunData } from "../../view/run/index.ts";
+import type { Picture } from "../controls/picture.tsx";
+import { Diagram } from "./diagram/diagram.tsx";
+import { folded, lineHeight, measure, shortened } from "./diagram/layout.ts";
+import { marks } from "./diagram/marks.ts";
+import type { Reader } from "./reader.ts";
+import { placeText, signs } from "./terms.tsx";
+
+/** The widest of the usual mono fonts: the picture is seen on other computers. */
+const ch = 7.25;
+
+/** What stands below the steps, each part with its label. */
+function explanation({ remarks, blocked, steps }: RunData): RunData["remarks"] {
+  const values = steps
+    .at(-1)
+    ?.formula?.values.map(({ name, value }) => (value === undefined ? name : `${name} = ${value}`));
+  return [
+    {
+      label: "blocked",
+      lines: blocked.map(({ processes, action, reason }) => `${processes.join(", ")} ${action}: ${reason}`),
+    },
+    ...remarks.filter(({ label }) => label !== "again"),
+    { label: "end", lines: values?.length ? [values.join(" · ")] : [] },
+  ];
+}
+
+function drawing(run: RunData, result: ResultData) {
+  const layout = measure(run, { width: 900, ch });
+  const { width, columns, rows, lanes, forever, bottom } = layout;
+  const wrapped = (lines: readonly string[]) =>
+    lines.flatMap((line) => folded(line.split(" "), (width - 96) / ch, " "));
+  const write = (kind: string, x: number, y: number, lines: readonly string[], anchor?: "middle" | "end") =>
+    lines.map(
+      (line, index) =>
+        line && (
+          <text class={kind} x={x} y={y + index * lineHeight} text-anchor={anchor}>
+            {line}
+          </text>
+        ),
+    );
+
+  const title = wrapped([`${signs[run.tone]} ${run.title}`]);
+  const below = explanation(run).flatMap(({ label, lines }) =>
+    wrapped(lines).map((line, index) => ({ label: index === 0 ? label : "", line })),
+  );
+  const within = wrapped([
+    [result.verdict, run.extent, run.place && placeText(run.place)].filter(Boolean).join(" · "),
+    ...result.notes.map(({ text }) => text),
+  ]);
+  const top = 20 + title.length * lineHeight;
+  const foot = bottom + 32 + below.length * lineHeight;
+  const height = top + foot + within.length * lineHeight;
+  return (
+    <svg width={width} height={height} viewBox={`0 0 ${width} ${height}`}>
+      <title>{run.title}</title>
+      {write("title", 16, 26, title)}
+      <g transform={`translate(0 ${top})`}>
+        {columns.map(({ name, x, characters }, index) => {
+          const cell = (kind: string, y: number, lines: readonly string[]) =>
+            index === 0 ? write("small", x + characters * ch, y, lines, "end") : write(kind, x, y, lines);
+          return [
+            cell("small", 18, [name]),
+            rows.map(({ y, cells }) =>
+              cell(
+                "label",
+                y + 4,
+                cells[index]!.map((line) => shortened(line, characters)),
+              ),
+            ),
+          ];
+        })}
+        {[...lanes].map(([name, x]) => write("label", x, 18, [name], "middle"))}
+        {forever && write("small", 44, forever.top + 18, [forever.text])}
+        <Diagram marks={marks(run, layout)} width={width} top={0} bottom={bottom} />
+        {write(
+          "small",
+          16,
+          bottom + 24,
+          below.map(({ label }) => label),
+        )}
+        {write(
+          "label",
+          80,
+          bottom + 24,
+          below.map(({ line }) => line),
+        )}
+        {write("small", 16, foot, within)}
+      </g>
+    </svg>
+  );
+}
+
+/** For `PictureButton`: nothing unless steps are shown. */
+export function pictureOf(reader: Reader): (() => Picture) | undefined {
+  const [run, result] = [reader.run.value, reader.result.value];
+  if (!run?.steps.length || !result || reader.view.value !== "steps") return undefined;
+  return () => ({ title: run.title, drawing: drawing(run, result) });
+}

@@ -1,0 +1,73 @@
+/** What was found and within what, and the choice among results and runs. */
+import type { ComponentChildren } from "preact";
+import type { ResultData, Tone } from "../../view/run/index.ts";
+import type { Reader } from "./reader.ts";
+import { Notes } from "./summary.tsx";
+import { Place, Sign, signs } from "./terms.tsx";
+
+interface Props {
+  readonly reader: Reader;
+  readonly result: ResultData;
+}
+
+export function Verdict({ reader, result, status }: Props & { readonly status?: ComponentChildren }) {
+  const view = reader.view.value;
+  const run =
+    view === "steps" || (view === "states" && reader.run.value?.kind === "finding") ? reader.run.value : undefined;
+  const warnings = result.warnings.length;
+  return (
+    <>
+      <div class="headline" aria-live="polite">
+        <h1>
+          <Sign tone={(run ?? result).tone} />
+          {run?.title ?? result.verdict}
+        </h1>
+        {run?.extent && <span class="soft">{run.extent}</span>}
+        <Place place={run?.place} />
+      </div>
+      <div class="within soft">
+        {/* It keeps its room while the status covers it. */}
+        <p style={{ visibility: status ? "hidden" : undefined }}>
+          {[...(run ? [result.verdict] : []), ...result.figures].join(" · ")}
+          {warnings > 0 && <span class="by-fault">{` · ${warnings} warning${warnings > 1 ? "s" : ""}`}</span>}
+        </p>
+        {status && <div class="instead">{status}</div>}
+      </div>
+      {view !== "summary" && <Notes notes={result.notes} />}
+    </>
+  );
+}
+
+interface Choice<Item> {
+  readonly label: string;
+  readonly items: readonly Item[];
+  readonly chosen?: Item;
+  nameOf(item: Item): string;
+  onChoose(index: number): void;
+}
+
+const Choose = <Item extends { readonly tone: Tone }>({ label, items, chosen, nameOf, onChoose }: Choice<Item>) =>
+  items.length > 1 && (
+    <select class="outlined" aria-label={label} onChange={(event) => onChoose(event.currentTarget.selectedIndex)}>
+      {items.map((item, index) => (
+        <option
+          selected={item === chosen}
+        >{`${index + 1} of ${items.length}: ${signs[item.tone]} ${nameOf(item)}`}</option>
+      ))}
+    </select>
+  );
+
+export const Choices = ({ reader: { results, run, view, open }, result }: Props) => (
+  <>
+    <Choose label="Check" items={results.value} chosen={result} nameOf={({ name }) => name} onChoose={open} />
+    {view.value === "steps" && (
+      <Choose
+        label="Run"
+        items={result.runs}
+        chosen={run.value}
+        nameOf={({ title }) => title}
+        onChoose={(index) => open(results.value.indexOf(result), index)}
+      />
+    )}
+  </>
+);
