@@ -18,6 +18,8 @@ interface Props {
   readonly status?: ComponentChildren;
   /** In place of the verdict, with an `<h1>` of its own. What is below stays, paler. */
   readonly notice?: ComponentChildren;
+  /** More controls beside the verdict. */
+  readonly tools?: ComponentChildren;
   /** The state space: a picture and its `.dock`. */
   readonly states?: ComponentChildren;
   /** For the summary: states by steps from the start. */
@@ -45,7 +47,7 @@ function Body({ reader, states, levels }: Props) {
   );
 }
 
-export function Result({ reader, onPlace, status, notice, states, levels }: Props) {
+export function Result({ reader, onPlace, status, notice, tools, states, levels }: Props) {
   const result = reader.result.value;
   const views = {
     ...(reader.run.value && { steps: "Steps" }),
@@ -56,16 +58,14 @@ export function Result({ reader, onPlace, status, notice, states, levels }: Prop
     <ShowPlace.Provider value={onPlace}>
       <section class={notice ? "result stale" : "result"} aria-label="Result">
         <header class="verdict" data-area>
-          {notice || !result ? (
-            <div class="said">
-              {notice}
-              {status}
-            </div>
-          ) : (
-            <Verdict reader={reader} result={result} status={status} />
-          )}
+          <div class="said" aria-live="polite">
+            {notice}
+            {!result && status}
+          </div>
+          {result && <Verdict reader={reader} result={result} status={status} />}
           {result && (
             <div class="tools">
+              {tools}
               <Choices reader={reader} result={result} />
               {reader.view.value === "steps" && <WatchField reader={reader} />}
               {Object.keys(views).length > 1 && (
