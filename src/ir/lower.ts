@@ -3,7 +3,7 @@
  * every piece of code its action. The passes are listed in `lowerUnit`, in the order in which they depend on each other.
  */
 
-import { closest, type Diagnostic, type Phase, spanText } from "../source/index.ts";
+import { closest, type Diagnostic, didYouMean, type Phase, spanText } from "../source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
 import { elaborateProcedure } from "./code/procedures.ts";
@@ -268,12 +268,7 @@ function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayCh
     for (const name of named) {
       if (known.has(name.text)) continue;
       const near = closest(name.text, known);
-      context.report(
-        "unknown-name",
-        name.span,
-        `there is no property \`${name.text}\``,
-        near ? { hint: `did you mean \`${near}\`?` } : {},
-      );
+      context.report("unknown-name", name.span, `there is no property \`${name.text}\``, didYouMean(near, name.span));
     }
     applySettings(context, mayChange, node.settings);
     checkFamilyNames(context, unit, node, mayChange);

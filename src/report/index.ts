@@ -20,7 +20,7 @@ export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./trac
 export { card } from "./verdict/card.ts";
 export { type ExpectationText, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
-export { type JsonResult, jsonDiagnostic, jsonDocument, jsonResult } from "./verdict/json.ts";
+export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
 export {
   asymmetryLines,
   exceptionLines,

@@ -22,6 +22,8 @@ export interface Diagnostic {
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
 }
 
+export type Guidance = Pick<Diagnostic, "hint" | "fix">;
+
 /** What a phase hands on: its value, if there is one, and every mistake that it found. */
 export interface Phase<T> {
   readonly value?: T;

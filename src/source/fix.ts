@@ -2,7 +2,7 @@
 import { type Span, spanText } from "./text.ts";
 
 /** `text` takes the place of `span`. */
-export interface Edit {
+export interface SourceEdit {
   readonly span: Span;
   readonly text: string;
 }
@@ -11,7 +11,7 @@ export interface Fix {
   /** For a menu: "replace `tern` with `term`". */
   readonly title: string;
   /** They belong together, and do not overlap. */
-  readonly edits: readonly Edit[];
+  readonly edits: readonly SourceEdit[];
 }
 
 export const before = (span: Span): Span => ({ ...span, end: span.start });
@@ -31,7 +31,7 @@ export function replace(span: Span, text: string): Fix {
 }
 
 /** `text` after `edits`, which are all of it. */
-export function applyEdits(text: string, edits: readonly Edit[]): string {
+export function applyEdits(text: string, edits: readonly SourceEdit[]): string {
   return edits
     .toSorted((a, b) => b.span.start - a.span.start)
     .reduce((edited, edit) => edited.slice(0, edit.span.start) + edit.text + edited.slice(edit.span.end), text);

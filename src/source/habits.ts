@@ -3,6 +3,9 @@
  * nothing at its place. Leaves: a hint. The parser and the typed passes share the table, because where such a word is
  * noticed depends on what stands around it.
  */
+import type { Guidance } from "./diagnostic.ts";
+import { replace } from "./fix.ts";
+import { type Span, spanText } from "./text.ts";
 
 const strings = "there are no strings: name the values in a type, `type Phase = Idle | Busy`";
 const range = "integers say how far they go: `0..9`";
@@ -143,4 +146,43 @@ export function habitHint(word: string, wanted: keyof typeof tables): string | u
   const key = word.toLowerCase();
   const table = tables[wanted];
   return Object.hasOwn(table, key) ? table[key] : undefined;
+}
+
+/** Where another word is all that it takes: ours, and those that it replaces. */
+const synonyms: Readonly<Record<keyof typeof tables, Readonly<Record<string, string>>>> = {
+  declaration: {
+    param: "const constant",
+    state: "var variable",
+    type: "enum datatype struct",
+    model: "module",
+    process: "machine role node",
+    message: "event",
+    define: "val def function fn fun operator",
+    fair: "fairness",
+    invariant: "safety",
+    property: "temporal",
+    run: "test",
+  },
+  statement: { "else if": "elif elsif", pick: "nondet" },
+  type: { Bool: "bool boolean", Seq: "list array vector queue", Map: "dict function", Bag: "multiset" },
+  value: {
+    True: "true",
+    False: "false",
+    None: "null nil",
+    len: "cardinality size length",
+    subsets: "powerset",
+    self: "this",
+    forall: "all",
+    exists: "some any",
+  },
+};
+
+/** The hint for the word at `span`, with its fix if there is one. */
+export function habitAdvice(span: Span, wanted: keyof typeof tables): Guidance | undefined {
+  const word = spanText(span);
+  const hint = habitHint(word, wanted);
+  if (hint === undefined) return undefined;
+  const [ours] =
+    Object.entries(synonyms[wanted]).find(([, others]) => others.split(" ").includes(word.toLowerCase())) ?? [];
+  return ours === undefined ? { hint } : { hint, fix: replace(span, ours) };
 }

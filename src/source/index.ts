@@ -1,11 +1,11 @@
 /** The room that everything may import: text, places in it, what is wrong with it. */
 export { codesOf, lookingAlike, mixesAlike } from "./alike.ts";
 export { assert, InternalError, isLackOfMemory, unreachable } from "./assert.ts";
-export type { Diagnostic, Phase } from "./diagnostic.ts";
-export { applyEdits, before, behind, type Edit, type Fix, replace } from "./fix.ts";
+export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
+export { applyEdits, before, behind, type Fix, replace, type SourceEdit } from "./fix.ts";
 export { formerHint } from "./former-words.ts";
-export { habitHint } from "./habits.ts";
+export { habitAdvice, habitHint } from "./habits.ts";
 export type { Rule } from "./rule.ts";
 export { type RuleId, rules } from "./rules.ts";
-export { closest } from "./suggest.ts";
+export { closest, didYouMean } from "./suggest.ts";
 export { codePoint, cover, lineStarts, lineText, positionAt, type Source, type Span, spanText } from "./text.ts";

@@ -1,4 +1,7 @@
 /** "Did you mean …?": the candidate nearest to a misspelt word, if one is near enough. */
+import type { Guidance } from "./diagnostic.ts";
+import { replace } from "./fix.ts";
+import { type Span, spanText } from "./text.ts";
 
 /** The number of single-character edits and neighbour swaps from `a` to `b` (Damerau–Levenshtein, restricted). */
 function distance(a: string, b: string): number {
@@ -36,4 +39,14 @@ export function closest(word: string, candidates: Iterable<string>): string | un
     }
   }
   return best;
+}
+
+/** Advises to write `near` for `word`, which is all of `span` or a part of it. */
+export function didYouMean(near: string | undefined, span: Span, word = spanText(span)): Guidance | undefined {
+  if (near === undefined) return undefined;
+  const hint = `did you mean \`${near}\`?`;
+  const [left = "", ...others] = spanText(span).split(word);
+  if (others.length !== 1) return { hint };
+  const start = span.start + left.length;
+  return { hint, fix: replace({ ...span, start, end: start + word.length }, near) };
 }

@@ -1,5 +1,5 @@
 /** Messages and networks: what travels, between whom, and how. */
-import { closest } from "../../source/index.ts";
+import { closest, didYouMean } from "../../source/index.ts";
 import type { MessageDeclaration, Name, NetworkDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Message, Network } from "../model/model.ts";
 import type { ProcessType } from "../model/types.ts";
@@ -40,12 +40,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
           name.text,
           nodes.map((message) => message.name.text),
         );
-        context.report(
-          "unknown-name",
-          name.span,
-          `there is no message \`${name.text}\``,
-          near ? { hint: `did you mean \`${near}\`?` } : {},
-        );
+        context.report("unknown-name", name.span, `there is no message \`${name.text}\``, didYouMean(near, name.span));
       }
     }
   }
@@ -143,12 +138,7 @@ function message(
       const kind = names.kinds.get(name.text);
       if (kind) return [kind];
       const near = closest(name.text, names.kinds.keys());
-      context.report(
-        "unknown-name",
-        name.span,
-        `there is no process \`${name.text}\``,
-        near ? { hint: `did you mean \`${near}\`?` } : {},
-      );
+      context.report("unknown-name", name.span, `there is no process \`${name.text}\``, didYouMean(near, name.span));
       return [];
     });
     return { kind: "process", kinds: everyone.kinds.filter((kind) => kinds.includes(kind)) };

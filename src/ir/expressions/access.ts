@@ -1,5 +1,5 @@
 /** Parts of values: fields of records, variants and processes, items of maps and sequences, slices, and copies `with` changes. */
-import { closest, type Span } from "../../source/index.ts";
+import { closest, didYouMean, type Span } from "../../source/index.ts";
 import type { Expression, Setting } from "../../syntax/tree.ts";
 import type { Expr, PathStep } from "../model/model.ts";
 import { widenAt } from "../model/paths.ts";
@@ -30,10 +30,9 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
           ? type.items.map((_, i) => String(i))
           : [...new Set(caseFields(type).map(({ name }) => name))];
     const near = closest(text, known);
-    const hint = near ? `did you mean \`${near}\`?` : wholeHint(type, text);
     context.report("unknown-field", span, `${showType(type, false)} has no field \`${text}\``, {
       ...(known.length > 0 ? { expected: known.join(", ") } : {}),
-      ...(hint ? { hint } : {}),
+      ...(didYouMean(near, span) ?? { hint: wholeHint(type, text) }),
     });
   }
   return context.poison(node.span);
@@ -102,7 +101,7 @@ function memberField(
   const near = closest(name, known);
   context.report("unknown-field", node.field.span, `${kind.name} has no field \`${name}\``, {
     ...(known.length > 0 ? { expected: known.join(", ") } : {}),
-    ...(near ? { hint: `did you mean \`${near}\`?` } : {}),
+    ...didYouMean(near, node.field.span),
   });
   return context.poison(node.span);
 }

@@ -1,6 +1,6 @@
 /** Calls: constructors with arguments, defines, and the built-in functions. */
 
-import { closest, habitHint, type Span } from "../../source/index.ts";
+import { closest, didYouMean, habitAdvice, type Span } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
@@ -54,8 +54,8 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   }
   const known = [...scope.names.defines.keys(), ...Object.keys(builtins), ...scope.names.cases.keys()];
   const near = closest(name, known);
-  const hint = near ? `did you mean \`${near}\`?` : habitHint(name, "value");
-  context.report("unknown-name", callee.span, `there is no function \`${name}\``, hint ? { hint } : {});
+  const advice = didYouMean(near, callee.span) ?? habitAdvice(callee.span, "value");
+  context.report("unknown-name", callee.span, `there is no function \`${name}\``, advice);
   for (const argument of node.arguments) expression(context, scope, argument);
   return context.poison(span);
 }

@@ -2,7 +2,7 @@
  * An expression with what is expected of it. Every form lowers its parts with these functions: `expression` goes by way of
  * the context, so that nobody here needs to know the other forms.
  */
-import { type Span, spanText } from "../../source/index.ts";
+import { type Fix, replace, type Span, spanText } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Expr } from "../model/model.ts";
 import { compatible, join, showType } from "../model/relations.ts";
@@ -35,8 +35,13 @@ export function mismatch(context: Context, found: Expr, expected: Type, what: st
     // Operands of arithmetic are expected to be integers, whichever.
     expected: showType(expected, expected.kind !== "int" || expected.high > expected.low),
     found: `${showType(found.type, false)}: \`${shorten(spanText(found.span))}\``,
+    fix: wrapped(found, expected),
   });
 }
+
+/** A value where an option of it is wanted. */
+const wrapped = ({ type, span }: Expr, expected: Type): Fix | undefined =>
+  expected.kind === "option" && compatible(expected.item, type) ? replace(span, `Some(${spanText(span)})`) : undefined;
 
 export function mismatchKind(context: Context, found: Expr, expected: string): void {
   if (found.type.kind === "never") return;
@@ -55,6 +60,7 @@ export function meet(context: Context, left: Expr, right: Expr, what: string, sp
   context.report("type-mismatch", span, `${what} have different types`, {
     expected: `two of one type; left: ${one}`,
     found: `right: ${other}`,
+    fix: wrapped(right, left.type) ?? wrapped(left, right.type),
     ...(one === other && {
       hint: `two types are called so, in two models or places: say which value is which, \`match x { A: B, … }\``,
     }),

@@ -1,5 +1,5 @@
 /** Messages in expressions and statements: their fields, `sent(…)` on set networks and `inbox(M)` in rounds. */
-import { closest } from "../../source/index.ts";
+import { closest, didYouMean } from "../../source/index.ts";
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
@@ -16,7 +16,7 @@ export function findMessage(context: Context, scope: Scope, value: MessageValue)
     "unknown-name",
     value.name.span,
     `there is no message \`${value.name.text}\``,
-    near ? { hint: `did you mean \`${near}\`?` } : {},
+    didYouMean(near, value.name.span),
   );
   return undefined;
 }
@@ -38,7 +38,7 @@ export function messageFields(
       const near = closest(text, known);
       context.report("unknown-field", span, `${message.name} has no field \`${text}\``, {
         ...(known.length > 0 ? { expected: known.join(", ") } : {}),
-        ...(near ? { hint: `did you mean \`${near}\`?` } : {}),
+        ...didYouMean(near, span),
       });
       continue;
     }

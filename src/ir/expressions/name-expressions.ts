@@ -2,7 +2,7 @@
  * What a bare name means, in this order: a local; a field or define of the process whose code it is; state, parameters
  * and defines of the model; a member; a constructor; a type as the set of its values.
  */
-import { closest, habitHint, type Span } from "../../source/index.ts";
+import { closest, didYouMean, habitAdvice, type Span } from "../../source/index.ts";
 import { literalOf, localOf } from "../model/builders.ts";
 import type { Expr, Variable } from "../model/model.ts";
 import { bool, never, type ProcessKind, type Type, type VariantType } from "../model/types.ts";
@@ -64,12 +64,10 @@ function unknown(context: Context, scope: Scope, name: string, span: Span): void
     "self",
   ]);
   const elsewhere = [...scope.names.fields].find(([, fields]) => fields.has(name))?.[0];
-  const hint = elsewhere
-    ? `\`${name}\` is a field of ${elsewhere.name}: write \`p.${name}\` for some p of it`
-    : near
-      ? `did you mean \`${near}\`?`
-      : habitHint(name, "value");
-  context.report("unknown-name", span, `\`${name}\` is not declared`, hint ? { hint } : {});
+  const advice = elsewhere
+    ? { hint: `\`${name}\` is a field of ${elsewhere.name}: write \`p.${name}\` for some p of it` }
+    : (didYouMean(near, span) ?? habitAdvice(span, "value"));
+  context.report("unknown-name", span, `\`${name}\` is not declared`, advice);
 }
 
 const selfOf = (kind: ProcessKind, span: Span): Expr => ({

@@ -1,5 +1,5 @@
 /** Operators: what they take, and the interval or item type of their result. */
-import { type Span, spanText } from "../../source/index.ts";
+import { replace, type Span, spanText } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { ArithmeticOperator, ComparisonOperator, Expr, TemporalOperator } from "../model/model.ts";
 import { compatible, join, showType } from "../model/relations.ts";
@@ -164,6 +164,7 @@ function concatenation(context: Context, left: Expr, right: Expr, span: Span): E
   else if (item.type.kind !== "never")
     context.report("type-mismatch", item.span, "`+` joins two sequences, and this is an item", {
       hint: `one item is \`[${spanText(item.span)}]\``,
+      fix: replace(item.span, `[${spanText(item.span)}]`),
     });
   return context.poison(span);
 }

@@ -2,7 +2,7 @@
  * Patterns of `match`, in expressions and statements. Nested ones become a decision tree: matches in matches, each of which
  * asks for the case of one part of the subject. What the tree leaves open is missing; an arm that it never takes is needless.
  */
-import { closest, type Span } from "../../source/index.ts";
+import { closest, didYouMean, type Span } from "../../source/index.ts";
 import type { Expression, Name, Pattern } from "../../syntax/tree.ts";
 import { localOf } from "../model/builders.ts";
 import type { Expr, Local, MatchArm } from "../model/model.ts";
@@ -195,6 +195,7 @@ function unknownCase(context: Context, type: Type, { text, span }: Name, otherwi
   const near = closest(text, cases);
   context.report("unknown-case", span, `${showType(type)} has no case \`${text}\``, {
     expected: cases.join(", ") || undefined,
-    hint: near ? `did you mean \`${near}\`?` : otherwise,
+    hint: otherwise,
+    ...didYouMean(near, span),
   });
 }

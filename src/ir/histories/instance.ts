@@ -2,7 +2,7 @@
  * Which object a history is about: one of the model, or one of a theory that it uses. The types that a theory leaves open are
  * the model's of the same names; `with` says otherwise, and sets parameters and initial values.
  */
-import { closest, type Phase } from "../../source/index.ts";
+import { closest, didYouMean, type Phase } from "../../source/index.ts";
 import type { Expression, HistoryDeclaration, ObjectDeclaration, TypeDeclaration, Unit } from "../../syntax/tree.ts";
 import { declare } from "../declarations/declare.ts";
 import { checkAssumptions, lowerStructured } from "../declarations/parameters.ts";
@@ -107,7 +107,8 @@ function findObject(context: Context, all: readonly DeclaredObject[], { object }
     all.map(({ node }) => node.name.text),
   );
   context.report("unknown-name", object.span, `there is no object \`${object.text}\``, {
-    hint: near ? `did you mean \`${near}\`?` : 'declare it, or bring one in: `use "lockstep/objects/register"`',
+    hint: 'declare it, or bring one in: `use "lockstep/objects/register"`',
+    ...didYouMean(near, object.span),
   });
   return undefined;
 }

@@ -1,5 +1,5 @@
 /** The `check` declarations of a model. */
-import { closest } from "../../source/index.ts";
+import { closest, didYouMean } from "../../source/index.ts";
 import type { CheckDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Configuration } from "./program.ts";
 import type { Reporter } from "./reporter.ts";
@@ -47,7 +47,8 @@ export function checkFamilyNames(
     if (!parameterNames.has(text)) {
       const near = closest(text, parameterNames);
       reporter.report("unknown-parameter", span, `\`${text}\` is no parameter of ${unit.name.text}`, {
-        hint: near ? `did you mean \`${near}\`?` : `declare it: \`param ${text} = …\``,
+        hint: `declare it: \`param ${text} = …\``,
+        ...didYouMean(near, span),
       });
     } else if (taken.has(text))
       reporter.report("family", span, `this check sets \`${text}\` twice`, { hint: "leave out one of them" });

@@ -1,5 +1,5 @@
 /** A file and all that it uses, as one program. Files are loaded once each; a file that uses itself is told. */
-import type { Phase } from "../../source/index.ts";
+import { type Phase, replace } from "../../source/index.ts";
 import type { File, Unit } from "../../syntax/tree.ts";
 import { reportLookAlikes } from "./look-alikes.ts";
 import type { Library, Program } from "./program.ts";
@@ -33,7 +33,10 @@ export function link(path: string, library: Library): Phase<Program> {
         const own = `lockstep/${/([^/]*?)(?:\.spec)?$/.exec(use.value)?.[1]}`;
         const hint = library.load(library.resolve(own, at))?.file && `\`use "${own}"\` comes with the package`;
         const message = `\`use "${use.value}"\`: there is no such file`;
-        reporter.report("missing-file", use.span, message, { found: target, ...(hint && { hint }) });
+        reporter.report("missing-file", use.span, message, {
+          found: target,
+          ...(hint && { hint, fix: replace(use.span, `"${own}"`) }),
+        });
       } else if (loaded.file) visit(target, loaded.file, [...chain, target]);
     }
     for (const { text } of file.unread ?? []) unread.add(text);

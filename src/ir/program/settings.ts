@@ -1,5 +1,5 @@
 /** Settings of a configuration and of the command line: values for parameters, and budgets of faults. */
-import { closest, type Span } from "../../source/index.ts";
+import { closest, didYouMean, type Span } from "../../source/index.ts";
 import type { Declaration, Expression, Setting } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 
@@ -44,7 +44,7 @@ export function adjustable(reporter: Reporter, declarations: readonly Declaratio
       const near = closest(kind, faultKinds);
       reporter.report("unknown-fault", node.fault.span, `there is no fault \`${kind}\``, {
         expected: faultKinds.join(", "),
-        ...(near ? { hint: `did you mean \`${near}\`?` } : {}),
+        ...didYouMean(near, node.fault.span),
       });
       continue;
     }
@@ -89,7 +89,7 @@ export function applySettings(
             : parameterNames.size > 0
               ? [...parameterNames].join(", ")
               : "a fault's setting, such as crash.total: the model has no parameters",
-          ...(near ? { hint: `did you mean \`${near}\`?` } : {}),
+          ...didYouMean(near, setting.span, name),
         },
       );
     }
@@ -119,6 +119,6 @@ function setFault(
   const near = closest(name, faultSettings);
   reporter.report("unknown-parameter", setting.span, `\`fault ${kind}\` has no setting \`${name}\``, {
     expected: faultSettings.join(", "),
-    ...(near ? { hint: `did you mean \`${near}\`?` } : {}),
+    ...didYouMean(near, setting.span, name),
   });
 }

@@ -1,5 +1,5 @@
 /** What can be wrong with the edits of a variant: each is told with the way out. */
-import { closest, type Span } from "../../source/index.ts";
+import { before, closest, didYouMean, replace, type Span } from "../../source/index.ts";
 import type { Edit, Name, Unit } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 import { kindOf, type ModelPart, nameSpan, type Passage, partName, partsIn, targetName } from "./variant-parts.ts";
@@ -79,15 +79,19 @@ export class VariantMistakes {
     const hint = isProcess
       ? `\`process ${name} { … }\`, without \`as\`, opens it again; \`replace\` puts another one in its place`
       : "write `replace` to change it";
+    const fix = isProcess ? undefined : replace(before(part.span), "replace ");
     const related = [{ span: nameSpan(known, known.span), message: "here" }];
-    this.reporter.report("variant", nameSpan(part, part.span), `${owner} has \`${name}\` already`, { hint, related });
+    this.reporter.report("variant", nameSpan(part, part.span), `${owner} has \`${name}\` already`, {
+      hint,
+      fix,
+      related,
+    });
   }
 
   private missing(name: string, span: Span, message: string, names: Iterable<string>, otherwise?: string): void {
     if (this.unread.has(name.slice(name.lastIndexOf(" ") + 1))) return;
     const near = closest(name, names);
-    const hint = near === undefined ? otherwise : `did you mean \`${near}\`?`;
-    this.reporter.report("variant", span, message, hint === undefined ? {} : { hint });
+    this.reporter.report("variant", span, message, didYouMean(near, span, name) ?? { hint: otherwise });
   }
 }
 

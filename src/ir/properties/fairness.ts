@@ -3,7 +3,7 @@
  * `for each`, for every value. Time is weakly fair without being asked.
  */
 
-import { closest, type Span, spanText } from "../../source/index.ts";
+import { closest, didYouMean, type Span, spanText } from "../../source/index.ts";
 import type { FairAtom, FairDeclaration, FairTarget, Name } from "../../syntax/tree.ts";
 import { ownKinds } from "../environment/step-names.ts";
 import type { Fairness, StepPattern } from "../model/behaviours.ts";
@@ -204,8 +204,8 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
       ...Object.keys(environmentKinds),
       "model",
     ]);
-    const hint = near ? { hint: `did you mean \`${near}\`?` } : {};
-    context.report("unknown-action", name.span, `there is no action \`${wanted}\` to be fair to`, hint);
+    const advice = didYouMean(near, name.span);
+    context.report("unknown-action", name.span, `there is no action \`${wanted}\` to be fair to`, advice);
   }
   if (found.some(({ kind }) => misfortunes.has(kind))) {
     context.report("unfair", name.span, `\`${wanted}\` is a fault: nothing says that it must happen`, {

@@ -3,7 +3,7 @@
  * one expression, a tuple with the value of every variable of the other model. What `with` does not say stands for what
  * has the same name here, as in TLA+: types, processes and parameters; variables are always said.
  */
-import { closest, type Diagnostic, type Phase, type Span } from "../../source/index.ts";
+import { closest, cover, type Diagnostic, didYouMean, type Phase, type Span } from "../../source/index.ts";
 import type { Expression, MappingDeclaration, Setting, TypeNode, Unit } from "../../syntax/tree.ts";
 import type { Given } from "../declarations/declare.ts";
 import { coerce, typed } from "../expressions/expected.ts";
@@ -35,7 +35,8 @@ export function lowerRefinement(
   if (!unit) {
     const near = closest(node.target.text, [...program.models.keys()]);
     context.report("unknown-name", node.target.span, `there is no model \`${node.target.text}\``, {
-      hint: near ? `did you mean \`${near}\`?` : "`use` brings in the models of another file",
+      hint: "`use` brings in the models of another file",
+      ...didYouMean(near, node.target.span),
     });
     return;
   }
@@ -225,7 +226,7 @@ class Mapping {
         `${model.name} has no variable, type or parameter \`${name}\``,
         {
           expected: known.join(", "),
-          ...(near ? { hint: `did you mean \`${near}\`?` } : {}),
+          ...didYouMean(near, cover(entry.name.span, (entry.part ?? entry.name).span)),
         },
       );
     }

@@ -1,5 +1,5 @@
 /** `run` scenarios: which actions a line means, for which member, with which values. */
-import { closest, type Span } from "../../source/index.ts";
+import { closest, didYouMean, type Span } from "../../source/index.ts";
 import type { RunDeclaration, RunTarget as TargetNode } from "../../syntax/tree.ts";
 import { condition, expression, typed } from "../expressions/expected.ts";
 import { findMessage, messageFields } from "../expressions/messages.ts";
@@ -101,7 +101,7 @@ function actionTarget(context: Context, scope: Scope, node: Extract<TargetNode, 
 
 function unknown(context: Context, span: Span, message: string, name: string, known: Iterable<string>): void {
   const near = closest(name, known);
-  context.report("unknown-name", span, message, near ? { hint: `did you mean \`${near}\`?` } : {});
+  context.report("unknown-name", span, message, didYouMean(near, span, name));
 }
 
 function messageTarget(context: Context, scope: Scope, node: Extract<TargetNode, { kind: "message" }>): Parts {

@@ -4,8 +4,9 @@
  * the initial state as 1.
  */
 import { type Model, namedOrders } from "../../ir/index.ts";
-import { type Diagnostic, positionAt, type Span } from "../../source/index.ts";
+import { type Diagnostic, type Fix, positionAt, type Span, spanText } from "../../source/index.ts";
 import { type ItfDocument, type SymmetryUse, type Verdict, verdictKind } from "../../trace/index.ts";
+import { commandLinePath } from "../text/diagnostics.ts";
 import { jsonText } from "../text/foreign.ts";
 import type { ExpectationText } from "./expectation.ts";
 import { within } from "./verdict-line.ts";
@@ -133,16 +134,27 @@ function source(span: Span): string {
   return `${file}:${line}`;
 }
 
+/** Lines and columns count from 1; the end is not part of it. */
+export function jsonRange(span: Span) {
+  const end = positionAt(span.source, span.end);
+  return { ...position(span), endLine: end.line, endColumn: end.column };
+}
+
+export const jsonFix = ({ title, edits }: Fix) => ({
+  title,
+  edits: edits.map(({ span, text }) => ({ ...jsonRange(span), oldText: spanText(span), newText: text })),
+});
+
 export function jsonDiagnostic(diagnostic: Diagnostic): Readonly<Record<string, unknown>> {
-  const { rule, span, message, expected, found, hint, related } = diagnostic;
-  const end = span && positionAt(span.source, span.end);
+  const { rule, span, message, expected, found, hint, fix, related } = diagnostic;
   return {
     rule,
     message,
-    ...(span ? { ...position(span), endLine: end?.line, endColumn: end?.column } : {}),
+    ...(span ? jsonRange(span) : {}),
     ...(expected === undefined ? {} : { expected }),
     ...(found === undefined ? {} : { found }),
     ...(hint === undefined ? {} : { hint }),
+    ...(fix && span?.source.path !== commandLinePath ? { fix: jsonFix(fix) } : {}),
     ...(related === undefined
       ? {}
       : { related: related.map((item) => ({ message: item.message, ...position(item.span) })) }),

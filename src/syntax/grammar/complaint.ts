@@ -10,7 +10,17 @@ import {
   type TokenType,
   tokenMatcher,
 } from "chevrotain";
-import { closest, type Diagnostic, formerHint, habitHint, type Source } from "../../source/index.ts";
+import {
+  closest,
+  type Diagnostic,
+  didYouMean,
+  formerHint,
+  type Guidance,
+  habitAdvice,
+  habitHint,
+  replace,
+  type Source,
+} from "../../source/index.ts";
 import { declarationWords } from "../lexer/balance.ts";
 import { showText } from "../lexer/tokenize.ts";
 import { allKeywords, Identifier, NameToken, TextToken, tokenSpan } from "../lexer/tokens.ts";
@@ -60,16 +70,20 @@ function lengthen(word: string, token: IToken): number {
   return Math.abs(word.length - token.image.length);
 }
 
-/** What people write who think of another language, or of another construct of this one. */
-function habitOf(token: IToken, previous: IToken, expected: string, rules: readonly string[]): string | undefined {
-  const { image, tokenType } = token;
+/** A word of another language, or a former one of this, at the mistake or just before it. */
+function foreignWord(source: Source, token: IToken, previous: IToken, expected: string): Guidance | undefined {
+  const about = (word: IToken, wanted: "declaration" | "statement") => {
+    const hint = formerHint(word.image, expected);
+    return hint === undefined ? habitAdvice(tokenSpan(source, word), wanted) : { hint };
+  };
   const declaration = /declaration|an action or a handler|`weak`|`theory`/.test(expected);
-  const own = formerHint(image, expected) ?? habitHint(image, declaration ? "declaration" : "statement");
-  if (own !== undefined) return own;
-  const before = expected.includes("`:=`")
-    ? (formerHint(previous.image, expected) ?? habitHint(previous.image, "statement"))
-    : habitHint(previous.image, "value");
-  if (before !== undefined && previous.tokenType === Identifier) return before;
+  const own = about(token, declaration ? "declaration" : "statement");
+  if (own || previous.tokenType !== Identifier) return own;
+  return expected.includes("`:=`") ? about(previous, "statement") : habitAdvice(tokenSpan(source, previous), "value");
+}
+
+/** What people write who think of another language, or of another construct of this one. */
+function habitOf({ image, tokenType }: IToken, expected: string, rules: readonly string[]): string | undefined {
   if (tokenType === TextToken && /an expression|a type/.test(expected)) return habitHint("string", "type");
   if (image === "|" && expected === "a statement")
     return "`|` belongs to types: write `or`, or of integers `bitOr(a, b)`";
@@ -89,27 +103,36 @@ function habitOf(token: IToken, previous: IToken, expected: string, rules: reado
   return undefined;
 }
 
-function hintFor(token: IToken, previous: IToken, expected: string, rules: readonly string[]): string | undefined {
+function adviceFor(
+  source: Source,
+  token: IToken,
+  previous: IToken,
+  expected: string,
+  rules: readonly string[],
+): Guidance | undefined {
   const { image } = token;
-  const habit = habitOf(token, previous, expected, rules);
-  if (habit !== undefined) return habit;
-  if (image === ":=" && expected !== "a statement") return "`:=` assigns in the body of an action; elsewhere write `=`";
+  const span = tokenSpan(source, token);
+  const habit = habitOf(token, expected, rules);
+  if (habit !== undefined) return { hint: habit };
+  if (image === ":=" && expected !== "a statement")
+    return { hint: "`:=` assigns in the body of an action; elsewhere write `=`", fix: replace(span, "=") };
   if (/^(?:[-+:]=)$/.test(image))
-    return `\`${previous.image}\` was read as a part of the statement before: is that complete?`;
-  if (image === ";") return "declarations are not separated by `;`";
+    return { hint: `\`${previous.image}\` was read as a part of the statement before: is that complete?` };
+  if (image === ";") return { hint: "declarations are not separated by `;`", fix: replace(span, "") };
   if (expected === "`{`" && (image === "=>" || image === "→" || image === ":")) {
-    return "the arms of a match statement are blocks: `Some(v) { … }`";
+    return { hint: "the arms of a match statement are blocks: `Some(v) { … }`" };
   }
   const reserved = /^[\p{L}_]/u.test(image) && !tokenMatcher(token, NameToken);
   // Behind these a name is expected, even where something else could stand too.
   const first = /^(?:[(,|]|forall|exists|[∀∃]|let|for|pick)$/.test(previous.image);
-  if (reserved && (expected === "a name" || first)) return `\`${image}\` is a reserved word: choose another name`;
+  if (reserved && (expected === "a name" || first))
+    return { hint: `\`${image}\` is a reserved word: choose another name` };
   const near = misspelt(token, expected);
-  if (near !== undefined) return `did you mean \`${near}\`?`;
+  if (near !== undefined) return didYouMean(near, span);
   const before = previous.tokenType === Identifier ? closest(previous.image, declarationWords) : undefined;
-  return before && previous.image.length > 2
-    ? `did you mean \`${before}\` instead of \`${previous.image}\`?`
-    : undefined;
+  if (!before || previous.image.length <= 2) return undefined;
+  const fix = replace(tokenSpan(source, previous), before);
+  return { hint: `did you mean \`${before}\` instead of \`${previous.image}\`?`, fix };
 }
 
 /** chevrotain's exceptions know the token before; their common type does not say so. */
@@ -121,10 +144,14 @@ export function explainException(source: Source, exception: Raised): Diagnostic 
   const found = show(token);
   const atEnd = token.tokenType === EOF;
   const previous = previousToken ?? token;
-  const hint = hintFor(token, previous, expected, exception.context.ruleStack);
+  const advice =
+    foreignWord(source, token, previous, expected) ??
+    adviceFor(source, token, previous, expected, exception.context.ruleStack);
   // It was read as a name, so the parser has stumbled one word late.
-  if (previous.image === "var" && formerHint("var", expected))
-    return { rule: "syntax", span: tokenSpan(source, previous), message: "there is no `var`", hint };
+  if (previous.image === "var" && formerHint("var", expected)) {
+    const span = tokenSpan(source, previous);
+    return { rule: "syntax", span, message: "there is no `var`", ...advice, fix: replace(span, "let") };
+  }
   const message = atEnd ? `the file ends where ${expected} should follow` : `${found} can't stand here`;
-  return { rule: "syntax", span: tokenSpan(source, atEnd ? previous : token), message, expected, found, hint };
+  return { rule: "syntax", span: tokenSpan(source, atEnd ? previous : token), message, expected, found, ...advice };
 }

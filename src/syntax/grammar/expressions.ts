@@ -2,7 +2,9 @@
  * The grammar of operands: names and numbers, quantifiers, conditions, matches, aggregates, with their suffixes (`.field`,
  * `[index]`, `(arguments)`, `with`).
  */
+
 import type { IToken } from "chevrotain";
+import { replace } from "../../source/index.ts";
 import {
   Colon,
   Comma,
@@ -188,6 +190,7 @@ export class ExpressionGrammar extends CollectionGrammar {
               message: `\`${first.image}\` is implication; an arm of a match has \`:\``,
               expected: "`:`",
               found: `\`${first.image}\``,
+              fix: replace(tokenSpan(this.source, first), ":"),
             });
           },
         },

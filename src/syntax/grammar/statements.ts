@@ -3,6 +3,7 @@
  * words such as `start` and `send` are statements only where the grammar allows it, and names elsewhere.
  */
 
+import { replace } from "../../source/index.ts";
 import {
   Assign,
   Colon,
@@ -208,6 +209,7 @@ export class StatementGrammar extends TypeGrammar {
               expected: "`=`",
               found: "`:=`",
               hint: "`:=` assigns to what is there already",
+              fix: replace(tokenSpan(this.source, first), "="),
             });
           },
         },
@@ -348,6 +350,7 @@ export class StatementGrammar extends TypeGrammar {
       expected: "`:=`",
       found: "`=`",
       hint: "`=` is equality, `:=` is assignment",
+      fix: replace(tokenSpan(this.source, sign), ":="),
     });
     return { kind: "assign", place, operator: ":=", value, span: this.spanFrom(first) };
   });

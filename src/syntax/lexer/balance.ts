@@ -4,7 +4,7 @@
  * stands, and a closing bracket is put in. Files whose brackets match are left as they are, however they are indented.
  */
 import type { IToken } from "chevrotain";
-import { type Diagnostic, lineStarts, positionAt, type Source } from "../../source/index.ts";
+import { type Diagnostic, type Fix, lineStarts, positionAt, replace, type Source } from "../../source/index.ts";
 import { retype, tokenSpan, typeSpelt } from "./tokens.ts";
 
 /** More than any person writes; a bound on the parser's stack. */
@@ -162,13 +162,22 @@ class Balancer {
       const message = `this \`${token.image}\` closes nothing`;
       this.extras.push({
         since: this.open.at(-1)?.token.startOffset ?? 0,
-        diagnostic: { rule: "unbalanced", span, message, found: `\`${token.image}\`` },
+        diagnostic: { rule: "unbalanced", span, message, found: `\`${token.image}\``, fix: replace(span, "") },
       });
       return;
     }
     while (this.open.length > wanted + 1) this.insertCloser(token.startOffset);
     this.open.pop();
     this.result.push(token);
+  }
+
+  /** Indentation shows where a block ends. Other brackets, and braces with more on their line, may end anywhere. */
+  private closing({ token, closer, indentation }: Opener, offset: number): Fix | undefined {
+    const { source } = this;
+    const inside = source.text.slice(token.startOffset + 1, offset);
+    if (closer !== "}" || !/^\s*(?:\/\/.*)?\r?\n/.test(inside)) return undefined;
+    const start = offset - (inside.length - inside.trimEnd().length);
+    return replace({ source, start, end: start }, `\n${" ".repeat(indentation)}}`);
   }
 
   private insertCloser(offset: number): void {
@@ -179,6 +188,7 @@ class Balancer {
       span: tokenSpan(this.source, opener.token),
       message: `this \`${opener.token.image}\` is never closed`,
       expected: `\`${opener.closer}\``,
+      fix: this.closing(opener, offset),
     });
     const closer: IToken = { ...opener.token, image: opener.closer, startOffset: offset, endOffset: offset - 1 };
     const type = typeSpelt(opener.closer);

@@ -33,11 +33,13 @@ export function hiddenCharacters(source: Source, most: number): readonly Diagnos
   const found: Diagnostic[] = [];
   for (const { index, 0: character } of source.text.matchAll(hidden)) {
     if (found.length >= most) break;
+    const span = { source, start: index, end: index + 1 };
     found.push({
       rule: "hidden-character",
-      span: { source, start: index, end: index + 1 },
+      span,
       message: `here stands ${codePoint(character)} (${names[character]}): the text looks different from what it says`,
       hint: "remove it",
+      fix: { title: `remove ${codePoint(character)}`, edits: [{ span, text: "" }] },
     });
   }
   return found;

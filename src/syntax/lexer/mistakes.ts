@@ -2,6 +2,7 @@
  * Signs of other languages that people type out of habit. Each is reported once with what to write here, and is then read
  * as what was meant, so that one habit gives one diagnostic and the rest of the file is still checked.
  */
+import { type Fix, replace, type Span, spanText } from "../../source/index.ts";
 
 interface Mistake {
   /** The spelling of ours that was meant; absent when the sign is dropped. */
@@ -75,3 +76,30 @@ export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mista
   ["｝", { means: "}", hint: halfWidth("}") }],
   ["＝", { means: "=", hint: halfWidth("=") }],
 ]);
+
+/** These are read as something only so that parsing goes on: writing that would change the meaning. */
+const withoutEquivalent = new Set(["^", "⊂", "⊨", "|=", "|->"]);
+/** What stands around a sign is looked at this far: a line may be the whole file. */
+const sight = 200;
+
+const restOfLine = ({ source, end }: Span): string => source.text.slice(end, end + sight).split("\n")[0]!;
+
+export function fixOfSign(span: Span): Fix | undefined {
+  const sign = spanText(span);
+  const left = span.source.text.slice(Math.max(0, span.start - sight), span.start);
+  const right = restOfLine(span);
+  if (sign === "#" && /(?:^|\n)\s*$| {2}$/.test(left)) return replace(span, "//");
+  if (sign === "<>" && /[\w)] $/.test(left) && !/\b(?:always|and|or|not) $/.test(left)) return replace(span, "!=");
+  if (sign === "++") return /^\s*(?:$|[;}/])/.test(right) ? replace(span, " += 1") : undefined;
+  const equals = sign === "'" && /^ *:?=/.exec(right)?.[0];
+  if (equals) return replace({ ...span, end: span.end + equals.length }, " :=");
+  const means = mistakenSigns.get(sign)?.means;
+  return means === undefined || withoutEquivalent.has(sign) ? undefined : replace(span, means);
+}
+
+/** Of a comment in brackets, where no code follows it on its line. */
+export function fixOfComment(span: Span): Fix | undefined {
+  const inside = /^[/(]\*(.*)\*[/)]$/s.exec(spanText(span))?.[1];
+  if (inside === undefined || restOfLine(span).trim() !== "") return undefined;
+  return { title: "start each line with `//`", edits: [{ span, text: inside.trim().replace(/^[ \t*]*/gm, "// ") }] };
+}

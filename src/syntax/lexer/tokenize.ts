@@ -4,10 +4,10 @@
  * tokens of the language. Afterwards the brackets balance: `balance.ts` sees to that.
  */
 import type { IToken } from "chevrotain";
-import { codePoint, type Diagnostic, type Source, spanText } from "../../source/index.ts";
+import { codePoint, type Diagnostic, replace, type Source, spanText } from "../../source/index.ts";
 import type { Comment } from "../tree/index.ts";
 import { type Balanced, balanceBrackets } from "./balance.ts";
-import { mistakenSigns } from "./mistakes.ts";
+import { fixOfComment, fixOfSign, mistakenSigns } from "./mistakes.ts";
 import {
   BlockComment,
   Comma,
@@ -60,7 +60,11 @@ class Tokenizer {
         token.image = "0";
       }
     } else if (token.tokenType === BlockComment) {
-      this.report(token, "foreign-sign", "comments of this kind don't exist", { hint: "start each line with `//`" });
+      const fix = fixOfComment(tokenSpan(this.source, token));
+      this.report(token, "foreign-sign", "comments of this kind don't exist", {
+        hint: "start each line with `//`",
+        fix,
+      });
       return;
     } else if (token.tokenType !== TextToken && !this.acceptSign(token)) return;
     this.keep(token);
@@ -76,6 +80,7 @@ class Tokenizer {
     this.report(token, "foreign-sign", `\`${token.image}\` is not a sign of this language`, {
       found: `\`${token.image}\``,
       hint: this.hintInPlace(token) ?? mistake?.hint,
+      fix: fixOfSign(tokenSpan(this.source, token)),
     });
     const type = mistake?.means === undefined ? undefined : typeSpelt(mistake.means);
     if (!mistake?.means || !type) return false;
@@ -110,6 +115,7 @@ class Tokenizer {
       this.report(token, "angle-equals", "`>=` is read as one sign here", {
         found: "`>=`",
         hint: "put a space between `>` and `=`",
+        fix: replace(tokenSpan(this.source, token), "> ="),
       });
       const greater = { ...token, image: ">", endOffset: token.startOffset };
       const equal = { ...token, image: "=", startOffset: token.startOffset + 1 };
@@ -146,6 +152,7 @@ class Tokenizer {
     this.report(box, "foreign-sign", "`[]` is not a sign of this language", {
       found: "`[]`",
       hint: "`[]` is TLA+; here it is `always` or `□`",
+      fix: replace(tokenSpan(this.source, box), "always "),
     });
     retype(box, type);
     this.tokens.splice(-2, 2, box);
@@ -155,7 +162,7 @@ class Tokenizer {
     token: IToken,
     rule: Diagnostic["rule"],
     message: string,
-    more: Pick<Diagnostic, "hint" | "expected" | "found">,
+    more: Pick<Diagnostic, "hint" | "fix" | "expected" | "found">,
   ): void {
     this.diagnostics.push({ rule, span: tokenSpan(this.source, token), message, ...more });
   }
