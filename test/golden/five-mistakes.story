@@ -52,7 +52,21 @@ $ check five.spec --json
 |       "endLine": 4,
 |       "endColumn": 26,
 |       "found": "`>=`",
-|       "hint": "put a space between `>` and `=`"
+|       "hint": "put a space between `>` and `=`",
+|       "fix": {
+|         "title": "replace `>=` with `> =`",
+|         "edits": [
+|           {
+|             "file": "five.spec",
+|             "line": 4,
+|             "column": 24,
+|             "endLine": 4,
+|             "endColumn": 26,
+|             "oldText": ">=",
+|             "newText": "> ="
+|           }
+|         ]
+|       }
 |     },
 |     {
 |       "rule": "foreign-sign",
@@ -63,7 +77,21 @@ $ check five.spec --json
 |       "endLine": 5,
 |       "endColumn": 19,
 |       "found": "`==`",
-|       "hint": "`=` is equality, `:=` is assignment"
+|       "hint": "`=` is equality, `:=` is assignment",
+|       "fix": {
+|         "title": "replace `==` with `=`",
+|         "edits": [
+|           {
+|             "file": "five.spec",
+|             "line": 5,
+|             "column": 17,
+|             "endLine": 5,
+|             "endColumn": 19,
+|             "oldText": "==",
+|             "newText": "="
+|           }
+|         ]
+|       }
 |     },
 |     {
 |       "rule": "unknown-name",
@@ -82,7 +110,21 @@ $ check five.spec --json
 |       "column": 36,
 |       "endLine": 8,
 |       "endColumn": 40,
-|       "hint": "did you mean `votes`?"
+|       "hint": "did you mean `votes`?",
+|       "fix": {
+|         "title": "replace `vote` with `votes`",
+|         "edits": [
+|           {
+|             "file": "five.spec",
+|             "line": 8,
+|             "column": 36,
+|             "endLine": 8,
+|             "endColumn": 40,
+|             "oldText": "vote",
+|             "newText": "votes"
+|           }
+|         ]
+|       }
 |     },
 |     {
 |       "rule": "type-mismatch",
