@@ -6,7 +6,7 @@ import { limitsOf } from "../engine/index.ts";
 import { Ended, type Profile } from "../explore/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import type { Diagnostic } from "../source/index.ts";
-import { type Coverage, type RunResult, runScenario, type Verdict, warningsOf } from "../trace/index.ts";
+import { type Coverage, type Finding, type RunResult, runScenario, type Verdict, warningsOf } from "../trace/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
 import { checkExpectation, type Expectation, miscount, withoutCounts } from "./expectation.ts";
@@ -35,6 +35,13 @@ export interface JobResult {
   /** Absent when every state was visited. */
   readonly simulation?: Simulation;
 }
+
+/** The behaviours that show what is `possible`. */
+export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
+  verdict.properties.flatMap(({ name, witness }): readonly Finding[] => {
+    const property = witness && job.model.behaviours.properties.find((item) => item.name === name);
+    return property ? [{ kind: "liveness", property, trace: witness }] : [];
+  });
 
 export async function checkJob(job: Job, request: JobRequest, world: World): Promise<JobResult> {
   const watch = new Watch(world, request);

@@ -1,7 +1,7 @@
 /** How a model is checked: from a file and what is asked about it, to verdicts. */
 
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
-export { checkJob, type JobResult, limitsOfJobs, refuteJob } from "./check-job.ts";
+export { checkJob, type JobResult, limitsOfJobs, refuteJob, witnessesOf } from "./check-job.ts";
 export type { Expectation } from "./expectation.ts";
 export { Counterexamples } from "./families/counterexamples.ts";
 export { type JobRequest, symmetries } from "./request.ts";

@@ -5,6 +5,7 @@ export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from
 export { valuesInAnyState } from "./any-state.ts";
 export { createMachine } from "./create-machine.ts";
 export type { Observer } from "./expressions/observer.ts";
+export { readsPast } from "./expressions/recall.ts";
 export type * from "./machine.ts";
 export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";

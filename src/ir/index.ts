@@ -28,7 +28,7 @@ export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { canFail } from "./model/failing.ts";
 export { isHandshake, type Takers, takersOf } from "./model/handshakes.ts";
-export { isFixed, mentions } from "./model/mentions.ts";
+export { isFixed, isTemporal, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
 export { blocksOf, conjunctsOf, partsOf } from "./model/parts.ts";
 export { widenAt } from "./model/paths.ts";

@@ -31,6 +31,7 @@ import { blameChanges } from "./program/variant-blame.ts";
 import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { type Claims, citations } from "./properties/properties.ts";
+import { lowerQuery } from "./properties/query.ts";
 import { lowerRun } from "./properties/scenarios.ts";
 import { Collection } from "./properties/temporal.ts";
 
@@ -114,6 +115,7 @@ function lowerUnit(
     removed: removals(variant?.passages ?? []),
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
     runs: given ? [] : lowerRuns(context, program, unit, declared, settings),
+    query: (node) => lowerQuery(context, declared.names, node),
   };
   elaborateUnused(context, declared);
   if (!given) checkConfigurations(context, unit, claims, mayChange);

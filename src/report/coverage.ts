@@ -52,22 +52,26 @@ function coverageTotals({ points }: Coverage): CoverageTotals {
   };
 }
 
-/** Several lines without a newline at the end. */
-export function coverageText(coverage: Coverage, paint: Paint, width: number): string {
+/** What it says, before that is laid out. */
+export function coverageWords(coverage: Coverage) {
   const totals = coverageTotals(coverage);
   const of = ({ covered, all }: Part): string => `${count(covered)} of ${count(all)}`;
   const { gaps, states, isPartial } = coverage;
-  const lines = [
-    paint.strong(
-      `coverage: ${of(totals.lines)} lines, ${of(totals.parts)} parts, ${of(totals.conditions)} conditions true`,
-    ),
-  ];
-  if (isPartial && gaps.length > 0) {
-    lines.push(`  ${paint.warning(`only ${plural(states, "state")} looked at: there is more that may be covered`)}`);
-  }
+  return {
+    summary: `${of(totals.lines)} lines, ${of(totals.parts)} parts, ${of(totals.conditions)} conditions true`,
+    caveat:
+      isPartial && gaps.length > 0 && `only ${plural(states, "state")} looked at: there is more that may be covered`,
+    gaps: gaps.map((gap) => ({ ...gap, message: remark(gap) })),
+  };
+}
+
+/** Several lines without a newline at the end. */
+export function coverageText(coverage: Coverage, paint: Paint, width: number): string {
+  const { summary, caveat, gaps } = coverageWords(coverage);
+  const lines = [paint.strong(`coverage: ${summary}`)];
+  if (caveat) lines.push(`  ${paint.warning(caveat)}`);
   for (const gap of gaps.slice(0, mostShown)) {
-    const words = remark(gap);
-    lines.push("", `${paint.strong(place(gap.span))} ${paint.warning(words)}${extent(gap)}`);
+    lines.push("", `${paint.strong(place(gap.span))} ${paint.warning(gap.message)}${extent(gap)}`);
     lines.push(...excerpt(gap.span, paint, width, paint.warning));
   }
   if (gaps.length > mostShown) lines.push("", `… and ${count(gaps.length - mostShown)} more`);

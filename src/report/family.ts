@@ -6,19 +6,13 @@ import type { Expectation, Family, JobResult } from "../checker/index.ts";
 import { type Diagnostic, positionAt } from "../source/index.ts";
 import { verdictKind } from "../trace/index.ts";
 import { type Checked, checkedWarning } from "./checked.ts";
+import { type Footnote, footnoteLines, modelNotes, wantedNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 import { outcomeText, verdictText } from "./verdict/expectation.ts";
 import { jsonDiagnostic } from "./verdict/json.ts";
-import {
-  boundTexts,
-  exceptionLines,
-  limitTexts,
-  missedText,
-  namedOrderLine,
-  wantedLine,
-} from "./verdict/verdict-line.ts";
+import { boundTexts, limitTexts, missedText } from "./verdict/verdict-line.ts";
 
 /** Up to so many members have a line each; of more, so many are named for a verdict that was not expected. */
 const most = { lines: 12, unexpected: 5 };
@@ -119,19 +113,23 @@ export class FamilySummary {
         lines.push(...named.flatMap(({ member }) => indented(member, "      ")));
       }
     }
-    if (this.#left > 0) lines.push(`  ${sign("unchecked")} ${this.#leftText}`);
+    const { left, size, notes } = this.words();
+    if (left) lines.push(`  ${sign("unchecked")} ${left}`);
+    lines.push(...indented(size, "  ").map((line) => paint.faint(line)), ...footnoteLines(notes, paint, width));
+    return lines.join("\n");
+  }
+
+  /** What it says, before that is laid out. */
+  words() {
     const { states, cut, seconds, retraced } = this.#total;
     const cuts = cut > 0 ? ` (within bounds: ${plural(cut, "step")} cut)` : "";
     const isSure = this.#rows.every(({ found }) => found.startsWith("violates"));
     const spared = retraced > 0 ? ` · ${count(retraced)} refuted by the run of another member` : "";
     const size = `${plural(states, "state")} in all${cuts}${spared} · ${duration(seconds)}${isSure ? "" : missedText(this.#total)}`;
-    lines.push(...indented(size, "  ").map((line) => paint.faint(line)));
-    if (this.#first) {
-      const { wanted, model } = this.#first.job;
-      if (!isSure) lines.push(wantedLine(wanted, paint, width));
-      lines.push(namedOrderLine(model, paint, width), exceptionLines(model, paint, width));
-    }
-    return lines.filter((line) => line !== "").join("\n");
+    const job = this.#first?.job;
+    const notes: readonly Footnote[] = job ? [...(isSure ? [] : wantedNotes(job)), ...modelNotes(job.model)] : [];
+    const left = this.#left > 0 ? this.#leftText : undefined;
+    return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
   }
 
   #headline(): string {

@@ -1,14 +1,15 @@
 /** What people read: diagnostics, verdicts, counterexample cards; and JSON for programs. */
 
 export { type Checked, type CheckedVerdict, type CheckRule, checkedDiagnostic, checkedWarning } from "./checked.ts";
-export { coverageJson, coverageText } from "./coverage.ts";
+export { coverageJson, coverageText, coverageWords } from "./coverage.ts";
 export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
-export { profileJson, profileText } from "./profile.ts";
+export { type Footnote, footnoteLines, footnotesOf, type NoteRequest } from "./notes.ts";
+export { actionName, profileJson, profileText } from "./profile.ts";
 export { createProgressLine } from "./progress.ts";
 export { sarifText } from "./sarif.ts";
-export { simulationJson, simulationText } from "./simulation.ts";
+export { simulationJson } from "./simulation.ts";
 export { commandLinePath, diagnosticText, type Severity } from "./text/diagnostics.ts";
 export { jsonText, printable, printableLines } from "./text/foreign.ts";
 export { count, plural } from "./text/numbers.ts";
@@ -18,18 +19,14 @@ export { displayWidth, pad, wrap } from "./text/width.ts";
 export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";
 export { card } from "./verdict/card.ts";
-export { type ExpectationText, expectationText } from "./verdict/expectation.ts";
+export { type ExpectationText, expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
 export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
+export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {
-  asymmetryLines,
-  exceptionLines,
   figures,
-  namedOrderLine,
-  nothingStatedLine,
-  openLine,
   verdictLine,
-  wantedLine,
+  verdictParts,
   within,
 } from "./verdict/verdict-line.ts";
 export { verdictWords } from "./verdict/verdict-words.ts";

@@ -11,7 +11,7 @@ import type { Paint } from "./text/paint.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
 
 /** `Server.timeout`; with its line where several have this name. */
-function actionName(action: Action, model: Model): string {
+export function actionName(action: Action, model: Model): string {
   const name = ({ process, name: own }: Action) => (process ? `${process.name}.${own}` : own);
   const isAmbiguous = model.actions.some((other) => other !== action && name(other) === name(action));
   return isAmbiguous ? `${name(action)}:${positionAt(action.span.source, action.span.start).line}` : name(action);

@@ -2,24 +2,18 @@
 import type { Simulation } from "../checker/index.ts";
 import type { Model } from "../ir/index.ts";
 import { count, plural } from "./text/numbers.ts";
-import type { Paint } from "./text/paint.ts";
-import { wrap } from "./text/width.ts";
 
 const untaken = (model: Model, { taken }: Simulation): readonly string[] =>
   model.actions.filter((_action, at) => taken[at] === 0).map(({ name }) => name);
 
-export function simulationText(model: Model, simulation: Simulation, paint: Paint, width: number): string {
+export function simulationTexts(model: Model, simulation: Simulation): readonly string[] {
   const { walks, depth, seed, found, taken } = simulation;
   const never = untaken(model, simulation);
-  const texts = [
+  return [
     `${plural(walks, "random walk")} of at most ${plural(depth, "state")}, seed ${seed}`,
     ...(found ? [`walk ${count(found.walk)} found it, in ${plural(found.steps, "step")}`] : []),
     `actions taken: ${taken.length - never.length} of ${taken.length}${never.length === 0 ? "" : `; never: ${never.join(", ")}`}`,
   ];
-  return texts
-    .flatMap((text) => wrap(text, width - 4, "  "))
-    .map((line) => `  ${paint.faint(line)}`)
-    .join("\n");
 }
 
 export function simulationJson(model: Model, simulation: Simulation): Readonly<Record<string, unknown>> {

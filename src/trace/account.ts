@@ -158,7 +158,7 @@ export function account(finding: Finding, machine: Machine): Account {
 }
 
 /** What stands behind the name and the places that are cited. */
-const formulaText = ({ span }: TemporalProperty): string =>
+export const formulaText = ({ span }: Property | TemporalProperty): string =>
   oneLine(spanText(span).replace(/^(?:"[^"]*"|[^":])*:\s*/, ""));
 
 function onLoop(trace: Trace, machine: Machine): LassoAccount {

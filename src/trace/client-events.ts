@@ -1,29 +1,8 @@
-/**
- * What clients asked for and were told along a trace. No state remembers that: each step is taken once more, in a copy of the
- * model that writes it down.
- */
-import {
-  createMachine,
-  equal,
-  List,
-  type Machine,
-  type State,
-  type Value,
-  type Variant,
-} from "../interpreter/index.ts";
-import {
-  type ClientEvent,
-  type Expr,
-  type Model,
-  type ModelHistory,
-  never,
-  type ProcessKind,
-  type Stmt,
-  type TypedOperation,
-  type Variable,
-} from "../ir/index.ts";
-import { stateAt, type Trace } from "./behaviours/trace.ts";
-import { sameLabel } from "./match.ts";
+/** What clients asked for and were told along a trace. */
+import type { Machine, Value, Variant } from "../interpreter/index.ts";
+import type { ClientEvent, ModelHistory, TypedOperation } from "../ir/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
+import { executedOn } from "./executed.ts";
 import { shower } from "./text/show.ts";
 
 export interface Invocation {
@@ -48,16 +27,20 @@ export interface TracedEvent {
 
 export function eventsOf(trace: Trace, machine: Machine): readonly TracedEvent[] {
   const { histories } = machine.model;
-  const sites = histories.flatMap((history) =>
-    [...history.events].map(([statement, event]) => ({ history, statement, ...event })),
+  const sites = new Map(
+    histories.flatMap((history) => [...history.events].map(([statement, event]) => [statement, { history, ...event }])),
   );
-  if (sites.length === 0) return [];
+  if (sites.size === 0) return [];
+  const executed = executedOn(trace, machine.model, (statement) => {
+    const site = sites.get(statement);
+    return site && [site.client, ...site.values.map(({ value }) => value)];
+  });
   const show = shower(machine);
   const open = new Map<string, Invocation>();
-  return notesOf(trace, machine.model, sites).flatMap((notes, index) =>
-    notes.flatMap(([site, who, ...values]): TracedEvent[] => {
-      const client = show(who);
-      const { history, kind, values: meant } = sites[site]!;
+  return executed.flatMap((notes, index) =>
+    notes.flatMap(({ statement, values: [who, ...values] }): TracedEvent[] => {
+      const client = show(who!);
+      const { history, kind, values: meant } = sites.get(statement)!;
       const key = `${history.name} ${client}`;
       const step = index + 1;
       if (kind === "invoke") {
@@ -77,91 +60,4 @@ export function eventsOf(trace: Trace, machine: Machine): readonly TracedEvent[]
       return [{ kind, invocation, answer, step, text: `${client} is told ${answer.text}` }];
     }),
   );
-}
-
-type Site = ClientEvent & { readonly statement: Stmt };
-type Note = readonly [site: number, client: Value, ...values: Value[]];
-
-/** By step. None for a step whose call or answer has no value, which only a monitor minds. */
-function notesOf(trace: Trace, model: Model, sites: readonly Site[]): readonly (readonly Note[])[] {
-  const { variables, networks } = model;
-  // In a round each process has its own, or the order of processes would show.
-  const logs = [undefined, ...model.processes].map(
-    (process, at): Variable => ({ ...variables[0]!, id: -1 - at, process }),
-  );
-  const logOf = (process?: ProcessKind) => logs.find((log) => log.process === process)!;
-  const actions = model.actions.map((action) => ({
-    ...action,
-    body: recording(action.body, sites, logOf()),
-    rounds: action.rounds?.map((one) => ({ ...one, body: recording(one.body, sites, logOf(one.process)) })),
-  }));
-  const recorder = createMachine({ ...model, actions, variables: [...variables, ...logs] });
-  const valuesOf = (state: State, some = variables) =>
-    some.map((variable) => ownersOf(variable).map((owner) => state.get(variable, owner)));
-  const inFlight = (state: State) =>
-    networks.map(({ id }) =>
-      state.envelopes(id).flatMap(({ envelope, count }) => Array.from({ length: count }, () => envelope)),
-    );
-  return trace.steps.map(({ label, target }, index) => {
-    const before = stateAt(trace, index);
-    const action = actions[label.action.id]!;
-    const handshake = label.handshake && { ...label.handshake, handler: actions[label.handshake.handler.id]! };
-    const empty = logs.map((log) => ownersOf(log).map(() => List<Value>()));
-    const parameters = new Map(label.parameters.map(({ name, value }) => [name, value]));
-    const wanted = List(valuesOf(target).flat());
-    const again = recorder
-      .take(recorder.stateWith([...valuesOf(before), ...empty], inFlight(before)), {
-        action,
-        self: label.self,
-        parameters,
-      })
-      .steps.find(
-        (step) =>
-          sameLabel(step.label, { ...label, action, handshake }) && equal(List(valuesOf(step.target).flat()), wanted),
-      );
-    return again
-      ? valuesOf(again.target, logs)
-          .flat()
-          .flatMap((notes) => [...(notes as unknown as Iterable<Note>)])
-      : [];
-  });
-}
-
-const ownersOf = ({ process }: Variable) => process?.members ?? [undefined];
-
-/** The same statements, which append a note to `log` at each site. The interpreter needs no types for that. */
-function recording(body: readonly Stmt[], sites: readonly Site[], log: Variable): readonly Stmt[] {
-  const untyped = { type: never, span: log.span };
-  const root = { variable: log, owner: log.process && { kind: "self" as const, ...untyped } };
-  const noted = (statements: readonly Stmt[]): readonly Stmt[] =>
-    statements.flatMap((statement): Stmt | readonly Stmt[] => {
-      switch (statement.kind) {
-        case "if":
-          return { ...statement, then: noted(statement.then), otherwise: noted(statement.otherwise) };
-        case "match":
-          return { ...statement, arms: statement.arms.map((arm) => ({ ...arm, body: noted(arm.body) })) };
-        case "for":
-          // Nothing but the log tells one order from another.
-          return { ...statement, body: noted(statement.body), unordered: false };
-        case "pick":
-          return { ...statement, body: noted(statement.body) };
-        case "call":
-          return { ...statement, procedure: { ...statement.procedure, body: noted(statement.procedure.body) } };
-      }
-      const at = sites.findIndex((site) => site.statement === statement);
-      const site = sites[at];
-      if (!site) return statement;
-      const items: Expr[] = [
-        { kind: "literal", value: at, ...untyped },
-        site.client,
-        ...site.values.map(({ value }) => value),
-      ];
-      const parts: Expr[] = [
-        { kind: "read", ...root, ...untyped },
-        { kind: "tuple", items, ...untyped },
-      ];
-      const value: Expr = { kind: "builtin", name: "append", arguments: parts, ...untyped };
-      return [{ kind: "assign", place: { root, path: [], ...untyped }, value, span: log.span }, statement];
-    });
-  return noted(body);
 }

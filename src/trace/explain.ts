@@ -13,10 +13,10 @@ import {
   mentions,
   partsOf,
   type SetOperator,
-  type StateRead,
   type Type,
 } from "../ir/index.ts";
 import { type Span, spanText, unreachable } from "../source/index.ts";
+import { boundBy, type Closure, desugared, frameOfCall, isStateless, readable } from "./reads.ts";
 import { isVariant } from "./text/changes.ts";
 import { type Frame, phrase } from "./text/expressions.ts";
 import { type Show, shower } from "./text/show.ts";
@@ -43,7 +43,7 @@ export function explain(
   const evaluator = new Descent(machine, state, old);
   const all = evaluator.blame(formula, false, scope);
   // `1 ≠ 2` needs no state to be true, and says nothing.
-  const telling = all.filter((fact) => fact.expression === undefined || !constant(fact.expression));
+  const telling = all.filter((fact) => fact.expression === undefined || !isStateless(fact.expression));
   const facts = telling.length > 0 ? telling : all;
   const first = facts[0];
   if (!first) return undefined;
@@ -55,11 +55,19 @@ export function explain(
   };
 }
 
+/** The parts of a false formula that `explain` makes its facts of. */
+export const culprits = (machine: Machine, formula: Expr, state: State, old?: State): readonly Closure[] =>
+  new Descent(machine, state, old)
+    .blame(formula, false, { bindings: new Map() })
+    .flatMap(({ subject, expression = subject, scope }) => (expression ? { expression, scope } : []));
+
 interface Fact {
   readonly text: string;
   readonly span: Span;
   /** Absent when the text says the value already. */
   readonly expression?: Expr;
+  /** What it says the value of. */
+  readonly subject?: Expr;
   readonly truth: boolean;
   readonly scope: Frame;
 }
@@ -117,18 +125,8 @@ class Descent {
       case "match":
         return this.blameMatch(expression, truth, scope) ?? leaf();
       case "apply": {
-        const bindings = new Map<number, Value>();
-        for (const [index, parameter] of expression.define.parameters.entries()) {
-          const argument = expression.arguments[index];
-          const value = argument && this.value(argument, scope);
-          if (value === undefined) return leaf();
-          bindings.set(parameter.id, value);
-        }
-        const self = expression.self && this.value(expression.self, scope);
-        return this.blame(expression.define.body, truth, {
-          bindings,
-          self: typeof self === "string" ? self : undefined,
-        });
+        const inner = frameOfCall(expression, (part) => this.value(part, scope));
+        return inner ? this.blame(expression.define.body, truth, inner) : leaf();
       }
       case "old":
         return leaf();
@@ -184,7 +182,7 @@ class Descent {
       if (local && value !== undefined) bindings.set(local.id, value);
     });
     const text = `${phrase(expression.subject, scope, this.machine)} = ${this.show(subject, type)}`;
-    const fact: Fact = { text, span: expression.span, truth: true, scope };
+    const fact: Fact = { text, span: expression.span, subject: expression.subject, truth: true, scope };
     if (arm.body.kind === "literal") return [fact];
     // What nested patterns find out about parts of the subject is said with the whole.
     return [...this.blame(arm.body, truth, { ...scope, bindings }).filter(({ span }) => span !== fact.span), fact];
@@ -282,7 +280,7 @@ class Descent {
       if (expression.kind === "compare") {
         const equal =
           (expression.operator === "=" && truth === true) || (expression.operator === "!=" && truth === false);
-        if (equal && (constant(expression.left) || constant(expression.right))) return;
+        if (equal && (isStateless(expression.left) || isStateless(expression.right))) return;
       }
       // Nodes that a built-in such as `partitioned(p, q)` is made of have its text, which is not what they mean.
       if (desugared(expression)) return;
@@ -299,12 +297,6 @@ class Descent {
   }
 }
 
-function boundBy(expression: Expr): readonly Local[] {
-  if (expression.kind === "match") return expression.arms.flatMap(({ binds }) => binds.flatMap((local) => local ?? []));
-  if (expression.kind === "choose") return [expression.binder.local];
-  return "binders" in expression ? expression.binders.map(({ local }) => local) : [];
-}
-
 /** Whether a fact needs parentheses between others. */
 const loose = ({ expression, truth }: Fact) =>
   truth &&
@@ -314,44 +306,3 @@ const loose = ({ expression, truth }: Fact) =>
 
 const simple = (expression: Expr) =>
   ["read", "local", "apply", "field", "caseField", "index", "builtin", "sent", "inbox"].includes(expression.kind);
-
-/** Whether the value says something that the text does not: a read of the state, not a constant. */
-const readable = (expression: Expr): boolean =>
-  [
-    "read",
-    "field",
-    "index",
-    "valueOf",
-    "caseField",
-    "apply",
-    "aggregate",
-    "slice",
-    "old",
-    "builtin",
-    "choose",
-  ].includes(expression.kind) && !constant(expression);
-
-/** Whether a read of the environment stands where its variable is not written. */
-const desugared = (expression: Expr) =>
-  expression.kind === "read" &&
-  expression.variable.role !== "field" &&
-  !spanText(expression.span).includes(expression.variable.name);
-
-function constant(expression: Expr): boolean {
-  switch (expression.kind) {
-    case "read":
-    case "inbox":
-    case "sent":
-    case "enabled":
-    case "urgent":
-    case "apply":
-    case "old":
-    case "choose":
-    case "setOf":
-    case "mapOf":
-    case "sequenceOf":
-      return false;
-    default:
-      return partsOf(expression satisfies Exclude<Expr, StateRead>).every(constant);
-  }
-}

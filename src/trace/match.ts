@@ -85,7 +85,7 @@ function sameNamed(first: readonly Named[], second: readonly Named[]): boolean {
   );
 }
 
-function sameEnvelope(first: Envelope | undefined, second: Envelope | undefined): boolean {
+export function sameEnvelope(first: Envelope | undefined, second: Envelope | undefined): boolean {
   if (first === undefined || second === undefined) return first === second;
   return (
     first.message === second.message &&

@@ -3,9 +3,10 @@
  * targets of the steps that it means, and every `expect` must hold in each candidate. A failure says which line, what was
  * possible instead, and what blocks the wanted step.
  */
-import type { Machine, State, Value } from "../interpreter/index.ts";
+import type { Machine, State, Step, Value } from "../interpreter/index.ts";
 import type { Run, RunStep, RunTarget } from "../ir/index.ts";
 import { type Diagnostic, positionAt, spanText } from "../source/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
 import { explain } from "./explain.ts";
 import { distance, matches, matchesEnvelope } from "./match.ts";
 import { oneLine } from "./text/expressions.ts";
@@ -16,14 +17,24 @@ export interface RunResult {
   readonly run: Run;
   /** Why it fails; absent when it passes. */
   readonly failure?: Diagnostic;
+  /** One way through it, as far as it goes: to a state in which it fails, if it does. */
+  readonly trace?: Trace;
 }
 
 /** More candidates than this are no scenario: it has to say more about its steps. */
 const mostCandidates = 20_000;
 
 export function runScenario(machine: Machine, run: Run): RunResult {
-  const fail = (diagnostic: Omit<Diagnostic, "rule">): RunResult => ({
+  const arrivals = new WeakMap<State, { readonly from: State; readonly step: Step }>();
+  const traceTo = (state: State | undefined): Trace | undefined => {
+    if (!state) return undefined;
+    const way = [];
+    for (let last = arrivals.get(state); last; last = arrivals.get(last.from)) way.unshift(last);
+    return { model: machine.model, initial: way[0]?.from ?? state, steps: way.map(({ step }) => step) };
+  };
+  const fail = (diagnostic: Omit<Diagnostic, "rule">, state?: State): RunResult => ({
     run,
+    trace: traceTo(state),
     failure: { rule: "scenario", ...diagnostic },
   });
   const initial = machine.initialStates();
@@ -33,8 +44,10 @@ export function runScenario(machine: Machine, run: Run): RunResult {
   let candidates = distinct(machine, initial.states);
   for (const step of run.steps) {
     if (step.kind === "expect") {
-      const failure = expectation(machine, run, step.condition, step, candidates);
-      if (failure) return fail(failure);
+      for (const state of candidates) {
+        const failure = expectation(machine, run, step, state, candidates.length);
+        if (failure) return fail(failure, state);
+      }
       continue;
     }
     const next: State[] = [];
@@ -43,17 +56,21 @@ export function runScenario(machine: Machine, run: Run): RunResult {
       const found = expansion.steps.filter((item) => matches(machine, step.target, item.label, state));
       const failed = expansion.failures.find((item) => matches(machine, step.target, item.label, state));
       if (failed)
-        return fail({ span: step.span, message: `run ${run.name}: this step fails: ${failed.failure.message}` });
+        return fail({ span: step.span, message: `run ${run.name}: this step fails: ${failed.failure.message}` }, state);
       if (step.kind === "disabled" && found.length > 0) {
-        return fail({
-          span: step.span,
-          message: `run ${run.name}: ${text(step.target)} is enabled here, and was expected not to be`,
-        });
+        return fail(
+          {
+            span: step.span,
+            message: `run ${run.name}: ${text(step.target)} is enabled here, and was expected not to be`,
+          },
+          state,
+        );
       }
+      for (const item of found) arrivals.set(item.target, { from: state, step: item });
       next.push(...found.map((item) => item.target));
     }
     if (step.kind === "disabled") continue;
-    if (next.length === 0) return fail(impossible(machine, run, step.target, candidates));
+    if (next.length === 0) return fail(impossible(machine, run, step.target, candidates), candidates[0]);
     candidates = distinct(machine, next);
     if (candidates.length > mostCandidates) {
       return fail({
@@ -63,7 +80,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
       });
     }
   }
-  return { run };
+  return { run, trace: traceTo(candidates[0]) };
 }
 
 const text = (target: RunTarget) => `\`${oneLine(spanText(target.span))}\``;
@@ -76,25 +93,23 @@ function distinct(machine: Machine, states: readonly State[]): readonly State[] 
 function expectation(
   machine: Machine,
   run: Run,
-  condition: (RunStep & { kind: "expect" })["condition"],
-  step: RunStep,
-  candidates: readonly State[],
+  step: RunStep & { kind: "expect" },
+  state: State,
+  candidates: number,
 ): Omit<Diagnostic, "rule"> | undefined {
-  for (const state of candidates) {
-    const result = machine.evaluate(condition, state);
-    if ("failure" in result)
-      return { span: step.span, message: `run ${run.name}: this expectation has no value: ${result.failure.message}` };
-    if (result.value) continue;
-    const reason = explain(machine, condition, state);
-    const values = reason?.values.length ? reason.values.join(", ") : undefined;
-    return {
-      span: step.span,
-      message: `run ${run.name}: this expectation does not hold${candidates.length > 1 ? ` in one of ${candidates.length} possible states` : ""}`,
-      expected: oneLine(spanText(condition.span)),
-      found: reason ? [reason.facts.join(" ∧ "), ...(values ? [values] : [])].join(", where ") : undefined,
-    };
-  }
-  return undefined;
+  const { condition } = step;
+  const result = machine.evaluate(condition, state);
+  if ("failure" in result)
+    return { span: step.span, message: `run ${run.name}: this expectation has no value: ${result.failure.message}` };
+  if (result.value) return undefined;
+  const reason = explain(machine, condition, state);
+  const values = reason?.values.length ? reason.values.join(", ") : undefined;
+  return {
+    span: step.span,
+    message: `run ${run.name}: this expectation does not hold${candidates > 1 ? ` in one of ${candidates} possible states` : ""}`,
+    expected: oneLine(spanText(condition.span)),
+    found: reason ? [reason.facts.join(" ∧ "), ...(values ? [values] : [])].join(", where ") : undefined,
+  };
 }
 
 /** What could have happened instead, and why the wanted step could not. */

@@ -96,72 +96,81 @@ function initialChoices(trace: Trace, machine: Machine): readonly string[] {
   for (const variable of trace.model.variables) {
     if (variable.initial.mode !== "choice") continue;
     for (const owner of variable.process?.members ?? [undefined]) {
-      const text = valueText(variable, trace.initial.get(variable, owner), machine);
+      const text = shownValue(variable, trace.initial.get(variable, owner), machine)?.text;
       if (text !== undefined) lines.push(owner === undefined ? text : `${owner}.${text}`);
     }
   }
   return lines;
 }
 
-/** Values of `state` by owner: the model's own first, then each process; hidden bookkeeping only where it says something. */
-export function snapshot(state: State, machine: Machine): Snapshot {
-  const groups = new Map<string, string[]>();
-  for (const variable of machine.model.variables)
-    if (variable.process === undefined) add(groups, "", variable, undefined);
-  for (const kind of machine.model.processes) {
-    for (const member of kind.members) {
-      for (const variable of machine.model.variables)
-        if (variable.process === kind) add(groups, member, variable, member);
-    }
-  }
-  function add(into: Map<string, string[]>, name: string, variable: Variable, owner: string | undefined): void {
-    const text = valueText(variable, state.get(variable, owner), machine);
-    if (text === undefined) return;
-    const list = into.get(name);
-    if (list) list.push(text);
-    else into.set(name, [text]);
-  }
-  return { groups: [...groups].map(([owner, values]) => ({ owner, values })), inFlight: inFlight(state, machine) };
+export const snapshot = (state: State, machine: Machine): Snapshot => ({
+  groups: valuesByOwner(state, machine).map(({ owner, values }) => ({ owner, values: values.map(({ text }) => text) })),
+  inFlight: inFlightTexts(state, machine),
+});
+
+/** `vote = Working`, and its two parts; `down` has only a name. */
+interface ShownValue {
+  readonly text: string;
+  readonly name: string;
+  readonly value?: string;
 }
 
-/** `vote = Working`; undefined for hidden variables in their ordinary position. */
-function valueText(variable: Variable, value: Value, machine: Machine): string | undefined {
+/** The model's own first, then each process; hidden bookkeeping only where it says something. */
+export function valuesByOwner(
+  state: State,
+  machine: Machine,
+): readonly { readonly owner: string; readonly values: readonly ShownValue[] }[] {
+  const { processes, variables } = machine.model;
+  return [undefined, ...processes]
+    .flatMap((kind) =>
+      (kind?.members ?? [undefined]).map((owner) => ({
+        owner: owner ?? "",
+        values: variables
+          .filter(({ process }) => process === kind)
+          .flatMap((variable) => shownValue(variable, state.get(variable, owner), machine) ?? []),
+      })),
+    )
+    .filter(({ values }) => values.length > 0);
+}
+
+const flag = (name: string): ShownValue => ({ text: name, name });
+const named = (name: string, sign: string, value: string): ShownValue => ({ text: name + sign + value, name, value });
+
+/** Undefined for hidden variables in their ordinary position. */
+function shownValue(variable: Variable, value: Value, machine: Machine): ShownValue | undefined {
+  const members = (name: string, set: Value) =>
+    ImmutableSet.isSet(set) && set.isEmpty() ? undefined : named(name, ": ", machine.show(set));
   switch (variable.role) {
     case "budget":
     case "over":
     case "monitor":
       return undefined;
     case "pending":
-      return waiting(value, machine);
+      // Of a process, or of all clients where they are none.
+      if (typeof value === "boolean") return value ? flag("waits for an answer") : undefined;
+      return members("not answered", ImmutableSet((value as MapValue).entries.filter((isOpen) => isOpen).keys()));
     case "up":
-      return value === true ? undefined : "down";
+      return value === true ? undefined : flag("down");
     case "paused":
-      return value === true ? "paused" : undefined;
+      return value === true ? flag("paused") : undefined;
     case "side":
-      return ImmutableSet.isSet(value) && value.isEmpty() ? undefined : `cut off: ${machine.show(value)}`;
+      return members("cut off", value);
     case "byzantine":
-      return ImmutableSet.isSet(value) && value.isEmpty() ? undefined : `byzantine: ${machine.show(value)}`;
+      return members("byzantine", value);
     case "timer":
-      return `${variable.name} ${timerText(value, shower(machine))}`;
-    case "control":
-      return `at ${isVariant(value) ? value.tag : machine.show(value)}`;
+      return named(variable.name, " ", timerText(value, shower(machine)));
+    case "control": {
+      const at = named("at", " ", isVariant(value) ? value.tag : machine.show(value));
+      const tasks = machine.model.variables.filter((one) => one.role === "control" && one.process === variable.process);
+      return tasks.length > 1 ? { ...at, name: `${variable.name} at` } : at;
+    }
     default:
-      return `${variable.name} = ${shower(machine)(value, variable.type)}`;
+      return named(variable.name, " = ", shower(machine)(value, variable.type));
   }
 }
 
-/** Of a process, or of all clients where they are none. */
-function waiting(pending: Value, machine: Machine): string | undefined {
-  if (typeof pending === "boolean") return pending ? "waits for an answer" : undefined;
-  const clients = (pending as MapValue).entries
-    .filter((isOpen) => isOpen)
-    .keySeq()
-    .toSet();
-  return clients.isEmpty() ? undefined : `not answered: ${machine.show(clients)}`;
-}
-
 /** Messages in flight; the receivers of the same message share an arrow. */
-function inFlight(state: State, machine: Machine): readonly string[] {
+export function inFlightTexts(state: State, machine: Machine): readonly string[] {
   const show = shower(machine);
   const groups = new Map<string, { envelope: Envelope; count: number; receivers: string[] }>();
   for (const network of machine.model.networks) {

@@ -20,6 +20,9 @@ import { shower } from "./text/show.ts";
 export interface Unexplained {
   readonly why: string;
   readonly before: string;
+  /** Among all events of the trace: the position of that answer, and those of the calls in the order that worked. */
+  readonly answer: number;
+  readonly order: readonly number[];
 }
 
 /** An operation between two places among the events; one that is open ends at Infinity. */
@@ -44,7 +47,8 @@ export function unexplainedIn(
 ): Unexplained | undefined {
   const { model } = machine;
   for (const history of model.histories.filter((one) => isAboutHistory(property, one, model))) {
-    const events = eventsOf(trace, machine).filter(({ invocation }) => invocation.history === history);
+    const all = eventsOf(trace, machine);
+    const events = all.filter(({ invocation }) => invocation.history === history);
     const explain = explainer(history, machine, trace.initial);
     const last = events.findIndex(({ kind }, at) => kind === "respond" && !explain(intervals(events.slice(0, at + 1))));
     if (last < 0) continue;
@@ -57,6 +61,8 @@ export function unexplainedIn(
     return {
       why: blame(events.slice(0, last + 1), explain),
       before: `${worked} · then ${history.object.name} has ${fields.join(", ")}`,
+      answer: all.indexOf(events[last]!),
+      order: order.map(({ begin }) => all.indexOf(events[begin]!)),
     };
   }
   return undefined;

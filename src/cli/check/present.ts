@@ -1,29 +1,22 @@
 /** What one configuration came to, as text for people or as JSON, with its exit code. */
-import type { Job, JobResult } from "../../checker/index.ts";
+import { type Job, type JobResult, witnessesOf } from "../../checker/index.ts";
 import {
-  asymmetryLines,
   card,
   coverageJson,
   coverageText,
   diagnosticText,
-  type ExpectationText,
-  exceptionLines,
-  expectationText,
+  expectationOf,
   figures,
+  footnoteLines,
+  footnotesOf,
   imageJson,
   type JsonResult,
   jsonDiagnostic,
   jsonResult,
-  namedOrderLine,
-  nothingStatedLine,
-  openLine,
-  plural,
   profileJson,
   profileText,
   simulationJson,
-  simulationText,
   verdictLine,
-  wantedLine,
 } from "../../report/index.ts";
 import { account, asRun, type Finding, type Verdict, verdictKind } from "../../trace/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -60,12 +53,6 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
       ...(item.failure ? { message: item.failure.message } : {}),
     })),
   });
-}
-
-/** What was expected, if that was asked or not found. */
-function expectationOf({ verdict, expectation, miscount }: JobResult): ExpectationText | undefined {
-  const said = expectation ?? miscount;
-  return said && expectationText(said, verdict);
 }
 
 export function codeOfResult({ verdict, runs, expectation, miscount }: JobResult): ExitCode {
@@ -118,8 +105,7 @@ export function present(result: JobResult, request: CheckRequest, context: Comma
   }
   if (!asExpected && !request.quiet)
     for (const witness of witnessesOf(result)) print(`${findingCard(witness, result, request, context, false)}\n`);
-  const failed = runs.filter((item) => item.failure);
-  for (const { failure } of failed) if (failure) print(diagnosticText(failure, paint, width));
+  for (const { failure } of runs) if (failure) print(diagnosticText(failure, paint, width));
   const said = expectationOf(result);
   const missed = asExpected ? undefined : said;
   const violated = verdict.findings.length > 0;
@@ -129,23 +115,7 @@ export function present(result: JobResult, request: CheckRequest, context: Comma
         `${paint.good("✓")} ${job.name} ${said?.found}, as expected  ${paint.faint(figures(verdict.statistics, verdict.symmetry))}`,
       );
     else print(verdictLine(job.name, job.model, verdict, paint, width, missed?.met === false));
-    // That only the expected violation was looked for is news where there is none.
-    const isAskedFor = violated && request.only.length === 0 && !job.configuration.checks;
-    const notes = [
-      result.simulation ? simulationText(job.model, result.simulation, paint, width) : "",
-      isAskedFor ? "" : wantedLine(job.wanted, paint, width),
-      openLine(verdict, paint, width),
-      // Who asks for symmetry wants to know why there is none; who does not, has JSON.
-      request.symmetry === "auto" && verdict.symmetry ? asymmetryLines(verdict.symmetry, paint, width) : "",
-      namedOrderLine(job.model, paint, width),
-      exceptionLines(job.model, paint, width),
-      expectation || job.wanted ? "" : nothingStatedLine(job.model, verdict, paint, width),
-    ];
-    for (const note of notes) if (note !== "") print(note);
-    if (failed.length > 0) print(`  ${paint.bad(`${failed.length} of ${plural(runs.length, "scenario")} failed`)}`);
-    else if (runs.length > 0) print(`  ${paint.faint(`${plural(runs.length, "scenario")} passed`)}`);
-    else if (job.runsLeftOut > 0)
-      print(`  ${paint.faint(`${plural(job.runsLeftOut, "scenario")} left out: written for the file's own settings`)}`);
+    for (const line of footnoteLines(footnotesOf(result, request), paint, width)) print(line);
   }
   if (!request.quiet || request.strict)
     for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));
@@ -156,13 +126,6 @@ export function present(result: JobResult, request: CheckRequest, context: Comma
   if (result.profile) print(`\n${profileText(job.model, result.profile, paint, width)}`);
   if (result.coverage) print(`\n${coverageText(result.coverage, paint, width)}`);
 }
-
-/** The behaviours that show what is `possible`. */
-const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
-  verdict.properties.flatMap(({ name, witness }): readonly Finding[] => {
-    const property = witness && job.model.behaviours.properties.find((item) => item.name === name);
-    return property ? [{ kind: "liveness", property, trace: witness }] : [];
-  });
 
 const place = (job: Job) => {
   const { source, start } = job.configuration.span;

@@ -39,7 +39,7 @@ function mentionsPast(define: Define): boolean {
   return answer;
 }
 
-function readsPast(expr: Expr): boolean {
+export function readsPast(expr: Expr): boolean {
   if (expr.kind === "old" || (expr.kind === "apply" && mentionsPast(expr.define))) return true;
   return partsOf(expr).some(readsPast);
 }

@@ -2,7 +2,7 @@
 import type { Model, ModelHistory, Property, TemporalProperty } from "../model/model.ts";
 import { reachableFrom } from "../model/nodes.ts";
 
-const asks = (part: unknown, { witness }: ModelHistory): boolean =>
+export const asks = (part: unknown, { witness }: ModelHistory): boolean =>
   [...reachableFrom(part)].some(({ local }) => local === witness);
 
 /** Whether a property says `linearizable` of this history; a refinement may, in its mapping. */

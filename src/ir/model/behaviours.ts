@@ -47,6 +47,8 @@ export interface TemporalProperty {
    */
   readonly kind: "property" | "liveness axiom" | "invariant" | "possible" | "refinement";
   readonly formula: Formula;
+  /** The formula as it was written, for people. Behind a function, so that walks over the model see it only once. */
+  readonly written?: () => Expr;
   /** What stands left of its implications. */
   readonly antecedents: readonly Antecedent[];
   /** The theory that it was declared in, if any. */

@@ -9,7 +9,8 @@
  * `body` completes; each completed branch is one step. Statements run in order on the branch's own copy of the state.
  */
 
-import type { Span } from "../../source/index.ts";
+import type { Phase, Span } from "../../source/index.ts";
+import type { Expression } from "../../syntax/tree.ts";
 import type { Behaviours } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
 import type { Action, Citation, Message, Variable } from "./declarations.ts";
@@ -56,6 +57,8 @@ export interface Model {
   readonly removed: readonly Removed[];
   readonly histories: readonly ModelHistory[];
   readonly runs: readonly Run[];
+  /** Types an expression that is not in the text: what somebody wants to know of a state or a step. */
+  readonly query?: (expression: Expression) => Phase<Expr>;
 }
 
 export interface Parameter {

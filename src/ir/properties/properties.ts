@@ -81,7 +81,7 @@ const kindOf = (form: PropertyDeclaration["form"]): "property" | "possible" | "l
   form === "possible" || form === "property" ? form : "liveness axiom";
 
 function behaviour(claims: Claims, property: Omit<TemporalProperty, "formula" | "antecedents">, formula: Expr): void {
-  claims.temporal.properties.push({ ...property, ...claims.temporal.formula(formula) });
+  claims.temporal.properties.push({ ...property, ...claims.temporal.formula(formula), written: () => formula });
 }
 
 // ----------------------------------------------------------------------------------------------------- satisfaction

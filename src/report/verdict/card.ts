@@ -2,7 +2,7 @@
  * The counterexample card: what is violated and where, the steps in a table, the state in which they end, why that is
  * bad, and how to see it again. It fits 80 columns and uses more where there is more.
  */
-import { positionAt, type Span } from "../../source/index.ts";
+import type { Span } from "../../source/index.ts";
 import type { Account, BlockedAction, Row, Snapshot, Story } from "../../trace/index.ts";
 import { excerpt, place } from "../text/diagnostics.ts";
 import { plural } from "../text/numbers.ts";
@@ -10,7 +10,7 @@ import type { Paint } from "../text/paint.ts";
 import { type Cell, columnWidths, type Line, labelled, rowLines, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 import type { CardOptions } from "./card-options.ts";
-import { imageLines, owedLines } from "./image.ts";
+import { extentText, lineName, type Remark, remarksOf } from "./remarks.ts";
 
 export function card(account: Account, options: CardOptions): string {
   const { paint, width } = options;
@@ -18,34 +18,15 @@ export function card(account: Account, options: CardOptions): string {
   for (const citation of account.cites)
     lines.push(...labelled("cites", citation.texts.join(" · "), width, paint.faint));
   if (account.story) lines.push(...steps(account.story, options), ...ending(account.story.final, options));
-  if (account.lasso) lines.push(...lasso(account.lasso, options));
-  if (account.image) lines.push(...imageLines(account.image, options));
-  if (account.owed) lines.push(...owedLines(account.owed, options));
-  if (account.failure) lines.push(...failure(account.failure, options));
-  if (account.unexplained) {
-    lines.push(...labelled("why", account.unexplained.why, width, paint.strong));
-    lines.push(...labelled("before", account.unexplained.before, width, paint.faint));
-  } else if (account.reason) lines.push(...why(account.reason, options));
-  if (account.unreached) lines.push(...labelled("wanted", account.unreached, width, paint.strong));
-  if (account.isBeginning) {
-    const text = account.isGood ? "it is so, whatever follows" : "it can't be so any more, whatever follows";
-    lines.push(...labelled("why", text, width, paint.strong));
-  }
   if (account.blocked.length > 0) lines.push(...blocked(account.blocked, options));
-  if (account.advice) lines.push(...labelled("hint", account.advice, width, paint.faint));
+  lines.push(...remarksOf(account, options.path).flatMap((remark) => remarkLines(remark, options)));
   // A command that is broken into lines can't be pasted.
   if (options.again) lines.push(...labelled("again", options.again, Number.POSITIVE_INFINITY, paint.faint));
   return lines.join("\n");
 }
 
 function heading(account: Account, { paint, width, shortest, path }: CardOptions): readonly string[] {
-  const extent = account.lasso
-    ? [
-        `${plural(account.lasso.prefix, "step")}${shortest ? ", as few as can be," : ""} then ${account.lasso.length === 0 ? "nothing more" : `a loop of ${account.lasso.length}`}`,
-      ]
-    : account.steps === undefined
-      ? []
-      : [`${plural(account.steps, "step")}${shortest ? ", shortest" : ""}`];
+  const extent = account.steps === undefined ? [] : [extentText(account, shortest)];
   const where = [account.span === undefined ? path : shortPlace(account.span)];
   const title = `${account.isGood ? "✓" : "✗"} ${account.title}`;
   const paintTitle = account.isGood ? paint.good : paint.bad;
@@ -134,33 +115,6 @@ function steps(story: Story, options: CardOptions): readonly string[] {
 
 const loopMark = (paint: Paint): string => `  ${paint.warning("↻ from here on, for ever:")}`;
 
-/** How it goes on: what repeats, and why that is fair. */
-function lasso(account: NonNullable<Account["lasso"]>, { width, paint }: CardOptions): readonly string[] {
-  const { prefix, length, changing, fairness } = account;
-  const repeated = prefix + 1 === prefix + length ? `step ${prefix + 1}` : `steps ${prefix + 1} to ${prefix + length}`;
-  const text = length === 0 ? "nothing happens any more: it may stop here" : `${repeated}, again and again`;
-  const lines = [...labelled("loop", text, width, paint.warning)];
-  if (changing.length > 0) lines.push(...table([[{ pieces: changing }]], width, " ".repeat(9)));
-  for (const [at, item] of fairness.entries())
-    lines.push(
-      ...labelled(at === 0 ? "fair" : "", `${item.strength} ${item.name}: ${met(item, length)}`, width, paint.faint),
-    );
-  return lines;
-}
-
-function met({ how, at }: NonNullable<Account["lasso"]>["fairness"][number], length: number): string {
-  switch (how) {
-    case "taken":
-      return `taken in step ${at}`;
-    case "disabled":
-      return length === 0 ? "not enabled here" : at === 0 ? "not enabled at the start" : `not enabled after step ${at}`;
-    case "never":
-      return length === 0 ? "not enabled here" : "not enabled on the loop";
-    case "unmet":
-      return "not met";
-  }
-}
-
 function stackedWidth(cells: Line, row: Row | undefined): Line {
   const changes = cells.at(-1)?.pieces ?? [];
   const messages = row?.messages.map((message) => message.text) ?? [];
@@ -185,33 +139,27 @@ function stateLines(state: Snapshot, { width, paint }: CardOptions, indent: numb
   return table([...groups, ...flight], width, " ".repeat(indent));
 }
 
-function why(reason: NonNullable<Account["reason"]>, { width, paint, path }: CardOptions): readonly string[] {
-  const { line } = positionAt(reason.span.source, reason.span.start);
-  const where = reason.span.source.path === path ? `line ${line}` : `${reason.span.source.path}:${line}`;
-  const bound = reason.bindings.length === 0 ? "" : `: ${reason.bindings.join(", ")}`;
-  const facts = reason.facts.join(" ∧ ");
-  const told = `(${where}${bound})`;
-  // What does not fit beside the formula stands under it, so that a place is never torn apart.
-  const isBeside = displayWidth(`${facts}   ${told}`) <= width - 9;
-  const lines = isBeside
-    ? [...labelled("why", `${facts}   ${told}`, width, paint.strong)]
-    : [...labelled("why", facts, width, paint.strong), ...labelled("", told, width, paint.strong)];
-  if (reason.values.length > 0) lines.push(...table([[{ pieces: reason.values }]], width, " ".repeat(9)));
-  return lines;
-}
-
-function failure(failed: NonNullable<Account["failure"]>, { width, paint }: CardOptions): readonly string[] {
-  const lines = [...labelled("why", failed.message, width, paint.strong)];
-  lines.push(...excerpt(failed.span, paint, width - 7, paint.bad).map((text) => `       ${text}`));
-  if (failed.values.length > 0) lines.push(...labelled("values", failed.values.join(" · "), width, paint.faint));
-  return lines;
+function remarkLines(remark: Remark, { width, paint }: CardOptions): readonly string[] {
+  const { label, text, aside, style, quoted, values = [], states = [] } = remark;
+  const said = (name: string, words: string) => labelled(name, words, width, paint[style]);
+  const whole = aside === undefined ? text : `${text}   ${aside}`;
+  const indent = " ".repeat(9);
+  const rows = states.map(
+    (row, at): Line => row.map((pieces) => (at === 0 ? { pieces, paint: paint.faint } : { pieces })),
+  );
+  return [
+    // What does not fit beside the formula stands under it, so that a place is never torn apart.
+    ...(aside && displayWidth(whole) > width - 9 ? [...said(label, text), ...said("", aside)] : said(label, whole)),
+    ...(quoted ? excerpt(quoted, paint, width - 7, paint.bad).map((line) => `       ${line}`) : []),
+    ...(values.length > 0 ? table([[{ pieces: values }]], width, indent) : []),
+    ...(rows.length > 0 ? table(rows, width, indent) : []),
+  ];
 }
 
 /** Each action with the condition that blocks it, by the order of declaration. */
 function blocked(actions: readonly BlockedAction[], { width, paint, path }: CardOptions): readonly string[] {
   const rows = actions.map((item): Line => {
-    const { line } = positionAt(item.span.source, item.span.start);
-    const where = item.span.source.path === path ? `line ${line}` : `${item.span.source.path}:${line}`;
+    const where = lineName(item.span, path);
     return [
       { pieces: [item.processes.length === 0 ? "–" : item.processes.join(", ")] },
       { pieces: [item.action], paint: paint.strong },

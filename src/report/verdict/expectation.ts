@@ -1,5 +1,5 @@
 /** What a file expects of a configuration, and what was found instead: in the words of the file. */
-import type { Expectation } from "../../checker/index.ts";
+import type { Expectation, JobResult } from "../../checker/index.ts";
 import { type Verdict, verdictKind } from "../../trace/index.ts";
 import { count } from "../text/numbers.ts";
 
@@ -15,6 +15,12 @@ export const expectationText = ({ outcomes, met }: Expectation, verdict: Verdict
   found: verdictText(verdict, outcomes),
   met,
 });
+
+/** What was expected, if that was asked or not found. */
+export function expectationOf({ verdict, expectation, miscount }: JobResult): ExpectationText | undefined {
+  const said = expectation ?? miscount;
+  return said && expectationText(said, verdict);
+}
 
 type Outcome = Expectation["outcomes"][number];
 

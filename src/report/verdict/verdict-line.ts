@@ -1,9 +1,8 @@
 /**
- * The verdict in one line: what holds, within which bounds, and how much was explored; then what the model says that was
- * not looked at. The bounds are part of the verdict, never left out.
+ * The verdict in one line: what holds, within which bounds, and how much was explored. The bounds are part of the verdict,
+ * never left out.
  */
-import { type Model, namedOrders } from "../../ir/index.ts";
-import { positionAt } from "../../source/index.ts";
+import type { Model } from "../../ir/index.ts";
 import { type Statistics, type SymmetryUse, type Verdict, verdictKind } from "../../trace/index.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
@@ -73,7 +72,19 @@ function foundSoFar({ found = [] }: Verdict): string {
   return `something bad was found (${found.join(", ")}), but there was no time left for the way to it`;
 }
 
-/** One line or a few; `name` is the model with its configuration. `missed`: it is not what was expected. */
+/** The sentence and its figures; `name` is the model with its configuration. */
+export function verdictParts(name: string, model: Model, verdict: Verdict): { text: string; size: string } {
+  const { statistics, symmetry, findings, limit } = verdict;
+  const bounds = within(model, statistics);
+  const where = bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`;
+  if (findings.length > 0) return { text: `${name} fails${where}`, size: figures(statistics, symmetry) };
+  const size = figures(statistics, symmetry) + missedText(statistics);
+  if (limit === undefined) return { text: `${name} holds${where}`, size };
+  if (limit === "walks") return { text: `${name}: nothing bad found on random walks${where}`, size };
+  return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
+}
+
+/** One line or a few. `missed`: it is not what was expected. */
 export function verdictLine(
   name: string,
   model: Model,
@@ -82,99 +93,14 @@ export function verdictLine(
   width: number,
   missed = false,
 ): string {
-  const bounds = within(model, verdict.statistics);
+  const { text, size } = verdictParts(name, model, verdict);
   const kind = verdictKind(verdict);
-  const isSure = kind !== "holds" && kind !== "inconclusive";
-  const size = `${figures(verdict.statistics, verdict.symmetry)}${isSure ? "" : missedText(verdict.statistics)}`;
-  let mark: string;
-  let text: string;
-  switch (kind) {
-    case "holds":
-      mark = missed ? paint.bad("✗") : paint.good("✓");
-      text = `${name} holds${bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`}`;
-      break;
-    case "inconclusive":
-      if (verdict.limit === "walks") {
-        mark = paint.warning("?");
-        text = `${name}: nothing bad found on random walks${bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`}`;
-        break;
-      }
-      mark = paint.warning("?");
-      text = `${name} is inconclusive: ${limitTexts[verdict.limit!]}; ${foundSoFar(verdict)}${bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`}`;
-      break;
-    default:
-      mark = paint.bad("✗");
-      text = `${name} fails${bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`}`;
-  }
+  const mark =
+    kind === "inconclusive" ? paint.warning("?") : kind === "holds" && !missed ? paint.good("✓") : paint.bad("✗");
   const line = `${text}  ${size}`;
   if (displayWidth(line) + 2 <= width) return `${mark} ${text}  ${paint.faint(size)}`;
   return [
     ...wrap(text, width - 2).map((part, index) => `${index === 0 ? `${mark} ` : "  "}${part}`),
     `  ${paint.faint(size)}`,
   ].join("\n");
-}
-
-/** `only NoEntryTwice was looked at`; empty when everything was. */
-export function wantedLine(wanted: readonly string[] | undefined, paint: Paint, width: number): string {
-  if (!wanted) return "";
-  const text = `looked at only: ${wanted.join(", ")}${wanted.includes("deadlock") ? "" : " (not at deadlock)"}`;
-  return wrap(text, width - 4, "  ")
-    .map((line) => `  ${paint.faint(line)}`)
-    .join("\n");
-}
-
-/** `open: CanFinish`: properties that what bounds cut could decide, or that are too large; empty when there are none. */
-export function openLine({ limit, properties }: Verdict, paint: Paint, width: number): string {
-  const open = properties.filter(({ verdict }) => verdict === "unknown");
-  if ((limit !== "bounds" && limit !== "formula") || open.length === 0) return "";
-  return wrap(`open: ${open.map(({ name }) => name).join(", ")}`, width - 4, "  ")
-    .map((line) => `  ${paint.warning(line)}`)
-    .join("\n");
-}
-
-/**
- * `except Validity of Consensus: …`, one line for each axiom that the model says it does not satisfy; `without apply of Raft:
- * …`, one for each part that a variant leaves out.
- */
-export function exceptionLines({ exceptions, removed }: Model, paint: Paint, width: number): string {
-  const excepted = exceptions.map((item) => `except ${item.axiom} of ${item.theory}: ${item.because}`);
-  const without = removed.map((item) => `without ${item.name} of ${item.model}: ${item.because}`);
-  return [...excepted, ...without]
-    .flatMap((text) => wrap(text, width - 4, "  "))
-    .map((line) => `  ${paint.warning(line)}`)
-    .join("\n");
-}
-
-/** `no symmetry of Node: …`: a line for each type whose members keep their names, with the reason. */
-export function asymmetryLines(symmetry: SymmetryUse, paint: Paint, width: number): string {
-  const texts = symmetry.refused.map(({ type, reason }) =>
-    type === undefined ? `no symmetry: ${reason}` : `no symmetry of ${type}: ${reason}`,
-  );
-  return texts
-    .flatMap((text) => wrap(text, width - 4, "  "))
-    .map((line) => `  ${paint.faint(line)}`)
-    .join("\n");
-}
-
-/** What runs in the order of names although it should have none: other orders may come to something else. */
-export function namedOrderLine(model: Model, paint: Paint, width: number): string {
-  const loops = namedOrders(model);
-  if (loops.length === 0) return "";
-  const places = loops.map(({ what, span: { source, start } }) => {
-    const where = source.path === model.path ? "line " : `${source.path}:`;
-    return `${what} (${where}${positionAt(source, start).line})`;
-  });
-  return wrap(`in the order of names, with too many others to compare: ${places.join(", ")}`, width - 4, "  ")
-    .map((line) => `  ${paint.warning(line)}`)
-    .join("\n");
-}
-
-/** Says of a model that holds without stating anything what that means; empty when it states something. */
-export function nothingStatedLine(model: Model, verdict: Verdict, paint: Paint, width: number): string {
-  const stated = [model.properties, model.behaviours.properties, model.runs, model.exceptions];
-  if (verdictKind(verdict) !== "holds" || stated.some((items) => items.length > 0)) return "";
-  const text = "it states nothing: deadlocks, model errors and assertions are looked for";
-  return wrap(text, width - 4, "  ")
-    .map((line) => `  ${paint.faint(line)}`)
-    .join("\n");
 }

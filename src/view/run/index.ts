@@ -1,2 +1,10 @@
 /** Results and their runs, as data to draw from. */
+
+export { liveFinding, liveScenario } from "./cards.ts";
 export type * from "./data.ts";
+export { readExpression } from "./expression.ts";
+export { mermaid } from "./mermaid.ts";
+export { lineRange, mistakeData } from "./places.ts";
+export { liveFamily, liveResult, standalone } from "./result.ts";
+export { alternativesIn, stateData, stepText } from "./state.ts";
+export { liveTrace } from "./trace-run.ts";

@@ -1,0 +1,86 @@
+/**
+ * A run as a sequence diagram in Mermaid's language. That has no late messages, so each stands where it ends, and says where
+ * it came from. Lanes get names of our own: `end` or `loop` would be read as keywords.
+ */
+import type { MessageData, ResultData, RunData } from "./data.ts";
+
+/** Mermaid refuses a text of more than 50,000 characters, and does not break lines. */
+const most = { characters: 45_000, line: 60, lines: 12 };
+const signs = { good: "✓", bad: "✗", open: "?" } as const;
+
+/** Signs that end a statement, or begin a comment, a directive, markup, a formula or a fence, become entities. */
+const escaped = (text: string): string =>
+  text
+    .replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\u2028\u2029\ufb02¶]/gu, "·")
+    .replace(/[#;%&<>"`$\\@]|:(?! )|(?<=wrap):/gi, (sign) => `#${sign.charCodeAt(0)};`)
+    .trim() || "·";
+
+function lines(texts: readonly string[]): string {
+  const line = new RegExp(`\\S.{0,${most.line - 1}}(?=\\s|$)|\\S{${most.line}}`, "gsu");
+  const all = texts.flatMap((text) => text.match(line) ?? []);
+  return (all.length > most.lines ? [...all.slice(0, most.lines), "…"] : all).map(escaped).join("<br>") || "·";
+}
+
+/** Without a run, it has the verdict alone. */
+export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone" | "verdict">): string {
+  const members = run?.lanes.flatMap((lane) => lane.members) ?? [];
+  const lanes = members.length > 0 ? members : ["model"];
+  const id = (name: string) => `p${lanes.indexOf(name) + 1}`;
+  const everybody = lanes.length > 1 ? `p1,p${lanes.length}` : "p1";
+  const note = (texts: readonly string[], over = everybody) => `  Note over ${over}: ${lines(texts)}`;
+  const head = ["sequenceDiagram", ...lanes.map((name) => `  participant ${id(name)} as ${lines([name])}`)];
+  if (!run) return `${[...head, note([`${signs[result.tone]} ${result.verdict}`])].join("\n")}\n`;
+
+  const numberOf = (step: number) => run.steps[step]?.label ?? step;
+  function arrow({ from, to, text, origin, begin, fate, late }: MessageData): string {
+    const words = [
+      origin !== "sent" && (origin === "kept" ? "again" : origin),
+      fate !== "received" && fate,
+      late && (origin === "sent" && begin > 0 ? `late, from ${numberOf(begin)}` : "late"),
+    ].filter(Boolean);
+    const line = { received: "->>", lost: "-x", dropped: "-x", "in flight": "--)" }[fate];
+    return `  ${id(from)}${line}${id(to)}: ${lines([words.length > 0 ? `${text} (${words.join(", ")})` : text])}`;
+  }
+
+  const blocks = run.steps.map(({ process, action, changes, fails }, step) => {
+    const isOnLane = members.includes(process);
+    const title = [fails && "✗", step > 0 && numberOf(step), !isOnLane && process !== "–" && process, action];
+    const here = run.messages.filter(({ begin, end = begin }) => end === step);
+    const isCause = ({ begin, origin }: MessageData) => begin < step || origin === "forged";
+    const bars = (word: string, side: "begin" | "end") =>
+      run.operations.filter((one) => one[side] === step).map((one) => ({ ...one, bar: `  ${word} ${id(one.client)}` }));
+    return [
+      ...here.filter(isCause).map(arrow),
+      ...bars("activate", "begin").map(({ bar }) => bar),
+      ...(step === 0 && changes.length === 0
+        ? []
+        : [note([title.filter(Boolean).join(" "), ...changes], isOnLane ? id(process) : everybody)]),
+      ...bars("deactivate", "end").flatMap(({ bar, client, text, fails }) =>
+        action.includes(text) ? [bar] : [note([fails ? `✗ ${text}` : text], id(client)), bar],
+      ),
+      ...here.filter((message) => !isCause(message)).map(arrow),
+    ];
+  });
+
+  const remarks = run.remarks.filter(({ label }) => !["again", "cites", "fair"].includes(label));
+  const foot = [
+    ...run.operations.filter(({ end }) => end === undefined).map(({ client }) => `  deactivate ${id(client)}`),
+    ...remarks.map(({ label, lines: [first, ...rest] }) => note([`${label}: ${first}`, ...rest])),
+  ];
+  head.push(note([`${signs[run.tone]} ${run.title}`, ...(result.verdict === run.title ? [] : [result.verdict])]));
+  // What is too long keeps its end, where things go wrong.
+  let first = blocks.length;
+  let room = most.characters - [...head, ...foot].join("\n").length;
+  for (; first > 0; first--) {
+    room -= blocks[first - 1]!.join("\n").length + 1;
+    if (room < 0) break;
+  }
+  if (first > 0) {
+    const open = run.operations.filter(({ begin, end = first }) => begin < first && end >= first);
+    head.push(note([`… ${first - 1} steps not shown`]), ...open.map(({ client }) => `  activate ${id(client)}`));
+  }
+  const loop = Math.max(first, (run.loop ?? blocks.length) + 1);
+  const repeated = blocks.slice(loop).flat();
+  const ending = repeated.length > 0 ? ["  loop for ever", ...repeated.map((line) => `  ${line}`), "  end"] : [];
+  return `${[...head, ...blocks.slice(first, loop).flat(), ...ending, ...foot].join("\n")}\n`;
+}

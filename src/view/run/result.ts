@@ -1,0 +1,165 @@
+/** What a configuration or a family came to: the verdict with all that limits it, what was asked, and the runs. */
+import { type JobResult, looksFor, witnessesOf } from "../../checker/index.ts";
+import {
+  actionName,
+  coverageWords,
+  expectationOf,
+  type FamilySummary,
+  type Footnote,
+  footnotesOf,
+  type NoteRequest,
+  verdictParts,
+} from "../../report/index.ts";
+import { type Finding, formulaText } from "../../trace/index.ts";
+import { liveFinding, liveScenario } from "./cards.ts";
+import type { AskedData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
+import { filesIn, lineRange, mistakeData } from "./places.ts";
+
+interface Options extends NoteRequest {
+  /** The command that shows it again. */
+  readonly again?: string;
+}
+
+const toneOf = (met: boolean | "unchecked"): Tone => (met === true ? "good" : met ? "open" : "bad");
+const tones = { faint: undefined, warning: "open", bad: "bad" } as const;
+export const noteData = ({ text, style }: Footnote) => ({ text, tone: tones[style] });
+
+export function liveResult(result: JobResult, options: Options = {}): LiveResult {
+  const { job, machine, verdict, profile, simulation } = result;
+  const { text, size } = verdictParts(job.name, job.model, verdict);
+  const notes: ResultData["notes"][number][] = footnotesOf(result, options).map(noteData);
+  const said = expectationOf(result);
+  if (said) {
+    const text = said.met === true ? `${said.found}, as expected` : `expected ${said.expected}; found ${said.found}`;
+    notes.push({ text, tone: toneOf(said.met) });
+  }
+  if (profile?.limit) notes.push({ text: "steps were counted in a part of the states only", tone: "open" });
+  const coverage = result.coverage && coverageWords(result.coverage);
+  if (coverage?.caveat) notes.push({ text: coverage.caveat, tone: "open" });
+  const isBad = verdict.findings.length > 0 || notes.some(({ tone }) => tone === "bad");
+  const shortest = !verdict.isRetraced && (simulation?.found?.shortest ?? true);
+  return withRuns(
+    {
+      name: job.member.length === 0 ? job.name : `${job.name} for ${job.member.join(", ")}`,
+      path: job.path,
+      tone: isBad ? "bad" : verdict.limit ? "open" : "good",
+      verdict: text,
+      figures: size.split(" · "),
+      notes,
+      warnings: result.warnings.map(mistakeData),
+      asked: askedOf(result),
+      actions: profile?.actions.flatMap(({ fired, fresh, cut }, at) => {
+        const action = job.model.actions[at];
+        if (!action) return [];
+        return {
+          name: actionName(action, job.model),
+          place: lineRange(action.span),
+          steps: fired,
+          newStates: fresh,
+          cut,
+        };
+      }),
+      coverage: coverage && { summary: coverage.summary, gaps: coverage.gaps.map(mistakeData) },
+    },
+    [
+      ...[...verdict.findings, ...witnessesOf(result)].map((one) => liveFinding(one, machine, shortest, options.again)),
+      ...result.runs.map((one) => liveScenario(one, machine)),
+    ],
+    filesIn(lineRange(job.configuration.span)),
+  );
+}
+
+/** `files`: those to be shown even if no place lies in them. */
+export function withRuns(result: Omit<ResultData, "runs">, runs: readonly LiveRun[], files = {}): LiveResult {
+  const data = { ...result, runs: runs.map((run) => run.data) };
+  return { data, runs, files: { ...files, ...filesIn(data) } };
+}
+
+const whereItHolds = {
+  invariant: "in every state",
+  "step invariant": "in every step",
+  refinement: "in every step",
+  reachable: "reached",
+  property: "in every fair behaviour",
+  "liveness axiom": "in every fair behaviour",
+  possible: "in some fair behaviour",
+} as const;
+
+const otherAnswers = {
+  violated: { tone: "bad", answer: "violated" },
+  unreached: { tone: "bad", answer: "not reached" },
+  unknown: { tone: "open", answer: "not decided" },
+  skipped: { tone: "open", answer: "not looked at" },
+} as const;
+
+function askedOf({ job, verdict }: JobResult): readonly AskedData[] {
+  const declared = [...job.model.properties, ...job.model.behaviours.properties];
+  const properties = verdict.properties.flatMap(({ name, verdict: found }): AskedData | [] => {
+    const property = declared.find((one) => one.name === name);
+    if (!property) return [];
+    const about = { name: `${property.kind} ${name}`, formula: formulaText(property), place: lineRange(property.span) };
+    return {
+      ...about,
+      ...(found === "holds" ? { tone: "good", answer: whereItHolds[property.kind] } : otherAnswers[found]),
+    };
+  });
+  const never = (kind: Finding["kind"]): Pick<AskedData, "tone" | "answer"> => {
+    if (verdict.findings.some((finding) => finding.kind === kind)) return otherAnswers.violated;
+    return verdict.limit || verdict.findings.length > 0
+      ? otherAnswers.unknown
+      : { tone: "good", answer: whereItHolds.invariant };
+  };
+  return [
+    ...properties,
+    { name: "no deadlock", ...(looksFor("deadlock", job) ? never("deadlock") : otherAnswers.skipped) },
+    { name: "no model error", ...never("error") },
+  ];
+}
+
+/** Of each tone: a family may have thousands. */
+const mostMembers = 100;
+
+/** `shown`: the member whose runs stand for the family, such as the first that is not as expected. */
+export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResult {
+  const { family, met, headline, rows, left, size, notes } = summary.words();
+  const listed = [false, "unchecked", true].flatMap((kind) =>
+    rows.filter((row) => row.met === kind).slice(0, mostMembers),
+  );
+  const place = lineRange(family.configuration.span);
+  return withRuns(
+    {
+      name: family.name,
+      path: family.path,
+      tone: toneOf(met),
+      verdict: headline,
+      figures: size.split(" · "),
+      notes: [
+        ...(left ? [{ text: left, tone: "open" as const }] : []),
+        ...notes.map(noteData),
+        ...(listed.length < rows.length ? [{ text: `${listed.length} members are listed` }] : []),
+        ...(shown ? [{ text: `shown: ${shown.data.verdict}` }] : []),
+      ],
+      warnings: summary.warnings.map(mistakeData),
+      asked: listed.map((row) => ({ name: row.member, tone: toneOf(row.met), answer: row.found, place })),
+    },
+    shown?.runs ?? [],
+  );
+}
+
+/** Each costs an expansion, and kilobytes. */
+const mostAlternatives = 200;
+
+/** For a file, which has no model to ask: the last steps of each run get their alternatives now. */
+export function standalone(results: readonly LiveResult[]): PageData {
+  const answered = ({ data, alternatives }: LiveRun) => ({
+    ...data,
+    steps: data.steps.map((step, at) =>
+      at < data.steps.length - mostAlternatives ? step : { ...step, alternatives: alternatives(at) },
+    ),
+  });
+  const all = results.map(({ data, runs }) => ({
+    ...data,
+    runs: data.runs.map((run, at) => (runs[at] ? answered(runs[at]) : run)),
+  }));
+  return { results: all, files: Object.assign({}, ...results.map(({ files }) => files), filesIn(all)) };
+}

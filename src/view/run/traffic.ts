@@ -1,0 +1,77 @@
+/**
+ * Which sending belongs to which receipt. Messages have no identity: of equal ones, the oldest is taken, so that none is
+ * called late without need.
+ */
+import type { MessageData } from "./data.ts";
+
+/** A message with its two ends. */
+export type Addressed = Pick<MessageData, "from" | "to" | "name" | "text">;
+
+const wayOf = ({ from, to }: Addressed): string => JSON.stringify([from, to]);
+const keyOf = (message: Addressed): string => wayOf(message) + message.text;
+
+export class Traffic {
+  readonly #all: MessageData[] = [];
+  /** Positions of equal messages: those in flight, oldest first, and the one that ended last. */
+  readonly #equal = new Map<string, { readonly flying: number[]; last?: number }>();
+
+  send(message: Addressed, step: number): void {
+    this.#like(message).flying.push(this.#add(message, { origin: "sent", begin: step }));
+  }
+
+  /** What is never in flight: a rendezvous, a forgery, what finds no room. */
+  pass(message: Addressed, step: number, fate: MessageData["fate"], origin: MessageData["origin"] = "sent"): void {
+    this.#all.push({ ...message, origin, begin: step, end: step, fate });
+  }
+
+  /** `skipped`: how many equal ones are in front of the one that is meant. */
+  double(message: Addressed, step: number, skipped = 0): void {
+    const { flying } = this.#like(message);
+    if (flying.length === 0) this.send(message, 0);
+    flying.splice(skipped + 1, 0, this.#add(message, { origin: "doubled", begin: step, original: flying[skipped] }));
+  }
+
+  /** What is not in flight was kept after it had been received, or else sent before the first step. */
+  end(message: Addressed, step: number, fate: "received" | "lost", skipped = 0): void {
+    const equal = this.#like(message);
+    const original = equal.last;
+    const at =
+      equal.flying.splice(skipped, 1)[0] ??
+      this.#add(
+        message,
+        original === undefined
+          ? { origin: "sent", begin: 0 }
+          : { origin: "kept", begin: this.#all[original]!.end!, original },
+      );
+    this.#all[at] = { ...this.#all[at]!, end: step, fate };
+    equal.last = at;
+  }
+
+  isFlying(message: Addressed): boolean {
+    return this.#like(message).flying.length > 0;
+  }
+
+  messages(): readonly MessageData[] {
+    // A copy is as old as its original.
+    const sentIn: number[] = [];
+    for (const { begin, original } of this.#all) sentIn.push(original === undefined ? begin : sentIn[original]!);
+    const receipts = [...this.#all.entries()].filter(([, { fate }]) => fate === "received");
+    const newest = new Map<string, number>();
+    const late = new Set<number>();
+    for (const [at, message] of receipts.sort(([, a], [, b]) => a.end! - b.end!)) {
+      if (sentIn[at]! < (newest.get(wayOf(message)) ?? 0)) late.add(at);
+      else newest.set(wayOf(message), sentIn[at]!);
+    }
+    return this.#all.map((message, at) => (late.has(at) ? { ...message, late: true } : message));
+  }
+
+  #add(message: Addressed, start: Pick<MessageData, "origin" | "begin" | "original">): number {
+    return this.#all.push({ ...message, ...start, fate: "in flight" }) - 1;
+  }
+
+  #like(message: Addressed) {
+    const equal = this.#equal.get(keyOf(message)) ?? { flying: [] };
+    this.#equal.set(keyOf(message), equal);
+    return equal;
+  }
+}
