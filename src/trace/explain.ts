@@ -55,11 +55,13 @@ export function explain(
   };
 }
 
-/** The parts of a false formula that `explain` makes its facts of. */
-export const culprits = (machine: Machine, formula: Expr, state: State, old?: State): readonly Closure[] =>
-  new Descent(machine, state, old)
-    .blame(formula, false, { bindings: new Map() })
-    .flatMap(({ subject, expression = subject, scope }) => (expression ? { expression, scope } : []));
+/** The parts of a false formula that `explain` makes its facts of, and the sets that their names come from. */
+export function culprits(machine: Machine, formula: Expr, state: State, old?: State): readonly Closure[] {
+  const descent = new Descent(machine, state, old);
+  const facts = descent.blame(formula, false, { bindings: new Map() });
+  const parts = facts.flatMap(({ subject, expression = subject, scope }) => (expression ? { expression, scope } : []));
+  return [...parts, ...descent.domains];
+}
 
 interface Fact {
   readonly text: string;
@@ -91,6 +93,8 @@ const opposite: Readonly<Record<ComparisonOperator | SetOperator, string | undef
 };
 
 class Descent {
+  /** Of the quantifiers on the way. */
+  readonly domains: Closure[] = [];
   private readonly bound = new Map<string, { readonly value: Value; readonly type: Type }>();
   private readonly show: Show;
 
@@ -105,6 +109,7 @@ class Descent {
   /** Facts that show why `expression` is `truth` here. */
   blame(expression: Expr, truth: boolean, scope: Frame): readonly Fact[] {
     const leaf = (): readonly Fact[] => [this.fact(expression, truth, scope)];
+    if (isSugar(expression)) return leaf();
     switch (expression.kind) {
       case "not":
         return this.blame(expression.operand, !truth, scope);
@@ -210,6 +215,7 @@ class Descent {
       });
       if (!found) continue;
       this.remember(binder.local, item);
+      this.domains.unshift({ expression: binder.domain, scope });
       return found;
     }
     return undefined;
@@ -296,6 +302,10 @@ class Descent {
     return [...lines].map(([text, value]) => `${text} = ${value}`);
   }
 }
+
+/** `correct(p)` is made of `¬` and a part that has the same text, and means the opposite. */
+const isSugar = (expression: Expr): boolean =>
+  ["not", "logic", "if"].includes(expression.kind) && partsOf(expression).every(({ span }) => span === expression.span);
 
 /** Whether a fact needs parentheses between others. */
 const loose = ({ expression, truth }: Fact) =>

@@ -1,5 +1,5 @@
 /** What pictures are drawn from, as plain data. */
 
 export { isolationHeaders } from "./isolation-headers.ts";
-export { type Site, type TextLibrary, textLibrary } from "./site.ts";
 export * from "./run/index.ts";
+export { type Site, type TextLibrary, textLibrary } from "./site.ts";

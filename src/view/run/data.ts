@@ -2,6 +2,7 @@
  * A result as pictures are drawn from it: plain data that survives JSON, in the words of the terminal. Every text may be a
  * stranger's. Steps count from 1, and step 0 is the start.
  */
+import type { Trace } from "../../trace/index.ts";
 
 /** Lines of a file, from 1, both included. */
 export interface LineRange {
@@ -199,6 +200,7 @@ export type WatchedData = { readonly values: readonly string[] } | { readonly mi
 /** A run with its model behind it. */
 export interface LiveRun {
   readonly data: RunData;
+  readonly trace?: Trace;
   watch(expression: string): WatchedData;
   /** In the state after this step. */
   alternatives(step: number): Alternatives;

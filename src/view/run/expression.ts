@@ -1,5 +1,6 @@
 /** What somebody types to watch it along a run, or to group states by: any expression of the language. */
 import { type Machine, readsPast, type State } from "../../interpreter/index.ts";
+import type { Expr } from "../../ir/index.ts";
 import { assert, type Diagnostic } from "../../source/index.ts";
 import { parse } from "../../syntax/index.ts";
 import { type Closure, shower } from "../../trace/index.ts";
@@ -12,7 +13,7 @@ type Shown = (state: State, old?: State) => string;
 export function readExpression(
   text: string,
   machine: Machine,
-): { readonly show: Shown } | { readonly mistake: MistakeData } {
+): { readonly expr: Expr; readonly show: Shown } | { readonly mistake: MistakeData } {
   const refuse = (diagnostic: Omit<Diagnostic, "rule">) => ({
     mistake: mistakeData({ ...diagnostic, span: undefined }),
   });
@@ -33,7 +34,7 @@ export function readExpression(
   const typed = machine.model.query?.(declaration.value);
   assert(typed, "a model that was read from a text can be asked");
   if (!typed.value) return refuse(typed.diagnostics[0]!);
-  return { show: showClosure({ expression: typed.value, scope: { bindings: new Map() } }, machine) };
+  return { expr: typed.value, show: showClosure({ expression: typed.value, scope: { bindings: new Map() } }, machine) };
 }
 
 export function showClosure({ expression, scope }: Closure, machine: Machine): Shown {

@@ -20,7 +20,7 @@ function linesOfStep({ action, handshake }: Label, statements: readonly Stmt[]):
     ...(action.rounds ? [] : [action]),
     ...(handshake ? [handshake.handler] : []),
     // What a variant adds, and what runs on a restart, stands outside of its action.
-    ...statements.flatMap((one) => (one.kind === "call" ? [one, one.procedure] : [one])),
+    ...statements.flatMap<{ span: Span }>((one) => (one.kind === "call" ? [one, one.procedure] : [one])),
   ].map(({ span }) => span);
   const ranges: LineRange[] = [];
   for (const range of (spans.length > 0 ? spans : [action.span]).map(lineRange)) {

@@ -51,6 +51,7 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, told: T
   const states = data.steps.map((_, step) => stateAt(whole, step));
   return {
     data,
+    trace,
     watch(text) {
       const read = readExpression(text, machine);
       return "mistake" in read ? read : { values: states.map((state, step) => read.show(state, states[step - 1])) };
@@ -69,7 +70,8 @@ function markOf({ action: { kind, repairs } }: Label, after: State, model: Model
       return { kind: repairs ? kind : "reboot" };
     case "partition": {
       const side = after.get(model.variables.find(({ role }) => role === "side")!) as ImmutableSet<string>;
-      const all = model.faults.find((fault) => fault.kind === kind)?.of ?? [];
+      const kinds = model.faults.find((fault) => fault.kind === kind)?.of;
+      const all = model.processes.flatMap(({ name, members }) => (kinds?.includes(name) ? members : []));
       return { kind, sides: [all.filter((one) => !side.has(one)), all.filter((one) => side.has(one))] };
     }
     case "crash":
