@@ -31,9 +31,9 @@ import { blameChanges } from "./program/variant-blame.ts";
 import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { type Claims, citations } from "./properties/properties.ts";
-import { lowerQuery } from "./properties/query.ts";
 import { lowerRun } from "./properties/scenarios.ts";
 import { Collection } from "./properties/temporal.ts";
+import { lowerQuery } from "./query.ts";
 
 interface Options {
   /** Sets of any size are fine, because nothing will pack the states (the interpreter does not). */

@@ -6,7 +6,7 @@ export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
 export { type Footnote, footnoteLines, footnotesOf, type NoteRequest } from "./notes.ts";
-export { actionName, profileJson, profileText } from "./profile.ts";
+export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine } from "./progress.ts";
 export { sarifText } from "./sarif.ts";
 export { simulationJson } from "./simulation.ts";

@@ -11,7 +11,7 @@ import type { Paint } from "./text/paint.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
 
 /** `Server.timeout`; with its line where several have this name. */
-export function actionName(action: Action, model: Model): string {
+export function qualifiedName(action: Action, model: Model): string {
   const name = ({ process, name: own }: Action) => (process ? `${process.name}.${own}` : own);
   const isAmbiguous = model.actions.some((other) => other !== action && name(other) === name(action));
   return isAmbiguous ? `${name(action)}:${positionAt(action.span.source, action.span.start).line}` : name(action);
@@ -42,7 +42,9 @@ export function profileText(model: Model, profile: Profile, paint: Paint, width:
       const action = model.actions[at];
       if (!action) return [];
       const figures = [count(found.enabled), count(found.fired), count(found.fresh), share(found.seconds)];
-      return [{ cells: [actionName(action, model), ...figures], paint: found.fired === 0 ? paint.warning : undefined }];
+      return [
+        { cells: [qualifiedName(action, model), ...figures], paint: found.fired === 0 ? paint.warning : undefined },
+      ];
     }),
     { cells: ["(storing the states)", "", "", "", share(profile.storing)], paint: paint.faint },
   ]);
@@ -81,7 +83,7 @@ export function profileJson(model: Model, profile: Profile): Readonly<Record<str
       const found = profile.actions[at];
       const { line } = positionAt(action.span.source, action.span.start);
       return {
-        name: actionName(action, model),
+        name: qualifiedName(action, model),
         source: `${action.span.source.path}:${line}`,
         enabled: found?.enabled,
         fired: found?.fired,

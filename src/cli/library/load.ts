@@ -5,7 +5,7 @@ import { reasonLines } from "../../report/conform/index.ts";
 import type { ModelOptions } from "../invocation/jobs.ts";
 import { callerOf } from "./caller.ts";
 import { jobOf, type ModelText, width } from "./model-file.ts";
-import { type ModelState, type ModelStep, stateData, stateFrom, stepData } from "./state-data.ts";
+import { type ModelState, type ModelStep, modelState, stateFrom, stepData } from "./state-data.ts";
 
 /** A model that can be walked through. Its states are plain data: they may be stored, compared and sent elsewhere. */
 export interface LoadedModel {
@@ -51,7 +51,7 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
       signal?.throwIfAborted();
       const { states, failures } = machine.initialStates();
       if (failures[0]) throw new Error(failures[0].message);
-      return states.map((state) => stateData(machine, state));
+      return states.map((state) => modelState(machine, state));
     },
     steps(state) {
       signal?.throwIfAborted();
@@ -60,7 +60,7 @@ export async function load(model: string | URL | ModelText, options: LoadOptions
     explain(state, event) {
       signal?.throwIfAborted();
       const { explanations, ...reasons } = explainEvent(machine, stateFrom(machine, state), event);
-      const next = explanations.map(({ target }) => stateData(machine, target));
+      const next = explanations.map(({ target }) => modelState(machine, target));
       const why = next.length > 0 ? [] : reasonLines(reasons, machine, width);
       return { next, why: why.map((line) => line.replace(/^ {4}/, "")) };
     },

@@ -47,7 +47,7 @@ export interface ModelTrace {
 /** Members of interchangeable types are their names. */
 const values = new Values();
 
-export function stateData({ model }: Machine, state: State): ModelState {
+export function modelState({ model }: Machine, state: State): ModelState {
   const of = (owner: string | undefined, kind: Variable["process"]): Variables =>
     Object.fromEntries(
       [...namesOf(model, kind)].map(([name, variable]) => [name, write(variable, state.get(variable, owner))]),
@@ -74,12 +74,12 @@ export function stepData(machine: Machine, { label, sent, target }: Step): Model
       ...(envelope ? { [happened]: messageData(envelope) } : {}),
       sent: sent.map((one) => messageData(one.envelope)),
     },
-    next: stateData(machine, target),
+    next: modelState(machine, target),
   };
 }
 
 export const traceData = (machine: Machine, { initial, steps, loop }: Trace): ModelTrace => ({
-  start: stateData(machine, initial),
+  start: modelState(machine, initial),
   steps: steps.map((step) => stepData(machine, step)),
   ...(loop === undefined ? {} : { loop }),
 });

@@ -1,13 +1,13 @@
 /** What a configuration or a family came to: the verdict with all that limits it, what was asked, and the runs. */
 import { type JobResult, looksFor, witnessesOf } from "../../checker/index.ts";
 import {
-  actionName,
   coverageWords,
   expectationOf,
   type FamilySummary,
   type Footnote,
   footnotesOf,
   type NoteRequest,
+  qualifiedName,
   verdictParts,
 } from "../../report/index.ts";
 import { type Finding, formulaText } from "../../trace/index.ts";
@@ -52,7 +52,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
         const action = job.model.actions[at];
         if (!action) return [];
         return {
-          name: actionName(action, job.model),
+          name: qualifiedName(action, job.model),
           place: lineRange(action.span),
           steps: fired,
           newStates: fresh,
