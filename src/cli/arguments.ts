@@ -10,6 +10,7 @@ import { replayTrace } from "./check/replay.ts";
 import { type CheckRequest, type TraceRequest, tableFormats } from "./check/requests.ts";
 import { subcommands } from "./commands/index.ts";
 import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
+import { offerPictures, withPictures } from "./invocation/pictures.ts";
 import { offerReports } from "./invocation/reports.ts";
 import { atLeast, collect, type Subcommand, type Work } from "./invocation/subcommand.ts";
 
@@ -156,7 +157,7 @@ function parseWith(
     .option("--watch", "check again whenever a file is saved")
     .option("--json", "print one JSON document instead of text")
     .option("-q, --quiet", "print violations and mistakes only");
-  offerReports(program)
+  offerReports(offerPictures(program))
     .addHelpText("after", `${checkHelp(command)}\n${examplesHelp(command)}\n${exitCodesHelp}`)
     .action((paths: string[], options: Record<string, unknown>) => {
       const flags = {
@@ -172,7 +173,9 @@ function parseWith(
       };
       const request: CheckRequest = { paths, ...flags, ...(options as Omit<CheckRequest, "paths">) };
       const { replay } = request;
-      work = (context) => (replay === undefined ? runCheck(request, context) : replayTrace(request, replay, context));
+      work = withPictures(options, (context) =>
+        replay === undefined ? runCheck(request, context) : replayTrace(request, replay, context),
+      );
       if (!options.watch) return;
       const once = args.filter((arg) => arg !== "--watch");
       work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, paths, context);

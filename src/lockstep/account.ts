@@ -2,7 +2,7 @@
  * Where the code and the model part, for people: the steps that led there, what the code did, what the model could have done
  * instead, and which of the two they have to change. Or the rule of the contract that is broken, or how the code waits for ever.
  */
-import type { Attempt, Step } from "../interpreter/index.ts";
+import type { Attempt, Machine, Step } from "../interpreter/index.ts";
 import { type CalmStory, calmStory } from "./calm-story.ts";
 import type { Breach } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
@@ -41,11 +41,18 @@ export interface PartingAccount {
   readonly details?: readonly string[] | undefined;
   readonly differences: readonly Pick<Disagreement, "what" | "code" | "model">[];
   readonly repairs?: Repairs;
+  /** What the rows are made of, for pictures. A function, so that it is no part of JSON. */
+  readonly course?: () => { readonly parting: Parting; readonly machine: Machine; readonly lastSteps: readonly Step[] };
 }
 
 const mostRefusals = 4;
 
-export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
+export const accountOfParting = (parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount => ({
+  ...wordsOf(parting, nodes, model),
+  course: () => ({ parting, machine: model.machine, lastSteps: lastSteps(parting, model) }),
+});
+
+function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
   const { pair, happening, complaint, breach, standstill, lost, overdue } = parting;
   const rows = rowsTo(pair, model.machine);
   if (standstill) {
@@ -142,25 +149,25 @@ function* differencesWithout(
   }
 }
 
-/** The step at which they part, with what the model would have done. */
-function lastRow({ pair, happening, complaint, breach }: Parting, nodes: readonly CodeNode[], model: ModelSide) {
-  const { machine } = model;
-  const number = pair.depth + 1;
-  if (happening?.kind === "round")
-    return rowOf(number, happening, nearestRound(model, pair, happening).steps, [], machine);
-  if (happening?.kind !== "code") {
-    const steps = happening?.kind === "crash" ? model.crash({ state: pair.states[0]!, steps: [] }, happening.node) : [];
-    return rowOf(number, happening!, steps[0]?.steps ?? [], [], machine);
-  }
+/** What the model would have done in the step at which they part. */
+function lastSteps({ pair, happening, complaint, breach }: Parting, model: ModelSide): readonly Step[] {
+  if (happening?.kind === "round") return nearestRound(model, pair, happening).steps;
+  if (happening?.kind === "crash")
+    return model.crash({ state: pair.states[0]!, steps: [] }, happening.node)[0]?.steps ?? [];
+  if (happening?.kind !== "code" || complaint || !happening.deed) return [];
   const { node, deed, opening } = happening;
-  const changes = deed ? changesOfCode(machine, node, pair.nodes[nodes.indexOf(node)]!, deed) : [];
-  const [followed] =
-    complaint || !deed
-      ? []
-      : breach
-        ? model.follow(pair.states, node, opening, deed)
-        : nearestTo(happening, pair, model);
-  return rowOf(number, happening, followed?.steps ?? [], changes, machine);
+  const [followed] = breach ? model.follow(pair.states, node, opening, deed) : nearestTo(happening, pair, model);
+  return followed?.steps ?? [];
+}
+
+function lastRow(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): StepRow {
+  const { pair, happening } = parting;
+  const { machine } = model;
+  const changes =
+    happening?.kind === "code" && happening.deed
+      ? changesOfCode(machine, happening.node, pair.nodes[nodes.indexOf(happening.node)]!, happening.deed)
+      : [];
+  return rowOf(pair.depth + 1, happening!, lastSteps(parting, model), changes, machine);
 }
 
 // ------------------------------------------------------------------------------------ the code does what the model can't

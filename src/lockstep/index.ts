@@ -1,6 +1,7 @@
 /** Anybody's code beside anybody's model, in every state that the two can be in together. */
 export { accountOfParting, type PartingAccount } from "./account.ts";
 export { Calls } from "./code/calls.ts";
+export { comparedFields } from "./code/compared-fields.ts";
 export { actionInputs } from "./code/inputs.ts";
 export { conspiraciesOf, corrupted, problemWithLiars, processesOf } from "./code/liars.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
@@ -19,7 +20,7 @@ export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { ModelSide } from "./model-side.ts";
 export type { Sides, Successor } from "./outcome.ts";
 export { askersOf, OutsideInputs } from "./outside-input.ts";
-export type { Parting, Share, StatePair } from "./pairs.ts";
+export type { Happening, Parting, Share, StatePair } from "./pairs.ts";
 export { savedTestText } from "./saved-test.ts";
 export { Successors } from "./successors.ts";
 export { traceHeaderOf } from "./trace-header.ts";

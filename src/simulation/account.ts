@@ -1,6 +1,6 @@
 /** What led to a violation, for people: the last happenings without which it would not have been. */
-import { dataText, isRecord, type Outgoing } from "../runtime/index.ts";
-import type { Occurrence } from "./chronicle.ts";
+import { dataText, isRecord, type Outgoing, type TypedData } from "../runtime/index.ts";
+import type { Chronicle, Occurrence } from "./chronicle.ts";
 import type { BrokenRule } from "./referee.ts";
 import type { SimulatedRun } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
@@ -23,6 +23,8 @@ export interface RunAccount {
   readonly needed: readonly string[];
   /** Why the answer does not fit, of a violated history. */
   readonly reasons: readonly string[];
+  /** What the rows are made of, and more, for pictures. A function, so that it is no part of JSON. */
+  readonly course: () => Chronicle;
 }
 
 const mostRows = 18;
@@ -34,10 +36,11 @@ export function accountOfRun({ violation, chronicle, history }: SimulatedRun, pl
   const failing = anomaly?.unplaced.find(({ operation }) => operation === anomaly.operation);
   return {
     violation: violation!,
-    rows: rows.map(rowOf),
+    rows: rows.map(runRow),
     earlier: (rows[0]?.number ?? 1) - 1,
     needed: neededFor(plan),
     reasons: failing?.reasons ?? [],
+    course: () => chronicle,
   };
 }
 
@@ -58,9 +61,10 @@ function neededFor({ faults, loss, duplication, reordering, clients, liars = {},
   ];
 }
 
-function rowOf({ at, who, what, sent, isInterrupted }: Occurrence): RunRow {
+export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunRow {
   const row = { at, who, sent: arrowsOf(sent), changes: [] };
-  if (what.kind === "fault") return { ...row, what: what.text };
+  if (what.kind === "fault")
+    return { ...row, what: { crash: "crashes", pause: "pauses", resume: "goes on" }[what.fault] };
   if (what.kind === "client") {
     const { operation, call, result } = what.line;
     const texts = {
@@ -72,8 +76,8 @@ function rowOf({ at, who, what, sent, isInterrupted }: Occurrence): RunRow {
     return { ...row, what: texts[operation] };
   }
   const { input, before, after } = what.call;
-  const { type, from, ...fields } = input;
-  const text = `${type}${Object.keys(fields).length === 0 ? "" : ` ${short(fields)}`}`;
+  const { type, from } = input;
+  const text = typedText(input);
   const isOwn = from === who;
   const told =
     type === "start" && isOwn
@@ -91,10 +95,25 @@ function rowOf({ at, who, what, sent, isInterrupted }: Occurrence): RunRow {
   return { ...row, what: isInterrupted ? `${told}, and crashes amidst` : told, changes };
 }
 
+/** `Vote { term: 1 }`. */
+export const typedText = ({ type, from: _sender, ...fields }: TypedData): string =>
+  `${type}${Object.keys(fields).length === 0 ? "" : ` ${short(fields)}`}`;
+
+/** `write x 1`, and with its answer `read x → 1`. */
+export const operationText = (call: unknown, result?: unknown): string =>
+  result === undefined ? callText(call) : `${callText(call)} → ${short(result)}`;
+
+/** What a node has in its memory, field by field. */
+export const memoryValues = (memory: unknown): readonly { readonly name: string; readonly value: string }[] =>
+  Object.entries(isRecord(memory) ? memory : { memory }).map(([name, value]) => ({
+    name,
+    value: short(value, 4 * longestValue),
+  }));
+
 function callText(call: unknown): string {
   if (!isRecord(call)) return short(call);
   const { kind, ...fields } = call;
-  return [String(kind), ...Object.values(fields).map(short)].join(" ");
+  return [String(kind), ...Object.values(fields).map((field) => short(field))].join(" ");
 }
 
 function changesOf(before: unknown, after: unknown): readonly string[] {
@@ -113,15 +132,14 @@ function changesOf(before: unknown, after: unknown): readonly string[] {
 function arrowsOf(sent: readonly Outgoing[]): readonly string[] {
   const receivers = new Map<string, string[]>();
   for (const { to, message } of sent) {
-    const { type, from: _sender, ...fields } = message;
-    const text = `${type}${Object.keys(fields).length === 0 ? "" : ` ${short(fields)}`}`;
+    const text = typedText(message);
     receivers.set(text, [...(receivers.get(text) ?? []), to]);
   }
   return [...receivers].map(([text, names]) => `${text} → ${names.join(", ")}`);
 }
 
 /** Values as they are in the code, shortened in the middle. */
-function short(data: unknown): string {
+function short(data: unknown, longest = longestValue): string {
   const text = dataText(data, "a value").replace(/"([\w.-]+)"/g, "$1");
-  return text.length <= longestValue ? text : `${text.slice(0, longestValue - 16)}…${text.slice(-15)}`;
+  return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
 }

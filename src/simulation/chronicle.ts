@@ -14,9 +14,13 @@ export interface Occurrence {
   readonly what:
     | { readonly kind: "step"; readonly call: StepCall; readonly isMessage: boolean }
     | { readonly kind: "client"; readonly line: OperationLine }
-    | { readonly kind: "fault"; readonly text: string };
+    | { readonly kind: "fault"; readonly fault: "crash" | "pause" | "resume" };
   /** What has left the node. */
   readonly sent: Outgoing[];
+  /** What of that the network has lost. */
+  lost?: Outgoing[];
+  /** What sent the message, or started the timer. */
+  readonly cause?: number;
   /** Earlier happenings without which this one would not have been. */
   readonly causes: readonly number[];
   /** Of a step: after so many of the things that it does, the node has crashed. */
@@ -36,6 +40,8 @@ const isIdle = ({ what, sent, isInterrupted }: Occurrence): boolean =>
   !["start", "restart"].includes(what.call.input.type);
 
 export class Chronicle {
+  /** Partitions, each after the happening with this number. Without anybody on its side, it heals. */
+  readonly splits: { readonly after: number; readonly at: number; readonly side: readonly string[] }[] = [];
   private readonly kept: Occurrence[] = [];
   private readonly latest = new Map<string, number>();
   private count = 0;
@@ -45,7 +51,7 @@ export class Chronicle {
     const number = ++this.count;
     const before = this.latest.get(who);
     const causes = [before, cause].filter((one) => one !== undefined && one > 0) as readonly number[];
-    const occurrence: Occurrence = { number, at, who, what, sent: [], causes };
+    const occurrence: Occurrence = { number, at, who, what, sent: [], cause, causes };
     this.latest.set(who, number);
     this.kept.push(occurrence);
     if (this.kept.length > 2 * mostKept) this.kept.splice(0, mostKept);
@@ -56,6 +62,19 @@ export class Chronicle {
     return this.count;
   }
 
+  numbered = (number: number): Occurrence | undefined => this.kept[number - (this.kept[0]?.number ?? 1)];
+
+  /** Who has taken steps. */
+  nodes(): readonly string[] {
+    const nodes = new Set(this.kept.flatMap(({ who, what }) => (what.kind === "client" ? [] : who)));
+    return [...this.latest.keys()].filter((name) => nodes.has(name));
+  }
+
+  lose(message: Outgoing, cause: number): void {
+    const sender = this.numbered(cause);
+    if (sender) sender.lost = [...(sender.lost ?? []), message];
+  }
+
   lastOf = (who: string): number | undefined => this.latest.get(who);
 
   /** The last happenings that can have had an influence on these. */
@@ -64,7 +83,7 @@ export class Chronicle {
     const wanted = new Set(ends);
     const found: Occurrence[] = [];
     for (let number = Math.max(0, ...ends); number >= first && found.length < most; number--) {
-      const occurrence = this.kept[number - first];
+      const occurrence = this.numbered(number);
       if (!occurrence || !wanted.delete(number)) continue;
       if (ends.includes(number) || !isIdle(occurrence)) found.unshift(occurrence);
       for (const cause of occurrence.causes) wanted.add(cause);

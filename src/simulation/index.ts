@@ -1,5 +1,5 @@
 /** Simulated runs of anybody's protocol: virtual time, a seed for everything, all faults. */
-export type { RunAccount, RunRow } from "./account.ts";
+export { memoryValues, operationText, type RunAccount, type RunRow, runRow, typedText } from "./account.ts";
 export {
   type Campaign,
   type CampaignResult,
@@ -8,5 +8,6 @@ export {
   type Simulator,
   simulatorOf,
 } from "./campaign.ts";
+export type { Chronicle, Occurrence } from "./chronicle.ts";
 export type { BrokenRule } from "./referee.ts";
 export { hasRules, type Models } from "./scene.ts";

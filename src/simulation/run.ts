@@ -133,6 +133,7 @@ class Simulation implements NodeWorld {
       queueOf: (type) => queues.get(type),
       deliver: (message) => this.deliver(message),
       lost: (message) => this.lost(message),
+      chronicle: this.chronicle,
       doubled: (message) =>
         this.log?.fault({ fault: "duplication", msg: viewOf(message, this.scene.protocol.messages) }),
     });
@@ -229,7 +230,7 @@ class Simulation implements NodeWorld {
     node.isPaused = false;
     this.referee.down(node.name);
     node.befall("crash");
-    this.chronicle.tell(this.agenda.now, node.name, { kind: "fault", text: "crashes" });
+    this.chronicle.tell(this.agenda.now, node.name, { kind: "fault", fault: "crash" });
     if (this.scene.hazards.restart.has(node.name))
       this.agenda.after(this.downFor.get(node.name) ?? 0, () => {
         if (node.condition === "down") this.begin(node, "restart");
@@ -356,10 +357,10 @@ class Simulation implements NodeWorld {
 
   private arrangeFaults(): void {
     const { agenda, plan, log, network } = this;
-    const tell = (node: SimulatedNode, fault: "pause" | "resume", text: string) => {
+    const tell = (node: SimulatedNode, fault: "pause" | "resume") => {
       node.isPaused = fault === "pause";
       node.befall(fault);
-      this.chronicle.tell(agenda.now, node.name, { kind: "fault", text });
+      this.chronicle.tell(agenda.now, node.name, { kind: "fault", fault });
     };
     scheduleFaults(plan.faults, agenda, {
       names: this.nodes.map(({ name }) => name),
@@ -377,10 +378,10 @@ class Simulation implements NodeWorld {
         this.node(name).crashAfter = after;
       },
       pause: (name) => {
-        if (this.node(name).condition === "up" && !this.lies(name)) tell(this.node(name), "pause", "pauses");
+        if (this.node(name).condition === "up" && !this.lies(name)) tell(this.node(name), "pause");
       },
       resume: (name) => {
-        if (this.node(name).isPaused) tell(this.node(name), "resume", "goes on");
+        if (this.node(name).isPaused) tell(this.node(name), "resume");
       },
       partition: (names) => {
         const side = names.flatMap((name) => this.node(name).processes);

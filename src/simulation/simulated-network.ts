@@ -5,6 +5,7 @@
 import type { VectorClock } from "../log/index.ts";
 import type { Outgoing } from "../runtime/index.ts";
 import type { Agenda } from "./agenda.ts";
+import type { Chronicle } from "./chronicle.ts";
 import type { Hazards } from "./hazards.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
@@ -20,6 +21,7 @@ export interface InFlight extends Outgoing {
 /** What the network knows of the rest of the simulation. */
 interface Surroundings {
   readonly agenda: Agenda;
+  readonly chronicle: Chronicle;
   readonly random: Random;
   readonly plan: RunPlan;
   readonly hazards: Pick<Hazards, "loses" | "doubles">;
@@ -50,7 +52,7 @@ export class SimulatedNetwork {
     const { type } = message.message;
     const isStormy = this.around.stormy();
     if (isStormy && random.chance(plan.loss) && hazards.loses(type)) {
-      this.around.lost(message);
+      this.lose(message);
       return;
     }
     this.bring(message);
@@ -62,11 +64,18 @@ export class SimulatedNetwork {
 
   /** One side of the partition; the other side is everybody else. Nobody: it heals. */
   split(side: readonly string[]): void {
+    const { chronicle, agenda } = this.around;
+    chronicle.splits.push({ after: chronicle.last, at: agenda.now, side });
     this.side = new Set(side);
   }
 
   separates(one: string, other: string): boolean {
     return this.side.has(one) !== this.side.has(other);
+  }
+
+  private lose(message: InFlight): void {
+    this.around.chronicle.lose(message, message.cause);
+    this.around.lost(message);
   }
 
   private bring(message: InFlight): void {
@@ -93,7 +102,7 @@ export class SimulatedNetwork {
     const queue = this.queueOf(message);
     const arrived = queue ? queue.shift() : message;
     if (!arrived) return;
-    if (condition === "down") this.around.lost(arrived);
+    if (condition === "down") this.lose(arrived);
     else this.around.deliver(arrived);
   }
 

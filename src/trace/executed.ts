@@ -3,7 +3,7 @@
  * model that writes it down.
  */
 import { createMachine, equal, List, type State, type Value } from "../interpreter/index.ts";
-import { type Expr, type Model, never, type ProcessKind, type Stmt, type Variable } from "../ir/index.ts";
+import { type Action, type Expr, type Model, never, type ProcessKind, type Stmt, type Variable } from "../ir/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { sameEnvelope, sameLabel } from "./match.ts";
 
@@ -35,6 +35,7 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
     body: recording(action.body, note, logOf()),
     rounds: action.rounds?.map((one) => ({ ...one, body: recording(one.body, note, logOf(one.process)) })),
   }));
+  const copyOf = ({ id }: Action) => actions.find((copy) => copy.id === id)!;
   const recorder = createMachine({ ...model, actions, variables: [...variables, ...logs] });
   const valuesOf = (state: State, some = variables) =>
     some.map((variable) => ownersOf(variable).map((owner) => state.get(variable, owner)));
@@ -44,8 +45,8 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
     );
   return trace.steps.map(({ label, target }, index) => {
     const before = stateAt(trace, index);
-    const action = actions[label.action.id]!;
-    const handshake = label.handshake && { ...label.handshake, handler: actions[label.handshake.handler.id]! };
+    const action = copyOf(label.action);
+    const handshake = label.handshake && { ...label.handshake, handler: copyOf(label.handshake.handler) };
     const empty = logs.map((log) => ownersOf(log).map(() => List<Value>()));
     const parameters = new Map(label.parameters.map(({ name, value }) => [name, value]));
     const wanted = List(valuesOf(target).flat());

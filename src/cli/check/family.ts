@@ -86,8 +86,7 @@ export async function checkFamily(
   const { limit, warnings } = summary;
   if (limit) code = worst([code, codeOfLimit(limit)]);
   if (request.strict && warnings.length > 0) code = worst([code, exitCodes.warning]);
-  results.families.push(summary.json());
-  results.checks.push(...summary.checks(request.strict));
+  results.addFamily(summary);
   if (request.json || request.asRun || (request.quiet && code === exitCodes.holds)) return code;
   print(summary.text(paint, width));
   for (const warning of warnings) print(diagnosticText(warning, paint, width, "warning"));

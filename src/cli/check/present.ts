@@ -145,12 +145,12 @@ function findingCard(
     trace: request.trace,
     shortest: simulation?.found?.shortest ?? true,
     path: job.path,
-    again: again(job, request, host.command, saved),
+    again: checkAgain(job, request, host.command, saved),
   });
 }
 
 /** The command that shows the same again: from the saved trace when it is this one. */
-function again(job: Job, request: CheckRequest, command: string, saved: boolean): string {
+export function checkAgain(job: Job, request: CheckRequest, command: string, saved: boolean): string {
   if (saved && request.traceOut !== undefined) return `npx ${command} --replay ${shellWord(request.traceOut)}`;
   const options = [
     ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),

@@ -1,13 +1,13 @@
 /** What one call of `check` has found so far: each result is shown when it comes, and kept as far as files and JSON want it. */
 import type { JobResult } from "../../checker/index.ts";
-import { type Checked, type JsonResult, lcovText } from "../../report/index.ts";
+import { type Checked, type FamilySummary, type JsonResult, lcovText } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { wantsReports } from "../invocation/reports.ts";
 import { checksOfResult } from "./checks-of-result.ts";
-import { codeOfResult, jsonOfResult, present } from "./present.ts";
+import { checkAgain, codeOfResult, jsonOfResult, present } from "./present.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
@@ -23,6 +23,8 @@ export class Results {
   readonly #context: CommandContext;
   #traceOut: string | undefined;
   #lcov = "";
+  /** The member that is drawn for the family at hand: the worst, or else the first with a counterexample. */
+  #member: JobResult | undefined;
 
   constructor(request: CheckRequest, context: CommandContext) {
     this.#request = request;
@@ -38,8 +40,26 @@ export class Results {
     if (wantsReports(request)) this.checks.push(...checksOfResult(result, request));
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
     this.#saveFirstTrace(result);
+    if (result.job.member.length === 0)
+      this.#context.pictures?.add((view) => view.liveResult(result, this.#drawing(result)));
+    else if (isShown || (!this.#member && result.verdict.findings.length > 0)) this.#member = result;
     const warns = request.strict && result.warnings.length > 0;
     return worst([codeOfResult(result), warns ? exitCodes.warning : exitCodes.holds]);
+  }
+
+  /** After its members. */
+  addFamily(summary: FamilySummary): void {
+    const member = this.#member;
+    this.#member = undefined;
+    this.families.push(summary.json());
+    this.checks.push(...summary.checks(this.#request.strict));
+    this.#context.pictures?.add((view) =>
+      view.liveFamily(summary, member && view.liveResult(member, this.#drawing(member))),
+    );
+  }
+
+  #drawing({ job }: JobResult) {
+    return { ...this.#request, again: checkAgain(job, this.#request, this.#context.host.command, false) };
   }
 
   saveCoverage(): void {

@@ -20,13 +20,14 @@ import { createLibrary } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
+import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 import { openLog } from "./log-file.ts";
 import { loadMapping } from "./mapping-file.ts";
 
-interface ConformRequest extends ReportRequest {
+interface ConformRequest extends ReportRequest, PictureRequest {
   readonly model: string;
   readonly log: string;
   readonly map?: string;
@@ -67,8 +68,9 @@ export const conformCommand: Subcommand = {
       .option("--advise", "name the unlogged variable that would shrink the search most")
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print what is wrong only");
-    offerReports(offered).action((model: string, log: string, options: Omit<ConformRequest, "model" | "log">) =>
-      call((context) => conformLog({ ...options, model, log }, context)),
+    offerReports(offerPictures(offered)).action(
+      (model: string, log: string, options: Omit<ConformRequest, "model" | "log">) =>
+        call(withPictures(options, (context) => conformLog({ ...options, model, log }, context))),
     );
   },
 };
@@ -83,7 +85,11 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
   const prepared = await prepare(request, context);
   if ("exit" in prepared) return refuse(prepared.diagnostics, prepared.exit);
   const started = host.now();
-  const limited: ConformanceRequest = { ...prepared, stop: stopping(request, context, started) };
+  const limited: ConformanceRequest = {
+    ...prepared,
+    stop: stopping(request, context, started),
+    remembered: context.pictures?.moves,
+  };
   const outcome = conform(limited);
   if (outcome.kind === "refused") return refuse(outcome.diagnostics, exitCodes.usage);
   const { conformance } = outcome;
@@ -95,6 +101,7 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
   };
   const exit = exitOf(conformance);
   const seconds = (host.now() - started) / 1000;
+  context.pictures?.add((view) => view.logData(account));
   if (request.json) host.output.write(jsonDocument([{ ...conformanceJson(account), seconds }], damage, exit));
   else {
     context.tell(damage);

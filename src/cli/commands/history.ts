@@ -18,10 +18,11 @@ import { saveText } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { guessObject, loadObject, objectFiles } from "../invocation/objects.ts";
+import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
 
-interface HistoryRequest extends ReportRequest {
+interface HistoryRequest extends ReportRequest, PictureRequest {
   readonly object?: string;
   readonly initial?: string;
   readonly keyed?: boolean;
@@ -35,19 +36,20 @@ interface HistoryRequest extends ReportRequest {
 
 export const history: Subcommand = {
   declare(command, call) {
-    offerReports(
-      command
-        .description("decides whether a history of operations is linearizable")
-        .argument("<file>", "JSON Lines (docs/traces.md), or EDN, JSON or the log of Jepsen")
-        .option("-o, --object <name>", `what the operations are about: a .spec file, or ${objectFiles.join(", ")}`)
-        .option("--initial <value>", "what the object holds at first, as JSON or as a word")
-        .option("--keyed", "in Jepsen's formats: values are pairs of a key and a value")
-        .option("--max-states <n>", "stop after this many configurations (default: 20 million)", atLeast(1, true))
-        .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
-        .option("--svg <file>", "draw the history with the order that was found, or where it fails")
-        .option("--json", "print one JSON document instead of text")
-        .option("-q, --quiet", "print violations and mistakes only"),
-    ).action((file: string, request: HistoryRequest) => call((context) => checkFile(file, request, context)));
+    const offered = command
+      .description("decides whether a history of operations is linearizable")
+      .argument("<file>", "JSON Lines (docs/traces.md), or EDN, JSON or the log of Jepsen")
+      .option("-o, --object <name>", `what the operations are about: a .spec file, or ${objectFiles.join(", ")}`)
+      .option("--initial <value>", "what the object holds at first, as JSON or as a word")
+      .option("--keyed", "in Jepsen's formats: values are pairs of a key and a value")
+      .option("--max-states <n>", "stop after this many configurations (default: 20 million)", atLeast(1, true))
+      .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
+      .option("--svg <file>", "draw the history with the order that was found, or where it fails")
+      .option("--json", "print one JSON document instead of text")
+      .option("-q, --quiet", "print violations and mistakes only");
+    offerReports(offerPictures(offered)).action((file: string, request: HistoryRequest) =>
+      call(withPictures(request, (context) => checkFile(file, request, context))),
+    );
   },
 };
 
@@ -139,6 +141,7 @@ function close(
   if (!told) tell(diagnostics);
   const codes: ExitCode[] = diagnostics.length > 0 ? [exitCodes.usage] : [];
   if (account) {
+    context.pictures?.add((view) => view.historyData(account));
     codes.push(account.limit === limits.interrupted ? exitCodes.interrupted : verdictCode(account.result.verdict));
     if (!request.json && (!request.quiet || account.result.verdict !== "linearizable"))
       print(historyText(account, paint, width));

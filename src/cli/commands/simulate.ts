@@ -12,12 +12,13 @@ import type { CommandContext } from "../invocation/context.ts";
 import { loadDefinition } from "../invocation/definition.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
+import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { prepareRuns, type RunWishes } from "../invocation/protocol-runs.ts";
 import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
 import { shellWord } from "../invocation/shell-word.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 
-interface SimulateRequest extends ReportRequest, RunWishes {
+interface SimulateRequest extends ReportRequest, PictureRequest, RunWishes {
   readonly seeds?: number;
   readonly seed?: number;
   /** Seconds. */
@@ -31,25 +32,22 @@ const usualSeeds = 100;
 
 export const simulateCommand: Subcommand = {
   declare(command, call) {
-    offerReports(
-      command
-        .description("runs the nodes and clients of a protocol in virtual time, with faults, a seed for each run")
-        .argument("<protocol>", "a folder whose `index.ts` or `index.js` defines it")
-        .option(
-          "--seeds <n>",
-          `how many runs (default: ${usualSeeds}, or as many as the time allows)`,
-          atLeast(1, true),
-        )
-        .option("--seed <n>", "the seed of the first run; without `--seeds` it is the only one", atLeast(0, true))
-        .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
-        .option("--trace-out <file>", "save the trace of the only run, for `conform`")
-        .option("--nodes <n>", "how many nodes", atLeast(1, true))
-        .option("-c, --config <name>", "in this configuration of the model")
-        .option("-s, --set <parameter=value>", "give a parameter of the model another value (repeatable)", collect, [])
-        .option("-f, --fault <fault.setting=value>", "give a fault another budget (repeatable)", collect, [])
-        .option("--json", "print one JSON document instead of text")
-        .option("-q, --quiet", "print violations and mistakes only"),
-    ).action((protocol: string, request: SimulateRequest) => call((context) => start(protocol, request, context)));
+    const offered = command
+      .description("runs the nodes and clients of a protocol in virtual time, with faults, a seed for each run")
+      .argument("<protocol>", "a folder whose `index.ts` or `index.js` defines it")
+      .option("--seeds <n>", `how many runs (default: ${usualSeeds}, or as many as the time allows)`, atLeast(1, true))
+      .option("--seed <n>", "the seed of the first run; without `--seeds` it is the only one", atLeast(0, true))
+      .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
+      .option("--trace-out <file>", "save the trace of the only run, for `conform`")
+      .option("--nodes <n>", "how many nodes", atLeast(1, true))
+      .option("-c, --config <name>", "in this configuration of the model")
+      .option("-s, --set <parameter=value>", "give a parameter of the model another value (repeatable)", collect, [])
+      .option("-f, --fault <fault.setting=value>", "give a fault another budget (repeatable)", collect, [])
+      .option("--json", "print one JSON document instead of text")
+      .option("-q, --quiet", "print violations and mistakes only");
+    offerReports(offerPictures(offered)).action((protocol: string, request: SimulateRequest) =>
+      call(withPictures(request, (context) => start(protocol, request, context))),
+    );
   },
 };
 
@@ -157,6 +155,7 @@ function close(
   context: CommandContext,
 ): ExitCode {
   const { host, paint, width, print } = context;
+  context.pictures?.add((view) => view.simulatedData(runs));
   const verdict = codeOf(runs.result);
   if (!request.json && (!request.quiet || verdict !== exitCodes.holds)) print(simulatedRunsText(runs, paint, width));
   const code = saveReports(request, [checked(runs)], [], worst([verdict, ...found]), context);

@@ -12,12 +12,15 @@ import {
 import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import { whereabouts } from "../host/whereabouts.ts";
+import type { Gallery } from "./gallery.ts";
 
 export interface CommandContext {
   /** Its outputs let no text of others command a terminal. */
   readonly host: Host;
   readonly paint: Paint;
   readonly width: number;
+  /** Takes the results, where they are to be drawn. */
+  readonly pictures?: Gallery;
   /** Writes lines to the standard output. */
   print(text: string): void;
   /** Writes one line, whatever names and values of others are in it. */

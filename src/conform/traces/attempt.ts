@@ -31,6 +31,8 @@ export interface ConformanceRequest {
   readonly advise: boolean;
   /** Whether to try what would make a rejected log acceptable. */
   readonly seekRemedies: boolean;
+  /** So many moves are remembered for a picture. */
+  readonly remembered?: number;
   readonly stop?: () => string | undefined;
 }
 

@@ -10,6 +10,7 @@ import { Damage } from "./log/damage.ts";
 import { LogTooWide } from "./log/items.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
 import { isAlwaysTold } from "./log/told.ts";
+import type { LogPosition } from "./log-position.ts";
 import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
 import { withKeptMessages } from "./model/lean-model.ts";
 import { whyNotLocal } from "./model/locality.ts";
@@ -42,6 +43,8 @@ export interface Conformance {
   /** Unless it was accepted. */
   readonly rejection?: Rejection;
   readonly remedies: readonly Remedy[];
+  /** The last places that are certain, up to where a property breaks: as many as are to be `remembered`, and the one before. */
+  readonly recent: readonly LogPosition[];
   /** What the search stood on. */
   readonly attempt: LogSearch;
 }
@@ -108,18 +111,25 @@ function follow(request: ConformanceRequest, survey: Survey, fitted: FittedModel
   const path = new PathCheck(fitted.whole, request.limits.work, survey.events, real);
   const advisor = request.advise ? new Advisor(survey.header, fitted.lean) : undefined;
   let first = true;
+  let recent: readonly LogPosition[] = [];
   const attempt = searchLog(request, survey, fitted, real, {}, (places, moves) => {
     if (places.length === 0) return;
     const start = places[0]?.before ?? places[0];
     if (first && start) path.start(start.state, fitted.lean.variables);
     first = false;
     path.follow(places);
+    if (request.remembered && start) {
+      const { broken, failed } = path.report();
+      const wrong = broken ?? failed;
+      const shown = wrong ? places.slice(0, places.indexOf(wrong.place!) + 1) : places;
+      recent = [...(recent.length > 0 ? recent : [start]), ...shown].slice(-request.remembered - 1);
+    }
     advisor?.follow(places, moves);
   });
   const [start] = attempt.machine.initialStates().states;
   if (first && start) path.start(start, fitted.lean.variables);
   path.finish(attempt.certain.at(-1));
-  return { attempt, path, advisor };
+  return { attempt, path, advisor, recent };
 }
 
 /**
@@ -142,7 +152,7 @@ function followWithCopies(request: ConformanceRequest, survey: Survey, fitted: F
 }
 
 function hold(request: ConformanceRequest, survey: Survey, fitted: FittedModel, real: ReadonlySet<string>) {
-  const { attempt, path, advisor } = followWithCopies(request, survey, fitted, real);
+  const { attempt, path, advisor, recent } = followWithCopies(request, survey, fitted, real);
   const notLocal = whyNotLocal(fitted.lean);
   const why = attempt.result.verdict === "accepted" ? undefined : rejection(attempt);
   const rejected = why && attempt.result.verdict === "rejected" && request.seekRemedies;
@@ -150,6 +160,7 @@ function hold(request: ConformanceRequest, survey: Survey, fitted: FittedModel, 
     ...(why ? { rejection: why } : {}),
     remedies: rejected ? remedies(request, { attempt, survey, fitted, rejection: why }) : [],
     attempt,
+    recent,
     result: attempt.result,
     path: path.report(),
     ...(notLocal === undefined ? {} : { notLocal }),

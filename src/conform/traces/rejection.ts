@@ -27,6 +27,8 @@ export interface BlockedEvent {
 export interface Prefix {
   /** Where the search got stuck. */
   readonly from: LogPosition;
+  /** The first places to which other nodes come from there. */
+  readonly onward: readonly LogPosition[];
   /** Events that are explained. */
   readonly explained: number;
   /** How far each node has come: the number of its last event. */
@@ -44,6 +46,7 @@ export interface Rejection {
 }
 
 const mostShown = 4;
+const mostOnward = 30;
 
 export function rejection({ moves, local, result }: LogSearch): Rejection {
   const groups = new Map<string, Prefix[]>();
@@ -73,6 +76,7 @@ function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
   const { header } = moves.around;
   const refused = new Set<number>();
   let place = stuck;
+  const onward: LogPosition[] = [];
   if (local)
     for (let going = true; going; ) {
       going = false;
@@ -82,6 +86,7 @@ function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
         if (next) {
           place = { ...next };
           place.before = undefined;
+          if (onward.length < mostOnward) onward.push(place);
           going = true;
           break;
         }
@@ -101,7 +106,7 @@ function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
   // A message that is not there yet is a weaker reason than a step that is there and differs.
   const weight = ({ mismatches, problem }: BlockedEvent) => (problem !== undefined || mismatches.length > 0 ? 0 : 1);
   const sorted = blocked.sort((one, other) => weight(one) - weight(other) || one.item.line - other.item.line);
-  return { from: stuck, explained: place.explained, reached, blocked: sorted, held };
+  return { from: stuck, onward, explained: place.explained, reached, blocked: sorted, held };
 }
 
 function explainBlocked(moves: Moves, place: LogPosition, node: string, item: Item): BlockedEvent {

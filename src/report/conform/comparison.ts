@@ -37,15 +37,22 @@ export interface ComparisonResult {
   readonly again?: string;
 }
 
-export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
-  const { account, kind, model, name, code, figures } = result;
-  const mark = { holds: paint.good("✓"), violated: paint.bad("✗"), inconclusive: paint.warning("?") }[kind];
+/** What it says, before that is laid out. The first note has the figures. */
+export function comparisonWords(result: ComparisonResult) {
+  const { model, name, code, figures } = result;
   const bounds = within(model, { cut: figures.cut });
   const verdict = `${code} against ${name}${bounds === "" ? "" : ` for ${bounds}`}: ${verdictOf(result)}`;
+  return { verdict, notes: notesOf(result) };
+}
+
+export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
+  const { account, kind } = result;
+  const mark = { holds: paint.good("✓"), violated: paint.bad("✗"), inconclusive: paint.warning("?") }[kind];
+  const { verdict, notes } = comparisonWords(result);
   return [
     ...(account ? partingCard(account, result, paint, width) : []),
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
-    ...notes(result).flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
+    ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
   ].join("\n");
 }
 
@@ -62,7 +69,7 @@ function verdictOf({ kind, account, limit }: ComparisonResult): string {
   return `does only what it can${limit === undefined ? "" : `, as far as was looked: ${limit}`}`;
 }
 
-function notes({ kind, figures, seconds, model }: ComparisonResult): readonly string[] {
+function notesOf({ kind, figures, seconds, model }: ComparisonResult): readonly string[] {
   const { pairs, steps, unsent, never } = figures;
   const time = seconds === undefined ? [] : [duration(seconds)];
   const compared = [plural(pairs, "pair"), `${plural(steps, "step")} of the code`, ...time].join(" · ");

@@ -11,7 +11,7 @@ import { linesText, objectTitle } from "./history.ts";
 /** At most this many operations of an object are drawn: the last ones before a violation, else the first ones. */
 const mostDrawn = 40;
 const longestText = 26;
-const mostSections = 12;
+export const mostSections = 12;
 
 const rowHeight = 44;
 const barHeight = 26;
@@ -75,7 +75,7 @@ const style = `<style>
 </style>`;
 
 /** What is drawn of one object. */
-function sectionOf(partition: PartitionResult): Section {
+export function sectionOf(partition: PartitionResult): Section {
   const { violation, order, key } = partition;
   const name = key === undefined ? "" : `key ${shown(key)}`;
   if (!violation) {

@@ -44,36 +44,52 @@ const titles = new Map([
 
 export const objectTitle = (object: string): string => titles.get(object) ?? object;
 
+/** What it says, before that is laid out. */
+export function historyWords(account: HistoryAccount) {
+  const { path, cutAt, result, limit = "unfinished", firstValue } = account;
+  const name = cutAt === undefined ? path : `${path} before line ${cutAt}`;
+  const claim = `linearizable as a ${objectTitle(account.object)}`;
+  const open = result.partitions.filter((item) => item.outcome === "unfinished");
+  const answered = result.partitions.some((item) => item.ends > 0);
+  const said = {
+    linearizable: {
+      verdict: `${name} is ${claim}`,
+      notes: answered ? [] : ["nothing was answered, so nothing can be wrong"],
+    },
+    violated: { verdict: `${name} is not ${claim}`, notes: [] },
+    unknown: {
+      verdict: `${name}: nobody knows yet whether it is ${claim}: ${limit}`,
+      notes: [
+        ...open.slice(0, lastShown).map((item) => `${keyText(item)}${standing(item)}`),
+        ...(open.length > lastShown ? [`… and ${plural(open.length - lastShown, "more key")}`] : []),
+      ],
+    },
+  };
+  return { ...said[result.verdict], size: figures(account), hint: firstValue && beginning(firstValue) };
+}
+
 export function historyText(account: HistoryAccount, paint: Paint, width: number): string {
-  const { result, limit } = account;
-  const name = account.cutAt === undefined ? account.path : `${account.path} before line ${account.cutAt}`;
+  const { result } = account;
+  const { verdict, size, notes, hint } = historyWords(account);
   switch (result.verdict) {
-    case "linearizable": {
-      const title = `✓ ${name} is linearizable as a ${objectTitle(account.object)}`;
-      const answered = result.partitions.some((item) => item.ends > 0);
+    case "linearizable":
       return [
-        ...spread(title, paint.good, figures(account), paint, width),
-        ...(answered ? [] : [`  ${paint.warning("nothing was answered, so nothing can be wrong")}`]),
+        ...spread(`✓ ${verdict}`, paint.good, size, paint, width),
+        ...notes.map((note) => `  ${paint.warning(note)}`),
       ].join("\n");
-    }
     case "violated": {
       const partition = result.partitions.find((item) => item.violation);
-      const title = `✗ ${name} is not linearizable as a ${objectTitle(account.object)}`;
-      const lines = [...spread(title, paint.bad, figures(account), paint, width)];
+      const lines = [...spread(`✗ ${verdict}`, paint.bad, size, paint, width)];
       if (partition?.violation) lines.push(...violationLines(partition, partition.violation, paint, width));
-      if (account.firstValue) lines.push(...labelled("hint", beginning(account.firstValue), width, paint.strong));
+      if (hint) lines.push(...labelled("hint", hint, width, paint.strong));
       return lines.join("\n");
     }
-    case "unknown": {
-      const title = `? ${name}: nobody knows yet whether it is linearizable as a ${objectTitle(account.object)}: ${limit ?? "unfinished"}`;
-      const open = result.partitions.filter((item) => item.outcome === "unfinished");
+    case "unknown":
       return [
-        ...wrap(title, width, "  ").map((line) => paint.warning(line)),
-        ...wrap(figures(account), width - 2).map((line) => `  ${paint.faint(line)}`),
-        ...open.slice(0, lastShown).map((item) => `  ${keyText(item)}${standing(item)}`),
-        ...(open.length > lastShown ? [`  … and ${plural(open.length - lastShown, "more key")}`] : []),
+        ...wrap(`? ${verdict}`, width, "  ").map((line) => paint.warning(line)),
+        ...wrap(size, width - 2).map((line) => `  ${paint.faint(line)}`),
+        ...notes.map((note) => `  ${note}`),
       ].join("\n");
-    }
   }
 }
 
@@ -132,27 +148,40 @@ function deedText(text: string): string {
   return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
 }
 
+export function anomalyWords(partition: PartitionResult, { operation, text, order, states, unplaced, exact }: Anomaly) {
+  const key = partition.key === undefined ? "" : ` of key ${shown(partition.key)}`;
+  const before =
+    order.length === 0
+      ? " nothing has to have happened"
+      : `, ${plural(order.length, "operation")} can be explained, in this order:`;
+  return {
+    fails: `${deedText(text)} by client ${operation.client}${key}, lines ${linesText(operation)}: no order explains it`,
+    prefix: `before its answer in line ${operation.lastLine}${before}`,
+    note: exact
+      ? undefined
+      : "the whole history has no explanation; whether a longer prefix has one was too hard to say",
+    or:
+      states.length > 1
+        ? `another order ends with another state: ${states.slice(1, mostStates).join("; ")}`
+        : undefined,
+    open: "then none of these goes on:",
+    hindered: unplaced.slice(0, lastShown).map(({ reasons, ...item }) => ({
+      ...item,
+      reasons: reasons.length > 0 ? reasons.slice(0, mostStates) : ["it fits, and what follows does not"],
+    })),
+  };
+}
+
 function violationLines(
   partition: PartitionResult,
   violation: Anomaly,
   paint: Paint,
   width: number,
 ): readonly string[] {
-  const { operation, text, order, states, unplaced } = violation;
-  const label = (name: string, words: string) => labelled(name, words, width, paint.strong);
-  const key = partition.key === undefined ? "" : ` of key ${shown(partition.key)}`;
-  const lines = [
-    ...label(
-      "fails",
-      `${deedText(text)} by client ${operation.client}${key}, lines ${linesText(operation)}: no order explains it`,
-    ),
-    ...label(
-      "prefix",
-      order.length === 0
-        ? `before its answer in line ${operation.lastLine} nothing has to have happened`
-        : `before its answer in line ${operation.lastLine}, ${plural(order.length, "operation")} can be explained, in this order:`,
-    ),
-  ];
+  const { operation, order, unplaced } = violation;
+  const label = (name: string, words?: string) => (words ? labelled(name, words, width, paint.strong) : []);
+  const { fails, prefix, note, or, open, hindered } = anomalyWords(partition, violation);
+  const lines = [...label("fails", fails), ...label("prefix", prefix)];
   const faint = (cell: string) => ({ pieces: [cell], paint: paint.faint });
   if (order.length > 0) {
     const hidden = Math.max(0, order.length - lastShown);
@@ -169,24 +198,13 @@ function violationLines(
     lines.push(...table(rows, width, "    "));
     if (hidden > 0) lines.push(`    ${paint.faint(`(${plural(hidden, "operation")} before these)`)}`);
   }
-  if (!violation.exact) {
-    lines.push(
-      ...label("note", "the whole history has no explanation; whether a longer prefix has one was too hard to say"),
-    );
-  }
-  if (states.length > 1) {
-    lines.push(...label("or", `another order ends with another state: ${states.slice(1, mostStates).join("; ")}`));
-  }
-  lines.push(...label("open", "then none of these goes on:"));
-  const rows = unplaced.slice(0, lastShown).map(
+  lines.push(...label("note", note), ...label("or", or), ...label("open", open));
+  const rows = hindered.map(
     (item): Line => [
       { pieces: [item.operation.client] },
       { pieces: [deedText(item.text)], paint: item.operation === operation ? paint.bad : paint.strong },
       faint(linesText(item.operation)),
-      {
-        pieces: item.reasons.length > 0 ? item.reasons.slice(0, mostStates) : ["it fits, and what follows does not"],
-        stacked: true,
-      },
+      { pieces: item.reasons, stacked: true },
     ],
   );
   const header = [faint("client"), faint("operation"), faint("lines"), faint("why not")];

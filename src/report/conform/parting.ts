@@ -15,19 +15,23 @@ interface Finding {
   readonly way?: string;
 }
 
+export const partingExtent = ({ rows, calm }: PartingAccount, way = "shortest"): string =>
+  calm ? `from where ${plural(rows.length, "step")} led` : `${plural(rows.length, "step")}, ${way}`;
+
+/** By their labels. */
+export const repairWords = ({ repairs }: PartingAccount): Readonly<Record<string, string>> =>
+  repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
+
 export function partingCard(
   account: PartingAccount,
   { again, way }: Finding,
   paint: Paint,
   width: number,
 ): readonly string[] {
-  const { title, rows, calm, notes, details = [], differences, repairs } = account;
-  const steps = plural(rows.length, "step");
+  const { title, rows, calm, notes, details = [], differences } = account;
   const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
   return [
-    ...wrap(`✗ ${title}    ${calm ? `from where ${steps} led` : `${steps}, ${way ?? "shortest"}`}`, width, "  ").map(
-      paint.bad,
-    ),
+    ...wrap(`✗ ${title}    ${partingExtent(account, way)}`, width, "  ").map(paint.bad),
     ...(rows.length === 0 ? [`  ${paint.faint("at the start")}`] : stepTable(rows, !calm, paint, width)),
     ...(calm
       ? [
@@ -39,12 +43,7 @@ export function partingCard(
     ...notes.flatMap(({ label, text }) => note(label, text)),
     ...details.map((line) => `  ${line}`),
     ...differenceLines(differences, paint, width),
-    ...(repairs
-      ? [
-          ...note("code", `if the model is right: ${repairs.code}`),
-          ...note("model", `if the code is right: ${repairs.model}`),
-        ]
-      : []),
+    ...Object.entries(repairWords(account)).flatMap(([label, text]) => note(label, text)),
     ...(again === undefined ? [] : labelled("again", again, width, paint.faint)),
   ];
 }

@@ -25,18 +25,16 @@ export interface SimulatedRuns {
   readonly again: string;
 }
 
-export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: number): string {
+/** What it says, before that is laid out. The first note has the figures. */
+export function simulatedRunsWords(runs: SimulatedRuns) {
   const { code, result, missing, isPlayed, model, from, seconds } = runs;
   const { failure, stopped } = result;
   const many = plural(result.runs, "simulated run");
-  const [mark, text] = failure
-    ? [
-        paint.bad("✗"),
-        `${code} breaks a rule in seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "run")} without one` : ""}`,
-      ]
+  const verdict = failure
+    ? `${code} breaks a rule in seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "run")} without one` : ""}`
     : stopped !== undefined
-      ? [paint.warning("?"), `${code} is inconclusive: ${stopped} after ${many}; nothing bad found so far`]
-      : [paint.good("✓"), `${code} keeps its rules in ${many}`];
+      ? `${code} is inconclusive: ${stopped} after ${many}; nothing bad found so far`
+      : `${code} keeps its rules in ${many}`;
   const figures = [
     ...(failure ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
     `${plural(result.steps, "step")} of the code`,
@@ -48,9 +46,16 @@ export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: numb
     ...(isPlayed && !failure ? [`${model.name} could follow every step of the code, and played whoever has none`] : []),
     ...(missing.length > 0 ? [`not simulated: ${missing.map((part) => `\`${part}\``).join(", ")}`] : []),
   ];
+  return { verdict, notes };
+}
+
+export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: number): string {
+  const { failure, stopped } = runs.result;
+  const { verdict, notes } = simulatedRunsWords(runs);
+  const mark = failure ? paint.bad("✗") : stopped === undefined ? paint.good("✓") : paint.warning("?");
   return [
     ...(failure ? [...failureLines(failure, runs, paint, width), ""] : []),
-    ...wrap(text, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
+    ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
     ...notes.flatMap((note) => wrap(note, width - 2).map((line) => `  ${paint.faint(line)}`)),
   ].join("\n");
 }
@@ -63,8 +68,8 @@ function failureLines(
 ): readonly string[] {
   if (account.kind === "walk") return partingCard(account.walk, { again, way: `seed ${seed}` }, paint, width);
   const { run } = account;
-  const { violation, rows, earlier, needed, reasons } = run;
-  const { title, owed } = titleOf(run);
+  const { rows, earlier } = run;
+  const { title, extent, remarks } = failedRunWords(run, seed);
   const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
   const header: Line = [faint("ms"), faint("who"), faint("what happens"), faint("what changed, messages")];
   const lines = rows.map(
@@ -76,16 +81,18 @@ function failureLines(
     ],
   );
   return [
-    ...wrap(`✗ ${title}    seed ${seed}, after ${count(Math.round(violation.at))} ms`, width, "  ").map((line) =>
-      paint.bad(line),
-    ),
+    ...wrap(`✗ ${title}    ${extent}`, width, "  ").map((line) => paint.bad(line)),
     ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events that led there`)}`] : []),
     ...table([header, ...lines], width, "  "),
-    ...(owed === undefined ? [] : labelled("owed", owed, width, paint.strong)),
-    ...(reasons.length > 0 ? labelled("why", reasons.join("; "), width, paint.strong) : []),
-    ...(needed.length > 0 ? labelled("needs", needed.join(", "), width, paint.strong) : []),
+    ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),
     ...labelled("again", again, width, paint.faint),
   ];
+}
+
+export function failedRunWords(run: RunAccount, seed: number) {
+  const { title, owed } = titleOf(run);
+  const remarks = { owed, why: run.reasons.join("; ") || undefined, needs: run.needed.join(", ") || undefined };
+  return { title, extent: `seed ${seed}, after ${count(Math.round(run.violation.at))} ms`, remarks };
 }
 
 /** What is wrong, in one sentence, and the rule that says so. */

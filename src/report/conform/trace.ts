@@ -10,6 +10,7 @@ import {
   isIgnored,
   type Prefix,
   type Rejection,
+  type Remedy,
   spanOfLine,
   type TraceMapping,
 } from "../../conform/index.ts";
@@ -38,49 +39,84 @@ export function conformanceText(account: ConformanceAccount, paint: Paint, width
   ].join("\n");
 }
 
-function headline({ path, conformance }: ConformanceAccount, paint: Paint): string {
-  const { survey, result, fitted } = conformance;
+/** What it says, before that is laid out. */
+export function conformanceWords(account: ConformanceAccount) {
+  const { conformance } = account;
+  const { rejection, remedies } = conformance;
+  const [prefix] = rejection?.prefixes ?? [];
+  return {
+    ...verdictOf(account),
+    notes: [...noteLines(account), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
+    warnings: warningLines(conformance),
+    broken: brokenOf(conformance),
+    unfinished: rejection && unfinishedText(rejection),
+    explained: prefix && [extentOf(prefix, conformance), ...waiting(prefix)],
+    remedies: remedies.map(remedyText),
+  };
+}
+
+function verdictOf({ path, conformance }: ConformanceAccount) {
+  const { survey, result, fitted, damageCount, isContradictory } = conformance;
   const { name } = fitted.whole;
-  const { damageCount, isContradictory } = conformance;
   const whole = damageCount > 0 && !isContradictory ? ", as far as it can be read" : "";
   const figures = [
     plural(survey.events, "event"),
     plural(result.places, "place"),
     result.choices === 0 ? "no choice" : plural(result.choices, "choice"),
-  ].join(", ");
-  if (isContradictory && result.verdict !== "rejected")
-    return `${paint.bad("✗")} ${path} contradicts itself: there is no such behaviour of ${name}    ${paint.faint(figures)}`;
-  switch (result.verdict) {
-    case "accepted":
-      if (survey.events === 0)
-        return `${paint.warning("✓")} ${path} says nothing that ${name} could contradict: it has no events`;
-      return `${paint.good("✓")} ${path} is a behaviour of ${name}${whole}    ${paint.faint(figures)}`;
-    case "rejected":
-      return `${paint.bad("✗")} ${path} is no behaviour of ${name}${whole}    ${paint.faint(figures)}`;
-    case "unknown":
-      return `${paint.warning("?")} ${path}: unknown whether it is a behaviour of ${name}: ${result.limits.join("; ")}    ${paint.faint(figures)}`;
-  }
+  ];
+  const said = (style: "good" | "bad" | "warning", sign: string, verdict: string) => ({
+    style,
+    sign,
+    verdict,
+    figures,
+  });
+  if (result.verdict === "rejected") return said("bad", "✗", `${path} is no behaviour of ${name}${whole}`);
+  if (isContradictory) return said("bad", "✗", `${path} contradicts itself: there is no such behaviour of ${name}`);
+  if (result.verdict === "unknown")
+    return said("warning", "?", `${path}: unknown whether it is a behaviour of ${name}: ${result.limits.join("; ")}`);
+  if (survey.events > 0) return said("good", "✓", `${path} is a behaviour of ${name}${whole}`);
+  return {
+    ...said("warning", "✓", `${path} says nothing that ${name} could contradict: it has no events`),
+    figures: [],
+  };
 }
 
-function brokenLines({ conformance }: ConformanceAccount, paint: Paint, width: number): readonly string[] {
-  const { broken, failed } = conformance.path;
-  const lines: string[] = [];
+function headline(account: ConformanceAccount, paint: Paint): string {
+  const { style, sign, verdict, figures } = verdictOf(account);
+  return `${paint[style](sign)} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
+}
+
+/** A property or an assertion that fails on the way. */
+function brokenOf({ path: { broken, failed } }: Conformance) {
+  const found = [];
   if (broken) {
+    const { kind, name, span } = broken.property;
     const how = broken.failure ? `can't be evaluated: ${broken.failure.message}` : "does not hold";
-    lines.push(
-      "",
-      `  ${paint.bad(`${broken.property.kind} ${broken.property.name}`)} ${how} after ${placeName(broken.place)}, though the model can do all this`,
-      ...excerpt(broken.property.span, paint, width, paint.bad),
-    );
+    found.push({
+      what: `${kind} ${name}`,
+      how: `${how} after ${placeName(broken.place)}, though the model can do all this`,
+      span,
+    });
   }
   if (failed)
-    lines.push(
-      "",
-      `  ${paint.bad(failed.failure.message)} after ${placeName(failed.place)}`,
-      ...excerpt(failed.failure.span, paint, width, paint.bad),
-    );
-  return lines;
+    found.push({ what: failed.failure.message, how: `after ${placeName(failed.place)}`, span: failed.failure.span });
+  return found;
 }
+
+const brokenLines = ({ conformance }: ConformanceAccount, paint: Paint, width: number): readonly string[] =>
+  brokenOf(conformance).flatMap(({ what, how, span }) => [
+    "",
+    `  ${paint.bad(what)} ${how}`,
+    ...excerpt(span, paint, width, paint.bad),
+  ]);
+
+const unfinishedText = ({ unfinished }: Rejection) => unfinished && `All events can be explained, but ${unfinished}.`;
+
+const extentOf = ({ explained, reached }: Prefix, { survey }: Conformance): string =>
+  `${count(explained)} of ${count(survey.events)} events, up to ${reached.map(({ node, event }) => `${node} ${event}`).join(", ")}`;
+
+const remedyText = ({ words, accepted, explained }: Remedy): string =>
+  `If ${words}, ${accepted ? "the whole log is accepted" : `${plural(explained, "event")} can be explained`}.`;
 
 function rejectionLines(
   account: ConformanceAccount,
@@ -92,34 +128,18 @@ function rejectionLines(
   const { remedies } = conformance;
   const { machine } = conformance.attempt;
   const lines: string[] = [];
-  if (rejection.unfinished !== undefined)
-    lines.push(
-      "",
-      ...wrap(`All events can be explained, but ${rejection.unfinished}.`, width - 2).map((line) => `  ${line}`),
-    );
+  const unfinished = unfinishedText(rejection);
+  if (unfinished) lines.push("", ...wrap(unfinished, width - 2).map((line) => `  ${line}`));
   for (const [at, prefix] of rejection.prefixes.entries()) {
     if (prefix.blocked.length === 0) continue;
-    const reached = prefix.reached.map(({ node, event }) => `${node} ${event}`).join(", ");
-    const which = at === 0 ? "explained" : "another way explains";
-    lines.push(
-      "",
-      `  ${which} ${count(prefix.explained)} of ${count(conformance.survey.events)} events, up to ${reached}; not`,
-    );
+    lines.push("", `  ${at === 0 ? "explained" : "another way explains"} ${extentOf(prefix, conformance)}; not`);
     const shown = at === 0 ? prefix.blocked : prefix.blocked.slice(0, 1);
     for (const blocked of shown) lines.push(...blockedLines(account.path, blocked, machine, paint, width));
     if (at === 0)
       lines.push(...waiting(prefix).flatMap((text) => wrap(text, width - 2).map((line) => paint.faint(`  ${line}`))));
   }
   if (remedies.length > 0) lines.push("");
-  for (const { words, accepted, explained } of remedies)
-    lines.push(
-      ...wrap(
-        accepted
-          ? `If ${words}, the whole log is accepted.`
-          : `If ${words}, ${plural(explained, "event")} can be explained.`,
-        width - 2,
-      ).map((line) => `  ${line}`),
-    );
+  for (const remedy of remedies) lines.push(...wrap(remedyText(remedy), width - 2).map((line) => `  ${line}`));
   if (lines.length > 0) lines.push("");
   return lines;
 }

@@ -63,7 +63,7 @@ export const labelledLines = (
     .map(([label, lines = []]) => ({ label, lines: [lines].flat() }))
     .filter(({ lines }) => lines.length > 0);
 
-export function remarksData(remarks: readonly Remark[]): readonly RemarkData[] {
+function remarksData(remarks: readonly Remark[]): readonly RemarkData[] {
   const all: (RemarkData & { lines: string[] })[] = [];
   for (const { label, text, aside, quoted, span = quoted, values = [], states: [head, ...rows] = [] } of remarks) {
     if (label !== "" || all.length === 0) all.push({ label, lines: [], place: span && lineRange(span) });

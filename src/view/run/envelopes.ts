@@ -6,54 +6,82 @@ import {
   List,
   type Machine,
   type State,
+  type Step,
   type Value,
   type Variant,
 } from "../../interpreter/index.ts";
 import type { Model } from "../../ir/index.ts";
-import { messageText, sameEnvelope, shower, stateAt, type Trace } from "../../trace/index.ts";
+import { messageText, sameEnvelope, shower, type Trace } from "../../trace/index.ts";
 import type { MessageData } from "./data.ts";
 import { type Addressed, Traffic } from "./traffic.ts";
 
-export function messagesOn(trace: Trace, machine: Machine): readonly MessageData[] {
-  const { model } = machine;
-  const show = shower(machine);
-  const traffic = new Traffic();
-  const addressed = (envelope: Envelope): Addressed => {
-    const { from, to, message } = envelope;
-    return { from, to, name: message.name, text: messageText(envelope, show) };
-  };
-  const networkOf = ({ message }: Envelope) => model.networks[message.network]!;
-  const holdsOnce = (envelope: Envelope) => ["set", "synchronous"].includes(networkOf(envelope).discipline);
-  /** Where a network holds a message once, however often it was sent, all sendings end together. */
-  const remove = (envelope: Envelope, step: number, fate: "received" | "lost", skipped = 0) => {
-    do traffic.end(addressed(envelope), step, fate, skipped);
-    while (holdsOnce(envelope) && traffic.isFlying(addressed(envelope)));
-  };
+export function messagesOn({ initial, steps }: Trace, machine: Machine): readonly MessageData[] {
+  const traffic = new ModelTraffic(machine);
+  // The end of a log begins with messages in flight, and most of them are of no interest.
+  for (const { envelope, count } of machine.model.networks.flatMap(({ id }) => initial.envelopes(id))) {
+    if (!steps.some(({ label }) => sameEnvelope(label.envelope, envelope))) continue;
+    for (let copy = 0; copy < count; copy++) traffic.post(envelope, 0);
+  }
+  for (const [index, step] of steps.entries()) traffic.follow(step, steps[index - 1]?.target ?? initial, index + 1);
+  return traffic.messages();
+}
 
-  for (const { envelope, count } of model.networks.flatMap(({ id }) => trace.initial.envelopes(id)))
-    for (let copy = 0; copy < count; copy++) traffic.send(addressed(envelope), 0);
-  for (const [index, { label, sent, target }] of trace.steps.entries()) {
-    const [step, before] = [index + 1, stateAt(trace, index)];
+export class ModelTraffic extends Traffic {
+  readonly #machine: Machine;
+
+  constructor(machine: Machine) {
+    super();
+    this.#machine = machine;
+  }
+
+  follow({ label, sent, target }: Step, before: State, step: number): void {
+    const { model } = this.#machine;
     const { envelope, action } = label;
     if (action.kind === "round") {
-      const networks = model.networks.filter(({ discipline }) => discipline === "synchronous");
-      for (const { envelope } of networks.flatMap(({ id }) => before.envelopes(id)))
-        remove(envelope, step, isAway(envelope.to, before, model) ? "lost" : "received");
-      for (const forged of forgedInRound(label, model)) traffic.pass(addressed(forged), step, "received", "forged");
-    } else if (envelope) {
-      const skipped = networkOf(envelope).discipline === "fifo" ? equalInFront(envelope, before, target) : 0;
-      if (label.forged) traffic.pass(addressed(envelope), step, "received", "forged");
-      else if (action.kind === "handler") traffic.end(addressed(envelope), step, "received");
-      else if (action.kind === "loss") remove(envelope, step, "lost", skipped);
-      else if (!holdsOnce(envelope)) traffic.double(addressed(envelope), step, skipped);
+      this.endRound(before, step);
+      for (const forged of forgedInRound(label, model)) this.receive(forged, step, true);
+    } else if (envelope && action.kind === "handler") this.receive(envelope, step, label.forged);
+    else if (envelope) {
+      const skipped = this.#networkOf(envelope).discipline === "fifo" ? equalInFront(envelope, before, target) : 0;
+      if (action.kind === "loss") this.#remove(envelope, step, "lost", skipped);
+      else if (!this.#holdsOnce(envelope)) this.double(this.#addressed(envelope), step, skipped);
     }
-    for (const { envelope, dropped } of sent) {
-      if (dropped) traffic.pass(addressed(envelope), step, "dropped");
-      else if (networkOf(envelope).handshake) traffic.pass(addressed(envelope), step, "received");
-      else traffic.send(addressed(envelope), step);
-    }
+    for (const { envelope, dropped } of sent) this.post(envelope, step, dropped);
   }
-  return traffic.messages();
+
+  post(envelope: Envelope, step: number, isDropped = false): void {
+    if (isDropped) this.pass(this.#addressed(envelope), step, "dropped");
+    else if (this.#networkOf(envelope).handshake) this.pass(this.#addressed(envelope), step, "received");
+    else this.send(this.#addressed(envelope), step);
+  }
+
+  receive(envelope: Envelope, step: number, isForged: boolean): void {
+    if (isForged) this.pass(this.#addressed(envelope), step, "received", "forged");
+    else this.end(this.#addressed(envelope), step, "received");
+  }
+
+  /** What was sent in the round before arrives now, or never. */
+  endRound(before: State, step: number): void {
+    const { model } = this.#machine;
+    const networks = model.networks.filter(({ discipline }) => discipline === "synchronous");
+    for (const { envelope } of networks.flatMap(({ id }) => before.envelopes(id)))
+      this.#remove(envelope, step, isAway(envelope.to, before, model) ? "lost" : "received");
+  }
+
+  /** Where a network holds a message once, however often it was sent, all sendings end together. */
+  #remove(envelope: Envelope, step: number, fate: "received" | "lost", skipped = 0): void {
+    const message = this.#addressed(envelope);
+    do this.end(message, step, fate, skipped);
+    while (this.#holdsOnce(envelope) && this.isFlying(message));
+  }
+
+  #addressed(envelope: Envelope): Addressed {
+    const { from, to, message } = envelope;
+    return { from, to, name: message.name, text: messageText(envelope, shower(this.#machine)) };
+  }
+
+  #networkOf = ({ message }: Envelope) => this.#machine.model.networks[message.network]!;
+  #holdsOnce = (envelope: Envelope) => ["set", "synchronous"].includes(this.#networkOf(envelope).discipline);
 }
 
 /** A fault may befall any place of a queue, and its label does not say which: the first difference does. */

@@ -5,6 +5,6 @@ export type * from "./data.ts";
 export { readExpression } from "./expression.ts";
 export { mermaid } from "./mermaid.ts";
 export { lineRange, mistakeData } from "./places.ts";
-export { liveFamily, liveResult, standalone } from "./result.ts";
+export { liveFamily, liveReplay, liveResult, standalone } from "./result.ts";
 export { alternativesIn, stateData, stepText } from "./state.ts";
 export { liveTrace } from "./trace-run.ts";

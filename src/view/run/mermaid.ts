@@ -12,7 +12,7 @@ const signs = { good: "✓", bad: "✗", open: "?" } as const;
 const escaped = (text: string): string =>
   text
     .replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\u2028\u2029\ufb02¶]/gu, "·")
-    .replace(/[#;%&<>"`$\\@]|:(?! )|(?<=wrap):/gi, (sign) => `#${sign.charCodeAt(0)};`)
+    .replace(/[#;%&<>"`$\\@]|:(?!=? |$)|(?<=wrap):/gi, (sign) => `#${sign.charCodeAt(0)};`)
     .trim() || "·";
 
 function lines(texts: readonly string[]): string {

@@ -1,5 +1,6 @@
 /** What a configuration or a family came to: the verdict with all that limits it, what was asked, and the runs. */
 import { type JobResult, looksFor, witnessesOf } from "../../checker/index.ts";
+import type { Machine } from "../../interpreter/index.ts";
 import {
   coverageWords,
   expectationOf,
@@ -9,8 +10,10 @@ import {
   type NoteRequest,
   qualifiedName,
   verdictParts,
+  within,
 } from "../../report/index.ts";
 import { type Finding, formulaText } from "../../trace/index.ts";
+import { emptyResult } from "./blank.ts";
 import { liveFinding, liveScenario } from "./cards.ts";
 import type { AskedData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
 import { filesIn, lineRange, mistakeData } from "./places.ts";
@@ -22,7 +25,7 @@ interface Options extends NoteRequest {
 
 const toneOf = (met: boolean | "unchecked"): Tone => (met === true ? "good" : met ? "open" : "bad");
 const tones = { faint: undefined, warning: "open", bad: "bad" } as const;
-export const noteData = ({ text, style }: Footnote) => ({ text, tone: tones[style] });
+const noteData = ({ text, style }: Footnote) => ({ text, tone: tones[style] });
 
 export function liveResult(result: JobResult, options: Options = {}): LiveResult {
   const { job, machine, verdict, profile, simulation } = result;
@@ -69,8 +72,18 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   );
 }
 
+/** A saved counterexample that still is one. */
+export function liveReplay(finding: Finding, machine: Machine, name: string): LiveResult {
+  const { model } = machine;
+  const bounds = within(model, { cut: 0 });
+  const verdict = `${name} fails${bounds && ` for ${bounds}`}`;
+  return withRuns({ ...emptyResult, name, path: model.path, tone: "bad", verdict }, [
+    liveFinding(finding, machine, false),
+  ]);
+}
+
 /** `files`: those to be shown even if no place lies in them. */
-export function withRuns(result: Omit<ResultData, "runs">, runs: readonly LiveRun[], files = {}): LiveResult {
+function withRuns(result: Omit<ResultData, "runs">, runs: readonly LiveRun[], files = {}): LiveResult {
   const data = { ...result, runs: runs.map((run) => run.data) };
   return { data, runs, files: { ...files, ...filesIn(data) } };
 }

@@ -28,7 +28,7 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, told: T
     return {
       process,
       action,
-      ...markOf(label, target, model),
+      ...laneMark(label, target, model),
       fails: index === trace.steps.length || undefined,
       changes,
       messages: [...history, ...messages.map(({ text }) => text)],
@@ -64,7 +64,11 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, told: T
 export const lanesOf = ({ processes }: Model): RunData["lanes"] =>
   processes.map(({ name, members }) => ({ kind: name, members }));
 
-function markOf({ action: { kind, repairs } }: Label, after: State, model: Model): Pick<StepData, "kind" | "sides"> {
+export function laneMark(
+  { action: { kind, repairs } }: Label,
+  after: State,
+  model: Model,
+): Pick<StepData, "kind" | "sides"> {
   switch (kind) {
     case "restart":
       return { kind: repairs ? kind : "reboot" };

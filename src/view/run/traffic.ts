@@ -52,17 +52,7 @@ export class Traffic {
   }
 
   messages(): readonly MessageData[] {
-    // A copy is as old as its original.
-    const sentIn: number[] = [];
-    for (const { begin, original } of this.#all) sentIn.push(original === undefined ? begin : sentIn[original]!);
-    const receipts = [...this.#all.entries()].filter(([, { fate }]) => fate === "received");
-    const newest = new Map<string, number>();
-    const late = new Set<number>();
-    for (const [at, message] of receipts.sort(([, a], [, b]) => a.end! - b.end!)) {
-      if (sentIn[at]! < (newest.get(wayOf(message)) ?? 0)) late.add(at);
-      else newest.set(wayOf(message), sentIn[at]!);
-    }
-    return this.#all.map((message, at) => (late.has(at) ? { ...message, late: true } : message));
+    return markLate(this.#all);
   }
 
   #add(message: Addressed, start: Pick<MessageData, "origin" | "begin" | "original">): number {
@@ -74,4 +64,18 @@ export class Traffic {
     this.#equal.set(keyOf(message), equal);
     return equal;
   }
+}
+
+export function markLate(all: readonly MessageData[]): readonly MessageData[] {
+  // A copy is as old as its original.
+  const sentIn: number[] = [];
+  for (const { begin, original } of all) sentIn.push(original === undefined ? begin : sentIn[original]!);
+  const receipts = [...all.entries()].filter(([, { fate }]) => fate === "received");
+  const newest = new Map<string, number>();
+  const late = new Set<number>();
+  for (const [at, message] of receipts.sort(([, a], [, b]) => a.end! - b.end!)) {
+    if (sentIn[at]! < (newest.get(wayOf(message)) ?? 0)) late.add(at);
+    else newest.set(wayOf(message), sentIn[at]!);
+  }
+  return all.map((message, at) => (late.has(at) ? { ...message, late: true } : message));
 }

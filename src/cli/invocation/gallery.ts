@@ -1,0 +1,44 @@
+/** The results of one command, kept to be drawn at its end. */
+import * as ofCode from "../../view/conform/index.ts";
+import {
+  type LiveResult,
+  liveFamily,
+  liveReplay,
+  liveResult,
+  mermaid,
+  type ResultData,
+  standalone,
+} from "../../view/run/index.ts";
+import type { Host } from "../host/host.ts";
+import { pageAlone } from "../host/page-files.ts";
+
+const view = { ...ofCode, liveFamily, liveReplay, liveResult };
+const ranks = { bad: 0, open: 1, good: 2 } as const;
+
+export class Gallery {
+  /** How much of a log has to be remembered. */
+  readonly moves = ofCode.shownMoves;
+  /** What is wrong comes first. */
+  readonly #results: LiveResult[] = [];
+
+  get isEmpty(): boolean {
+    return this.#results.length === 0;
+  }
+
+  /** `make` is given the functions that it needs, so that no command has to load them. */
+  add(make: (makers: typeof view) => LiveResult | ResultData): void {
+    const made = make(view);
+    this.#results.push("data" in made ? made : { data: made, runs: [], files: {} });
+    this.#results.sort((a, b) => ranks[a.data.tone] - ranks[b.data.tone]);
+  }
+
+  /** Of the first result. */
+  diagram(): string {
+    const { data } = this.#results[0]!;
+    return mermaid(data.runs.find(({ tone }) => tone === data.tone) ?? data.runs[0], data);
+  }
+
+  page(host: Host): string {
+    return pageAlone(host, standalone(this.#results));
+  }
+}

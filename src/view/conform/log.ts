@@ -1,0 +1,148 @@
+/**
+ * A log beside its model: the last steps of the model that explain it, each with its line, and then the events that nothing
+ * explains.
+ */
+import type { BlockedEvent, Conformance, LogPosition, Prefix } from "../../conform/index.ts";
+import { type ConformanceAccount, conformanceWords, itemName, reasonLines } from "../../report/conform/index.ts";
+import { count, plural } from "../../report/index.ts";
+import { messageText, shower } from "../../trace/index.ts";
+import { emptyResult, emptyStep } from "../run/blank.ts";
+import { labelledLines } from "../run/cards.ts";
+import type { ResultData, RunData, StateData, StepData } from "../run/data.ts";
+import { lineRange, mistakeData } from "../run/places.ts";
+import { liveTrace } from "../run/trace-run.ts";
+import { markLate } from "../run/traffic.ts";
+
+export const shownMoves = 100;
+/** A network that is a set has all that was ever sent. */
+const mostInFlight = 40;
+
+export function logData(account: ConformanceAccount): ResultData {
+  const { path, conformance } = account;
+  const { style, verdict, figures, notes, warnings, broken, unfinished, explained, remedies } =
+    conformanceWords(account);
+  const { recent, rejection, damage, attempt } = conformance;
+  const own = style === "bad" || (style === "good" && damage.length === 0) ? style : "open";
+  const runs: RunData[] = [];
+  const [wrong] = broken;
+  const [prefix] = rejection?.prefixes ?? [];
+  if (prefix) {
+    const run = rejectedRun(prefix, conformance, verdict);
+    runs.push({
+      ...run,
+      tone: own,
+      remarks: [...run.remarks, ...labelledLines({ why: unfinished, explained, hint: remedies })],
+    });
+  }
+  if (recent.length > 0 && wrong) {
+    const run = runAlong(recent, conformance, `${wrong.what} ${wrong.how}`);
+    runs.push({ ...run, tone: "bad", place: lineRange(wrong.span) });
+  } else if (recent.length > 0 && !prefix)
+    runs.push({ ...runAlong(recent, conformance, verdict), kind: "witness", tone: own });
+  return {
+    ...emptyResult,
+    name: path,
+    path: attempt.machine.model.path,
+    tone: wrong ? "bad" : own,
+    verdict,
+    figures,
+    notes: [
+      ...broken.map(({ what, how }) => ({ text: `${what} ${how}`, tone: "bad" as const })),
+      ...notes.map((text) => ({ text })),
+    ],
+    warnings: [
+      ...warnings.map((message) => ({ message })),
+      ...damage.map(({ span, ...rest }) =>
+        mistakeData({ ...rest, message: `${span ? `line ${lineRange(span).first}: ` : ""}${rest.message}` }),
+      ),
+    ],
+    runs,
+  };
+}
+
+function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): RunData {
+  const { machine } = conformance.attempt;
+  const way = [...wayTo(prefix.from, conformance.recent), ...prefix.onward];
+  const run = runAlong(way, conformance, title);
+  const [steps, messages] = [[...run.steps], [...run.messages]];
+  const { state } = steps.at(-1)!;
+  const skipped = prefix.explained - way.at(-1)!.explained;
+  if (skipped > 0)
+    steps.push({ ...emptyStep, label: "…", process: "–", action: `${plural(skipped, "event")} not shown`, state });
+  for (const blocked of prefix.blocked) {
+    const { item, mismatches, refusals, nearest } = blocked;
+    const end = steps.push({ ...refusedStep(blocked, conformance), state }) - 1;
+    const envelope = (mismatches[0]?.steps[0] ?? refusals[0])?.label.envelope;
+    if (!envelope || nearest || item.kind !== "event" || !item.event.msg?.received) continue;
+    const text = messageText(envelope, shower(machine));
+    const at = messages.findIndex(
+      (one) => one.fate === "in flight" && one.from === envelope.from && one.to === envelope.to && one.text === text,
+    );
+    if (at >= 0) messages[at] = { ...messages[at]!, end, fate: "received" };
+  }
+  const remarks = prefix.blocked.map((blocked) => ({
+    label: `line ${blocked.item.line}`,
+    lines: [
+      itemName(blocked.item, blocked.node),
+      ...reasonLines(blocked, machine, Number.POSITIVE_INFINITY).map((line) => line.trim()),
+    ],
+    place: blocked.source && lineRange(blocked.source),
+  }));
+  return { ...run, place: remarks[0]?.place, steps, messages: markLate(messages), remarks };
+}
+
+/** A place knows its way back as far as that was not certain. */
+function wayTo(last: LogPosition, certain: readonly LogPosition[]): readonly LogPosition[] {
+  const way = [last];
+  for (let at = last.before; at && way.length <= shownMoves; at = at.before) way.unshift(at);
+  return [...certain.slice(0, Math.max(0, certain.indexOf(way[0]!))), ...way].slice(-shownMoves - 1);
+}
+
+function runAlong(
+  [first, ...rest]: readonly LogPosition[],
+  { attempt: { machine } }: Conformance,
+  title: string,
+): RunData {
+  const { state: initial, depth, explained } = first!;
+  const taken = rest.flatMap(({ via }) => (via?.steps ?? []).map((step) => ({ step, line: via?.item?.line })));
+  const { data } = liveTrace({ model: machine.model, initial, steps: taken.map(({ step }) => step) }, machine, title);
+  return {
+    ...data,
+    kind: "finding",
+    extent: `by line of the log${explained > 0 ? `, without the first ${plural(explained, "event")}` : ""}`,
+    steps: data.steps.map((step, at) => ({
+      ...step,
+      ...(at > 0 ? { label: String(taken[at - 1]!.line ?? "–") } : depth > 0 && { changes: [] }),
+      state: abridged(step.state),
+    })),
+  };
+}
+
+function abridged({ groups, inFlight }: StateData): StateData {
+  const more = inFlight.length - mostInFlight;
+  return { groups, inFlight: more > 0 ? [...inFlight.slice(0, mostInFlight), `… and ${count(more)} more`] : inFlight };
+}
+
+/** As the log tells it. */
+function refusedStep({ node, item, source }: BlockedEvent, { attempt }: Conformance): StepData {
+  const step = {
+    ...emptyStep,
+    label: String(item.line),
+    process: attempt.moves.around.matcher.member(node),
+    fails: true,
+    places: source ? [lineRange(source)] : [],
+  };
+  if (item.kind !== "event") return { ...step, action: item.kind === "gap" ? "gap" : item.fault.fault };
+  const { action, set = {}, msg: { received, sent = [] } = {} } = item.event;
+  const text = ({ message, fields }: (typeof sent)[number]) =>
+    `${message}${JSON.stringify(fields ?? {}).replace(/^\{\}$/, "")}`;
+  return {
+    ...step,
+    action: [action ?? "?"].flat().join(", "),
+    changes: Object.entries(set).map(([name, value]) => `${name} := ${JSON.stringify(value)}`),
+    messages: [
+      ...(received ? [`received ${text(received)} from ${received.from}`] : []),
+      ...sent.map((one) => `${one.from} ─${text(one)}→ ${one.to}`),
+    ],
+  };
+}

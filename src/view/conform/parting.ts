@@ -1,0 +1,175 @@
+/**
+ * Where code and its model part, as a run. Messages are the code's. States are the model's as long as the two agree, and in
+ * the last step have the values of the code.
+ */
+import type { Envelope, ImmutableSet, Machine, State, Step } from "../../interpreter/index.ts";
+import { comparedFields, type Happening, type Parting, type PartingAccount } from "../../lockstep/index.ts";
+import { type ComparisonResult, comparisonWords, partingExtent, repairWords } from "../../report/conform/index.ts";
+import { memoryValues } from "../../simulation/index.ts";
+import { sameEnvelope } from "../../trace/index.ts";
+import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
+import { labelledLines } from "../run/cards.ts";
+import type { MessageData, ResultData, RunData, StepData } from "../run/data.ts";
+import { ModelTraffic } from "../run/envelopes.ts";
+import { stateData } from "../run/state.ts";
+import { linesOfSteps } from "../run/step-lines.ts";
+import { laneMark, lanesOf } from "../run/trace-run.ts";
+import { Traffic } from "../run/traffic.ts";
+
+const tones = { holds: "good", violated: "bad", inconclusive: "open" } as const;
+
+export function comparisonData(result: ComparisonResult): ResultData {
+  const { code, model, kind, account, again } = result;
+  const runs = account ? [partingRun(account, again)] : [];
+  return { ...codeVerdict(comparisonWords(result)), name: code, path: model.path, tone: tones[kind], runs };
+}
+
+export const codeVerdict = ({ verdict, notes: [size = "", ...notes] }: ReturnType<typeof comparisonWords>) => ({
+  ...emptyResult,
+  verdict,
+  figures: size.split(" · "),
+  notes: notes.map((text) => ({ text })),
+});
+
+/** What a row of the card is made of. Nothing is `after` the one in which they part. */
+interface Move {
+  readonly happening: Happening;
+  readonly steps: readonly Step[];
+  readonly before: State;
+  readonly after?: State;
+}
+
+/** `way`: how it was found, unless it is the shortest. */
+export function partingRun(account: PartingAccount, again?: string, way?: string): RunData {
+  const { title, rows, calm, notes, details, differences } = account;
+  const { parting, machine, lastSteps } = account.course!();
+  const { model } = machine;
+  const last = parting.pair.states[0]!;
+  const moves: Move[] = parting.happening ? [{ happening: parting.happening, steps: lastSteps, before: last }] : [];
+  for (let at = parting.pair; at.from; at = at.from.pair)
+    moves.unshift({ ...at.from, before: at.from.pair.states[0]!, after: at.states[0] });
+  const traffic = new ModelTraffic(machine);
+  const steps = rows.map((row, at): StepData => {
+    const move = moves[at]!;
+    followMessages(move, at + 1, traffic, machine);
+    return {
+      ...stepOf(row),
+      ...markOf(move, machine),
+      fails: !move.after || undefined,
+      places: linesOfSteps({ model, initial: move.before, steps: move.steps }, model).flat(),
+      state: stateData(move.after ?? asInCode(move, machine), machine),
+    };
+  });
+  const alone = onItsOwn(account, parting);
+  return withLanes({
+    ...emptyRun,
+    title,
+    extent: partingExtent(account, way),
+    place: steps.find(({ fails }) => fails)?.places[0],
+    lanes: lanesOf(model),
+    steps: [{ ...startStep, state: stateData(moves[0]?.before ?? last, machine) }, ...steps, ...alone.steps],
+    messages: [...traffic.messages(), ...alone.messages],
+    remarks: [
+      ...(calm
+        ? [
+            { label: "then", lines: [calm.start] },
+            { label: "end", lines: [calm.end] },
+          ]
+        : []),
+      ...notes.map(({ label, text }) => ({ label, lines: [text] })),
+      ...labelledLines({
+        call: details,
+        differ: differences.map(({ what, code, model }) => `${what}: ${code} in the code, ${model} in the model`),
+        ...repairWords(account),
+        again,
+      }),
+    ],
+  });
+}
+
+const stepOf = ({ who, what, actions, changes, sent }: PartingAccount["rows"][number]): StepData => ({
+  ...emptyStep,
+  process: who,
+  action: what,
+  changes: [...(actions.length > 0 ? [`model: ${actions.join(", ")}`] : []), ...changes],
+  messages: sent,
+});
+
+function markOf({ happening, steps }: Move, { model }: Machine): Pick<StepData, "kind" | "sides"> {
+  const marks = steps.map(({ label, target }) => laneMark(label, target, model));
+  const mark = happening.kind === "round" ? undefined : marks.findLast(({ kind }) => kind !== "step");
+  // Code is down for a while also where the model restarts in one step.
+  if (happening.kind === "crash" || (happening.kind === "code" && happening.deed?.interrupted))
+    return { kind: "crash" };
+  return happening.kind === "code" && happening.opening === "restart"
+    ? { kind: "restart" }
+    : (mark ?? { kind: "step" });
+}
+
+/** Who has done what. */
+function deedsOf(happening: Happening) {
+  if (happening.kind === "round") return happening.shares;
+  return happening.kind === "code" && happening.deed ? [{ node: happening.node, deed: happening.deed }] : [];
+}
+
+function followMessages(
+  { happening, steps, before }: Move,
+  number: number,
+  traffic: ModelTraffic,
+  { model }: Machine,
+): void {
+  if (happening.kind === "model") {
+    for (const [at, step] of steps.entries()) traffic.follow(step, steps[at - 1]?.target ?? before, number);
+    return;
+  }
+  const liars = model.byzantine && (before.get(model.byzantine.variable) as ImmutableSet<string>);
+  const isForged = ({ from }: Envelope) => liars?.has(from) === true;
+  if (happening.kind === "round") {
+    traffic.endRound(before, number);
+    for (const envelope of happening.received.filter(isForged)) traffic.receive(envelope, number, true);
+  } else if (happening.kind === "code" && happening.received)
+    traffic.receive(happening.received, number, isForged(happening.received));
+  const dropped = steps.flatMap(({ sent }) => sent.filter((one) => one.dropped));
+  for (const envelope of deedsOf(happening).flatMap(({ deed }) => deed.sent))
+    traffic.post(
+      envelope,
+      number,
+      dropped.some((one) => sameEnvelope(one.envelope, envelope)),
+    );
+}
+
+function asInCode({ happening, before }: Move, { model }: Machine): State {
+  const shown = deedsOf(happening).flatMap(({ node, deed }) =>
+    comparedFields(model, node).map((field, at) => ({ ...field, value: deed.after.shown[at] })),
+  );
+  return {
+    get: (variable, owner) =>
+      shown.find((one) => one.variable === variable && one.owner === owner)?.value ?? before.get(variable, owner),
+    envelopes: () => [],
+  };
+}
+
+/** The last steps of code that does not come to its goal, in its own names: the model is far behind. */
+function onItsOwn(
+  { rows, calm }: PartingAccount,
+  { standstill }: Parting,
+): { steps: readonly StepData[]; messages: readonly MessageData[] } {
+  const traffic = new Traffic();
+  const memories = new Map<string, unknown>();
+  const steps: StepData[] = [];
+  for (const [at, { before, input, call }] of (standstill?.steps ?? []).entries()) {
+    const { name } = before.node;
+    memories.set(name, call.after.memory);
+    const row = calm?.rows.find(({ number }) => number === rows.length + at + 1);
+    if (!row) continue;
+    const groups = [...memories].map(([owner, memory]) => ({ owner, values: memoryValues(memory) }));
+    const kind = input.type === "restart" && input.from === name ? "restart" : "step";
+    const number =
+      rows.length + steps.push({ ...stepOf(row), kind, label: String(row.number), state: { groups, inFlight: [] } });
+    const received = { from: input.from, to: name, name: input.type, text: input.type };
+    if (traffic.isFlying(received)) traffic.end(received, number, "received");
+    for (const { input, receiver } of call.sent)
+      traffic.send({ from: name, to: receiver, name: input.type, text: input.type }, number);
+  }
+  return { steps, messages: traffic.messages() };
+}
