@@ -35,6 +35,7 @@ export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
 export { cardinality, hasInterchangeable, mostTicks } from "./model/type-facts.ts";
 export * from "./model/types.ts";
+export type { LoweringListener } from "./names/listener.ts";
 export { configurations, standardOf, violationsOf } from "./program/configurations.ts";
 export { euclidean } from "./program/constants.ts";
 export { link } from "./program/link.ts";

@@ -22,6 +22,7 @@ import { unreadHistories } from "./histories/unread.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
 import { Context } from "./names/context.ts";
 import { checkOffers } from "./names/handshake-rules.ts";
+import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames } from "./program/configurations.ts";
 import { evaluateConstant } from "./program/constants.ts";
@@ -42,6 +43,7 @@ interface Options {
   readonly given?: Given;
   /** Whether a property will be looked at. In the others, `linearizable` may have lost its monitor, and be false. */
   readonly looksAt?: (property: string) => boolean;
+  readonly listener?: LoweringListener;
 }
 
 /** The typed model of `unit` under `settings`. With any diagnostic there is no value: a model is whole or not at all. */
@@ -55,10 +57,10 @@ function lowerUnit(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { largeSets = false, given }: Options,
+  { largeSets = false, given, listener }: Options,
   unmonitored: readonly string[],
 ): Phase<Model> {
-  const context = new Context(lowerExpression, largeSets);
+  const context = new Context(lowerExpression, largeSets, listener);
   const mayChange = adjustable(context, unit.declarations);
   const chosen = applySettings(context, mayChange, settings);
   const declared = declare(context, unit, chosen, given);
@@ -83,7 +85,7 @@ function lowerUnit(
   if (given) claims.fairness.push(...lowerFairnessOf(context, unit, declared.names));
   else {
     lowerClaims(context, program, unit, declared, claims, exceptions, (abstract, own, types) =>
-      lower(program, abstract, own, { largeSets, given: types }),
+      lower(program, abstract, own, { largeSets, given: types, listener }),
     );
   }
   const variant = program.variants.get(unit.name.text);

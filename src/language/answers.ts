@@ -18,6 +18,7 @@ export interface FileEdit extends FileRange {
 /** A diagnostic, always in the document itself: one in a file that it uses stands at the `use`, and its place is `related`. */
 export interface Problem extends TextRange {
   readonly rule: RuleId;
+  readonly severity: "error" | "warning";
   /** Plain text: what is wrong, then a line each for what was expected, what was found and what to do. */
   readonly message: string;
   readonly related: readonly (FileRange & { readonly message: string })[];
@@ -42,7 +43,7 @@ export type SymbolKind =
   | "scenario";
 
 export interface Hover extends TextRange {
-  /** In the language itself: `var term: 0..3`. */
+  /** In the language itself: `durable term: 0..3`. */
   readonly code: string;
   /** The doc comment: a stranger's text, not markup. May be empty. */
   readonly doc: string;

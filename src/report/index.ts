@@ -10,7 +10,7 @@ export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine } from "./progress.ts";
 export { sarifText } from "./sarif.ts";
 export { simulationJson } from "./simulation.ts";
-export { commandLinePath, diagnosticText, type Severity } from "./text/diagnostics.ts";
+export { diagnosticText, type Severity } from "./text/diagnostics.ts";
 export { jsonText, printable, printableLines } from "./text/foreign.ts";
 export { count, plural } from "./text/numbers.ts";
 export type { Output } from "./text/output.ts";

@@ -3,9 +3,8 @@
  * out: hosts show every result as an alert. Mistakes without a place are notifications of the run, because a result
  * without a location is refused by some hosts.
  */
-import { positionAt } from "../source/index.ts";
+import { commandLinePath, positionAt } from "../source/index.ts";
 import { type Checked, type CheckRule, fileOf, type Location, titleOf } from "./checked.ts";
-import { commandLinePath } from "./text/diagnostics.ts";
 import { jsonText } from "./text/foreign.ts";
 
 /** What a run says about itself. */

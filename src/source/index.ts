@@ -8,4 +8,15 @@ export { habitAdvice, habitHint } from "./habits.ts";
 export type { Rule } from "./rule.ts";
 export { type RuleId, rules } from "./rules.ts";
 export { closest, didYouMean } from "./suggest.ts";
-export { codePoint, cover, lineStarts, lineText, positionAt, type Source, type Span, spanText } from "./text.ts";
+export {
+  codePoint,
+  commandLinePath,
+  cover,
+  lineStarts,
+  lineText,
+  positionAt,
+  type Source,
+  type Span,
+  spanText,
+} from "./text.ts";
+export { worthTelling } from "./worth-telling.ts";

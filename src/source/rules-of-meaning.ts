@@ -211,7 +211,7 @@ export const rulesOfMeaning = {
       "A quantifier over a temporal formula is written out for every value, and so is `for each`. That is meant for members, small ranges and variants.\n\n    property Answered: ∀ c ∈ Client: □ (c.waiting → ◇ ¬c.waiting)",
   },
   "too-many-members": {
-    title: "A process kind has too many members",
+    title: "A process kind or a type has too many members",
     explanation: "Exhaustive exploration is for small numbers of processes; most mistakes show with two to five.",
   },
   "type-arguments": {

@@ -9,6 +9,9 @@ export interface Source {
   readonly text: string;
 }
 
+/** A source whose path starts so is not a file: its places are shown without a line number. */
+export const commandLinePath = "command line";
+
 /** A half-open range `[start, end)` of UTF-16 offsets in `source`. */
 export interface Span {
   readonly source: Source;

@@ -1,4 +1,8 @@
 /** Text in, tree out, and back: `parse` and `print`. */
+
+export { fragmentAt, holeName } from "./fragment.ts";
+export { type Lexeme, lexemesOf } from "./lexemes.ts";
+export { operatorSpelt } from "./lexer/operators.ts";
 export { parse } from "./parse.ts";
 export { print } from "./print.ts";
 export { readSettings } from "./read-settings.ts";

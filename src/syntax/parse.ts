@@ -30,7 +30,12 @@ const foreignFiles = [
   },
 ] as const;
 
-let grammar: Grammar | undefined;
+let built: Grammar | undefined;
+
+export function grammarOnce(): Grammar {
+  built ??= new Grammar();
+  return built;
+}
 
 /** What is wrong with `source` before its grammar matters. */
 function refusal(source: Source): Diagnostic | undefined {
@@ -126,7 +131,7 @@ export function parse(source: Source): Phase<File> {
   const diagnostics = [...hidden, ...strange.filter((item) => item.rule !== "stray-character" || !isHidden(item))];
   if (tokens.tokens.length === 0) return { diagnostics: diagnostics.length > 0 ? diagnostics : [nothingIn(source)] };
 
-  grammar ??= new Grammar();
+  const grammar = grammarOnce();
   grammar.load(source, tokens);
   let file: Omit<File, "comments"> | undefined;
   try {

@@ -15,11 +15,11 @@ import {
   Watch,
 } from "../../checker/index.ts";
 import { jsonDiagnostic, jsonDocument, plural } from "../../report/index.ts";
-import type { Diagnostic } from "../../source/index.ts";
+import { type Diagnostic, worthTelling } from "../../source/index.ts";
 import { createLibrary, expandPaths } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { codeOfLimit, type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
-import { mistakeCode, worthTelling } from "../invocation/mistakes.ts";
+import { mistakeCode } from "../invocation/mistakes.ts";
 import { saveReports } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { worldOf } from "../invocation/world.ts";

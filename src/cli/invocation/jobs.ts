@@ -3,10 +3,9 @@
 import { type Job, selectJobs } from "../../checker/index.ts";
 import { boundingParameters } from "../../conform/index.ts";
 import { link } from "../../ir/index.ts";
-import type { Diagnostic } from "../../source/index.ts";
+import { type Diagnostic, worthTelling } from "../../source/index.ts";
 import { namesIn } from "../../syntax/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
-import { worthTelling } from "./mistakes.ts";
 import { parseSettings } from "./settings.ts";
 
 export interface ModelOptions {

@@ -3,8 +3,9 @@
  * parsed inside a small file of its own, and then its places are moved onto the words of the command line, so that a
  * mistake is marked there.
  */
-import { commandLinePath } from "../../report/index.ts";
+
 import type { Diagnostic, Phase, Source, Span } from "../../source/index.ts";
+import { commandLinePath } from "../../source/index.ts";
 import { type CheckDeclaration, parse, type Setting } from "../../syntax/index.ts";
 
 /** All settings of the command line, in order. */

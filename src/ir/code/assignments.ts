@@ -33,6 +33,7 @@ function placeOf(context: Context, scope: Scope, node: Expression): Place | unde
   const ghost = start.root.variable.storage === "ghost";
   const inside: Scope = ghost ? { ...scope, reads: "everything", ghosts: true } : scope;
   for (const { part, span } of parts) {
+    if (typeof part === "string") context.listener?.field(span, type);
     const next = stepInto(context, inside, type, part, span);
     if (!next) return undefined;
     path.push(next.step);

@@ -126,17 +126,16 @@ function declareProcesses(
     if (node.kind !== "process") continue;
     const range = node.range && constantRange(context, names, node.range, `the members of ${node.name.text}`);
     if (node.range && !range) continue;
-    const members = range
-      ? Array.from({ length: range.high - range.low + 1 }, (_, i) => `${node.alias.text}${range.low + i}`)
-      : [node.alias.text];
-    if (members.length > 1_000) {
+    const length = range ? range.high - range.low + 1 : 1;
+    if (length > 1_000) {
       context.report(
         "too-many-members",
         node.span,
-        `${node.name.text} has ${members.length} members, at most 1,000 are possible`,
+        `${node.name.text} has ${length} members, at most 1,000 are possible`,
       );
       continue;
     }
+    const members = range ? Array.from({ length }, (_, i) => `${node.alias.text}${range.low + i}`) : [node.alias.text];
     const chosen = given.kinds.get(node.name.text);
     if (chosen && chosen.kind.members.length !== members.length)
       context.report(
@@ -154,6 +153,7 @@ function declareProcesses(
     };
     if (names.kinds.has(node.name.text)) declaredTwice(context, node.name);
     names.kinds.set(node.name.text, kind);
+    context.listener?.typed(node.alias.span, { kind: "process", kinds: [kind] });
     names.fields.set(kind, new Map());
     names.processDefines.set(kind, new Map());
     names.procedures.set(kind, new Map());

@@ -1,7 +1,7 @@
 /** What variables start with: a value, or any of a set; and the order in which their initialisers are evaluated. */
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import type { Expr, Variable } from "../model/model.ts";
-import { compatible, includes } from "../model/relations.ts";
+import { includes } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { noUsage } from "../names/usage.ts";
@@ -65,7 +65,7 @@ export function initializers(
       };
     } else {
       const value = expression(context, scope, valueNode, { kind: "set", item: variable.type });
-      if (value.type.kind !== "set" || !compatible(variable.type, value.type.item))
+      if (value.type.kind !== "set" || !context.fits(variable.type, value.type.item))
         mismatchKind(context, value, "a set of initial values");
       else if (!includes(variable.type, value.type.item)) {
         const local = context.local(variable.name, value.type.item);

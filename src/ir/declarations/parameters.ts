@@ -34,7 +34,10 @@ export function declareParameters(context: Context, unit: Unit, settings: Settin
     const standard = evaluateConstant(node.value, names);
     const override = settings.parameters.get(text);
     const value = override ? evaluateConstant(override, names) : standard;
-    if (value !== undefined) names.constants.set(text, value);
+    if (value !== undefined) {
+      names.constants.set(text, value);
+      context.listener?.constant(node.name, value);
+    }
     if (value === undefined || standard === undefined) structured.push(override ? { ...node, value: override } : node);
     if (override && standard !== undefined && typeof value !== typeof standard) {
       context.report(

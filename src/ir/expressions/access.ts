@@ -3,7 +3,7 @@ import { closest, didYouMean, type Span } from "../../source/index.ts";
 import type { Expression, Setting } from "../../syntax/tree.ts";
 import type { Expr, PathStep } from "../model/model.ts";
 import { widenAt } from "../model/paths.ts";
-import { compatible, includes, join, showType } from "../model/relations.ts";
+import { includes, join, showType } from "../model/relations.ts";
 import { isOrderedType } from "../model/type-facts.ts";
 import { type Field, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -16,6 +16,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
   const object = expression(context, scope, node.object);
   const { text, span } = node.field;
   const { type } = object;
+  context.listener?.field(span, type);
   if (type.kind === "process") return memberField(context, scope, object, text, node);
   if (type.kind === "option" && text === "value")
     return { kind: "valueOf", option: object, type: type.item, span: node.span };
@@ -44,7 +45,7 @@ const caseFields = (type: Type): readonly Field[] =>
 /** `turn.mode`, of whichever case has such a field. */
 function caseField(context: Context, operand: Expr, { field, span }: Extract<Expression, { kind: "field" }>): Expr {
   const types = caseFields(operand.type).flatMap(({ name, type }) => (name === field.text ? [type] : []));
-  if (types.every((type) => compatible(types[0]!, type)))
+  if (types.every((type) => context.fits(types[0]!, type)))
     return { kind: "caseField", operand, name: field.text, type: types.reduce(join), span };
   context.report(
     "type-mismatch",
@@ -215,7 +216,8 @@ function changed(
     setting.target.kind === "key" ? [setting.target.key] : setting.target.names.map((name) => name.text);
   let type = base;
   const path: PathStep[] = [];
-  for (const part of parts) {
+  for (const [at, part] of parts.entries()) {
+    if (setting.target.kind === "path") context.listener?.field(setting.target.names[at]!.span, type);
     const next = stepInto(context, scope, type, part, setting.span);
     if (!next) return undefined;
     path.push(next.step);

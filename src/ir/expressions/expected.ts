@@ -12,8 +12,11 @@ import type { Scope } from "../names/scope.ts";
 import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
 
 /** The typed form of `node` in `scope`; `expected` is what its surroundings would like it to be. */
-export const expression = (context: Context, scope: Scope, node: Expression, expected?: Type): Expr =>
-  context.lowerExpression(context, scope, node, expected);
+export function expression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
+  const result = context.lowerExpression(context, scope, node, expected);
+  context.listener?.expression(node, result.type, expected);
+  return result;
+}
 
 /** An expression that must be a Bool. */
 export function condition(context: Context, scope: Scope, node: Expression): Expr {
@@ -23,7 +26,7 @@ export function condition(context: Context, scope: Scope, node: Expression): Exp
 /** An expression that must be of a type, ranges aside. `what` names its place in the message. */
 export function typed(context: Context, scope: Scope, node: Expression, type: Type, what: string): Expr {
   const result = expression(context, scope, node, type);
-  if (!compatible(type, result.type)) {
+  if (!context.fits(type, result.type)) {
     mismatch(context, result, type, what);
     return context.poison(result.span);
   }
@@ -55,7 +58,7 @@ const shorten = (text: string) => (text.length > 60 ? `${text.slice(0, 57)}…` 
 
 /** Reports when two expressions that stand side by side can't have a common type. */
 export function meet(context: Context, left: Expr, right: Expr, what: string, span: Span): boolean {
-  if (compatible(left.type, right.type)) return true;
+  if (context.fits(left.type, right.type)) return true;
   const [one, other] = [showType(left.type, false), showType(right.type, false)];
   context.report("type-mismatch", span, `${what} have different types`, {
     expected: `two of one type; left: ${one}`,
@@ -105,7 +108,7 @@ export function itemList(
     hint ?? (known && nodes.some((node) => isOpen(scope, node)) ? expression(context, scope, known).type : undefined);
   const items = nodes.map((node) => {
     const item = expression(context, scope, node, context_ ?? (type.kind === "never" ? undefined : type));
-    if (compatible(type, item.type)) type = join(type, item.type);
+    if (context.fits(type, item.type)) type = join(type, item.type);
     else mismatch(context, item, type, what);
     return item;
   });
@@ -114,7 +117,7 @@ export function itemList(
 
 /** Stores `value` in a place of type `type`: what may lie outside is checked when it happens. */
 export function coerce(context: Context, value: Expr, type: Type, what: string, fits: boolean): Expr {
-  if (!compatible(type, value.type)) {
+  if (!context.fits(type, value.type)) {
     mismatch(context, value, type, what);
     return value;
   }

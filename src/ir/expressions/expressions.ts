@@ -7,7 +7,7 @@ import { unreachable } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Expr } from "../model/model.ts";
-import { compatible, join } from "../model/relations.ts";
+import { join } from "../model/relations.ts";
 import { bool, fieldNamed, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
@@ -103,7 +103,12 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
       return {
         kind: "record",
         fields,
-        type: { kind: "record", fields: fields.map(({ name, value }) => ({ name, type: value.type })) },
+        type: {
+          kind: "record",
+          fields: fields.map(({ name, value }, at) =>
+            context.placed({ name, type: value.type }, node.fields[at]!.name.span),
+          ),
+        },
         span,
       };
     }
@@ -136,7 +141,7 @@ function matchExpression(
   return lowerMatch(context, scope, node, {
     body: ({ value }, inner) => {
       const body = expression(context, inner, value, expected ?? (type.kind === "never" ? undefined : type));
-      if (compatible(type, body.type)) type = join(type, body.type);
+      if (context.fits(type, body.type)) type = join(type, body.type);
       else mismatch(context, body, type, "the arms of a `match`");
       return body;
     },

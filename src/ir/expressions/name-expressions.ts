@@ -148,8 +148,12 @@ export function findCase(
   span: Span,
   expected?: Type,
 ): { type: VariantType; index: number } | "ambiguous" | undefined {
-  const at = (type: VariantType) => ({ type, index: type.cases.findIndex((one) => one.name === name) });
-  if (expected?.kind === "variant" && at(expected).index >= 0) return at(expected);
+  const indexIn = (type: VariantType) => type.cases.findIndex((one) => one.name === name);
+  const at = (type: VariantType) => {
+    context.listener?.case(span, type);
+    return { type, index: indexIn(type) };
+  };
+  if (expected?.kind === "variant" && indexIn(expected) >= 0) return at(expected);
   const candidates = scope.names.cases.get(name) ?? [];
   const [only] = candidates;
   if (only && candidates.length === 1) return at(only);

@@ -107,7 +107,7 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
     mismatchKind(context, right, "a set, a bag, a sequence or a type");
     return context.poison(span);
   }
-  if (!compatible(left.type, right.type.item)) {
+  if (!context.fits(left.type, right.type.item)) {
     context.report("type-mismatch", span, `the two sides of \`${node.symbol}\` do not fit`, {
       expected: `on the left an item of the right: ${showType(right.type.item, false)}`,
       found: showType(left.type, false),
@@ -150,7 +150,7 @@ function plus(context: Context, scope: Scope, node: Binary, expected?: Type): Ex
 }
 
 function concatenation(context: Context, left: Expr, right: Expr, span: Span): Expr {
-  if (left.type.kind === "seq" && right.type.kind === "seq" && compatible(left.type, right.type)) {
+  if (left.type.kind === "seq" && right.type.kind === "seq" && context.fits(left.type, right.type)) {
     const type: Type = {
       kind: "seq",
       item: join(left.type.item, right.type.item),

@@ -103,6 +103,7 @@ function readPattern(context: Context, scope: Scope, subject: Part, whole: Patte
   const readArgument = (part: Argument, pattern: Pattern): void => {
     const { name } = pattern;
     const { type } = part.local;
+    context.listener?.case(name.span, type);
     const cases = placesOfCases(type);
     if (!pattern.arguments && !cases?.has(name.text) && !/^\p{Lu}/u.test(name.text)) {
       inner = declareLocal(context, inner, name, { ...part.local, name: name.text });
@@ -180,6 +181,7 @@ function argumentTypes(type: Type, caseIndex: number | undefined): readonly Type
 /** The index of a case by name in the operand's type; reported when there is none. */
 export function caseOf(context: Context, operand: Expr, name: Name): number | undefined {
   const { type } = operand;
+  context.listener?.case(name.span, type);
   const places = placesOfCases(type);
   if (!places) {
     if (type.kind !== "never") mismatchKind(context, operand, "a variant or an option");

@@ -84,6 +84,7 @@ export function objectOfHistory(
       continue;
     }
     const type = said ? mappedType(context, names, said) : namesake(one, names, history);
+    if (type && !said) context.listener?.namesake(history, one.name, type);
     if (type) types.set(text, type);
     else if (isOpen(one))
       context.report("missing-symbol", history.span, `${node.name.text} needs to know what a \`${text}\` is`, {

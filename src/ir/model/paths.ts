@@ -9,7 +9,10 @@ export function widenAt(type: Type, path: readonly PathStep[], inner: Type, join
   if (step.kind === "field") {
     const widen = (name: string, own: Type): Type => (name === step.name ? widenAt(own, rest, inner, join) : own);
     if (type.kind === "record")
-      return { kind: "record", fields: type.fields.map(({ name, type: own }) => ({ name, type: widen(name, own) })) };
+      return {
+        kind: "record",
+        fields: type.fields.map((field) => ({ ...field, type: widen(field.name, field.type) })),
+      };
     if (type.kind === "tuple") return { kind: "tuple", items: type.items.map((own, at) => widen(String(at), own)) };
     return type;
   }

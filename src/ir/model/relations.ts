@@ -68,7 +68,7 @@ export const includes = (whole: Type, part: Type): boolean => matches(whole, par
 
 function joinFields(a: readonly Field[], b: readonly Field[]): readonly Field[] {
   return a.map((field) => ({
-    name: field.name,
+    ...field,
     type: join(field.type, b.find((other) => other.name === field.name)?.type ?? never),
   }));
 }

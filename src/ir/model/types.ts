@@ -3,6 +3,7 @@
  * *stored*; in expressions they are inferred bounds. `never` is the item type of `{}`, `[]` and `None` before context
  * gives one, and joins with everything.
  */
+import type { Span } from "../../source/index.ts";
 
 export type Type =
   | { readonly kind: "bool" }
@@ -37,11 +38,15 @@ export interface VariantType {
 export interface Case {
   readonly name: string;
   readonly fields: readonly Field[];
+  /** Of its name; only for a `LoweringListener`. */
+  readonly span?: Span;
 }
 
 export interface Field {
   readonly name: string;
   readonly type: Type;
+  /** Of its name; only for a `LoweringListener`. */
+  readonly span?: Span;
 }
 
 /** The field of that name; mostly it stands where it is expected. */

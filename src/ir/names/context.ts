@@ -5,8 +5,10 @@
 import type { Span } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Expr, Local } from "../model/model.ts";
+import { compatible } from "../model/relations.ts";
 import { never, type Type } from "../model/types.ts";
 import { Reporter } from "../program/reporter.ts";
+import type { LoweringListener } from "./listener.ts";
 import type { Scope } from "./scope.ts";
 
 /** Gives an expression of any form its type; `expected` is what its surroundings would like it to be. */
@@ -17,14 +19,28 @@ export class Context extends Reporter {
   readonly lowerExpression: LowerExpression;
   /** Whether sets may be larger than what a word of bits holds: yes where states are never packed. */
   readonly largeSets: boolean;
+  readonly listener: LoweringListener | undefined;
   private readonly postponed: (() => void)[] = [];
   private locals = 0;
   private numbers = 0;
 
-  constructor(lowerExpression: LowerExpression, largeSets: boolean) {
+  constructor(lowerExpression: LowerExpression, largeSets: boolean, listener?: LoweringListener) {
     super();
     this.lowerExpression = lowerExpression;
     this.largeSets = largeSets;
+    this.listener = listener;
+  }
+
+  /** Whether the types are compatible, where values of both do meet. */
+  fits(one: Type, other: Type): boolean {
+    if (!compatible(one, other)) return false;
+    this.listener?.met(one, other);
+    return true;
+  }
+
+  /** A field or a case, with its place if somebody listens. */
+  placed<Part>(part: Part, span: Span): Part {
+    return this.listener ? { ...part, span } : part;
   }
 
   local(name: string, type: Type): Local {

@@ -7,6 +7,7 @@ import type { Name } from "../../syntax/tree.ts";
 import type { Local, Message } from "../model/model.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Reporter } from "../program/reporter.ts";
+import type { LoweringListener } from "./listener.ts";
 import type { Names } from "./names.ts";
 import type { Usage } from "./usage.ts";
 
@@ -38,7 +39,13 @@ export const findLocal = (scope: Scope, name: string): Local | undefined => scop
 export const localNames = (scope: Scope): readonly string[] => [...(scope.locals?.keys() ?? [])];
 
 /** A scope in which `name` is `local`. A name that already means something is an error: nothing is shadowed. */
-export function declareLocal(reporter: Reporter, scope: Scope, name: Name, local: Local): Scope {
+export function declareLocal(
+  reporter: Reporter & { readonly listener?: LoweringListener },
+  scope: Scope,
+  name: Name,
+  local: Local,
+): Scope {
+  reporter.listener?.typed(name.span, local.type);
   const meaning = findLocal(scope, name.text)
     ? "a name here"
     : (scope.names.meaningOf(name.text, scope.self) ?? scope.names.constructed(name.text));

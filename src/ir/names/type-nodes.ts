@@ -13,6 +13,8 @@ const largest = 2 ** 31 - 1;
 const largestInteger = Number.MAX_SAFE_INTEGER;
 /** A set is a bitset up to this many values; above, it needs a maximal size. */
 const bitset = 128;
+/** Each has a name in memory: a few digits too many must not use it up. */
+const mostMembers = 1_000_000;
 
 /** The value of a constant integer expression; told when it is none. */
 export function constantSize(
@@ -58,6 +60,12 @@ export function constantRange(
 
 /** The type that `node` describes; `hint` names a variant that is written in place. Mistakes give `never`. */
 export function resolveType(context: Context, names: Names, node: TypeNode, hint: string): Type {
+  const type = describedType(context, names, node, hint);
+  context.listener?.typed(node.span, type);
+  return type;
+}
+
+function describedType(context: Context, names: Names, node: TypeNode, hint: string): Type {
   switch (node.kind) {
     case "rangeType": {
       const low = constantSize(context, names, node.low, "the lower end of a range", largestInteger);
@@ -89,6 +97,11 @@ export function resolveType(context: Context, names: Names, node: TypeNode, hint
     case "memberType": {
       const range = constantRange(context, names, node.range, `the members of ${hint}`);
       if (!range) return never;
+      if (range.high - range.low >= mostMembers) {
+        const message = `${hint} has more than ${mostMembers.toLocaleString("en")} members`;
+        context.report("too-many-members", node.span, message, { hint: "take a range of integers" });
+        return never;
+      }
       const members = Array.from(
         { length: range.high - range.low + 1 },
         (_, i) => `${node.prefix.text}${range.low + i}`,
@@ -106,7 +119,8 @@ export function resolveFields(context: Context, names: Names, fields: readonly T
     if (seen.has(field.name.text))
       context.report("duplicate-name", field.name.span, `the field \`${field.name.text}\` is declared twice`);
     seen.add(field.name.text);
-    return { name: field.name.text, type: resolveType(context, names, field.type, field.name.text) };
+    const { text, span } = field.name;
+    return context.placed({ name: text, type: resolveType(context, names, field.type, text) }, span);
   });
 }
 
@@ -124,7 +138,9 @@ function variant(context: Context, names: Names, nodes: readonly CaseNode[], nam
         hint: "choose another name",
       });
     }
-    cases.push({ name: node.name.text, fields: resolveFields(context, names, node.fields) });
+    cases.push(
+      context.placed({ name: node.name.text, fields: resolveFields(context, names, node.fields) }, node.name.span),
+    );
     const others = names.cases.get(node.name.text);
     if (others) others.push(type);
     else names.cases.set(node.name.text, [type]);

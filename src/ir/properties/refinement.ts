@@ -114,8 +114,10 @@ class Mapping {
       const { text } = item.name;
       const entry = this.#entry(text);
       const type = entry ? mappedType(this.#context, this.#names, entry.value) : this.#names.resolve(item.name);
+      const isNamesake = !entry && type && (item.kind === "process" || agrees(item.definition, type));
+      if (isNamesake) this.#context.listener?.namesake(this.#node, item.name, type);
       if (item.kind === "type") {
-        if (type && (entry || agrees(item.definition, type))) types.set(text, type);
+        if (type && (entry || isNamesake)) types.set(text, type);
         continue;
       }
       const kind = type?.kind === "process" && type.kinds.length === 1 ? type.kinds[0] : undefined;
@@ -151,6 +153,7 @@ class Mapping {
           expected: "an integer or a boolean, or arithmetic over parameters",
         });
       if (value === undefined) return [];
+      if (!entry) this.#context.listener?.namesake(this.#node, item.name);
       const literal: Expression =
         typeof value === "number" ? { kind: "integer", value, span } : { kind: "boolean", value, span };
       return [{ target: { kind: "path", names: [item.name] }, separator: "=", value: literal, span }];

@@ -2,15 +2,12 @@
  * Diagnostics as people read them: the rule, the place, the source line with the place marked under it, what was expected
  * and found, and what to do. Marks are aligned by terminal columns, so Chinese text and mathematical symbols are fine.
  */
-import { type Diagnostic, lineText, positionAt, type Span } from "../../source/index.ts";
+import { commandLinePath, type Diagnostic, lineText, positionAt, type Span } from "../../source/index.ts";
 import { printable } from "./foreign.ts";
 import type { Paint } from "./paint.ts";
 import { crop, displayWidth, wrap } from "./width.ts";
 
 export type Severity = "error" | "warning";
-
-/** A source whose path starts so is not a file: its places are shown without a line number. */
-export const commandLinePath = "command line";
 
 /** `path:line:column`. */
 export function place(span: Span): string {

@@ -4,9 +4,8 @@
  * the initial state as 1.
  */
 import { type Model, namedOrders } from "../../ir/index.ts";
-import { type Diagnostic, type Fix, positionAt, type Span, spanText } from "../../source/index.ts";
+import { commandLinePath, type Diagnostic, type Fix, positionAt, type Span, spanText } from "../../source/index.ts";
 import { type ItfDocument, type SymmetryUse, type Verdict, verdictKind } from "../../trace/index.ts";
-import { commandLinePath } from "../text/diagnostics.ts";
 import { jsonText } from "../text/foreign.ts";
 import type { ExpectationText } from "./expectation.ts";
 import { within } from "./verdict-line.ts";

@@ -1,0 +1,63 @@
+/** Which places of two versions of a text are the same: a patience diff, since editors may say no more than the new text. */
+
+interface Common {
+  readonly before: number;
+  readonly after: number;
+  readonly length: number;
+}
+
+/** Each level halves what is left, unless lines were shuffled. */
+const deepest = 12;
+
+export class Alignment {
+  private readonly common: Common[] = [];
+
+  constructor(before: string, after: string) {
+    this.align(before, after, 0, 0, 0);
+  }
+
+  /** Where the character at `offset` is now; nowhere, if it was deleted. */
+  forward(offset: number): number | undefined {
+    const part = this.common.find(({ before, length }) => before <= offset && offset < before + length);
+    return part && offset - part.before + part.after;
+  }
+
+  back(offset: number): number | undefined {
+    const part = this.common.find(({ after, length }) => after <= offset && offset < after + length);
+    return part && offset - part.after + part.before;
+  }
+
+  private align(one: string, other: string, before: number, after: number, depth: number): void {
+    const shorter = Math.min(one.length, other.length);
+    let head = 0;
+    while (head < shorter && one[head] === other[head]) head++;
+    let tail = 0;
+    while (tail < shorter - head && one.at(-1 - tail) === other.at(-1 - tail)) tail++;
+    this.common.push(
+      { before, after, length: head },
+      { before: before + one.length - tail, after: after + other.length - tail, length: tail },
+    );
+    const [left, right] = [one.slice(head, one.length - tail), other.slice(head, other.length - tail)];
+    const anchor = depth < deepest ? anchorOf(left, right) : undefined;
+    if (!anchor) return;
+    const [i, j] = anchor;
+    this.align(left.slice(0, i), right.slice(0, j), before + head, after + head, depth + 1);
+    this.align(left.slice(i), right.slice(j), before + head + i, after + head + j, depth + 1);
+  }
+}
+
+/** Where a line near the middle starts that each text has once. */
+function anchorOf(one: string, other: string): readonly [number, number] | undefined {
+  const others = uniqueLines(other);
+  const shared = [...uniqueLines(one)].flatMap(([line, at]) => {
+    const there = others.get(line);
+    return at === undefined || there === undefined ? [] : [[at, there] as const];
+  });
+  return shared[shared.length >> 1];
+}
+
+function uniqueLines(text: string): ReadonlyMap<string, number | undefined> {
+  const starts = new Map<string, number | undefined>();
+  for (const { 0: line, index } of text.matchAll(/\S.*/g)) starts.set(line, starts.has(line) ? undefined : index);
+  return starts;
+}

@@ -1,0 +1,37 @@
+/** A text as the lexer sees it, with nothing repaired: for colours, and to find one's way in what is half typed. */
+import { type IToken, type TokenType, tokenMatcher } from "chevrotain";
+import { Identifier, Integer, lexerOnce, OpenText, TextToken, typeSpelt } from "./lexer/tokens.ts";
+
+export interface Lexeme {
+  /** A `keyword` is spelt like one; most of them can be names too. */
+  readonly kind: "name" | "keyword" | "number" | "string" | "sign" | "comment";
+  readonly text: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+export function lexemesOf(text: string): readonly Lexeme[] {
+  const { tokens, groups } = lexerOnce().tokenize(text);
+  const lexeme = ({ image, startOffset: start }: IToken, kind: Lexeme["kind"]) => ({
+    kind,
+    text: image,
+    start,
+    end: start + image.length,
+  });
+  const comments = (groups.comments ?? []).map((token) => lexeme(token, "comment"));
+  return [...tokens.map((token) => lexeme(token, shapeOf(token))), ...comments].sort((a, b) => a.start - b.start);
+}
+
+function shapeOf({ tokenType, image }: IToken): Lexeme["kind"] {
+  if (tokenType === Identifier) return typeSpelt(image) ? "keyword" : "name";
+  if (tokenType === Integer) return "number";
+  return tokenType === TextToken || tokenType === OpenText ? "string" : "sign";
+}
+
+const shapes: Partial<Record<Lexeme["kind"], TokenType>> = { name: Identifier, number: Integer, string: TextToken };
+
+/** Whether the grammar takes this where it asks for `wanted`. */
+export function isToken({ kind, text }: Pick<Lexeme, "kind" | "text">, wanted: TokenType): boolean {
+  const type = shapes[kind] ?? typeSpelt(text);
+  return type !== undefined && tokenMatcher({ tokenTypeIdx: type.tokenTypeIdx } as IToken, wanted);
+}

@@ -1,0 +1,127 @@
+/**
+ * The beginning of a file that can still become grammatical: which keywords may follow it, and what ends it soonest. It walks
+ * the rules that the parser has recorded, along all alternatives at once, since the gates that choose look further ahead.
+ */
+import {
+  Alternation,
+  type IProduction,
+  NonTerminal,
+  Option,
+  Repetition,
+  RepetitionMandatory,
+  RepetitionMandatoryWithSeparator,
+  RepetitionWithSeparator,
+  Terminal,
+  type TokenType,
+} from "chevrotain";
+import { isToken, type Lexeme } from "./lexemes.ts";
+import { allKeywords, Integer, NameToken, TextToken, Word } from "./lexer/tokens.ts";
+import { grammarOnce } from "./parse.ts";
+
+type Sequence = readonly IProduction[];
+
+const known = new WeakMap<IProduction, readonly Sequence[]>();
+
+/** What a production may be replaced by; first what the parser prefers. */
+function alternativesOf(production: IProduction): readonly Sequence[] {
+  const found = known.get(production) ?? expand(production);
+  known.set(production, found);
+  return found;
+}
+
+function expand(production: IProduction): readonly Sequence[] {
+  const { definition } = production as IProduction & { definition: IProduction[] };
+  if (production instanceof Alternation) return definition.map((one) => [one]);
+  if (production instanceof Option) return [definition, []];
+  if (production instanceof Repetition) return [[...definition, production], []];
+  if (production instanceof RepetitionMandatory) return [[...definition, new Repetition({ definition })]];
+  if (production instanceof RepetitionWithSeparator || production instanceof RepetitionMandatoryWithSeparator) {
+    const more = new Repetition({ definition: [new Terminal({ terminalType: production.separator }), ...definition] });
+    return production instanceof RepetitionWithSeparator ? [[...definition, more], []] : [[...definition, more]];
+  }
+  // The rule returns early from a procedure's call, which no recording shows.
+  return ruleOf(production) === "assignment" ? [definition, [rule("name"), rule("callArguments")]] : [definition];
+}
+
+const rule = (name: string): IProduction => grammarOnce().getGAstProductions()[name]!;
+const ruleOf = (production: IProduction) => (production instanceof NonTerminal ? production.nonTerminalName : "");
+
+/** Rules that seem to begin with any expression, but whose gates let no keyword pass. */
+const gated = new Set(["assignment", "rangeType", "typeArgument"]);
+/** Open ends, such as a quantifier's, have many readings; the first ones allow all that the others do. */
+const mostReadings = 12;
+
+/** What is still to be read. Equal stacks are one object. */
+class Stack {
+  private readonly above = new Map<IProduction, Stack>();
+
+  constructor(
+    readonly top?: IProduction,
+    readonly rest?: Stack,
+  ) {}
+
+  push(sequence: Sequence): Stack {
+    return sequence.reduceRight<Stack>((stack, production) => {
+      const higher = stack.above.get(production) ?? new Stack(production, stack);
+      stack.above.set(production, higher);
+      return higher;
+    }, this);
+  }
+}
+
+export class ViablePrefix {
+  constructor(private readonly stacks: readonly Stack[] = [new Stack().push([rule("file")])]) {}
+
+  after(lexeme: Lexeme): ViablePrefix | undefined {
+    const stacks = this.next()
+      .filter(({ token }) => isToken(lexeme, token))
+      .map(({ rest }) => rest);
+    return stacks.length > 0 ? new ViablePrefix([...new Set(stacks)].slice(0, mostReadings)) : undefined;
+  }
+
+  keywords(): readonly string[] {
+    const tokens = [...new Set(this.next(gated).map(({ token }) => token))].filter(
+      (one) => one !== NameToken && one !== Word,
+    );
+    return [...allKeywords()].filter((text) => tokens.some((token) => isToken({ kind: "keyword", text }, token)));
+  }
+
+  /** A few tokens that make a whole file of it. */
+  ending(): string {
+    const endingOf = ({ top, rest }: Stack): readonly string[] =>
+      top && rest ? [...shortest(top), ...endingOf(rest)] : [];
+    return leastOf(this.stacks.map(endingOf)).join(" ");
+  }
+
+  private next(without?: ReadonlySet<string>) {
+    const found: { token: TokenType; rest: Stack }[] = [];
+    const seen = new Set<Stack>();
+    const visit = (stack: Stack): void => {
+      const { top, rest } = stack;
+      if (!top || !rest || seen.has(stack) || without?.has(ruleOf(top))) return;
+      seen.add(stack);
+      if (top instanceof Terminal) found.push({ token: top.terminalType, rest });
+      else for (const sequence of alternativesOf(top)) visit(rest.push(sequence));
+    };
+    this.stacks.forEach(visit);
+    return found;
+  }
+}
+
+const leastOf = (lists: readonly (readonly string[])[]) => lists.reduce((a, b) => (b.length < a.length ? b : a));
+
+const samples = new Map([
+  [NameToken, "_"],
+  [Word, "_"],
+  [Integer, "0"],
+  [TextToken, '""'],
+]);
+/** Where the grammar recurses a name will do. */
+const recursive = new Set(["expression", "range", "operand", "operandWithPrefixes", "type"]);
+
+function shortest(production: IProduction): readonly string[] {
+  if (production instanceof Terminal) return [samples.get(production.terminalType) ?? production.terminalType.name];
+  if (recursive.has(ruleOf(production))) return ["_"];
+  const alternatives = alternativesOf(production);
+  return alternatives.at(-1)?.length === 0 ? [] : leastOf(alternatives.map((sequence) => sequence.flatMap(shortest)));
+}
