@@ -4,6 +4,7 @@ export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./a
 export { checkJob, type JobResult, limitsOfJobs, refuteJob, witnessesOf } from "./check-job.ts";
 export type { Expectation } from "./expectation.ts";
 export { Counterexamples } from "./families/counterexamples.ts";
+export { fromPlain, toPlain } from "./plain-states.ts";
 export { type JobRequest, symmetries } from "./request.ts";
 export { type Family, isJob, type Job, type Lack, looksFor, onceEach, selectJobs } from "./selection.ts";
 export type { Simulation } from "./simulate.ts";

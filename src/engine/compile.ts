@@ -2,14 +2,14 @@
  * A model as functions of a WebAssembly module: one for every action and property, and the few that the search calls.
  * What they mean is the interpreter's; this file only says which functions there are.
  */
-import { type Action, coverageMarksOf, type Property } from "../ir/index.ts";
+import { type Action, coverageMarksOf, type Expr, type Property } from "../ir/index.ts";
 import { lookAtImplications, see } from "./actions/coverage-marks.ts";
 import { someCompletes } from "./actions/enabled.ts";
 import { eachInstance, type Instance } from "./actions/instances.ts";
 import { runInstance } from "./actions/run.ts";
 import { callActions } from "./actions/whereabouts.ts";
 import type { Compile, CompiledModel, CompileOptions, ImagePlace, Runtime } from "./code/compiled-model.ts";
-import { holds } from "./code/evaluate.ts";
+import { evaluate, holds } from "./code/evaluate.ts";
 import { packWords, unpackWords, wordsOf } from "./code/packing.ts";
 import { Area, type Compilation, Routine, type Scope, Sites } from "./code/routine.ts";
 import { allCells, restore } from "./code/touched.ts";
@@ -21,6 +21,7 @@ import type { Plan } from "./layout/plan.ts";
 import { refinementFunction } from "./refinement.ts";
 import { remembering, statesOfStep } from "./remembered/properties.ts";
 import { defineOrbits } from "./symmetry/representatives.ts";
+import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, i64, local, ret, select } from "./wasm/instructions.ts";
 import type { ModuleBuilder } from "./wasm/module.ts";
 import { block, jump, jumpIf, Label, when } from "./wasm/structure.ts";
@@ -100,6 +101,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   if (inside) constraints(new Routine(unit, inside));
   const atoms = options.atoms && atomsFunction(unit, layout, options.atoms, options.refinements ?? []);
   const mapped = options.tellsRenaming ? atomsFunction(unit, layout, [], options.refinements ?? []) : undefined;
+  const observe = options.observed && observer(unit, options.observed);
   const { sorts = [] } = options;
   const states = { past: runtime.frame + places.cur, next: runtime.frame + places.next };
   const symmetry = sorts.length > 0 ? defineOrbits(unit, options, states) : undefined;
@@ -128,6 +130,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
     actions: actions.map(({ index }) => index),
     atoms,
     mapped,
+    observe,
     tables: [...tables.values(), ...(symmetry?.tables ?? [])],
     properties,
     images,
@@ -311,6 +314,16 @@ function stepProperty(unit: Compilation, places: Places, property: Property, pos
   );
   routine.finish(code);
   return routine.builder.index;
+}
+
+function observer(unit: Compilation, expr: Expr): CompiledModel["observe"] {
+  const routine = new Routine(unit, unit.module.function("observe", ["i32"], ["i32"]));
+  const state = local.get(0);
+  const value = evaluate(expr, { routine, state, past: state, changes: false, names: new Map() });
+  const cells = unit.shapes.cells(value.type);
+  const place = routine.temporary(cells);
+  routine.finish([convertInto(routine, place, value, value.type), i32.const(0)], ret(i32.const(1)));
+  return { index: routine.builder.index, address: place.offset, cells };
 }
 
 /** A function about the state whose cells it is called with. */

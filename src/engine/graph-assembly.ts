@@ -40,7 +40,7 @@ export function graphImages(
   return (options.refinements ?? []).map(({ abstraction }, at) => {
     assert(abstraction, "a refinement is of something");
     const { model } = abstraction;
-    const abstract = assembleProbe(layOutAbstraction(layout, abstraction), [], stepClasses(model));
+    const abstract = assembleProbe(layOutAbstraction(layout, abstraction), [], { classes: stepClasses(model) });
     return { from: ends[at] ?? 0, to: ends[at + 1] ?? 0, abstract };
   });
 }

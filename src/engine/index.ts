@@ -8,11 +8,11 @@
 export { type Assembly, type AssemblyOptions, assemble, type SearchExports } from "./assembly.ts";
 export { keyCount, randomKeys } from "./code/keys.ts";
 export { assembleGraph, type GraphAssembly, type GraphExports, type GraphImage } from "./graph-assembly.ts";
-export { type Layout, layOut, type PlainState, withEnoughRoom } from "./layout/layout.ts";
+export { type Layout, layOut, type PlainState, withEnoughRoom, withMoreRoom } from "./layout/layout.ts";
 export { occupancyOf } from "./layout/occupancy.ts";
 export type { PlainCase, PlainValue } from "./layout/plain-values.ts";
 export type { Crowded } from "./layout/room.ts";
-export { limitsOf } from "./limits.ts";
+export { canEvaluate, limitsOf } from "./limits.ts";
 export { assembleProbe, openProbe, type Probe, type ProbeAssembly } from "./probe.ts";
 export { type Notice, notices, type RecordingOptions } from "./search/declared-runtime.ts";
 export { graphTableBytes } from "./search/graph-table.ts";

@@ -33,13 +33,17 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
   for (const { abstraction } of model.properties) if (abstraction) found.push(...limitsOf(abstraction.model));
   for (const message of model.messages) measure(message.name, contentType(message), 1, message.span);
   if (found.length > 0) return found;
-  for (const { of, span } of domainsOf(model)) {
+  for (const { of, span } of domainsIn([model.actions, model.properties, model.terminal, model.constraints])) {
     if (canGoThrough(shapes, of)) continue;
     const message = `the values of \`${spanText(span)}\` cannot be gone through one by one`;
     found.push({ rule: "uncounted-values", span, message, hint });
   }
   return found;
 }
+
+/** The same of an expression that is no part of the model. */
+export const canEvaluate = (expr: Expr, shapes: Shapes): boolean =>
+  shapes.cells(expr.type) <= mostCells && domainsIn(expr).every(({ of }) => canGoThrough(shapes, of));
 
 type Domain = Extract<Expr, { kind: "domain" }>;
 type SetOperation = Extract<Expr, { kind: "setOperation" }>;
@@ -52,7 +56,7 @@ const isMembership = (value: object): value is SetOperation =>
   (value as SetOperation).right.kind === "domain";
 
 /** Every type that is used as a set of values. */
-function domainsOf(model: Model): readonly Domain[] {
+function domainsIn(code: object): readonly Domain[] {
   const found: Domain[] = [];
   const known = new Set<object>();
   const visit = (value: unknown): void => {
@@ -67,6 +71,6 @@ function domainsOf(model: Model): readonly Domain[] {
     }
     for (const [name, part] of Object.entries(value)) if (name !== "type" && name !== "of") visit(part);
   };
-  visit([model.actions, model.properties, model.terminal, model.constraints]);
+  visit(code);
   return found;
 }

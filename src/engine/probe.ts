@@ -5,7 +5,7 @@
  */
 import type { StepClasses, StepLabel } from "../ir/index.ts";
 import { assert } from "../source/index.ts";
-import type { CompiledModel } from "./code/compiled-model.ts";
+import type { CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
 import { compile, isOfSteps } from "./compile.ts";
 import type { Layout } from "./layout/layout.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
@@ -26,6 +26,7 @@ export interface ProbeAssembly {
     readonly labels: readonly StepLabel[];
     readonly tables: readonly { readonly address: number; readonly values: readonly number[] }[];
   };
+  readonly observe: CompiledModel["observe"];
   readonly isConstrained: boolean;
   readonly pages: number;
   /** Addresses of the state that is looked at, and of the successor: words first, then cells. */
@@ -72,6 +73,8 @@ export interface Probe {
   label(): StepLabel | undefined;
   /** By refinement: the images of a step, behind each other. */
   readonly images: ReadonlyMap<number, Uint32Array>;
+  /** The cells of what the assembly observes, in the state; undefined where it has no value. */
+  observe(): Uint32Array | undefined;
   /** Of the state. */
   readonly cells: Int32Array;
   /** How many branches were cut so far. */
@@ -101,8 +104,14 @@ export const assembleImages = (compiled: CompiledModel, frame: number): Readonly
 
 const base = 1024;
 
-/** `looked`: positions of the properties that are looked at. `classes`: of steps, for their labels. */
-export function assembleProbe(layout: Layout, looked: readonly number[], classes?: StepClasses): ProbeAssembly {
+interface ProbeOptions extends Pick<CompileOptions, "observed">, Pick<Runtime, "everyImage"> {
+  /** Of steps, for their labels. */
+  readonly classes?: StepClasses;
+}
+
+/** `looked`: positions of the properties that are looked at. */
+export function assembleProbe(layout: Layout, looked: readonly number[], options: ProbeOptions = {}): ProbeAssembly {
+  const { classes, observed, everyImage } = options;
   const { model, wordCount, cellCount } = layout;
   const module = new ModuleBuilder();
   const one = (name: string) => module.importFunction("probe", name, ["i32"], []);
@@ -125,17 +134,19 @@ export function assembleProbe(layout: Layout, looked: readonly number[], classes
     module,
     {
       ...functions,
+      everyImage,
       frame,
       tail: module.global("i32", tail),
       parent: module.global("i32", parent),
       site: module.global("i32"),
       labels: classes && { classes, label: module.global("i32", 0, "label"), cut: functions.cutStep },
     },
-    { properties: looked },
+    { properties: looked, observed },
   );
   module.exportFunction(compiled.unpack, "unpack");
   module.exportFunction(compiled.expand, "expand");
   if (compiled.inside !== undefined) module.exportFunction(compiled.inside, "inside");
+  if (compiled.observe) module.exportFunction(compiled.observe.index, "observe");
   for (const [action, index] of compiled.actions.entries()) module.exportFunction(index, `action${action}`);
   for (const [property, index] of compiled.properties) module.exportFunction(index, `property${property}`);
   module.exportGlobal(compiled.cut, "cut");
@@ -155,6 +166,7 @@ export function assembleProbe(layout: Layout, looked: readonly number[], classes
       labels: classes.labels,
       tables: compiled.tables.map(({ offset, values }) => ({ address: frame + offset, values })),
     },
+    observe: compiled.observe,
     isConstrained: compiled.inside !== undefined,
     pages,
     places: { parent, tail, current: frame + compiled.curOffset, next: frame + compiled.nextOffset },
@@ -186,6 +198,8 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
   const unpack = exported("unpack");
   const expand = exported("expand");
   const inside = assembly.isConstrained ? exported("inside") : undefined;
+  const observe = assembly.observe && exported("observe");
+  const observed = assembly.observe && new Uint32Array(memory.buffer, assembly.observe.address, assembly.observe.cells);
   const cut = instance.exports.cut as WebAssembly.Global<"i64">;
   const input = new Uint32Array(memory.buffer, places.parent, wordCount);
   const label = instance.exports.label as WebAssembly.Global<"i32"> | undefined;
@@ -213,6 +227,7 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
         new Uint32Array(memory.buffer, address, 2 * abstract.wordCount),
       ]),
     ),
+    observe: () => (observe?.(places.current) === 0 ? observed : undefined),
     cells: new Int32Array(memory.buffer, places.current, cellCount),
     cut: () => Number(cut.value),
   };

@@ -61,7 +61,7 @@ export function refinementFunction(
         i32.mul(i32.and(hash(routine, before, 2 * wordCount), i32.const(pairs - 1)), i32.const(8 * wordCount)),
       ),
       when(i32.eqz(sameCells(routine, slot, before, 2 * wordCount)), [
-        copyCells(slot, before, 2 * wordCount),
+        runtime.everyImage ? [] : copyCells(slot, before, 2 * wordCount),
         call(runtime.image, i32.const(position)),
         ret(),
       ]),

@@ -1,5 +1,6 @@
 /** Visiting every state of something that can be explored. */
 
+export { AbstractSteps } from "./compiled/abstract-steps.ts";
 export type { CompiledOutcome, CompiledSearchOptions, Engine, Resources } from "./compiled/engine.ts";
 export { searchCompiled } from "./compiled/search.ts";
 export type { ExpandRequest, Report } from "./compiled/team.ts";
@@ -55,6 +56,7 @@ export {
   type PropertyProfile,
   profileStates,
 } from "./profile/profile.ts";
+export { NumberedRows } from "./search/numbered-rows.ts";
 export type { Figures, Limit, Outcome, Path, PropertyVerdict, Violation } from "./search/outcome.ts";
 export { type Progress, type SearchOptions, search } from "./search/search.ts";
 export type { Answer, Edge, FailedStep, PropertyOutline, Searchable } from "./search/searchable.ts";

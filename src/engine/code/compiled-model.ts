@@ -42,6 +42,8 @@ export interface Runtime {
   readonly failed: number;
   /** (property: i32) → (): a step has other images before and after, perhaps for the first time; they lie in `images`. */
   readonly image: number;
+  /** Whether `image` is also called for a pair that it has heard of lately. */
+  readonly everyImage?: boolean;
   /**
    * (slots: i32) → (): there is not enough room, for the envelopes of this network or for what `layout/room.ts` numbers. The
    * branch is dropped: everything found so far is void, and the model is to be compiled again with more of these `slots`.
@@ -76,6 +78,8 @@ export interface CompileOptions {
   readonly atoms?: readonly Expr[];
   /** Refinements whose images `atoms` writes behind the predicates. */
   readonly refinements?: readonly Property[];
+  /** An expression of any type whose value in a state is wanted. */
+  readonly observed?: Expr;
 }
 
 /** The compiled half: indices of functions and globals, and what there is to know about memory. */
@@ -111,6 +115,8 @@ export interface CompiledModel {
   readonly atoms: number | undefined;
   /** With `tellsRenaming`: the same without predicates, so that only the images for refinements are written. */
   readonly mapped?: number;
+  /** (cells: i32) → 0, or 1 when what is `observed` has no value; the value is left at the address. */
+  readonly observe?: { readonly index: number; readonly address: number; readonly cells: number };
   /** What has to stand in the private area before anything is called. */
   readonly tables: readonly { readonly offset: number; readonly values: readonly number[] }[];
   /** By property that is looked at: what `check` (of states: (cells) → ()) or `checkStep` does for it alone. */

@@ -102,18 +102,22 @@ export async function withEnoughRoom<Result extends object>(
   model: Model,
   attempt: (layout: Layout) => Promise<Result | Crowded>,
 ): Promise<Exclude<Result, Crowded>> {
-  let slots = needed.get(model);
+  let layout = layOut(model, { slots: needed.get(model) });
   for (;;) {
-    const layout = layOut(model, { slots });
     const result = await attempt(layout);
     if (!("crowded" in result)) return result as Exclude<Result, Crowded>;
-    slots = layout.slots.map((count, at) => (at === result.crowded && count !== undefined ? count * 2 : count));
-    assert(
-      slots.every((count) => (count ?? 0) <= mostSlots),
-      "more room does not help",
-    );
-    needed.set(model, slots);
+    layout = withMoreRoom(layout, result.crowded);
+    needed.set(model, layout.slots);
   }
+}
+
+export function withMoreRoom(layout: Layout, crowded: number): Layout {
+  const slots = layout.slots.map((count, at) => (at === crowded && count !== undefined ? count * 2 : count));
+  assert(
+    slots.every((count) => (count ?? 0) <= mostSlots),
+    "more room does not help",
+  );
+  return layOut(layout.model, { slots });
 }
 
 class Codec {

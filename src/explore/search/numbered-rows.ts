@@ -32,6 +32,12 @@ export class NumberedRows {
     return this.#words.subarray(number * this.#width, (number + 1) * this.#width);
   }
 
+  /** The number of a row, if it is known. */
+  lookUp(words: Uint32Array): number | undefined {
+    const entry = this.#table[this.#find(words, 0)] as number;
+    return entry === 0 ? undefined : entry - 1;
+  }
+
   /** Enters `words`, unless they are known. Whether they are new. */
   add(words: Uint32Array): boolean {
     const before = this.#size;
