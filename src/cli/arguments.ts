@@ -148,6 +148,7 @@ function parseWith(
       "--replay <file>",
       "is this saved counterexample still one? exit 0 when it is, 1 when it went stale; a path says where its model is now",
     )
+    .option("--dot", "print the states and steps of a small model for Graphviz, instead of a verdict")
     .option("--as-run", "print the counterexample as a `run` scenario of the model")
     .addOption(
       new Option("--format <which>", "of theories: how the table of their axioms is printed").choices(tableFormats),
@@ -176,6 +177,13 @@ function parseWith(
       work = withPictures(options, (context) =>
         replay === undefined ? runCheck(request, context) : replayTrace(request, replay, context),
       );
+      if (options.dot) {
+        const given = program.options.filter(
+          (option) => program.getOptionValueSource(option.attributeName()) === "cli",
+        );
+        const names = given.map((option) => option.name());
+        work = async (context) => (await import("./check/dot.ts")).writeDot(request, names, context);
+      }
       if (!options.watch) return;
       const once = args.filter((arg) => arg !== "--watch");
       work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, paths, context);

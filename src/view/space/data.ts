@@ -41,6 +41,8 @@ export interface GraphNode {
 
 export interface Chart {
   readonly extent: Extent;
+  /** The model with its bounds. */
+  readonly title: string;
   readonly by: Grouping;
   readonly bands: readonly Band[];
   readonly levelsPerColumn: number;
@@ -48,29 +50,28 @@ export interface Chart {
   readonly graph?: readonly GraphNode[];
 }
 
-/** A state in its fold; `rank` counts from 0. */
-export interface FoldPlace {
+export interface Fold {
   readonly band: number;
   readonly column: number;
-  readonly rank: number;
 }
 
 /** One of the initial states, or of the steps of a state. Its name finds it again in a model that was edited. */
-export interface Turn {
+export interface Leg {
   readonly ordinal: number;
   readonly name: string;
 }
 
 /** An initial state, then steps. */
-export type Route = readonly Turn[];
+export type Route = readonly Leg[];
 
 export interface WalkData {
-  /** As far as it can be taken. */
+  /** As far as it can be taken: the first initial state at least. */
   readonly route: Route;
-  /** Absent where the model has no initial state. */
+  /** How many initial states there are; without any there is no run. */
+  readonly starts: number;
   readonly run?: RunData;
   /** Of each state on the way that the last chart has. */
-  readonly places: readonly ((FoldPlace & { readonly state: number }) | null)[];
+  readonly places: readonly ((Fold & { readonly state: number }) | null)[];
 }
 
 /** `OneHolder is false`, `deadlock`. */
@@ -79,7 +80,7 @@ export interface Flaw {
   readonly place?: LineRange;
 }
 
-export interface Offer extends Turn {
+export interface Offer extends Leg {
   readonly changes: readonly string[];
   /** Of the step, and of the state after it. */
   readonly flaws: readonly Flaw[];
@@ -89,6 +90,8 @@ export interface Offer extends Turn {
 
 /** At the end of a route. The empty route offers the initial states. */
 export interface Situation {
+  /** Which state of its fold it is, from 0. */
+  readonly rank?: number;
   /** Of the state, and of the step that led to it. */
   readonly flaws: readonly Flaw[];
   /** What else there is to say: `Elected is reached`, `outside the constraints`. */
@@ -107,8 +110,8 @@ export interface LiveSpace {
   search(): Extent;
   /** Of the states found so far. While the answer says how many are `grouped`, ask again. */
   chart(by: Grouping): Chart | { readonly grouped: number } | { readonly mistake: MistakeData };
-  /** A shortest one: to a state, to a place in the last chart, or to the next state with a flaw. */
-  routeTo(goal: number | FoldPlace | { readonly flawedAfter: number }): Route;
+  /** A shortest one: to a state, to one of a fold of the last chart, or to the next state with a flaw. */
+  routeTo(goal: number | (Fold & { readonly rank: number }) | { readonly flawedAfter: number }): Route;
   /** Of one of the result's runs. */
   routeOfRun(run: number): Route;
   walk(route: Route): WalkData;

@@ -1,2 +1,7 @@
 /** The state space of a model: as a graph, folded, and step by step. */
+
+export { Atlas, mostNodes } from "./atlas.ts";
 export type * from "./data.ts";
+export { dotOf } from "./dot.ts";
+export { liveSpace } from "./live-space.ts";
+export { Stepper } from "./stepper.ts";

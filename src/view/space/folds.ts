@@ -1,0 +1,78 @@
+/** The states of an atlas in columns by their level and in bands by something else; and the way back from a fold to its states. */
+import { plural, qualifiedName } from "../../report/index.ts";
+import { type Atlas, mostNodes } from "./atlas.ts";
+import type { Band, Chart, Fold, Grouping } from "./data.ts";
+import type { Valuation } from "./valuation.ts";
+
+const mostColumns = 64;
+const mostBands = 12;
+
+export interface Banding {
+  readonly bands: readonly Pick<Band, "name" | "steps">[];
+  of(state: number): number;
+}
+
+export const byLevel: Banding = { bands: [{ name: "all" }], of: () => 0 };
+
+export function byAction({ layout: { model }, actions, stepsByAction }: Atlas): Banding {
+  const bands = model.actions.map((action, at) => ({ name: qualifiedName(action, model), steps: stepsByAction[at] }));
+  return { bands: [{ name: "start" }, ...bands], of: (state) => actions[state]! + 1 };
+}
+
+/** Numbers ascend; other values stand in the order in which they first occur. The rarest share a band. */
+export function byValue({ names, values }: Valuation): Banding {
+  const all = [...names].map(([name, value]) => ({ name, value, states: 0 }));
+  for (const value of values) all[value]!.states += 1;
+  const kept = all.length > mostBands ? all.toSorted((a, b) => b.states - a.states).slice(0, mostBands - 1) : all;
+  const areNumbers = kept.every(({ name }) => /^-?\d+$/.test(name));
+  kept.sort((a, b) => (areNumbers ? Number(a.name) - Number(b.name) : a.value - b.value));
+  const bandOf = all.map(() => kept.length);
+  for (const [band, { value }] of kept.entries()) bandOf[value] = band;
+  const others = kept === all ? [] : [{ name: plural(all.length - kept.length, "other") }];
+  return { bands: [...kept.map(({ name }) => ({ name })), ...others], of: (state) => bandOf[values[state]!]! };
+}
+
+export class Folds {
+  readonly chart: Chart;
+  readonly #banding: Banding;
+  /** The first state of each column, and the end of the last. */
+  readonly #starts: readonly number[];
+
+  constructor({ extent, title, levels, flaws, parents, successors }: Atlas, by: Grouping, banding: Banding) {
+    const isGraph = extent.states <= mostNodes;
+    const levelsPerColumn = Math.max(1, Math.ceil(levels.length / mostColumns));
+    const columns = levels.filter((_, level) => level % levelsPerColumn === 0);
+    this.#banding = banding;
+    this.#starts = [...columns, extent.states];
+    const zeros = () => columns.map(() => 0);
+    const bands = banding.bands.map((band) => ({ ...band, states: 0, counts: zeros(), flawed: zeros() }));
+    for (const [column, first] of columns.entries())
+      for (let state = first; state < this.#starts[column + 1]!; state++) {
+        const band = bands[banding.of(state)]!;
+        band.states += 1;
+        band.counts[column]! += 1;
+        if (flaws[state]) band.flawed[column]! += 1;
+      }
+    const node = (targets: ReadonlySet<number>, state: number) => ({
+      level: levels.findLastIndex((first) => first <= state),
+      band: banding.of(state),
+      parent: parents[state]! < 0 ? undefined : parents[state],
+      successors: [...targets].filter((target) => target < extent.states),
+      flaw: flaws[state],
+    });
+    this.chart = { extent, title, by, bands, levelsPerColumn, graph: isGraph ? successors.map(node) : undefined };
+  }
+
+  /** Undefined for a state that is not in the chart. */
+  foldOf(state: number): Fold | undefined {
+    if (state >= this.chart.extent.states) return undefined;
+    return { band: this.#banding.of(state), column: this.#starts.findLastIndex((first) => first <= state) };
+  }
+
+  statesOf({ band, column }: Fold): readonly number[] {
+    const states: number[] = [];
+    for (let state = this.#starts[column] ?? 0; state < (this.#starts[column + 1] ?? 0); state++)
+      if (this.#banding.of(state) === band) states.push(state);
+    return states;
+  }
+}
