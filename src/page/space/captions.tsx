@@ -1,0 +1,184 @@
+/** The lines above and below a chart: by what it is grouped, how much of the space it shows, and where one is in it. */
+import type { Chart, Extent } from "../../view/space/index.ts";
+import { drawsAllSteps, leafThrough } from "./chart.tsx";
+import { diamond, disc, distanceText } from "./drawings.tsx";
+import type { SpaceExplorer } from "./explorer.ts";
+import { addUp, counted } from "./layout.ts";
+import type { Surveyor } from "./surveyor.ts";
+
+/** Seconds for which a search goes on that somebody has asked for. */
+const searchOnFor = 60;
+
+export function GroupBy({ surveyor, names = [] }: { readonly surveyor: Surveyor; readonly names?: readonly string[] }) {
+  const [by, mistake] = [surveyor.by.value, surveyor.mistake.value];
+  const typed = typeof by === "string" ? "" : by.expression;
+  return (
+    <form
+      class="group-by watch"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const expression = event.currentTarget.querySelector("input")!.value.trim();
+        surveyor.group(expression ? { expression } : "level");
+      }}
+    >
+      group by
+      <div class="tabs">
+        {(["level", "action"] as const).map((each) => (
+          <button type="reset" aria-pressed={surveyor.chart.value?.by === each} onClick={() => surveyor.group(each)}>
+            {each}
+          </button>
+        ))}
+      </div>
+      <input
+        class="expression"
+        list="variables"
+        placeholder="an expression"
+        aria-label="Group by an expression"
+        aria-invalid={Boolean(mistake)}
+        defaultValue={typed}
+        spellcheck={false}
+        autocomplete="off"
+        onInput={() => (surveyor.mistake.value = undefined)}
+      />
+      <datalist id="variables">
+        {names.map((name) => (
+          <option key={name} value={name} />
+        ))}
+      </datalist>
+      {mistake && (
+        <div role="alert">
+          <p class="bad">{mistake.message}</p>
+          <p class="soft">{mistake.hint}</p>
+        </div>
+      )}
+    </form>
+  );
+}
+
+export function extentCaption({ states, transitions, depth, cut, end }: Extent): string {
+  const figures = `${counted(states, "state")} · ${counted(transitions, "transition")} · depth ${depth}`;
+  if (end === "complete") return `all ${figures}${cut > 0 ? ` · ${counted(cut, "step")} cut` : ""}`;
+  if (end === "depth") return `only the first ${figures} · deeper levels are left out`;
+  return `only the first ${figures}, the last level in part${end ? " · no more fit into memory" : ""}`;
+}
+
+export function ExtentLine({ explorer: { surveyor, remote, results } }: { readonly explorer: SpaceExplorer }) {
+  const extent = surveyor.chart.value?.extent;
+  const progress = surveyor.progress.value ?? (remote.overdue.value > 0 ? "working" : undefined);
+  if (remote.failure.value)
+    return (
+      <p class="extent bad" role="alert">
+        {remote.failure.value} Check again to go on.
+      </p>
+    );
+  const isReduced = results.result.value?.figures.some((figure) => /orbit|^≥/.test(figure));
+  return (
+    <p class={progress || extent?.end === "complete" ? "extent soft" : "extent by-fault"}>
+      {(progress || (extent && !extent.end)) && (
+        <button type="button" class="link" onClick={() => (progress ? surveyor.stop() : surveyor.search(searchOnFor))}>
+          {progress ? "Stop" : "Search on"}
+        </button>
+      )}
+      {progress ?? (extent && `${extentCaption(extent)}${isReduced ? " · without symmetry" : ""}`)}
+    </p>
+  );
+}
+
+interface Props {
+  readonly explorer: SpaceExplorer;
+  readonly chart: Chart;
+}
+
+const centre = { x: 7, y: 7 };
+
+const Mark = ({ kind, mark }: { readonly kind: string; readonly mark: typeof disc }) => (
+  <svg aria-hidden="true" width={18} height={14}>
+    <path class={`node ${kind}`} d={mark(centre, 5)} />
+  </svg>
+);
+
+/** Leafs through the states of the fold that the chosen one is in. */
+function Pager({ explorer: { walker }, chart }: Props) {
+  const [place, rank = 0] = [walker.place.value, walker.here.value?.rank];
+  const band = place && chart.bands[place.band];
+  if (!band)
+    return <span class="pager">{walker.walk.value?.run && "The walk has left the states that are drawn."}</span>;
+  const size = band.counts[place.column] ?? 0;
+  function choose(field: HTMLInputElement) {
+    const wanted = Math.max(1, Math.min(size, Math.round(Number(field.value.replaceAll(",", ""))) || 1));
+    walker.jump(() => place && { ...place, rank: wanted - 1 });
+  }
+  return (
+    <span class="pager">
+      <button type="button" aria-label="Previous state of this fold" onClick={() => leafThrough(walker, -1)}>
+        ‹
+      </button>
+      <input
+        class="expression"
+        inputMode="numeric"
+        aria-label="State of this fold"
+        value={rank + 1}
+        onChange={(event) => choose(event.currentTarget)}
+      />
+      <button type="button" aria-label="Next state of this fold" onClick={() => leafThrough(walker, 1)}>
+        ›
+      </button>
+      <span aria-live="polite">
+        {`of ${counted(size, "state")} after ${distanceText(chart, place.column)}`}
+        {chart.by !== "level" && [chart.by === "action" ? ", first reached by " : ", with ", <code>{band.name}</code>]}
+      </span>
+    </span>
+  );
+}
+
+export function Legend({ explorer, chart }: Props) {
+  const { walker, allSteps, fits, shown } = explorer;
+  const graph = shown.value === "graph" ? chart.graph : undefined;
+  const wrong = addUp(chart.bands.flatMap(({ flawed }) => flawed));
+  return (
+    <div class="legend">
+      <Pager explorer={explorer} chart={chart} />
+      {graph && (
+        <span class="wide-only">
+          <Mark kind="initial" mark={disc} />
+          start
+        </span>
+      )}
+      <span class="wide-only">
+        <Mark kind="walked" mark={disc} />
+        way here
+      </span>
+      {wrong > 0 && (
+        <button
+          type="button"
+          class="link"
+          title="A false invariant or a deadlock; hollow: a step from there is wrong. Temporal properties are not marked."
+          onClick={() => walker.jump(() => ({ flawedAfter: walker.place.value?.state ?? -1 }))}
+        >
+          <Mark kind="wrong-state" mark={diamond} />
+          {wrong.toLocaleString("en")} wrong: next
+        </button>
+      )}
+      {graph && (
+        <>
+          <label title="Otherwise one shortest way to each state. The chosen state always has all its steps, also those back.">
+            <input
+              type="checkbox"
+              checked={drawsAllSteps(explorer, graph)}
+              onChange={(event) => (allSteps.value = event.currentTarget.checked)}
+            />
+            all steps forward
+          </label>
+          <label>
+            <input
+              type="checkbox"
+              checked={fits.value}
+              onChange={(event) => (fits.value = event.currentTarget.checked)}
+            />
+            fit
+          </label>
+        </>
+      )}
+    </div>
+  );
+}

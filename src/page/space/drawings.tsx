@@ -1,0 +1,198 @@
+/** The graph and the bars as SVG. Thousands of marks of one kind are one path. */
+import type { Chart, Fold, GraphNode } from "../../view/space/index.ts";
+import { counted, figuresOf, type GraphLayout, type Grid, margin, middleOf, nameHeight, type Spot } from "./layout.ts";
+
+const point = (x: number, y: number): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
+
+export const disc = ({ x, y }: Spot, r: number): string =>
+  `M${point(x - r, y)}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0`;
+
+export const diamond = ({ x, y }: Spot, r: number): string => `M${point(x - r, y)}l${r} ${-r} ${r} ${r} ${-r} ${r}z`;
+
+/** A step within a level, or back, makes a bow, so that it hides no step forward. */
+function curve(from: Spot, to: Spot): string {
+  const [start, end, middle] = [point(from.x, from.y), point(to.x, to.y), (from.x + to.x) / 2];
+  if (from === to) return `M${start}c-20 -26 20 -26 0 0`;
+  if (to.x > from.x) return `M${start}C${point(middle, from.y)} ${point(middle, to.y)} ${end}`;
+  const y = (from.y + to.y) / 2;
+  return `M${start}Q${to.x === from.x ? point(middle + 28, y) : point(middle, y - 28)} ${end}`;
+}
+
+const radiusIn = ({ gap }: GraphLayout): number => Math.max(1, Math.min(4, Math.floor(gap) / 4 + 0.5));
+
+/** `12 steps`, `12 to 15 steps`. */
+export function distanceText({ levelsPerColumn, extent }: Chart, column: number): string {
+  const first = column * levelsPerColumn;
+  const last = Math.min(first + levelsPerColumn, extent.depth) - 1;
+  return `${first < last ? `${first.toLocaleString("en")} to ` : ""}${counted(last, "step")}`;
+}
+
+/** The numbers of levels, and the names of bands. */
+export function Axes({
+  chart,
+  grid,
+  levelsPerColumn,
+}: {
+  readonly chart: Chart;
+  readonly grid: Grid;
+  readonly levelsPerColumn: number;
+}) {
+  const { columns, pitch, strips, namesAbove, width } = grid;
+  const needed = 8 * String(chart.extent.depth).length + 10;
+  const every = [1, 2, 5, 10, 20, 50, 100].find((count) => count * pitch >= needed) ?? 500;
+  return (
+    <>
+      <text class="small" x={margin} y={16}>
+        steps
+      </text>
+      {Array.from({ length: Math.ceil(columns / every) }, (_, tick) => (
+        <text class="small" x={middleOf(grid, tick * every)} y={16} text-anchor="middle">
+          {tick * every * levelsPerColumn}
+        </text>
+      ))}
+      {chart.bands.map((band, index) => (
+        <g class="band" transform={`translate(${margin} ${strips[index]!.top - (namesAbove ? nameHeight : 0)})`}>
+          <title>{band.name}</title>
+          <path class="band-rule" d={`M0 0.5H${width - 2 * margin}`} />
+          <text class="label" y={15}>
+            {band.name}
+            <tspan class="band-figures" {...(namesAbove ? { dx: 8 } : { x: 0, y: 29 })}>
+              {figuresOf(band)}
+            </tspan>
+          </text>
+        </g>
+      ))}
+    </>
+  );
+}
+
+interface GraphProps {
+  readonly graph: readonly GraphNode[];
+  readonly layout: GraphLayout;
+}
+
+/** Without `allSteps`, only the one by which each state is first reached. */
+export function Graph({ graph, layout, allSteps }: GraphProps & { readonly allSteps: boolean }) {
+  const { spots } = layout;
+  const radius = radiusIn(layout);
+  // By level: a browser paints only the paths that are in view.
+  const steps = new Array<string>(layout.columns).fill("");
+  for (const [from, { successors, level }] of graph.entries())
+    for (const to of successors)
+      if (allSteps ? graph[to]!.level > level : graph[to]!.parent === from)
+        steps[level] += curve(spots[from]!, spots[to]!);
+  const marks = (kind: string, mark: typeof disc, more: number, has: (node: GraphNode) => boolean) => (
+    <path
+      class={`node ${kind}`}
+      d={spots.map((spot, state) => (has(graph[state]!) ? mark(spot, radius + more) : "")).join("")}
+    />
+  );
+  return (
+    <>
+      {steps.map((path) => (
+        <path class="edge" d={path} />
+      ))}
+      {marks("plain", disc, 0, ({ level, flaw }) => level > 0 && !flaw)}
+      {marks("initial", disc, 1.5, ({ level }) => level === 0)}
+      {marks("wrong-step", diamond, 1.5, ({ flaw }) => flaw === "step")}
+      {marks("wrong-state", diamond, 1.5, ({ flaw }) => flaw === "state")}
+    </>
+  );
+}
+
+interface TrailProps extends GraphProps {
+  /** The states of the walk up to the chosen one, where the graph has them. */
+  readonly way: readonly (number | undefined)[];
+  /** Of the steps from the chosen state, by their targets. */
+  readonly names: ReadonlyMap<number | undefined, string>;
+  readonly considered?: number;
+}
+
+/** The walk, and all steps into and out of the chosen state. */
+export function Trail({ graph, layout, way, names, considered }: TrailProps) {
+  const { spots, width } = layout;
+  const radius = radiusIn(layout);
+  const line = (from = -1, to = -1) => (spots[from] && spots[to] ? curve(spots[from], spots[to]) : "");
+  const dots = (states: TrailProps["way"]) =>
+    states.map((state = -1) => (graph[state]?.level && !graph[state].flaw ? disc(spots[state]!, radius) : "")).join("");
+  const chosen = way.at(-1) ?? -1;
+  const next = graph[chosen]?.successors ?? [];
+  const named: number[] = [];
+  for (const state of next.toSorted((one, other) => Number(other === considered) - Number(one === considered)))
+    if (names.has(state) && named.every((other) => Math.abs(spots[other]!.y - spots[state]!.y) > 11.5))
+      named.push(state);
+  return (
+    <>
+      <path
+        class="edge before"
+        d={graph.map(({ successors }, from) => (successors.includes(chosen) ? line(from, chosen) : "")).join("")}
+      />
+      <path class="edge next" d={next.map((to) => line(chosen, to)).join("")} />
+      <path class="edge considered" d={line(chosen, considered)} />
+      <path class="edge walked" d={way.map((to, at) => line(way[at - 1], to)).join("")} />
+      <path class="node next" d={dots(next)} />
+      <path class="node walked" d={dots(way)} />
+      {named.map((state) => {
+        const { x, y } = spots[state]!;
+        const name = names.get(state)!.replace(/\{.*\}/, "");
+        const length = name.length * 6.7 + 4;
+        const isLeft = x + length + 10 > width || (x < spots[chosen]!.x && x > length + 10);
+        return (
+          <g transform={`translate(${point(isLeft ? x - 10 - length : x + 10, y)})`}>
+            <rect class="edge-plate" y={-6} width={length} height={12} />
+            <text class="edge-name" x={2} y={4}>
+              {name}
+            </text>
+          </g>
+        );
+      })}
+      {spots[chosen] && <path class="chosen" d={disc(spots[chosen], radius + 6)} />}
+    </>
+  );
+}
+
+export function boxOf({ left, pitch, strips }: Grid, { band, column }: Fold) {
+  const { top = 0, height = 0 } = strips[band] ?? {};
+  return { x: left + column * pitch, y: top + 1, width: pitch, height: Math.max(0, height - 1) };
+}
+
+interface BarsProps {
+  readonly chart: Chart;
+  readonly grid: Grid;
+  /** The folds of the walk. */
+  readonly way?: readonly (Fold | null)[];
+  readonly onChoose?: (fold: Fold) => void;
+}
+
+/** All bars have one scale, but none is too low to be seen. */
+export function Bars({ chart, grid, way = [], onChoose }: BarsProps) {
+  const most = Math.max(...chart.bands.map(({ counts }) => Math.max(...counts)));
+  const walked = new Set(way.map((fold) => `${fold?.band} ${fold?.column}`));
+  return chart.bands.map(({ counts, flawed }, band) =>
+    counts.map((count, column) => {
+      if (count === 0) return null;
+      const box = boxOf(grid, { band, column });
+      const heightOf = (states: number) => Math.max(2, (states / most) * (box.height - 8));
+      const bar = (kind: string, states: number) => (
+        <rect
+          class={kind}
+          x={box.x + box.width / 8}
+          y={box.y + box.height - heightOf(states)}
+          width={0.75 * box.width}
+          height={heightOf(states)}
+        />
+      );
+      const wrong = flawed[column]!;
+      const above = { x: middleOf(grid, column), y: box.y + box.height - heightOf(count) - 5 };
+      return (
+        // biome-ignore lint/a11y: the chart has the focus and the keys
+        <g class="fold" onClick={() => onChoose?.({ band, column })}>
+          <title>{`${counted(count, "state")} after ${distanceText(chart, column)}${wrong > 0 ? `, ${wrong.toLocaleString("en")} wrong` : ""}`}</title>
+          <rect class="fold-area" {...box} />
+          {bar(walked.has(`${band} ${column}`) ? "amount walked" : "amount", count)}
+          {wrong > 0 && [bar("amount wrong-state", wrong), <path class="node wrong-state" d={diamond(above, 2)} />]}
+        </g>
+      );
+    }),
+  );
+}

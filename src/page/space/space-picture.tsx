@@ -1,0 +1,47 @@
+/** The view of states as a picture for a document, with the lines that say what it shows, and within what. */
+import type { Picture } from "../controls/picture.tsx";
+import { folded, lineHeight } from "../result/diagram/layout.ts";
+import { pictureOf } from "../result/run-picture.tsx";
+import { extentCaption } from "./captions.tsx";
+import { drawsAllSteps, placesSoFar } from "./chart.tsx";
+import { Axes, Bars, Graph, Trail } from "./drawings.tsx";
+import type { SpaceExplorer } from "./explorer.ts";
+import { layOutBars, layOutGraph, margin } from "./layout.ts";
+
+const viewport = { width: 900, height: 480, character: 7.25 };
+
+/** For `PictureButton`. */
+export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promise<Picture>) | undefined {
+  const [chart, shown] = [explorer.surveyor.chart.value, explorer.shown.value];
+  if (shown === "walk") return pictureOf(explorer.reader);
+  if (!chart) return undefined;
+  return async () => {
+    const { title, bands, by, extent, graph = [] } = chart;
+    const layout = shown === "graph" ? layOutGraph(graph, bands, viewport, explorer.fits.value) : undefined;
+    const grid = layout ?? layOutBars(bands, viewport);
+    const allSteps = drawsAllSteps(explorer, graph);
+    const steps = layout ? ` · ${allSteps ? "steps forward" : "one shortest way to each state"}` : "";
+    const caption = [title, `${extentCaption(extent)} · by ${typeof by === "string" ? by : by.expression}${steps}`];
+    const lines = caption.flatMap((line) => folded(line.split(" "), grid.width / viewport.character, " "));
+    const height = grid.height + (lines.length + 1) * lineHeight;
+    const way = placesSoFar(explorer.walker).map((place) => place?.state);
+    const drawing = (
+      <svg width={grid.width} height={height} viewBox={`0 0 ${grid.width} ${height}`}>
+        <title>{title}</title>
+        {layout ? (
+          [<Graph {...{ graph, layout, allSteps }} />, <Trail {...{ graph, layout, way }} names={new Map()} />]
+        ) : (
+          <Bars chart={chart} grid={grid} />
+        )}
+        <Axes chart={chart} grid={grid} levelsPerColumn={layout ? 1 : chart.levelsPerColumn} />
+        {lines.map((line, index) => (
+          <text class="small" x={margin} y={grid.height + (index + 1) * lineHeight}>
+            {line}
+          </text>
+        ))}
+      </svg>
+    );
+    const dot = layout && (await explorer.remote.ask("dot").catch(explorer.remote.report));
+    return { title: `States of ${title.split(" ")[0]}`, drawing, texts: dot ? { dot } : undefined };
+  };
+}
