@@ -1,5 +1,5 @@
 /** A run as a picture for a document: without a focus, and always with the line that says within what it was found. */
-import type { ResultData, RunData } from "../../view/run/index.ts";
+import { mermaid, type ResultData, type RunData } from "../../view/run/index.ts";
 import type { Picture } from "../controls/picture.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { folded, lineHeight, measure, shortened } from "./diagram/layout.ts";
@@ -95,5 +95,5 @@ function drawing(run: RunData, result: ResultData) {
 export function pictureOf(reader: Reader): (() => Picture) | undefined {
   const [run, result] = [reader.run.value, reader.result.value];
   if (!run?.steps.length || !result || reader.view.value !== "steps") return undefined;
-  return () => ({ title: run.title, drawing: drawing(run, result) });
+  return () => ({ title: run.title, drawing: drawing(run, result), texts: { Mermaid: mermaid(run, result) } });
 }
