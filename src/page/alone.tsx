@@ -3,7 +3,7 @@ import { effect, signal } from "@preact/signals";
 import { render } from "preact";
 import type { LineRange, PageData } from "../view/run/index.ts";
 import { moveBetweenAreas } from "./controls/areas.ts";
-import { CopyButton, type Part, Parts, ThemeButton } from "./controls/buttons.tsx";
+import { CopyButton, type Pane, PaneSwitch, ThemeButton } from "./controls/buttons.tsx";
 import { PictureButton } from "./controls/picture.tsx";
 import { Listing } from "./listing/listing.tsx";
 import { lineMarks } from "./result/line-marks.ts";
@@ -14,7 +14,7 @@ import { pictureOf } from "./result/run-picture.tsx";
 const { results, files, colours }: PageData = JSON.parse(document.getElementById("data")!.textContent);
 const paths = Object.keys(files);
 const reader = createReader();
-const shown = signal<Part>("result");
+const shown = signal<Pane>("result");
 /** The lines that are in view, and with them the file: a model may be built on others. */
 const place = signal<LineRange>();
 
@@ -65,7 +65,7 @@ const Page = () => (
       <Model />
       <Result reader={reader} onPlace={paths.length > 0 ? showPlace : undefined} />
     </main>
-    {paths.length > 0 && <Parts shown={shown} />}
+    {paths.length > 0 && <PaneSwitch shown={shown} />}
   </>
 );
 

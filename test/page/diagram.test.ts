@@ -1,11 +1,11 @@
 /** Where the steps of a run stand, and what is drawn for them. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { measure } from "../../src/page/result/diagram/layout.ts";
+import { overlap } from "../../src/page/result/diagram/captions.ts";
+import { coursesOf } from "../../src/page/result/diagram/courses.ts";
 import { marks } from "../../src/page/result/diagram/marks.ts";
-import { routesOf } from "../../src/page/result/diagram/routes.ts";
-import { overlap } from "../../src/page/result/diagram/words.ts";
-import { tabulate } from "../../src/page/result/tabulate.ts";
+import { measure } from "../../src/page/result/diagram/sheet.ts";
+import { tablesOf } from "../../src/page/result/tabulate.ts";
 import type { MessageData, RunData } from "../../src/view/run/index.ts";
 import { Traffic } from "../../src/view/run/traffic.ts";
 import { message, run, step } from "./runs.ts";
@@ -16,22 +16,23 @@ const abc = ["a", "b", "c"];
 const nodes = (count: number) => Array.from({ length: count }, (_, index) => `n${index + 1}`);
 
 function drawn(data: RunData, width = room.width) {
-  const layout = measure(data, { ...room, width });
-  const { lines, signs, words } = marks(data, layout);
-  const stepAt = (y: number) => layout.rows.findIndex((row) => row.y === y);
+  const sheet = measure(data, { ...room, width });
+  const { lines, signs, captions } = marks(data, sheet);
+  const stepAt = (y: number) => sheet.rows.findIndex((row) => row.y === y);
   return {
-    layout,
-    words,
-    shapes: [...lines, ...signs],
-    texts: words.map(({ text }) => text),
-    routes: routesOf(data.messages, layout).flat(),
+    sheet,
+    captions,
+    strokes: [...lines, ...signs],
+    texts: captions.map(({ text }) => text),
+    courses: coursesOf(data.messages, sheet).flat(),
     /** From which step to which the shapes of a kind reach. */
-    spans: (kind: string) => [...lines, ...signs].filter((shape) => shape.kind === kind).map(({ top, bottom }) => [top, bottom].map(stepAt)),
+    spans: (kind: string) =>
+      [...lines, ...signs].filter((stroke) => stroke.kind === kind).map(({ top, bottom }) => [top, bottom].map(stepAt)),
   };
 }
 const sending = (...messages: MessageData[]) => drawn(run(abc, ["a", "b", "b", "b"], { messages }));
 
-describe("the layout", () => {
+describe("the sheet", () => {
   it.each([10, 14])("has room for %i processes", (count) => {
     const steps = [step("n1", { action: "on RequestVoteResponse", changes: ["x".repeat(200)] })];
     expect(measure(run(nodes(count), steps, { messages: [message("n1", "n2", 1)] }), room).width).toBe(room.width);
@@ -46,7 +47,8 @@ describe("the layout", () => {
   });
 
   it("leaves out what is empty, and on a phone all but the action", () => {
-    const names = (data: RunData, isPhone = false) => measure(data, { ...room, isPhone }).columns.map(({ name }) => name);
+    const names = (data: RunData, isPhone = false) =>
+      measure(data, { ...room, isPhone }).columns.map(({ name }) => name);
     expect(names(run([], [step("–", { changes: ["x: 0 → 1"] })]))).toEqual(["#", "action", "what changed"]);
     expect(names(run(abc, [step("a", { changes: ["x: 0 → 1"] })]), true)).toEqual(["#", "action"]);
     expect(names(run(abc, []))).toEqual(["#", "action"]);
@@ -61,19 +63,23 @@ describe("a message", () => {
 
   it("to several is named once, and without fields in which they differ", () => {
     expect(sending(message("a", "b", 1, 2), message("a", "c", 1)).texts).toEqual(["Ping{round: 1}"]);
-    expect(sending(message("a", "b", 1, 2), message("a", "c", 1, 3, { text: "Ping{round: 2}" })).texts).toEqual(["Ping"]);
+    expect(sending(message("a", "b", 1, 2), message("a", "c", 1, 3, { text: "Ping{round: 2}" })).texts).toEqual([
+      "Ping",
+    ]);
   });
 
   it("says what happened to it", () => {
     expect(sending(message("a", "b", 1, 3, { late: true })).texts).toContain("late");
     expect(sending(message("a", "b", 1, 2, { fate: "lost" })).texts).toContain("lost");
-    expect(sending(...["b", "c"].map((to) => message("a", to, 1, 1, { fate: "dropped" }))).texts).toEqual(["dropped to b, c"]);
+    expect(sending(...["b", "c"].map((to) => message("a", to, 1, 1, { fate: "dropped" }))).texts).toEqual([
+      "dropped to b, c",
+    ]);
     expect(sending(message("a", "b", 2, 2, { origin: "forged" })).spans("fault")).toEqual([[2, 2]]);
   });
 
   it("that is doubled branches off where the first one waits", () => {
-    const { routes } = sending(message("a", "b", 1, 3), message("a", "b", 2, 4, { origin: "doubled", original: 0 }));
-    const [first, second] = routes.map(({ points }) => points.map(([x]) => x));
+    const { courses } = sending(message("a", "b", 1, 3), message("a", "b", 2, 4, { origin: "doubled", original: 0 }));
+    const [first, second] = courses.map(({ points }) => points.map(([x]) => x));
     expect(second?.[0]).toBe(first?.[1]);
     expect(second?.[1]).not.toBe(first?.[1]);
   });
@@ -93,15 +99,23 @@ describe("a message", () => {
             else if (kind === "forged") traffic.pass(one, index + 1, "received", kind);
             else traffic.end(one, index + 1, kind);
           }
-        const { layout, routes, words, shapes } = drawn(run(members, events.map(() => "n1"), { messages: traffic.messages() }));
-        expect(routes).toHaveLength(traffic.messages().length);
-        for (const { message, points } of routes) {
+        const { sheet, courses, captions, strokes } = drawn(
+          run(
+            members,
+            events.map(() => "n1"),
+            { messages: traffic.messages() },
+          ),
+        );
+        expect(courses).toHaveLength(traffic.messages().length);
+        for (const { message, points } of courses) {
           const [x, y] = points.at(-1)!;
-          const touched = [...layout.lanes].filter(([, lane]) => Math.abs(lane - x) <= 6).map(([name]) => [name, y]);
-          expect(touched).toEqual(message.fate === "received" ? [[message.to, layout.rows[message.end!]!.y]] : []);
+          const touched = [...sheet.lanes].filter(([, lane]) => Math.abs(lane - x) <= 6).map(([name]) => [name, y]);
+          expect(touched).toEqual(message.fate === "received" ? [[message.to, sheet.rows[message.end!]!.y]] : []);
         }
-        expect(shapes.map(({ path }) => path).join()).not.toMatch(/NaN|Infinity|undefined/);
-        expect(words.filter((word) => words.some((other) => other !== word && overlap(word, other)))).toEqual([]);
+        expect(strokes.map(({ path }) => path).join()).not.toMatch(/NaN|Infinity|undefined/);
+        expect(
+          captions.filter((caption) => captions.some((other) => other !== caption && overlap(caption, other))),
+        ).toEqual([]);
       }),
     );
   });
@@ -110,7 +124,10 @@ describe("a message", () => {
 describe("lanes", () => {
   it("are dotted while a process is down or paused", () => {
     const steps = (["crash", "restart", "reboot", "pause", "resume"] as const).map((kind) => step("a", { kind }));
-    expect(drawn(run(abc, steps)).spans("lane down")).toEqual([[1, 2], [4, 5]]);
+    expect(drawn(run(abc, steps)).spans("lane down")).toEqual([
+      [1, 2],
+      [4, 5],
+    ]);
   });
 
   it("have a rule for a partition, until it heals, and no dot for nobody", () => {
@@ -130,7 +147,7 @@ describe("lanes", () => {
 
 it("a state's table is turned over 56 characters, and continued after seven members", () => {
   const tables = (count: number, value: string) =>
-    tabulate([{ kind: "Node", members: nodes(count) }], {
+    tablesOf([{ kind: "Node", members: nodes(count) }], {
       groups: nodes(count).map((owner) => ({ owner, values: [{ name: "x", value }, { name: "down" }] })),
       inFlight: [],
     }).map(({ members, variables, isTurned }) => `${members.length} ${variables} ${isTurned}`);

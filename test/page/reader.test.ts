@@ -29,7 +29,14 @@ it("keeps the step for a new result if its row is the same", () => {
   expect(addresses).toEqual(["2", "4", "summary", "1"]);
 });
 
-it.each([["1", "1"], ["99", "3"], ["2.1.0", "2.1.0"], ["summary", "summary"], ["7.1.1", "3"], ["-1", "3"]])("goes from the address %s to %s", (address, reached) => {
+it.each([
+  ["1", "1"],
+  ["99", "3"],
+  ["2.1.0", "2.1.0"],
+  ["summary", "summary"],
+  ["7.1.1", "3"],
+  ["-1", "3"],
+])("goes from the address %s to %s", (address, reached) => {
   const reader = reading(failing("aba"), holding);
   reader.goTo(address);
   expect(reader.address.value).toBe(reached);
@@ -42,7 +49,13 @@ it("goes round a loop, and stays at an end", () => {
 it("marks the step's lines and the property, or counts", () => {
   const lines = (first: number, last = first, path = "m.spec") => ({ path, first, last });
   const steps = [step("a", { places: [lines(2, 3), lines(4, 4, "other.spec")] })];
-  const actions = [12_345, 0].map((steps, index) => ({ name: "act", place: lines(index + 1), steps, newStates: 0, cut: 0 }));
+  const actions = [12_345, 0].map((steps, index) => ({
+    name: "act",
+    place: lines(index + 1),
+    steps,
+    newStates: 0,
+    cut: 0,
+  }));
   const reader = reading(result([run(["a"], steps, { place: lines(9) })], { actions }));
   const marks = () => [...lineMarks(reader, "m.spec")].map(([line, { kind, sign = "" }]) => `${line} ${kind} ${sign}`);
   expect(marks()).toEqual(["2 lit 1", "3 lit ", "9 false ✗"]);

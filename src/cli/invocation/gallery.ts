@@ -1,6 +1,8 @@
 /** The results of one command, kept to be drawn at its end. */
+import { classify } from "../../language/index.ts";
 import * as ofCode from "../../view/conform/index.ts";
 import {
+  type Coloured,
   type LiveResult,
   liveFamily,
   liveReplay,
@@ -14,6 +16,13 @@ import { pageAlone } from "../host/page-files.ts";
 
 const view = { ...ofCode, liveFamily, liveReplay, liveResult };
 const ranks = { bad: 0, open: 1, good: 2 } as const;
+
+/** The page has no parser. */
+const coloursOf = (text: string): Coloured[] =>
+  classify(text).flatMap(({ start, end, kind }): Coloured[] => {
+    const colour = kind === "doc" ? "comment" : kind;
+    return colour === "keyword" || colour === "comment" ? [[start, end, colour]] : [];
+  });
 
 export class Gallery {
   /** How much of a log has to be remembered. */
@@ -39,6 +48,8 @@ export class Gallery {
   }
 
   page(host: Host): string {
-    return pageAlone(host, standalone(this.#results));
+    const data = standalone(this.#results);
+    const colours = Object.fromEntries(Object.entries(data.files).map(([path, text]) => [path, coloursOf(text)]));
+    return pageAlone(host, { ...data, colours });
   }
 }

@@ -17,10 +17,10 @@ export function Switch<Value extends string>({ chosen, among }: Choice<Value>) {
   ));
 }
 
-export type Part = "model" | "result";
+export type Pane = "model" | "result";
 
 /** On a phone: the value of `<main data-shown>`. */
-export const Parts = ({ shown }: { readonly shown: Signal<Part> }) => (
+export const PaneSwitch = ({ shown }: { readonly shown: Signal<Pane> }) => (
   <nav class="parts" aria-label="Model or result">
     <Switch chosen={shown} among={{ model: "Model", result: "Result" }} />
   </nav>

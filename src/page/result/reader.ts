@@ -8,7 +8,7 @@ export interface Oracle {
   alternatives(step: number): Promise<Alternatives>;
 }
 
-export type View = "steps" | "summary" | "states";
+type View = "steps" | "summary" | "states";
 export type Reader = ReturnType<typeof createReader>;
 
 interface Shown {

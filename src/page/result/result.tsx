@@ -3,11 +3,11 @@ import type { ComponentChildren } from "preact";
 import type { LineRange } from "../../view/run/index.ts";
 import { Switch } from "../controls/buttons.tsx";
 import type { Reader } from "./reader.ts";
-import { State } from "./state.tsx";
+import { StatePanel } from "./state.tsx";
 import { Steps } from "./steps.tsx";
 import { Summary } from "./summary.tsx";
 import { ShowPlace } from "./terms.tsx";
-import { Choices, Verdict } from "./verdict.tsx";
+import { Headline, Selectors } from "./verdict.tsx";
 import { WatchField } from "./watch.tsx";
 import { Why } from "./why.tsx";
 
@@ -40,7 +40,7 @@ function Body({ reader, states, levels }: Props) {
     <>
       <Steps reader={reader} run={run} />
       <div class="dock">
-        <State run={run} step={reader.step} />
+        <StatePanel run={run} step={reader.step} />
         <Why reader={reader} run={run} />
       </div>
     </>
@@ -62,11 +62,11 @@ export function Result({ reader, onPlace, status, notice, tools, states, levels 
             {notice}
             {!result && status}
           </div>
-          {result && <Verdict reader={reader} result={result} status={status} />}
+          {result && <Headline reader={reader} result={result} status={status} />}
           {result && (
             <div class="tools">
               {tools}
-              <Choices reader={reader} result={result} />
+              <Selectors reader={reader} result={result} />
               {reader.view.value === "steps" && <WatchField reader={reader} />}
               {Object.keys(views).length > 1 && (
                 <div class="tabs">

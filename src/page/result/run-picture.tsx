@@ -2,8 +2,8 @@
 import { mermaid, type ResultData, type RunData } from "../../view/run/index.ts";
 import type { Picture } from "../controls/picture.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
-import { folded, lineHeight, measure, shortened } from "./diagram/layout.ts";
 import { marks } from "./diagram/marks.ts";
+import { ellipsized, folded, lineHeight, measure } from "./diagram/sheet.ts";
 import type { Reader } from "./reader.ts";
 import { placeText, signs } from "./terms.tsx";
 
@@ -26,8 +26,8 @@ function explanation({ remarks, blocked, steps }: RunData): RunData["remarks"] {
 }
 
 function drawing(run: RunData, result: ResultData) {
-  const layout = measure(run, { width: 900, ch });
-  const { width, columns, rows, lanes, forever, bottom } = layout;
+  const sheet = measure(run, { width: 900, ch });
+  const { width, columns, rows, lanes, forever, bottom } = sheet;
   const wrapped = (lines: readonly string[]) =>
     lines.flatMap((line) => folded(line.split(" "), (width - 96) / ch, " "));
   const write = (kind: string, x: number, y: number, lines: readonly string[], anchor?: "middle" | "end") =>
@@ -65,14 +65,14 @@ function drawing(run: RunData, result: ResultData) {
               cell(
                 "label",
                 y + 4,
-                cells[index]!.map((line) => shortened(line, characters)),
+                cells[index]!.map((line) => ellipsized(line, characters)),
               ),
             ),
           ];
         })}
         {[...lanes].map(([name, x]) => write("label", x, 18, [name], "middle"))}
         {forever && write("small", 44, forever.top + 18, [forever.text])}
-        <Diagram marks={marks(run, layout)} width={width} top={0} bottom={bottom} />
+        <Diagram marks={marks(run, sheet)} width={width} top={0} bottom={bottom} />
         {write(
           "small",
           16,

@@ -1,12 +1,12 @@
 /** The values of a state, with what has changed. */
 import type { RunData, StateData } from "../../view/run/index.ts";
-import { tabulate, valueIn, valuesOf } from "./tabulate.ts";
+import { ownedBy, tablesOf, valueIn } from "./tabulate.ts";
 
 interface Props {
   readonly lanes: RunData["lanes"];
   readonly state: StateData;
   readonly before?: StateData;
-  /** As for `tabulate`. */
+  /** As for `tablesOf`. */
   readonly sample?: StateData;
 }
 
@@ -19,11 +19,11 @@ export function StateTables({ lanes, state, before, sample }: Props) {
   }
   const withFlags = (member: string) => [
     member || "value",
-    valuesOf(state, member).map(({ name, value }) => value === undefined && <span class="by-fault"> {name}</span>),
+    ownedBy(state, member).map(({ name, value }) => value === undefined && <span class="by-fault"> {name}</span>),
   ];
   return (
     <div class="values">
-      {tabulate(lanes, state, sample).map(({ kind, members, variables, isTurned }) => (
+      {tablesOf(lanes, state, sample).map(({ kind, members, variables, isTurned }) => (
         <table>
           <thead>
             <tr>

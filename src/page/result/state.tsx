@@ -6,7 +6,7 @@ import { lastStep, stepAfter } from "./reader.ts";
 import { StateTables } from "./state-tables.tsx";
 import { Listed } from "./terms.tsx";
 
-export function State({ run, step }: { readonly run: RunData; readonly step: Signal<number> }) {
+export function StatePanel({ run, step }: { readonly run: RunData; readonly step: Signal<number> }) {
   const [at, last] = [step.value, lastStep(run)];
   const { process, action, changes, messages, state, fails } = run.steps[at]!;
   const isPhone = useIsPhone();

@@ -4,11 +4,11 @@ import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { RunData, StepData } from "../../view/run/index.ts";
 import { characterWidth, keepInView, useIsPhone, useWidth } from "../controls/screen.ts";
 import { Diagram } from "./diagram/diagram.tsx";
-import { headHeight, type Layout, measure } from "./diagram/layout.ts";
-import { longest } from "./diagram/lists.ts";
+import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
+import { headHeight, measure, type Sheet } from "./diagram/sheet.ts";
 import { lastStep, type Reader, stepAfter } from "./reader.ts";
-import { Value } from "./terms.tsx";
+import { Marked } from "./terms.tsx";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
 /** From so many steps on, only those near the view are drawn, anew after each `stride` of pixels. */
@@ -49,7 +49,7 @@ function useStepKeys(run: RunData, step: Signal<number>): void {
 interface RowProps {
   readonly index: number;
   readonly data: StepData;
-  readonly layout: Layout;
+  readonly sheet: Sheet;
   readonly watched?: readonly WatchedColumn[];
   readonly step: Signal<number>;
   readonly isPhone: boolean;
@@ -57,9 +57,9 @@ interface RowProps {
 }
 
 /** It is drawn anew only when it gets or loses the focus. */
-function Row({ index, data, layout, watched, step, isPhone, isOnLoop }: RowProps) {
+function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps) {
   const isSelected = useComputed(() => step.value === index).value;
-  const { top, height, cells } = layout.rows[index]!;
+  const { top, height, cells } = sheet.rows[index]!;
   const unseen = [
     ...(isPhone ? [data.process, ...data.changes] : []),
     ...data.messages,
@@ -74,12 +74,12 @@ function Row({ index, data, layout, watched, step, isPhone, isOnLoop }: RowProps
       role="option"
       aria-selected={isSelected}
       aria-posinset={index + 1}
-      aria-setsize={layout.rows.length}
+      aria-setsize={sheet.rows.length}
       style={{ top: `${top}px`, height: `${height}px` }}
       onClick={() => (step.value = index)}
     >
       {cells.map((lines, column) => (
-        <span title={longest(lines) > layout.columns[column]!.characters ? lines.join("\n") : undefined}>
+        <span title={maxLength(lines) > sheet.columns[column]!.characters ? lines.join("\n") : undefined}>
           {lines.join("\n")}
         </span>
       ))}
@@ -89,7 +89,7 @@ function Row({ index, data, layout, watched, step, isPhone, isOnLoop }: RowProps
       {watched?.map(({ expression, values }) => (
         <span key={expression} class="watched" title={values[index]}>
           <span class="hidden">{expression} = </span>
-          <Value now={values[index] ?? "–"} old={values[index - 1]} />
+          <Marked now={values[index] ?? "–"} old={values[index - 1]} />
         </span>
       ))}
     </div>
@@ -97,19 +97,19 @@ function Row({ index, data, layout, watched, step, isPhone, isOnLoop }: RowProps
 }
 
 function Head({
-  layout,
+  sheet,
   watched,
   onForget,
-}: Pick<RowProps, "layout" | "watched"> & { onForget(expression: string): void }) {
+}: Pick<RowProps, "sheet" | "watched"> & { onForget(expression: string): void }) {
   return (
     <div class="row head">
-      {layout.columns.map(({ name }) => (
+      {sheet.columns.map(({ name }) => (
         <span key={name} aria-hidden="true">
           {name}
         </span>
       ))}
       <span aria-hidden="true">
-        {[...layout.lanes].map(([name, x]) => (
+        {[...sheet.lanes].map(([name, x]) => (
           <code key={name} style={{ left: `${x}px` }}>
             {name}
           </code>
@@ -138,13 +138,13 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
   const isPhone = useIsPhone();
   const columns = useWatchedColumns(reader);
   const watched = isPhone ? undefined : columns;
-  const layout = useMemo(() => {
+  const sheet = useMemo(() => {
     const characters = watched?.map(
-      ({ expression, values }) => Math.min(24, longest([expression.slice(0, 14), ...values])) + 1,
+      ({ expression, values }) => Math.min(24, maxLength([expression.slice(0, 14), ...values])) + 1,
     );
     return measure(run, { width, ch: characterWidth(), isPhone, watched: characters });
   }, [run, width, isPhone, watched]);
-  const diagram = useMemo(() => marks(run, layout), [run, layout]);
+  const diagram = useMemo(() => marks(run, sheet), [run, sheet]);
   const step = reader.step.value;
   useStepKeys(run, reader.step);
 
@@ -152,16 +152,16 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
   const noteScroll = () => (scrolled.value = Math.floor(pane.current!.scrollTop / stride) * stride);
   useLayoutEffect(() => {
     if (width === 0) return;
-    const { y, height } = layout.rows[step]!;
+    const { y, height } = sheet.rows[step]!;
     // Its last line, then its first, which must not end up under the head.
     for (const part of [y + height - 28, y - headHeight])
-      keepInView(pane.current!, layout.lanes.get(run.steps[step]!.process), part);
+      keepInView(pane.current!, sheet.lanes.get(run.steps[step]!.process), part);
     noteScroll();
-  }, [step, layout]);
-  const height = layout.bottom + 12;
+  }, [step, sheet]);
+  const height = sheet.bottom + 12;
   const [top, bottom] =
     lastStep(run) < manySteps ? [0, height] : [scrolled.value - stride, scrolled.value + innerHeight + 2 * stride];
-  const drawn = [...layout.rows.entries()].filter(
+  const drawn = [...sheet.rows.entries()].filter(
     ([index, row]) => index === step || (row.top + row.height >= top && row.top <= bottom),
   );
 
@@ -175,9 +175,9 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
       {width > 0 && (
         <div
           class="sheet"
-          style={{ "--columns": `${layout.widths.join("px ")}px`, width: `${layout.width}px`, height: `${height}px` }}
+          style={{ "--columns": `${sheet.widths.join("px ")}px`, width: `${sheet.width}px`, height: `${height}px` }}
         >
-          <Head layout={layout} watched={watched} onForget={forget} />
+          <Head sheet={sheet} watched={watched} onForget={forget} />
           <div
             ref={list}
             role="listbox"
@@ -192,17 +192,17 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
                 data={run.steps[index]!}
                 step={reader.step}
                 isOnLoop={index > (run.loop ?? Infinity)}
-                {...{ index, layout, watched, isPhone }}
+                {...{ index, sheet, watched, isPhone }}
               />
             ))}
           </div>
-          {layout.forever && (
-            <p class="forever" style={{ top: `${layout.forever.top}px` }}>
-              {layout.forever.text}
+          {sheet.forever && (
+            <p class="forever" style={{ top: `${sheet.forever.top}px` }}>
+              {sheet.forever.text}
             </p>
           )}
-          <svg aria-hidden="true" width={layout.width} height={height}>
-            <Diagram marks={diagram} width={layout.width} top={top} bottom={bottom} focus={step} />
+          <svg aria-hidden="true" width={sheet.width} height={height}>
+            <Diagram marks={diagram} width={sheet.width} top={top} bottom={bottom} focus={step} />
           </svg>
         </div>
       )}

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import type { MistakeData, ResultData } from "../../view/run/index.ts";
 import type { Reader } from "./reader.ts";
-import { Place, Sign } from "./terms.tsx";
+import { PlaceLink, Sign } from "./terms.tsx";
 
 const Section = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
   <section>
@@ -17,7 +17,7 @@ const Warning = ({ message, hint, place }: MistakeData) => (
       <p class="by-fault">{message}</p>
       <p class="soft">{hint}</p>
     </div>
-    <Place place={place} />
+    <PlaceLink place={place} />
   </div>
 );
 
@@ -39,7 +39,7 @@ const Actions = ({ actions }: Required<Pick<ResultData, "actions">>) => (
       {actions.map(({ name, place, steps, newStates, cut }) => (
         <tr class={steps === 0 ? "by-fault" : undefined}>
           <td>
-            <Place place={place}>{name}</Place>
+            <PlaceLink place={place}>{name}</PlaceLink>
           </td>
           {[steps, newStates, cut || ""].map((count) => (
             <td>{count.toLocaleString("en")}</td>
@@ -66,7 +66,7 @@ export function Summary({ reader, result, levels }: Props) {
             <div class="entry">
               <p>
                 <Sign tone={tone} />
-                <Place place={place}>{name}</Place>
+                <PlaceLink place={place}>{name}</PlaceLink>
               </p>
               <p>{answer}</p>
               {formula && (

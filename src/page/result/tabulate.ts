@@ -1,8 +1,8 @@
 /** A state as tables, one for each kind of process. */
 import type { RunData, StateData } from "../../view/run/index.ts";
-import { longest, sum } from "./diagram/lists.ts";
+import { maxLength, sum } from "./diagram/lists.ts";
 
-export interface Table {
+interface Table {
   readonly kind: string;
   readonly members: readonly string[];
   readonly variables: readonly string[];
@@ -13,24 +13,24 @@ export interface Table {
 const mostCharacters = 56;
 const mostMembers = 7;
 
-export const valuesOf = (state: StateData | undefined, member: string) =>
+export const ownedBy = (state: StateData | undefined, member: string) =>
   state?.groups.find(({ owner }) => owner === member)?.values ?? [];
 
 export const valueIn = (state: StateData | undefined, member: string, variable: string): string | undefined =>
-  valuesOf(state, member).find(({ name }) => name === variable)?.value;
+  ownedBy(state, member).find(({ name }) => name === variable)?.value;
 
 /** `sample` decides which tables are turned, so that they do not turn from step to step. */
-export function tabulate(lanes: RunData["lanes"], state: StateData, sample = state): Table[] {
+export function tablesOf(lanes: RunData["lanes"], state: StateData, sample = state): Table[] {
   const withLane = new Set(lanes.flatMap(({ members }) => members));
   const others = state.groups
     .filter(({ owner }) => !withLane.has(owner))
     .map(({ owner }) => ({ kind: "model", members: [owner] }));
   return [...lanes, ...others].flatMap(({ kind, members }) => {
-    const values = members.flatMap((member) => valuesOf(state, member));
+    const values = members.flatMap((member) => ownedBy(state, member));
     if (values.length === 0) return [];
     const variables = [...new Set(values.filter(({ value }) => value !== undefined).map(({ name }) => name))];
     const width = sum(
-      variables.map((name) => longest([name, ...members.map((member) => valueIn(sample, member, name) ?? "")]) + 2),
+      variables.map((name) => maxLength([name, ...members.map((member) => valueIn(sample, member, name) ?? "")]) + 2),
     );
     return Array.from({ length: Math.ceil(members.length / mostMembers) }, (_, part) => ({
       kind,

@@ -10,7 +10,7 @@ export const Sign = ({ tone }: { readonly tone: Tone }) => (
 );
 
 /** Marked if it has changed. */
-export const Value = ({ now, old = now }: { readonly now: string; readonly old?: string }) =>
+export const Marked = ({ now, old = now }: { readonly now: string; readonly old?: string }) =>
   old === now ? now : <mark>{now}</mark>;
 
 /** Who shows lines of a model. */
@@ -18,7 +18,7 @@ export const ShowPlace = createContext<((place: LineRange) => void) | undefined>
 
 export const placeText = ({ path, first }: LineRange): string => `${path.replace(/.*[/\\]/, "")}:${first}`;
 
-export function Place({ place, children }: { readonly place?: LineRange; readonly children?: ComponentChildren }) {
+export function PlaceLink({ place, children }: { readonly place?: LineRange; readonly children?: ComponentChildren }) {
   const show = useContext(ShowPlace);
   const text = children ?? (place && placeText(place));
   if (!place || !show) return text ? <span>{text}</span> : null;
@@ -40,7 +40,7 @@ export const Listed = ({ name, lines, place }: Entry) =>
   lines.length > 0 && (
     <>
       <dt>
-        <Place place={place}>{name}</Place>
+        <PlaceLink place={place}>{name}</PlaceLink>
       </dt>
       <dd>
         {lines.map((line) => (
@@ -50,14 +50,14 @@ export const Listed = ({ name, lines, place }: Entry) =>
     </>
   );
 
-export const Blocked = ({ blocked }: { readonly blocked: readonly BlockedData[] }) => (
+export const BlockedTable = ({ blocked }: { readonly blocked: readonly BlockedData[] }) => (
   <table class="blocked">
     <tbody>
       {blocked.map(({ processes, action, reason, values, place }) => (
         <tr>
           <td>{processes.join(", ")}</td>
           <td>
-            <Place place={place}>{action}</Place>
+            <PlaceLink place={place}>{action}</PlaceLink>
           </td>
           <td>
             {reason}

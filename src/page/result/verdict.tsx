@@ -3,14 +3,14 @@ import type { ComponentChildren } from "preact";
 import type { ResultData, Tone } from "../../view/run/index.ts";
 import type { Reader } from "./reader.ts";
 import { Notes } from "./summary.tsx";
-import { Place, Sign, signs } from "./terms.tsx";
+import { PlaceLink, Sign, signs } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;
   readonly result: ResultData;
 }
 
-export function Verdict({ reader, result, status }: Props & { readonly status?: ComponentChildren }) {
+export function Headline({ reader, result, status }: Props & { readonly status?: ComponentChildren }) {
   const view = reader.view.value;
   const run =
     view === "steps" || (view === "states" && reader.run.value?.kind === "finding") ? reader.run.value : undefined;
@@ -23,7 +23,7 @@ export function Verdict({ reader, result, status }: Props & { readonly status?: 
           {run?.title ?? result.verdict}
         </h1>
         {run?.extent && <span class="soft">{run.extent}</span>}
-        <Place place={run?.place} />
+        <PlaceLink place={run?.place} />
       </div>
       <div class="within soft">
         {/* It keeps its room while the status covers it. */}
@@ -57,7 +57,7 @@ const Choose = <Item extends { readonly tone: Tone }>({ label, items, chosen, na
     </select>
   );
 
-export const Choices = ({ reader: { results, run, view, open }, result }: Props) => (
+export const Selectors = ({ reader: { results, run, view, open }, result }: Props) => (
   <>
     <Choose label="Check" items={results.value} chosen={result} nameOf={({ name }) => name} onChoose={open} />
     {view.value === "steps" && (

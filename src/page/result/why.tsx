@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { RunData } from "../../view/run/index.ts";
 import { useAnswer } from "./answer.ts";
 import { lastStep, type Reader } from "./reader.ts";
-import { Blocked, Listed, Place, Value } from "./terms.tsx";
+import { BlockedTable, Listed, Marked, PlaceLink } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;
@@ -23,7 +23,7 @@ function Alternatives({ reader, run }: Props) {
           lines={found.instead.length > 0 ? found.instead : ["nothing else is possible"]}
         />
       </dl>
-      <Blocked blocked={found.blocked} />
+      <BlockedTable blocked={found.blocked} />
     </>
   );
 }
@@ -39,7 +39,7 @@ function Reads({ run, step }: { readonly run: RunData; readonly step: number }) 
         {values.map(({ name, value }) => (
           <p class="hanging">
             {name}
-            {value !== undefined && [" = ", <Value now={value} old={before.get(name)} />]}
+            {value !== undefined && [" = ", <Marked now={value} old={before.get(name)} />]}
           </p>
         ))}
       </dd>
@@ -64,10 +64,10 @@ export function Why({ reader, run }: Props) {
     <section class="why" aria-label="Why" tabIndex={0} data-area>
       <h2>
         {title}
-        {isStuck ? <span class="soft">nothing can happen any more</span> : <Place place={formula?.place} />}
+        {isStuck ? <span class="soft">nothing can happen any more</span> : <PlaceLink place={formula?.place} />}
       </h2>
       {formula && <p class="mono">{formula.text}</p>}
-      {isStuck && <Blocked blocked={blocked} />}
+      {isStuck && <BlockedTable blocked={blocked} />}
       <dl>
         {listed(remarks.filter(isWhy))}
         <Reads run={run} step={step} />

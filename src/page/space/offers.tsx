@@ -1,7 +1,7 @@
 /** The right panel: what is wrong in the chosen state, and a button for each step that can be taken in it. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Flaw } from "../../view/space/index.ts";
-import { Blocked, Listed, Place } from "../result/terms.tsx";
+import { BlockedTable, Listed, PlaceLink } from "../result/terms.tsx";
 import type { HandWalker } from "./walker.ts";
 
 /** From so many offers on there is a field to find one. */
@@ -10,7 +10,7 @@ const manyOffers = 12;
 const Flaws = ({ flaws }: { readonly flaws: readonly Flaw[] }) =>
   flaws.map(({ text, place }) => (
     <p class="mono bad">
-      ✗ {text} <Place place={place} />
+      ✗ {text} <PlaceLink place={place} />
     </p>
   ));
 
@@ -115,7 +115,7 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
           {here.blocked.length > 0 && (
             <details open={here.offerCount === 0}>
               <summary>Why not another step?</summary>
-              <Blocked blocked={here.blocked} />
+              <BlockedTable blocked={here.blocked} />
             </details>
           )}
         </>

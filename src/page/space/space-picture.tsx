@@ -1,6 +1,6 @@
 /** The view of states as a picture for a document, with the lines that say what it shows, and within what. */
 import type { Picture } from "../controls/picture.tsx";
-import { folded, lineHeight } from "../result/diagram/layout.ts";
+import { folded, lineHeight } from "../result/diagram/sheet.ts";
 import { pictureOf } from "../result/run-picture.tsx";
 import { extentCaption } from "./captions.tsx";
 import { drawsAllSteps, placesSoFar } from "./chart.tsx";

@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { Fold } from "../../view/space/index.ts";
 import { characterWidth, useWidth } from "../controls/screen.ts";
-import { State } from "../result/state.tsx";
+import { StatePanel } from "../result/state.tsx";
 import { Steps } from "../result/steps.tsx";
 import { recordedIn, WatchField } from "../result/watch.tsx";
 import { ExtentLine, GroupBy, Legend } from "./captions.tsx";
@@ -57,7 +57,7 @@ export function Space({ explorer }: { readonly explorer: SpaceExplorer }) {
           : chart && [<ChartPane explorer={explorer} chart={chart} />, <Legend explorer={explorer} chart={chart} />]}
       </div>
       <div class="dock">
-        {run ? <State run={run} step={reader.step} /> : <section />}
+        {run ? <StatePanel run={run} step={reader.step} /> : <section />}
         <Offers walker={walker} />
       </div>
     </>

@@ -2,7 +2,7 @@
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
-export const longest = (texts: readonly string[]): number =>
+export const maxLength = (texts: readonly string[]): number =>
   texts.reduce((most, { length }) => Math.max(most, length), 0);
 
 /** `Map.groupBy`, which Node 20 does not have. */

@@ -1,10 +1,10 @@
 /** The sequence diagram of a run as paths and words. It is the same whichever step is in focus. */
 import type { OperationData, RunData, StepData } from "../../../view/run/index.ts";
-import { headHeight, type Layout } from "./layout.ts";
-import { type Point, type Route, routesOf } from "./routes.ts";
-import { type Word, wordsOf } from "./words.ts";
+import { type Caption, captionsOf } from "./captions.ts";
+import { type Course, coursesOf, type Pixel } from "./courses.ts";
+import { headHeight, type Sheet } from "./sheet.ts";
 
-export interface Shape {
+export interface Stroke {
   /** Its classes in diagram.css. */
   readonly kind: string;
   readonly path: string;
@@ -16,16 +16,16 @@ export interface Shape {
 
 export interface Marks {
   /** They make way for words. */
-  readonly lines: readonly Shape[];
-  readonly signs: readonly Shape[];
-  readonly words: readonly Word[];
+  readonly lines: readonly Stroke[];
+  readonly signs: readonly Stroke[];
+  readonly captions: readonly Caption[];
 }
 
-const written = (point: Point): string => point.map((value) => Math.round(value * 10) / 10).join(" ");
+const written = (point: Pixel): string => point.map((value) => Math.round(value * 10) / 10).join(" ");
 
 /** A line through points, with soft corners. */
-function line(kind: string, ...points: readonly Point[]): Shape {
-  const near = ([ax, ay]: Point, [bx, by]: Point) => {
+function line(kind: string, ...points: readonly Pixel[]): Stroke {
+  const near = ([ax, ay]: Pixel, [bx, by]: Pixel) => {
     const part = Math.min(0.5, 6 / Math.hypot(bx - ax, by - ay));
     return written([ax + (bx - ax) * part, ay + (by - ay) * part]);
   };
@@ -41,7 +41,7 @@ function line(kind: string, ...points: readonly Point[]): Shape {
   };
 }
 
-const sign = (kind: string, outline: string, point: Point): Shape => ({
+const sign = (kind: string, outline: string, point: Pixel): Stroke => ({
   kind,
   path: `M${written(point)}${outline}`,
   top: point[1],
@@ -51,19 +51,19 @@ const sign = (kind: string, outline: string, point: Point): Shape => ({
 const circle = (r: number) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
 const cross = "m-4 -4l8 8m0 -8l-8 8";
 
-function arrowhead(kind: string, [ax, ay]: Point, tip: Point): Shape {
+function arrowhead(kind: string, [ax, ay]: Pixel, tip: Pixel): Stroke {
   const angle = Math.atan2(tip[1] - ay, tip[0] - ax);
   const corner = (turn: number) => written([tip[0] - 8 * Math.cos(angle + turn), tip[1] - 8 * Math.sin(angle + turn)]);
   return sign(kind, `L${corner(0.42)}L${corner(-0.42)}z`, tip);
 }
 
 /** Dotted while the process is down or paused, which it may be from the start. */
-function lane(run: RunData, name: string, x: number, { rows, bottom }: Layout): Shape[] {
+function lane(run: RunData, name: string, x: number, { rows, bottom }: Sheet): Stroke[] {
   const first = run.steps[0]?.state.groups.find(({ owner }) => owner === name);
   let rests = first?.values.some((flag) => flag.value === undefined && ["down", "paused"].includes(flag.name));
   let top = headHeight;
   const until = (y: number) => line(rests ? "lane down" : "lane", [x, top], [x, y]);
-  const pieces: Shape[] = [];
+  const pieces: Stroke[] = [];
   for (const [step, { process, kind }] of run.steps.entries()) {
     if (process !== name || kind === "step") continue;
     pieces.push(until(rows[step]!.y));
@@ -73,7 +73,7 @@ function lane(run: RunData, name: string, x: number, { rows, bottom }: Layout): 
   return [...pieces, until(bottom)];
 }
 
-function signsOfStep({ kind, fails }: StepData, [x, y]: Point): Shape[] {
+function signsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
   if (fails) return [sign("fails", "m-7 0l7 -7l7 7l-7 7z", [x, y])];
   switch (kind) {
     case "crash":
@@ -90,7 +90,7 @@ function signsOfStep({ kind, fails }: StepData, [x, y]: Point): Shape[] {
   }
 }
 
-function signsOfRoute({ message: { origin, fate }, points }: Route): Shape[] {
+function signsOfCourse({ message: { origin, fate }, points }: Course): Stroke[] {
   const [first, last] = [points[0]!, points.at(-1)!];
   const signs =
     origin === "forged" ? [sign("fault", cross, first)] : origin === "doubled" ? [sign("fault", circle(1), first)] : [];
@@ -102,7 +102,7 @@ function signsOfRoute({ message: { origin, fate }, points }: Route): Shape[] {
 }
 
 /** A rule over the lanes for a partition and one for its end, joined at both edges. */
-function partitions({ steps }: RunData, { lanes, rows, bottom }: Layout): Shape[] {
+function partitions({ steps }: RunData, { lanes, rows, bottom }: Sheet): Stroke[] {
   const xs = [...lanes.values()];
   const [left, right] = [xs[0]! - 12, xs.at(-1)! + 12];
   const turns = [...steps.entries()].filter(([, { kind }]) => kind === "partition" || kind === "heal");
@@ -117,7 +117,7 @@ function partitions({ steps }: RunData, { lanes, rows, bottom }: Layout): Shape[
 }
 
 /** A bar from the call to the answer; without an answer it stays open. */
-function interval({ client, begin, end, fails }: OperationData, { lanes, rows, bottom }: Layout): Shape {
+function interval({ client, begin, end, fails }: OperationData, { lanes, rows, bottom }: Sheet): Stroke {
   const [x, top, foot] = [lanes.get(client)!, rows[begin]!.y, rows[end ?? -1]?.y ?? bottom];
   const isOpen = end === undefined;
   const path = `M${x - 4} ${foot}V${top}h8V${foot}${isOpen ? "" : "z"}`;
@@ -131,7 +131,7 @@ function interval({ client, begin, end, fails }: OperationData, { lanes, rows, b
 }
 
 /** From the last step of a lasso back to the first of its loop. */
-function loop({ loop }: RunData, { rows }: Layout): Shape[] {
+function loop({ loop }: RunData, { rows }: Sheet): Stroke[] {
   const [first, last] = [rows[(loop ?? Infinity) + 1], rows.at(-1)!];
   if (!first) return [];
   const foot = first === last ? last.y + 10 : last.y;
@@ -141,28 +141,28 @@ function loop({ loop }: RunData, { rows }: Layout): Shape[] {
   ];
 }
 
-export function marks(run: RunData, layout: Layout): Marks {
-  const bundles = routesOf(run.messages, layout);
-  const ofRoutes = (shapes: (route: Route) => Shape[]) =>
+export function marks(run: RunData, sheet: Sheet): Marks {
+  const bundles = coursesOf(run.messages, sheet);
+  const ofCourses = (strokes: (course: Course) => Stroke[]) =>
     bundles
       .flat()
-      .flatMap((route) =>
-        shapes(route).map((shape) => ({ ...shape, steps: [route.message.begin, route.message.end] })),
+      .flatMap((course) =>
+        strokes(course).map((stroke) => ({ ...stroke, steps: [course.message.begin, course.message.end] })),
       );
   const dots = run.steps.flatMap((step, index) => {
-    const x = layout.lanes.get(step.process);
+    const x = sheet.lanes.get(step.process);
     return x === undefined
       ? []
-      : signsOfStep(step, [x, layout.rows[index]!.y]).map((shape) => ({ ...shape, steps: [index] }));
+      : signsOfStep(step, [x, sheet.rows[index]!.y]).map((stroke) => ({ ...stroke, steps: [index] }));
   });
   return {
     lines: [
-      ...[...layout.lanes].flatMap(([name, x]) => lane(run, name, x, layout)),
-      ...partitions(run, layout),
-      ...run.operations.map((operation) => interval(operation, layout)),
-      ...ofRoutes(({ points }) => [line("message", ...points)]),
+      ...[...sheet.lanes].flatMap(([name, x]) => lane(run, name, x, sheet)),
+      ...partitions(run, sheet),
+      ...run.operations.map((operation) => interval(operation, sheet)),
+      ...ofCourses(({ points }) => [line("message", ...points)]),
     ],
-    signs: [...ofRoutes(signsOfRoute), ...dots, ...loop(run, layout)],
-    words: wordsOf(run, bundles, layout),
+    signs: [...ofCourses(signsOfCourse), ...dots, ...loop(run, sheet)],
+    captions: captionsOf(run, bundles, sheet),
   };
 }

@@ -1,19 +1,22 @@
 /** The way of each message: it travels for one row, and then waits beside the receiver's lane until its end. */
 import type { MessageData } from "../../../view/run/index.ts";
-import type { Layout } from "./layout.ts";
 import { groupBy } from "./lists.ts";
+import type { Sheet } from "./sheet.ts";
 
-export type Point = readonly [x: number, y: number];
+export type Pixel = readonly [x: number, y: number];
 
-export interface Route {
+export interface Course {
   readonly message: MessageData;
   /** In which it reaches the receiver: 1 to the right, -1 to the left. */
   readonly direction: number;
-  readonly points: readonly Point[];
+  readonly points: readonly Pixel[];
 }
 
+/** Dropped, or lost in the step that sends it. */
+export const neverLeaves = ({ fate, begin, end }: MessageData): boolean => fate !== "received" && end === begin;
+
 /** A message to oneself goes out to the right and comes back; from the last of several lanes, to the left. */
-function directionOf({ from, to }: MessageData, { lanes }: Layout): number {
+function directionOf({ from, to }: MessageData, { lanes }: Sheet): number {
   if (from !== to) return Math.sign(lanes.get(to)! - lanes.get(from)!);
   return lanes.size > 1 && [...lanes.keys()].at(-1) === to ? 1 : -1;
 }
@@ -22,10 +25,10 @@ function directionOf({ from, to }: MessageData, { lanes }: Layout): number {
  * Where messages wait, given until when. Those that wait at the same time have a track each, the shorter wait nearer to the
  * lane; all that stay in flight share the outermost one, or a protocol that needs only majorities would be a curtain of lines.
  */
-function tracksOf(waits: ReadonlyMap<MessageData, number>, layout: Layout): Map<MessageData, number> {
+function tracksOf(waits: ReadonlyMap<MessageData, number>, sheet: Sheet): Map<MessageData, number> {
   const xs = new Map<MessageData, number>();
-  const nearest = Math.min(18, layout.gap * 0.4);
-  for (const beside of groupBy(waits, ([message]) => `${message.to} ${directionOf(message, layout)}`).values()) {
+  const nearest = Math.min(18, sheet.gap * 0.4);
+  for (const beside of groupBy(waits, ([message]) => `${message.to} ${directionOf(message, sheet)}`).values()) {
     const takenUntil: number[] = [];
     const tracks = beside
       .toSorted(([, a], [, b]) => a - b || 0)
@@ -35,26 +38,26 @@ function tracksOf(waits: ReadonlyMap<MessageData, number>, layout: Layout): Map<
         if (until !== Infinity) takenUntil[track] = until;
         return { message, track };
       });
-    const distance = Math.min(7, (layout.gap * 0.47 - nearest) / Math.max(1, takenUntil.length));
+    const distance = Math.min(7, (sheet.gap * 0.47 - nearest) / Math.max(1, takenUntil.length));
     for (const { message, track } of tracks)
       xs.set(
         message,
-        layout.lanes.get(message.to)! - directionOf(message, layout) * Math.round(nearest + track * distance),
+        sheet.lanes.get(message.to)! - directionOf(message, sheet) * Math.round(nearest + track * distance),
       );
   }
   return xs;
 }
 
-/** Routes in bundles: what a step sends under one name in one direction is one line with branches. */
-export function routesOf(messages: readonly MessageData[], layout: Layout): Route[][] {
-  const x = (lane: string) => layout.lanes.get(lane)!;
-  const y = (step = Infinity) => layout.rows[step]?.y ?? layout.bottom - 6;
+/** Courses in bundles: what a step sends under one name in one direction is one line with branches. */
+export function coursesOf(messages: readonly MessageData[], sheet: Sheet): Course[][] {
+  const x = (lane: string) => sheet.lanes.get(lane)!;
+  const y = (step = Infinity) => sheet.rows[step]?.y ?? sheet.bottom - 6;
   const travels = ({ from, to, begin, end, original }: MessageData) =>
     from !== to && end !== begin && original === undefined;
-  const fanOf = (message: MessageData) => `${message.begin} ${message.from} ${directionOf(message, layout)}`;
+  const fanOf = (message: MessageData) => `${message.begin} ${message.from} ${directionOf(message, sheet)}`;
   const bundles = [
     ...groupBy(messages, (message) => {
-      if (message.fate === "dropped") return `dropped ${fanOf(message)}`;
+      if (neverLeaves(message)) return `${message.fate} ${fanOf(message)}`;
       return travels(message) ? `${fanOf(message)} ${message.name}` : message;
     }).values(),
   ];
@@ -70,21 +73,21 @@ export function routesOf(messages: readonly MessageData[], layout: Layout): Rout
     const sent = origin === "kept" && original ? (sentAs.get(original) ?? original) : message;
     sentAs.set(message, sent);
     const arrivesNext = end === begin + 1 && fate === "received" && alone.has(message);
-    if (fate !== "dropped" && (original || from === to || (end > begin && !arrivesNext)))
+    if (!neverLeaves(message) && (original || from === to || (end > begin && !arrivesNext)))
       waits.set(sent, Math.max(end, waits.get(sent) ?? 0));
   }
-  const tracks = tracksOf(waits, layout);
+  const tracks = tracksOf(waits, sheet);
 
-  function pointsOf(message: MessageData, bundle: readonly MessageData[]): Point[] {
+  function pointsOf(message: MessageData, bundle: readonly MessageData[]): Pixel[] {
     const { from, to, begin, end, fate, origin } = message;
-    const direction = directionOf(message, layout);
+    const direction = directionOf(message, sheet);
     const outwards = from === to ? -direction : direction;
-    const start: Point = [x(from) + outwards * (origin === "forged" ? 12 : 6), y(begin)];
-    const tip: Point = [x(to) - direction * 6, y(end)];
-    if (fate === "dropped") return [start, [x(from) + outwards * Math.min(26, layout.gap * 0.6), y(begin) - 6]];
+    const start: Pixel = [x(from) + outwards * (origin === "forged" ? 12 : 6), y(begin)];
+    const tip: Pixel = [x(to) - direction * 6, y(end)];
+    if (neverLeaves(message)) return [start, [x(from) + outwards * Math.min(26, sheet.gap * 0.6), y(begin) - 6]];
     const track = tracks.get(sentAs.get(message)!);
     if (track === undefined) return [start, tip];
-    const rest: Point[] = [[track, y(end)], ...(fate === "received" ? [tip] : [])];
+    const rest: Pixel[] = [[track, y(end)], ...(fate === "received" ? [tip] : [])];
     const original = messages[message.original ?? -1];
     if (original && origin === "kept") return [[track, y(original.end ?? begin) - 6], ...rest];
     if (original) return [[tracks.get(original) ?? track, y(begin)], [track, y(begin) + 10], ...rest];
@@ -96,6 +99,6 @@ export function routesOf(messages: readonly MessageData[], layout: Layout): Rout
   }
 
   return bundles.map((bundle) =>
-    bundle.map((message) => ({ message, direction: directionOf(message, layout), points: pointsOf(message, bundle) })),
+    bundle.map((message) => ({ message, direction: directionOf(message, sheet), points: pointsOf(message, bundle) })),
   );
 }

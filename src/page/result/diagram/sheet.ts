@@ -1,8 +1,8 @@
 /** Where the columns, lanes and rows of a run stand, in pixels. */
 import type { RunData, StepData } from "../../../view/run/index.ts";
-import { groupBy, longest, sum } from "./lists.ts";
+import { groupBy, maxLength, sum } from "./lists.ts";
 
-export interface Room {
+interface Room {
   readonly width: number;
   /** The width of a character. */
   readonly ch: number;
@@ -11,7 +11,7 @@ export interface Room {
   readonly watched?: readonly number[];
 }
 
-export interface Row {
+interface Row {
   readonly top: number;
   readonly height: number;
   /** The middle of its first line, where its marks are. */
@@ -20,7 +20,7 @@ export interface Row {
   readonly cells: readonly (readonly string[])[];
 }
 
-export interface Layout {
+export interface Sheet {
   readonly ch: number;
   readonly columns: readonly { readonly name: string; readonly x: number; readonly characters: number }[];
   /** Of the columns, of all lanes together, and of the watched columns. */
@@ -55,7 +55,7 @@ export function folded(parts: readonly string[], room: number, separator: string
   return lines;
 }
 
-export const shortened = (text: string, room: number): string =>
+export const ellipsized = (text: string, room: number): string =>
   text.length > room ? `${text.slice(0, room - 1)}…` : text;
 
 interface Column {
@@ -73,20 +73,20 @@ function column(
 ): Column[] {
   const cells = run.steps.map(lines);
   const texts = cells.flat().filter((text) => text && text !== "–");
-  return texts.length > 0 ? [{ name, cells, characters: Math.min(room, longest([name, ...texts])) }] : [];
+  return texts.length > 0 ? [{ name, cells, characters: Math.min(room, maxLength([name, ...texts])) }] : [];
 }
 
 /** Each choice, such as `dropped = {b2}`, begins a line. */
 const actionLines = (action: string, room: number): string[] =>
   action.split(/ (?=\S+ = )/).flatMap((part) => folded(part.split(/(?<=,) /), room, " "));
 
-function rowsOf(run: RunData, columns: readonly Column[]): Pick<Layout, "rows" | "forever" | "bottom"> {
+function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | "forever" | "bottom"> {
   const leaving = groupBy(
     run.messages.filter(({ original }) => original === undefined),
     ({ begin }) => begin,
   );
   let top = headHeight;
-  let forever: Layout["forever"];
+  let forever: Sheet["forever"];
   const rows = run.steps.map((_, step) => {
     const cells = columns.map((column) => column.cells[step]!);
     const arrows = groupBy(leaving.get(step) ?? [], ({ name, end }) => `${name} ${end === step}`).size;
@@ -103,7 +103,7 @@ function rowsOf(run: RunData, columns: readonly Column[]): Pick<Layout, "rows" |
 }
 
 /** Lanes get their least width, then what changed up to 72 characters, then the lanes the rest. */
-export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room): Layout {
+export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room): Sheet {
   const names = run.lanes.flatMap(({ members }) => members);
   const needs = names.map((name) => Math.max(30, name.length * ch + 10));
   const hasWords = run.messages.length + run.operations.length > 0;
