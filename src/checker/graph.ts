@@ -23,10 +23,9 @@ import { type Expr, Followed, type Model, type Property, type StepClasses } from
 import { assert } from "../source/index.ts";
 import type { Verdict } from "../trace/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
-import { memoryFor } from "./memory.ts";
 import type { Naming } from "./numbering.ts";
 import { toPlain } from "./plain-states.ts";
-import type { SearchRequest } from "./request.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
 import { renamingsAmong } from "./symmetry.ts";
 import type { World } from "./world.ts";
 

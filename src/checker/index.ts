@@ -1,10 +1,11 @@
 /** How a model is checked: from a file and what is asked about it, to verdicts. */
 
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
-export { checkJob, type JobResult, limitsOfJobs, refuteJob, witnessesOf } from "./check-job.ts";
+export { checkJob, type JobResult, limitsOfJobs, witnessesOf } from "./check-job.ts";
+export { checkMembers } from "./check-members.ts";
 export type { Expectation } from "./expectation.ts";
-export { Counterexamples } from "./families/counterexamples.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
+export { profile } from "./profile.ts";
 export { type JobRequest, symmetries } from "./request.ts";
 export { type Family, isJob, type Job, type Lack, looksFor, onceEach, selectJobs } from "./selection.ts";
 export type { Simulation } from "./simulate.ts";

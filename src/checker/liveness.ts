@@ -24,9 +24,8 @@ import {
 } from "../trace/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
-import { memoryFor } from "./memory.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
-import type { SearchRequest } from "./request.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
 import { inBehaviours } from "./symmetry.ts";
 import { pathToLast, TemporalJudge, unknown } from "./temporal.ts";
 import { Watch } from "./watch.ts";

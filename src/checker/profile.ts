@@ -6,9 +6,8 @@ import { withEnoughRoom } from "../engine/index.ts";
 import { type Profile, profileStates } from "../explore/index.ts";
 import { asSearchable, type Machine } from "../interpreter/index.ts";
 import type { Verdict } from "../trace/index.ts";
-import { memoryFor } from "./memory.ts";
 import { toPlain } from "./plain-states.ts";
-import type { SearchRequest } from "./request.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
 import { Watch } from "./watch.ts";
 import type { World } from "./world.ts";
 

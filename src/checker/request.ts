@@ -1,6 +1,7 @@
 /** How a model is to be checked: what is looked for, with what, and when to stop. */
 import type { Sort } from "../ir/index.ts";
 import type { SymmetryUse } from "../trace/index.ts";
+import type { World } from "./world.ts";
 
 /** Of one search, and of what is decided on the states that it finds. */
 export interface SearchRequest {
@@ -49,4 +50,13 @@ export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming">
   readonly coverage: boolean;
   /** Whether the verdict is held against what the file expects of the configuration. */
   readonly compares: boolean;
+}
+
+/** Part of the free memory that a search may use, and what it may where nobody knows what is free. */
+const partOfFree = 0.7;
+const someMemory = 2 ** 30;
+
+/** Bytes that a search may use. */
+export function memoryFor(request: Pick<SearchRequest, "memory">, { computer }: World): number {
+  return request.memory ?? Math.floor((computer?.freeMemory() ?? someMemory) * partOfFree);
 }
