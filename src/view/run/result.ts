@@ -83,7 +83,7 @@ export function liveReplay(finding: Finding, machine: Machine, name: string): Li
 }
 
 /** `files`: those to be shown even if no place lies in them. */
-function withRuns(result: Omit<ResultData, "runs">, runs: readonly LiveRun[], files = {}): LiveResult {
+export function withRuns(result: Omit<ResultData, "runs">, runs: readonly LiveRun[], files = {}): LiveResult {
   const data = { ...result, runs: runs.map((run) => run.data) };
   return { data, runs, files: { ...files, ...filesIn(data) } };
 }

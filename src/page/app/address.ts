@@ -1,0 +1,81 @@
+/** The browser's address holds model, check and step; and what an address says is opened. */
+import { computed, effect } from "@preact/signals";
+import type { Notice } from "../checking/protocol.ts";
+import { packTexts, readLink, unpackTexts, writeLink } from "./link.ts";
+import type { LiveCheck } from "./live-check.ts";
+import { type OpenModel, siteProject, type Workspace } from "./workspace.ts";
+
+const firstExample = "examples/replica.spec";
+/** Milliseconds. Browsers refuse as many changes as a key makes that is held down. */
+const delay = 150;
+
+export function createAddress(workspace: Workspace, live: LiveCheck) {
+  const { model, files, site } = workspace;
+  const packed = computed(() =>
+    packTexts(new Map(live.paths.value.map((path) => [path, files.value.get(path) ?? ""]))),
+  );
+  const place = computed(() => ({ file: model.value.path, check: live.target.value, at: live.place.value }));
+  const needsText = computed(() => model.value.project !== siteProject || live.paths.value.some(workspace.isEdited));
+  const fragment = async (withText: boolean) => writeLink({ ...place.value, text: withText ? await packed.value : "" });
+  /** As it was last read or written here. */
+  let known = "";
+
+  /** The history knows what this page has written itself, also after a reload; a link can't say so. */
+  function ownModel(): OpenModel | undefined {
+    const own: OpenModel | null = history.state;
+    if (!own) return undefined;
+    const isThere =
+      own.project === siteProject ? workspace.siteFiles.value.has(own.path) : workspace.projects.value.has(own.project);
+    return isThere ? own : undefined;
+  }
+
+  async function follow(notice?: Notice): Promise<void> {
+    const { hash } = location;
+    const link = readLink(hash);
+    const { file, check: target, at } = link;
+    const own = ownModel();
+    const texts = own || link.text === undefined ? undefined : await unpackTexts(link);
+    if (hash !== location.hash) return;
+    known = hash;
+    const { path, config } = site.value.opened ?? { path: firstExample };
+    const openFirst = (instead = notice) =>
+      live.open({ project: siteProject, path }, { target: config, notice: instead });
+    const refuse = (why: string) =>
+      openFirst({ title: "This link can't be opened", detail: `${why} ${path} is open instead.` });
+    if (own) live.open(own, { target, at, notice });
+    else if (typeof texts === "string") refuse(texts);
+    else if (file === undefined) openFirst();
+    else if (texts) live.open(workspace.addLink({ path: file, files: texts }), { target, at });
+    else if (workspace.siteFiles.value.has(file))
+      live.open({ project: siteProject, path: file }, { target, at, notice });
+    else refuse("It has no text, and names no model of this site.");
+  }
+
+  function keepUp(): () => void {
+    let isCurrent = true;
+    // Where drafts are not kept, the address is all that a reload has.
+    const own = workspace.areKept.value || !needsText.value ? model.value : null;
+    const next = fragment(needsText.value);
+    const timer = setTimeout(async () => {
+      const hash = await next;
+      if (!isCurrent || location.hash !== known) return;
+      history.replaceState(own, "", hash);
+      known = location.hash;
+    }, delay);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }
+
+  return {
+    /** `notice`: why the first model is not to be checked unasked. */
+    async begin(notice?: Notice): Promise<void> {
+      addEventListener("hashchange", () => follow());
+      await follow(notice);
+      effect(keepUp);
+    },
+    /** Always with the text: the site's files may change, the link must not. */
+    link: async (): Promise<string> => new URL(await fragment(true), location.href).href,
+  };
+}

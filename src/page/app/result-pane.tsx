@@ -1,0 +1,91 @@
+/** The result, with what the playground has to say in place of the verdict or of its second line. */
+import type { ReadonlySignal } from "@preact/signals";
+import { useComputed } from "@preact/signals";
+import type { Notice } from "../checking/protocol.ts";
+import { Result } from "../result/result.tsx";
+import { Place, ShowPlace, Sign } from "../result/terms.tsx";
+import { LevelBars, Space } from "../space/space.tsx";
+import type { PageSession } from "./session.ts";
+import { fileName } from "./workspace.ts";
+
+interface Props {
+  readonly session: PageSession;
+  /** Whether a reload would bring more cores. */
+  readonly canIsolate: ReadonlySignal<boolean>;
+}
+
+/** It is gone once it is pressed, and hands the focus to the button that stops what it has started. */
+function StartButton({ label, start }: { readonly label: string; start(): void }) {
+  const press = () => {
+    document.getElementById("check")?.focus();
+    start();
+  };
+  return (
+    <button type="button" class="outlined" onClick={press}>
+      {label}
+    </button>
+  );
+}
+
+function Status({ session: { live }, canIsolate }: Props) {
+  const cores = crossOriginIsolated ? navigator.hardwareConcurrency : 1;
+  return (
+    <p class="progress soft" aria-live="off">
+      <span>{live.status.value}</span>
+      {canIsolate.value && (
+        <button type="button" class="link" title="Loads the page again" onClick={() => location.reload()}>
+          use all cores
+        </button>
+      )}
+      <span>{cores === 1 ? "1 core" : `${cores} cores`}</span>
+    </p>
+  );
+}
+
+function Told({ session: { live, showPlace }, notice }: Pick<Props, "session"> & { readonly notice: Notice }) {
+  const { title, isMistake, place, aside, detail } = notice;
+  return (
+    <>
+      <div class="headline">
+        <h1>
+          {isMistake && <Sign tone="bad" />}
+          {title}
+        </h1>
+        <ShowPlace.Provider value={(lines) => showPlace(lines, true)}>
+          <Place place={place} />
+        </ShowPlace.Provider>
+        <span class="soft">{aside}</span>
+      </div>
+      {isMistake ? <pre tabIndex={0}>{detail}</pre> : <p class="soft">{detail}</p>}
+      {live.permission.value === "none" && <StartButton label="Run this model" start={live.run} />}
+      {!isMistake && live.permission.value === "limited" && (
+        <StartButton label="Run without limits" start={() => live.run("full")} />
+      )}
+    </>
+  );
+}
+
+export function ResultPane(props: Props) {
+  const { live, workspace, showPlace } = props.session;
+  const { reader, explorer, notice } = live;
+  // Figures change five times a second, and only `Status` is to be drawn again for them.
+  const showsProgress = useComputed(() => live.status.value !== undefined).value;
+  const hasSpace = live.shown.value?.hasSpace;
+  const waiting = !reader.result.value && (
+    <div class="headline">
+      <h1>Checking {fileName(workspace.model.value.path)}</h1>
+    </div>
+  );
+  const isCutShort = live.permission.value === "limited" && reader.result.value?.tone === "open";
+  return (
+    <Result
+      reader={reader}
+      onPlace={showPlace}
+      notice={notice.value ? <Told session={props.session} notice={notice.value} /> : waiting}
+      status={showsProgress && <Status {...props} />}
+      tools={isCutShort && <StartButton label="Run without limits" start={() => live.run("full")} />}
+      states={hasSpace && <Space explorer={explorer} />}
+      levels={hasSpace && <LevelBars explorer={explorer} />}
+    />
+  );
+}

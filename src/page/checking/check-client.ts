@@ -1,0 +1,82 @@
+/** The window's side of checking. A worker is asked to stop, and ended if it does not; a spare one starts meanwhile. */
+import { signal } from "@preact/signals";
+import { proxy, type Remote } from "comlink";
+import type { CheckService } from "./check-service.ts";
+import { Connection } from "./connection.ts";
+import type { CheckNews, CheckOrder } from "./protocol.ts";
+
+/** Milliseconds in which a search that is told to stop can say how far it has come. */
+const grace = 1000;
+/**
+ * Seconds. A search keeps its limits by itself. A single evaluation can't, and a browser neither limits nor tells what a worker
+ * allocates: under limits, one that gives no sign of life for so long is ended.
+ */
+const longestSilence = 5;
+
+type Question<T> = (service: Remote<CheckService>, id: number) => Promise<T>;
+export type CheckClient = ReturnType<typeof createCheckClient>;
+export type StartedCheck = ReturnType<CheckClient["start"]>;
+
+export function createCheckClient() {
+  let current = new Connection<CheckService>("checker");
+  let spare: typeof current | undefined;
+  let checks = 0;
+
+  function start(order: CheckOrder, shown: number, listener: (news: CheckNews) => void) {
+    if (current.isBusy || current.isEnded) {
+      current.end();
+      current = spare && !spare.isEnded ? spare : new Connection("checker");
+      spare = undefined;
+    }
+    const connection = current;
+    const id = ++checks;
+    const { limits } = order;
+    /** Those that go on until they are stopped. */
+    const longCalls = signal(0);
+    const endIn = (seconds: number, why: string) => setTimeout(() => connection.end(why), seconds * 1000);
+
+    let calls = 0;
+    let silence: ReturnType<typeof endIn> | undefined;
+    function expectLife(): void {
+      clearTimeout(silence);
+      if (limits && calls > 0)
+        silence = endIn(longestSilence, `A single evaluation took more than ${longestSilence} seconds.`);
+    }
+
+    function ask<T>(question: Question<T>): Promise<T> {
+      if (calls++ === 0) expectLife();
+      const deadline = limits && endIn(limits.maxTime + longestSilence, "The limit on time was reached.");
+      return connection
+        .call((service) => question(service, id))
+        .finally(() => {
+          calls--;
+          clearTimeout(deadline);
+          expectLife();
+        });
+    }
+
+    function askAtLength<T>(question: Question<T>): Promise<T> {
+      longCalls.value = longCalls.peek() + 1;
+      return ask(question).finally(() => longCalls.value--);
+    }
+
+    function hear(news: CheckNews): void {
+      expectLife();
+      listener(news);
+    }
+
+    const answer = askAtLength(async (service) => service.check(id, shown, order, proxy(hear)));
+    // The worker may still be loading, which is not the model's fault: its survey is the first sign of life.
+    clearTimeout(silence);
+    return { id, answer, longCalls, ask, askAtLength, abandon: () => connection.end() };
+  }
+
+  function stop(): void {
+    if (!current.isBusy) return;
+    spare ??= new Connection("checker");
+    current.endUnlessAnsweredIn(grace);
+    current.call((service) => service.interrupt()).catch(() => {});
+  }
+
+  return { start, stop };
+}

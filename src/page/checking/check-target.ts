@@ -1,0 +1,105 @@
+/** From texts to a result, as the command line would find it. */
+import {
+  checkJob,
+  checkMembers,
+  type Family,
+  isJob,
+  type Job,
+  type JobRequest,
+  type JobResult,
+  limitsOfJobs,
+  profile,
+  selectJobs,
+  Watch,
+  type World,
+} from "../../checker/index.ts";
+import { FamilySummary } from "../../report/index.ts";
+import { type Phase, worthTelling } from "../../source/index.ts";
+import { type LiveResult, liveFamily, liveResult, playScenario, type TextLibrary } from "../../view/index.ts";
+import type { CheckOrder, Target } from "./protocol.ts";
+
+export interface CheckedTarget {
+  readonly live: LiveResult;
+  /** Whose runs these are. */
+  readonly subject?: Pick<JobResult, "job" | "machine">;
+  /** The same result with the steps of each action counted, unless that is stopped. */
+  readonly count?: () => Promise<LiveResult | undefined>;
+}
+
+const plainSearch: JobRequest = {
+  engine: "compiled",
+  continue: false,
+  exact: false,
+  simulate: false,
+  profile: false,
+  coverage: false,
+  compares: false,
+};
+
+/** Counting visits all states again: up to so many, the verdict waits for it. */
+const fewStates = 20_000;
+
+/** Neither a value nor a mistake, where the file has theories only. */
+export async function checkTarget(
+  { path, limits }: CheckOrder,
+  target: Target | undefined,
+  library: TextLibrary,
+  world: World,
+): Promise<Phase<CheckedTarget>> {
+  const config = target?.kind === "check" ? target.name : undefined;
+  const choice = { model: target?.model, config, all: false, only: [], settings: [], families: true };
+  const selected = selectJobs(path, library, choice);
+  const diagnostics = worthTelling(library.diagnostics, selected.diagnostics);
+  const job = selected.value?.checks[0];
+  if (!job || diagnostics.length > 0) return { diagnostics };
+  const request = { ...plainSearch, ...limits };
+  if (!isJob(job)) return checkWholeFamily(job, request, world);
+  if (target?.kind !== "run") return checkConfiguration(job, request, world);
+  const { live, machine } = playScenario(job, target.name);
+  return { value: { live, subject: { job, machine } }, diagnostics };
+}
+
+/** Nothing is offered for a terminal that its shell would read as more than a name. */
+function commandFor({ path, configuration: { name } }: Job): string | undefined {
+  if (!/^[\w.][\w./-]*\.spec$/.test(path)) return undefined;
+  return `npx check ${path}${name === "default" ? "" : ` --config ${name}`}`;
+}
+
+async function checkConfiguration(job: Job, request: JobRequest, world: World): Promise<Phase<CheckedTarget>> {
+  const diagnostics = limitsOfJobs([job]);
+  if (diagnostics.length > 0) return { diagnostics };
+  const subject = await checkJob(job, request, world);
+  const { machine, verdict } = subject;
+  const options = { again: commandFor(job) };
+  async function count() {
+    const counted = await profile(machine, verdict, { ...request, deadlock: false }, world);
+    return counted.limit ? undefined : liveResult({ ...subject, profile: counted }, options);
+  }
+  // A profile knows no orbits: it would visit many times as many states as the search.
+  const isCountable =
+    !verdict.limit && !verdict.symmetry?.types.length && verdict.findings.every(({ kind }) => kind === "unreached");
+  const isSmall = verdict.statistics.states <= fewStates;
+  const live = (isCountable && isSmall && (await count())) || liveResult(subject, options);
+  return { value: { live, subject, count: isCountable && !isSmall ? count : undefined }, diagnostics };
+}
+
+const isUnexpected = ({ expectation, verdict }: JobResult): boolean =>
+  expectation ? expectation.met === false : verdict.findings.length > 0;
+
+async function checkWholeFamily(family: Family, request: JobRequest, world: World): Promise<Phase<CheckedTarget>> {
+  const summary = new FamilySummary(family);
+  const watch = new Watch(world, request);
+  let subject: JobResult | undefined;
+  try {
+    const members = checkMembers(family, { ...request, compares: true }, watch, !summary.listsEach);
+    for await (const { value: result, diagnostics } of members) {
+      if (!result) return { diagnostics };
+      summary.add(result);
+      if (isUnexpected(result)) subject ??= result;
+    }
+    summary.end(watch.seconds, watch.limit);
+  } finally {
+    watch.end();
+  }
+  return { value: { live: liveFamily(summary, subject && liveResult(subject)), subject }, diagnostics: [] };
+}

@@ -1,0 +1,24 @@
+/** What a file offers to be checked: the configurations, families and scenarios of its models. */
+import { configurations, link, standardOf } from "../../ir/index.ts";
+import type { Unit } from "../../syntax/index.ts";
+import type { TextLibrary } from "../../view/index.ts";
+import type { CheckOrder, FileSurvey, Target } from "./protocol.ts";
+
+/** The standard configuration comes first. */
+function targetsOf(unit: Unit): readonly Target[] {
+  const model = unit.name.text;
+  const all = configurations(unit);
+  const checks = new Set([standardOf(all), ...all].map(({ name }) => name));
+  const runs = new Set(unit.declarations.flatMap((node) => (node.kind === "run" ? node.name.text : [])));
+  return [
+    ...[...checks].map((name): Target => ({ key: `${model}.${name}`, model, kind: "check", name })),
+    ...[...runs].map((name): Target => ({ key: `${model}.run.${name}`, model, kind: "run", name })),
+  ];
+}
+
+export function surveyFile({ path, target }: CheckOrder, library: TextLibrary): FileSurvey {
+  const units = link(path, library).value?.units ?? [];
+  const targets = units.filter(({ kind }) => kind === "model").flatMap(targetsOf);
+  const chosen = targets.find(({ key, kind, name }) => key === target || (kind === "check" && name === target));
+  return { paths: [...library.texts.keys()], targets, chosen: chosen ?? targets[0] };
+}

@@ -1,0 +1,98 @@
+/** What the editor knows of the language: mistakes and their fixes, hover, completion, definitions. */
+import { autocompletion, type CompletionSource } from "@codemirror/autocomplete";
+import { type Diagnostic, linter, setDiagnostics } from "@codemirror/lint";
+import type { Extension } from "@codemirror/state";
+import { activateHover, EditorView, hoverTooltip, keymap, ViewPlugin } from "@codemirror/view";
+import { effect } from "@preact/signals";
+import { render } from "preact";
+import type { FileRange, Problem } from "../../language/index.ts";
+import type { LanguageClient } from "../checking/language-client.ts";
+
+/** Milliseconds without a key. */
+const pause = 150;
+
+function mistakes(language: LanguageClient): Extension {
+  async function underline(view: EditorView, path: string) {
+    const problems = await language.aboutMeaning((service, sources) => service.diagnostics(sources));
+    const { doc } = view.state;
+    const shown = ({ start, end, severity, message, rule, fix }: Problem): Diagnostic => {
+      const changes = fix?.edits.map((edit) => ({ from: edit.start, to: edit.end, insert: edit.text }));
+      const apply = () => view.state.doc === doc && view.dispatch({ changes });
+      const actions = fix?.edits.every((edit) => edit.path === path) ? [{ name: fix.title, apply }] : [];
+      return { from: start, to: end, severity, message, source: rule, actions };
+    };
+    if (problems) view.dispatch(setDiagnostics(view.state, problems.map(shown)));
+  }
+  // Not CodeMirror's own timer: a file that this one uses may change, too.
+  const asking = ViewPlugin.define((view) => ({
+    destroy: effect(() => {
+      if (!language.mayEvaluate.value) return;
+      const timer = setTimeout(underline, pause, view, language.sources.value.path);
+      return () => clearTimeout(timer);
+    }),
+  }));
+  return [linter(null), asking];
+}
+
+function hover(language: LanguageClient): Extension {
+  const tooltip = hoverTooltip(
+    async (view, offset) => {
+      const found = await language.aboutMeaning((service, sources) => service.hover(sources, offset));
+      if (!found) return null;
+      view.dispatch({ effects: EditorView.announce.of(`${found.code} ${found.doc}`) });
+      const dom = document.createElement("div");
+      render(
+        <div class="hover">
+          <pre>{found.code}</pre>
+          {found.doc && <p>{found.doc}</p>}
+        </div>,
+        dom,
+      );
+      return { pos: found.start, end: found.end, above: true, create: () => ({ dom }) };
+    },
+    { hideOnChange: true },
+  );
+  const atCursor = (view: EditorView) => {
+    activateHover(view, view.state.selection.main.head, 1, {
+      until: ({ docChanged, selection }) => docChanged || !!selection,
+    });
+    return true;
+  };
+  return [tooltip, keymap.of([{ key: "Mod-i", run: atCursor }])];
+}
+
+function completion(language: LanguageClient): Extension {
+  const source: CompletionSource = async (context) => {
+    if (!context.explicit && !context.matchBefore(/[\p{L}_][\p{L}\d_]*$|[^.\d]\.$|\p{L}\d+\.$/u)) return null;
+    const found = await language.aboutMeaning((service, sources) => service.completions(sources, context.pos));
+    if (!found) return null;
+    const options = found.items.map(({ label, detail, doc }, at) => ({
+      label,
+      detail,
+      info: doc || undefined,
+      boost: -at / found.items.length,
+    }));
+    return { from: found.start, options, validFor: /^[\p{L}\d_]*$/u };
+  };
+  return autocompletion({ override: [source], icons: false });
+}
+
+function definitions(language: LanguageClient, select: (place: FileRange) => void): Extension {
+  function goFrom(offset: number): boolean {
+    language.aboutMeaning((service, sources) => service.definition(sources, offset)).then((to) => to && select(to));
+    return true;
+  }
+  return [
+    keymap.of([{ key: "F12", run: ({ state }) => goFrom(state.selection.main.head) }]),
+    EditorView.domEventHandlers({
+      mousedown: (event, view) => (event.ctrlKey || event.metaKey) && goFrom(view.posAtCoords(event, false)),
+    }),
+  ];
+}
+
+export const assistance = (language: LanguageClient, select: (place: FileRange) => void): Extension => [
+  mistakes(language),
+  hover(language),
+  completion(language),
+  definitions(language, select),
+];

@@ -1,0 +1,71 @@
+/** The playground. The worker starts before all else, and has its first check before anything is drawn. */
+import { effect, signal } from "@preact/signals";
+import { render } from "preact";
+import type { Site } from "../view/index.ts";
+import { createAddress } from "./app/address.ts";
+import { Bar } from "./app/bar.tsx";
+import { guardAgainstCrashes } from "./app/crash-guard.ts";
+import { createLiveCheck } from "./app/live-check.ts";
+import { ModelPane } from "./app/model-pane.tsx";
+import { ResultPane } from "./app/result-pane.tsx";
+import { createPageSession } from "./app/session.ts";
+import { createWorkspace, fileName } from "./app/workspace.ts";
+import { createCheckClient } from "./checking/check-client.ts";
+import { moveBetweenAreas } from "./controls/areas.ts";
+import { Parts } from "./controls/buttons.tsx";
+import { isolate } from "./host/isolate.ts";
+import { fetchSite, onSaved } from "./host/site.ts";
+
+const client = createCheckClient();
+
+function checkOrStop(event: KeyboardEvent): void {
+  if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+  event.preventDefault();
+  document.getElementById("check")?.click();
+}
+
+async function start(site: Site): Promise<void> {
+  const workspace = createWorkspace(site);
+  const live = createLiveCheck(workspace, client);
+  const address = createAddress(workspace, live);
+  await address.begin(guardAgainstCrashes(live.isWorking));
+
+  const session = createPageSession(workspace, live);
+  const canIsolate = signal(false);
+  render(
+    <>
+      <Bar session={session} link={address.link} />
+      <main data-shown={session.part}>
+        <ModelPane {...session} />
+        <ResultPane session={session} canIsolate={canIsolate} />
+      </main>
+      <Parts shown={session.part} />
+    </>,
+    document.body,
+  );
+  document.addEventListener("keydown", moveBetweenAreas);
+  document.addEventListener("keydown", checkOrStop);
+  effect(() => {
+    document.title = `${fileName(workspace.model.value.path)} · Lockstep`;
+  });
+  onSaved(site, (saved) => (workspace.site.value = saved));
+
+  // The rest must not take the processor from the first verdict.
+  await new Promise((resolve) => {
+    live.isWorking.subscribe((isWorking) => isWorking || resolve(undefined));
+    setTimeout(resolve, 1000);
+  });
+  canIsolate.value = await isolate();
+}
+
+function fail({ message }: Error): void {
+  render(
+    <main class="failure">
+      <h1>Lockstep can't start</h1>
+      <p>{message}</p>
+    </main>,
+    document.body,
+  );
+}
+
+fetchSite().then(start).catch(fail);

@@ -1,0 +1,6 @@
+/** A worker of the page. One checks, another one answers the editor: both are this file, which is loaded once. */
+import { expose } from "comlink";
+import { createCheckService } from "./checking/check-service.ts";
+import { createLanguageService } from "./checking/language-service.ts";
+
+expose(self.name === "language" ? createLanguageService() : createCheckService());
