@@ -11,7 +11,7 @@ import {
 } from "../ir/index.ts";
 import { type Diagnostic, type Phase, type Source, worthTelling } from "../source/index.ts";
 import { type Declaration, type Expression, type File, parse, type Unit } from "../syntax/index.ts";
-import { TypeFacts } from "./facts.ts";
+import { encloses, TypeFacts } from "./facts.ts";
 import type { Namesake } from "./resolve-claims.ts";
 import type { NameOccurrence } from "./resolve-expressions.ts";
 import { UnitResolver } from "./resolve-unit.ts";
@@ -116,8 +116,11 @@ function learn(program: Program, unit: Unit, listener: TypeFacts): readonly Susp
   const bare = skeletonOf(unit, ({ kind }) => kind === "check").declarations.filter(({ kind }) => kind !== "check");
   const others = all.filter((one) => {
     if (one === standard || (one.settings.length === 0 && !one.family)) return false;
-    return !lower(plain, { ...unit, declarations: [...bare, ...familyConditions(one)] }, one.settings, { listener })
-      .value;
+    const { diagnostics } = lower(plain, { ...unit, declarations: [...bare, ...familyConditions(one)] }, one.settings, {
+      listener,
+    });
+    // A family's parameters have their declared values here, which need not be those of any member.
+    return diagnostics.some(({ span }) => !one.family || (span && encloses(one.span, span)));
   });
   return isWrong ? [{}] : others.map(({ name }) => ({ model: unit.name.text, config: name }));
 }

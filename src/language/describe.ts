@@ -36,15 +36,12 @@ export function describeSymbol(
   return { code: [isSaid ? first : `${first}  // ${note}`, ...more].join("\n"), doc };
 }
 
-function noteOn(
-  { role, name }: SpecSymbol,
-  type: Type | undefined,
-  value: number | boolean | undefined,
-): string | undefined {
+function noteOn({ role }: SpecSymbol, type: Type | undefined, value: number | boolean | undefined): string | undefined {
   if (value !== undefined) return typeof value === "number" ? `${value}` : value ? "True" : "False";
   const members = role === "type" || role === "process" ? memberNames(type) : [];
   if (members.length > 0) return members.length > 6 ? `${members[0]} … ${members.at(-1)}` : members.join(", ");
-  return type && typeText(type) !== name ? typeText(type) : undefined;
+  // Where a type is written, only its bounds are news.
+  return type && (role === "define" || role === "param" || type.kind === "int") ? typeText(type) : undefined;
 }
 
 /** Without a body. */

@@ -4,7 +4,7 @@
  */
 import type { Library } from "../ir/index.ts";
 import { type Phase, type Source, type Span, spanText } from "../source/index.ts";
-import { type File, type Lexeme, lexemesOf, operatorSpelt, parse, print } from "../syntax/index.ts";
+import { type File, fragmentAt, type Lexeme, lexemesOf, operatorSpelt, parse, print } from "../syntax/index.ts";
 import { Alignment } from "./alignment.ts";
 import { FileAnalysis } from "./analysis.ts";
 import type { FileRange, Problem, SpecDocument } from "./answers.ts";
@@ -12,6 +12,7 @@ import { classified } from "./colours.ts";
 import { completionsAt } from "./completion.ts";
 import { asDeclared, describeSymbol } from "./describe.ts";
 import { keywordEntries } from "./glossary.ts";
+import { graft } from "./graft.ts";
 import { lensesOf, outlineOf } from "./outline.ts";
 import { fileRange, problemsOf } from "./problems.ts";
 import { asRenamable, renameIn } from "./rename.ts";
@@ -66,14 +67,13 @@ export class EditedFile implements SpecDocument {
       const path = this.library.resolve(word.text.slice(1, -1), this.source.path);
       return this.library.load(path) && { path, start: 0, end: 0 };
     }
-    const place = () => {
-      const known = word && this.lookUp(word);
-      const found = known?.occurrences.at(-1);
-      const span = found?.symbol && asDeclared(found.symbol, found.facts).span;
-      return known && span && this.present(span, known.analysis);
-    };
-    // The declaration may have been moved, or typed anew.
-    return place() ?? (word?.kind === "name" && this.analyse() ? place() : undefined);
+    const known = word && this.lookUp(word);
+    const found = known?.occurrences.at(-1);
+    const span = found?.symbol && asDeclared(found.symbol, found.facts).span;
+    if (!known || !span) return undefined;
+    // Otherwise the declaration was moved, or typed anew.
+    const place = this.present(span, known.analysis);
+    return place ?? (this.latest === this.analyse() ? undefined : this.definition(offset));
   }
 
   completions(offset: number) {
@@ -170,14 +170,24 @@ export class EditedFile implements SpecDocument {
     return undefined;
   }
 
-  /** A name that was typed since is worth an analysis. */
+  /** A name that was typed since is looked up in the old tree; a whole analysis is for one whose declaration is new too. */
   private lookUp(word: Lexeme) {
-    if (word.kind === "name" && !this.recall(word)) this.analyse();
+    const known = this.recall(word);
+    if (known || word.kind !== "name") return known;
+    const { unit } = fragmentAt(this.source.text, this.lexemes(), word);
+    for (const analysis of this.analyses()) {
+      const all = unit && analysis.program ? graft(analysis.program, unit).occurrences : [];
+      const occurrences = all.filter(({ span, symbol }) => symbol && span.start === word.start);
+      if (occurrences.length > 0) return { analysis, occurrences };
+    }
+    if (this.lexemes().some((other) => other !== word && other.text === word.text)) this.analyse();
     return this.recall(word);
   }
 
   private present(span: Span, analysis: FileAnalysis): FileRange | undefined {
     const { path } = span.source;
+    // A fragment has no path, and the offsets of the present text.
+    if (path === "") return { ...fileRange(span), path: this.source.path };
     const text = path === this.source.path ? this.source.text : (this.library.load(path)?.file?.span.source.text ?? "");
     const alignment = path === this.source.path ? this.alignment(analysis) : new Alignment(span.source.text, text);
     const start = alignment.forward(span.start);

@@ -71,7 +71,7 @@ function keepFirst(types: Map<Span, Type>, span: Span, type: Type): void {
   if (type.kind !== "never" && !types.has(span)) types.set(span, type);
 }
 
-const encloses = (outer: Span, inner: Span): boolean =>
+export const encloses = (outer: Span, inner: Span): boolean =>
   outer.source === inner.source && outer.start <= inner.start && inner.end <= outer.end;
 
 export function fieldsOfType(type: Type | undefined): readonly Field[] {

@@ -59,7 +59,7 @@ export function renameIn(
     const added = now.find(({ rule }) => count(now, rule) > count(mistakes, rule));
     if (added)
       return {
-        refused: `\`${name}\` would be a mistake${added.span ? ` at ${lineOf(added.span)}` : ""}: ${added.message}.`,
+        refused: `\`${name}\` would be a mistake${added.span ? ` at ${lineOf(added.span)}` : ""}: ${(added.rule === "syntax" && added.hint) || added.message}.`,
       };
   }
   const spelledOut = namesakes.filter((one) => entryFor(one, newName)).length;

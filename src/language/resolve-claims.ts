@@ -6,6 +6,7 @@ import {
   type HistoryDeclaration,
   type MappingDeclaration,
   type Name,
+  namesIn,
   nodesIn,
   type RunTarget,
   type Setting,
@@ -68,12 +69,16 @@ export class ClaimResolver extends StatementResolver {
 
   protected otherUnit(name: Name, kind: "satisfies" | "refines" | "from"): Unit | undefined {
     const units = kind === "satisfies" ? this.program.theories : this.program.models;
-    this.refer(name, [...units.values()].map(unitSymbol));
+    this.refer(
+      name,
+      [...units.values()].filter((unit) => kind !== "from" || unit.name.text !== this.whole.name.text).map(unitSymbol),
+    );
     return units.get(name.text);
   }
 
   protected mapping(node: MappingDeclaration): void {
-    const theirs = symbolsOfUnit(this.otherUnit(node.target, node.kind));
+    const other = this.otherUnit(node.target, node.kind);
+    const theirs = symbolsOfUnit(other);
     for (const name of [...(node.only ?? []), ...node.except.map(({ axiom }) => axiom)])
       this.refer(name, withRole(theirs, "property"));
     const scope = this.binders(this.top, node.binders);
@@ -83,6 +88,15 @@ export class ClaimResolver extends StatementResolver {
       const said = node.mapping.find((one) => one.name.text === name.text && !one.part)?.value;
       const process = symbolNamed(this.symbols, said?.kind === "name" ? said.name : name.text, "process");
       this.expressions(part ? this.inside(process) : scope, value);
+    }
+    // Where a type of ours stands for one of theirs, their text calls its members by our names.
+    const named = namesIn(other?.declarations.filter(({ kind }) => kind !== "run")).flatMap((name) => [
+      name,
+      name.replace(/\d+$/, "#"),
+    ]);
+    for (const { name, role, span } of withRole(theirs, "member", "members")) {
+      const ours = symbolNamed(this.symbols, name, role);
+      if (ours && named.includes(role === "members" ? `${name}#` : name)) this.tie(span!, ours);
     }
     this.noteNamesakes(node, theirs);
   }
@@ -142,7 +156,7 @@ export class ClaimResolver extends StatementResolver {
       const [first, second] = namesOf(setting);
       if (first && second) this.fault(first, [setting]);
       else if (first) {
-        this.refer(first, [...parameters, ...builtIn.faults]);
+        this.set(this.refer(first, [...parameters, ...builtIn.faults]), setting);
         this.expressions(this.top, setting.value);
       }
     }
@@ -151,6 +165,12 @@ export class ClaimResolver extends StatementResolver {
       ...outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
     ];
     for (const name of named) this.refer(name, this.properties());
+  }
+
+  /** No lowering sees both values side by side. */
+  private set(symbol: SpecSymbol | undefined, { value }: Setting): void {
+    const [own, given] = [symbol?.typeAt, value.span].map((at) => at && this.facts.types.get(at));
+    if (own && given) this.facts.met(own, given);
   }
 
   /** A refinement is a property that is called like the other model. */
@@ -171,10 +191,7 @@ export class ClaimResolver extends StatementResolver {
   protected runTarget(target: RunTarget): void {
     const picked = target.kind === "action" ? this.actionStep(target) : this.handlerStep(target);
     for (const setting of target.picks) {
-      for (const { span } of namesOf(setting).flatMap((name) => this.referToAll(name, picked))) {
-        const [wanted, given] = [span!, setting.value.span].map((at) => this.facts.types.get(at));
-        if (wanted && given) this.facts.met(wanted, given);
-      }
+      for (const symbol of namesOf(setting).flatMap((name) => this.referToAll(name, picked))) this.set(symbol, setting);
       this.expressions(this.top, setting.value);
     }
   }

@@ -97,7 +97,7 @@ export class ExpressionResolver {
     return all;
   }
 
-  private tie(place: Span, { span, role }: SpecSymbol): void {
+  protected tie(place: Span, { span, role }: SpecSymbol): void {
     if (span) this.facts.ties.tie(placeKey(place, role === "field"), placeKey(span, role === "field"));
   }
 

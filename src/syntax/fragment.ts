@@ -1,6 +1,7 @@
 /**
  * The declaration that is being typed, as a small file of its own: the heads of what it stands in, the declaration as far as it
  * is grammatical, a name at the cursor, and whatever ends it. So `if msg.` has a tree, whatever is wrong elsewhere.
+ * Everything else becomes spaces, so that offsets stay what they are.
  */
 import { isToken, type Lexeme } from "./lexemes.ts";
 import { declarationWords } from "./lexer/balance.ts";
@@ -9,10 +10,7 @@ import { parse } from "./parse.ts";
 import type { Unit } from "./tree/index.ts";
 import { ViablePrefix } from "./viable-prefix.ts";
 
-/** The name at the cursor. */
-export const holeName = "_cursor_";
-
-export interface Fragment {
+interface Fragment {
   /** Those that the grammar takes at the cursor. */
   readonly keywords: readonly string[];
   readonly unit?: Unit;
@@ -23,11 +21,11 @@ interface Placed extends Lexeme {
   readonly gap: string;
 }
 
-/** `start` and `end` are those of the word at the cursor, which may be empty. */
-export function fragmentAt(text: string, lexemes: readonly Lexeme[], start: number, end: number): Fragment {
+/** `hole` is the name at the cursor, and takes the place of what stands in its range. */
+export function fragmentAt(text: string, lexemes: readonly Lexeme[], hole: Lexeme): Fragment {
+  const { start, end } = hole;
   const code = lexemes.filter(({ kind }) => kind !== "comment");
   const before = code.filter((one) => one.end <= start);
-  const hole: Lexeme = { kind: "name", text: holeName, start, end };
   const all = [...before, hole, ...code.filter((one) => one.start >= end)];
   const gapAt = (at: number) => text.slice(all[at - 1]?.end ?? 0, all[at]?.start);
   const placed = (at: number): Placed => ({ ...all[at]!, gap: gapAt(at) });
@@ -37,21 +35,19 @@ export function fragmentAt(text: string, lexemes: readonly Lexeme[], start: numb
     return isToken(next, NameToken) || next.text === "when";
   };
 
-  const empty = new ViablePrefix();
-  const read = readLines(empty, pathTo(before.length, all, declares).map(placed));
+  let read = readLines(pathTo(before.length, all, declares).map(placed));
   const keywords = read.prefix.keywords();
-  let { prefix, written } = read;
   // What follows may bind names too: `{ p.… for p in Node }`.
   for (let at = before.length; at < all.length && !declares(at); at++) {
-    const next = all[at]!.text === "," && isCloser(all[at + 1]) ? prefix : prefix.after(all[at]!);
+    const next = isTrailingComma(all, at) ? read : readOn(read, placed(at));
     if (!next) break;
-    if (next !== prefix) written += gapAt(at) + all[at]!.text;
-    prefix = next;
+    read = next;
   }
-  return { keywords, unit: parse({ path: "", text: `${written} ${prefix.ending()}` }).value?.units.at(-1) };
+  return { keywords, unit: parse({ path: "", text: `${read.written} ${read.prefix.ending()}` }).value?.units.at(-1) };
 }
 
-const isCloser = (lexeme: Lexeme | undefined): boolean => /^[)\]}]$/.test(lexeme?.text ?? "");
+const isTrailingComma = (all: readonly Lexeme[], at: number): boolean =>
+  /^,[)\]}]$/.test(`${all[at]?.text}${all[at + 1]?.text}`);
 
 /** The places of the declaration up to `cursor`, behind those of the heads of its unit, process and task. */
 function pathTo(cursor: number, all: readonly Lexeme[], declares: (at: number) => boolean): readonly number[] {
@@ -80,24 +76,27 @@ interface Read {
   readonly written: string;
 }
 
-/** Where a line does not fit, the one above it is unfinished or it is wrong itself: one of them is left out. */
-function readLines(prefix: ViablePrefix, lexemes: readonly Placed[]): Read {
+/** Where a line does not fit, the one above it is unfinished and is left out; or else what is wrong in it. */
+function readLines(lexemes: readonly Placed[]): Read {
   const lines: Placed[][] = [[]];
   for (const [at, lexeme] of lexemes.entries()) {
     if (lexeme.gap.includes("\n")) lines.push([]);
-    if (lexeme.text !== "," || !isCloser(lexemes[at + 1])) lines.at(-1)!.push(lexeme);
+    if (!isTrailingComma(lexemes, at)) lines.at(-1)!.push(lexeme);
   }
-  let above: Read = { prefix, written: "" };
+  let above: Read = { prefix: new ViablePrefix(), written: "" };
   let read = above;
   for (const line of lines) {
-    const next = readLine(read, line);
-    if (next) above = read;
-    read = next ?? readLine(above, line) ?? read;
+    const whole = (from: Read) => line.reduce<Read | undefined>((sofar, one) => sofar && readOn(sofar, one), from);
+    const next = whole(read);
+    const instead = next ? undefined : whole(above);
+    if (!instead) above = read;
+    read = next ?? instead ?? line.reduce((sofar, one) => readOn(sofar, one) ?? sofar, read);
   }
   return read;
 }
 
-function readLine(from: Read, line: readonly Placed[]): Read | undefined {
-  const prefix = line.reduce<ViablePrefix | undefined>((sofar, lexeme) => sofar?.after(lexeme), from.prefix);
-  return prefix && { prefix, written: from.written + line.map(({ gap, text }) => gap + text).join("") };
+function readOn(from: Read, lexeme: Placed): Read | undefined {
+  const { start, gap, text } = lexeme;
+  const prefix = from.prefix.after(lexeme);
+  return prefix && { prefix, written: from.written.padEnd(start - gap.length) + gap + text };
 }

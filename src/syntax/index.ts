@@ -1,6 +1,6 @@
 /** Text in, tree out, and back: `parse` and `print`. */
 
-export { fragmentAt, holeName } from "./fragment.ts";
+export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";
 export { operatorSpelt } from "./lexer/operators.ts";
 export { parse } from "./parse.ts";

@@ -1,5 +1,6 @@
 /** A text as the lexer sees it, with nothing repaired: for colours, and to find one's way in what is half typed. */
 import { type IToken, type TokenType, tokenMatcher } from "chevrotain";
+import { mistakenSigns } from "./lexer/mistakes.ts";
 import { Identifier, Integer, lexerOnce, OpenText, TextToken, typeSpelt } from "./lexer/tokens.ts";
 
 export interface Lexeme {
@@ -32,6 +33,6 @@ const shapes: Partial<Record<Lexeme["kind"], TokenType>> = { name: Identifier, n
 
 /** Whether the grammar takes this where it asks for `wanted`. */
 export function isToken({ kind, text }: Pick<Lexeme, "kind" | "text">, wanted: TokenType): boolean {
-  const type = shapes[kind] ?? typeSpelt(text);
+  const type = shapes[kind] ?? typeSpelt(mistakenSigns.get(text)?.means ?? text);
   return type !== undefined && tokenMatcher({ tokenTypeIdx: type.tokenTypeIdx } as IToken, wanted);
 }

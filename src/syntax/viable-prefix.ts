@@ -70,20 +70,30 @@ class Stack {
 }
 
 export class ViablePrefix {
-  constructor(private readonly stacks: readonly Stack[] = [new Stack().push([rule("file")])]) {}
+  /** `likeliest`: the readings in which the last word is no name. */
+  constructor(
+    private readonly stacks: readonly Stack[] = [new Stack().push([rule("file")])],
+    private readonly likeliest = stacks,
+  ) {}
 
   after(lexeme: Lexeme): ViablePrefix | undefined {
-    const stacks = this.next()
-      .filter(({ token }) => isToken(lexeme, token))
-      .map(({ rest }) => rest);
-    return stacks.length > 0 ? new ViablePrefix([...new Set(stacks)].slice(0, mostReadings)) : undefined;
+    const shifts = shiftsOf(this.stacks).filter(({ token }) => isToken(lexeme, token));
+    const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))].slice(0, mostReadings);
+    return shifts.length > 0
+      ? new ViablePrefix(restsOf(shifts), restsOf(shifts.filter(({ token }) => !isAnyWord(token))))
+      : undefined;
   }
 
   keywords(): readonly string[] {
-    const tokens = [...new Set(this.next(gated).map(({ token }) => token))].filter(
-      (one) => one !== NameToken && one !== Word,
+    const wordsAfter = (stacks: readonly Stack[]) =>
+      [...new Set(shiftsOf(stacks, gated).map(({ token }) => token))].flatMap((token) =>
+        [...allKeywords()].filter((text) => isToken({ kind: "keyword", text }, token)).map((text) => ({ token, text })),
+      );
+    // No word follows the keyword `count`: if one does, it was a name.
+    const likely = wordsAfter(this.likeliest);
+    return (likely.length > 0 ? likely : wordsAfter(this.stacks)).flatMap(({ token, text }) =>
+      isAnyWord(token) ? [] : text,
     );
-    return [...allKeywords()].filter((text) => tokens.some((token) => isToken({ kind: "keyword", text }, token)));
   }
 
   /** A few tokens that make a whole file of it. */
@@ -92,20 +102,23 @@ export class ViablePrefix {
       top && rest ? [...shortest(top), ...endingOf(rest)] : [];
     return leastOf(this.stacks.map(endingOf)).join(" ");
   }
+}
 
-  private next(without?: ReadonlySet<string>) {
-    const found: { token: TokenType; rest: Stack }[] = [];
-    const seen = new Set<Stack>();
-    const visit = (stack: Stack): void => {
-      const { top, rest } = stack;
-      if (!top || !rest || seen.has(stack) || without?.has(ruleOf(top))) return;
-      seen.add(stack);
-      if (top instanceof Terminal) found.push({ token: top.terminalType, rest });
-      else for (const sequence of alternativesOf(top)) visit(rest.push(sequence));
-    };
-    this.stacks.forEach(visit);
-    return found;
-  }
+const isAnyWord = (token: TokenType): boolean => token === NameToken || token === Word;
+
+/** The tokens that can come next, each with what is left behind it. */
+function shiftsOf(stacks: readonly Stack[], without?: ReadonlySet<string>) {
+  const found: { token: TokenType; rest: Stack }[] = [];
+  const seen = new Set<Stack>();
+  const visit = (stack: Stack): void => {
+    const { top, rest } = stack;
+    if (!top || !rest || seen.has(stack) || without?.has(ruleOf(top))) return;
+    seen.add(stack);
+    if (top instanceof Terminal) found.push({ token: top.terminalType, rest });
+    else for (const sequence of alternativesOf(top)) visit(rest.push(sequence));
+  };
+  stacks.forEach(visit);
+  return found;
 }
 
 const leastOf = (lists: readonly (readonly string[])[]) => lists.reduce((a, b) => (b.length < a.length ? b : a));

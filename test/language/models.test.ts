@@ -26,7 +26,7 @@ const workspace = new SpecWorkspace(
 const sources = [...workspace.sources.values()];
 const place = (source: Source, at: number) => `${source.path}:${Object.values(positionAt(source, at)).join(":")}`;
 
-/** How many places of each file are tried; `LOCKSTEP_PLACES=100` is a long run. */
+/** How many places of each file are tried; `LOCKSTEP_PLACES=20` is a long run. */
 const places = Number(process.env.LOCKSTEP_PLACES ?? (isFull ? 2 : 1));
 /** By the golden ratio: evenly, and always the same. */
 const spread = <Item>(items: readonly Item[], count = places): readonly Item[] =>
@@ -56,7 +56,7 @@ describe("renaming", () => {
   /** Of a model, but for its places, its numbering and the marks of new names. A variant's actions are in the order of their places. */
   function digest(value: unknown, known = new Map<unknown, string>(), isOrdered = true): string {
     if (typeof value !== "object" || value === null)
-      return typeof value === "function" ? "" : String(value).replace(/_\d+_/g, "");
+      return typeof value === "function" ? "" : String(value).replace(/__\d+__/g, "");
     if (!known.has(value)) {
       known.set(value, "");
       const parts = Object.entries(value).map(([key, part]) =>
@@ -97,7 +97,7 @@ describe("renaming", () => {
     for (const one of analyses.flatMap(({ occurrences }) => occurrences.map(asRenamable))) {
       if ("refused" in one) continue;
       const root = workspace.ties.root(occurrenceKey(one));
-      if (!names.has(root)) names.set(root, `${one.symbol.name}_${names.size}_`);
+      if (!names.has(root)) names.set(root, `${one.symbol.name}__${names.size}__`);
     }
     const namesakes = distinctNamesakes(analyses);
     const renamed = libraryOf(

@@ -125,7 +125,7 @@ class Balancer {
       else this.result.push(token);
     }
     const last = this.tokens.at(-1);
-    while (this.open.length > 0 && last) this.insertCloser(last.startOffset + last.image.length);
+    while (this.open.length > 0 && last) this.insertCloser(tokenSpan(this.source, last).end);
     const { result: tokens, diagnostics, extras, gaps } = this;
     return { tokens, diagnostics, extras, gaps, tooDeep: false };
   }
@@ -144,7 +144,7 @@ class Balancer {
     const outside = this.open.findIndex((opener) => opener.indentation >= this.indentation);
     if (outside < 0) return;
     const previous = this.tokens[index - 1];
-    const offset = previous ? previous.startOffset + previous.image.length : 0;
+    const offset = previous ? tokenSpan(this.source, previous).end : 0;
     while (this.open.length > outside) this.insertCloser(offset);
   }
 
