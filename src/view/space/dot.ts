@@ -6,8 +6,11 @@ import type { Atlas } from "./atlas.ts";
 import type { Flaw } from "./data.ts";
 
 const lineWidth = 60;
-/** With more steps Graphviz is told to hurry: straight lines, and few attempts at a better order. */
-const fewSteps = 500;
+/** So that Graphviz is done in seconds: beyond so many steps it does without rows, or without bends. */
+const shortcuts = [
+  { beyond: 3000, setting: "graph [layout=sfdp, overlap=false, outputorder=edgesfirst]" },
+  { beyond: 500, setting: "graph [splines=line, nslimit=0.2, mclimit=0.2, ranksep=2]" },
+];
 const red = 'color="#b3202c", fontcolor="#b3202c"';
 
 /** Flush left. Graphviz reads escapes and entities in a label. */
@@ -23,11 +26,11 @@ export function dotOf(atlas: Atlas): string {
   const { states, transitions, depth, end } = atlas.extent;
   const figures = `${plural(states, "state")} · ${plural(transitions, "transition")} · depth ${depth}`;
   const caption = [atlas.title, end === "complete" ? figures : `only a part: ${figures}`];
-  const isLarge = transitions > fewSteps;
+  const shortcut = shortcuts.find(({ beyond }) => transitions > beyond);
   const lines = [
     `graph [label=${quoted(caption)}, labelloc=t, labeljust=l, fontname="sans-serif"]`,
-    ...(isLarge ? ["graph [splines=line, nslimit=0.2, mclimit=0.2, ranksep=2]"] : []),
-    'node [shape=box, style=rounded, fontname="monospace", fontsize=10]',
+    ...(shortcut ? [shortcut.setting] : []),
+    'node [shape=box, style="rounded,filled", fillcolor=white, fontname="monospace", fontsize=10]',
     'edge [color="#7e848d", fontname="monospace", fontsize=9]',
     ...atlas.flaws.flatMap((_, number) => statementsOf(atlas, number)),
   ];
