@@ -85,6 +85,7 @@ export function ResultPane(props: Props) {
       status={showsProgress && <Status {...props} />}
       tools={isCutShort && <StartButton label="Run without limits" start={() => live.run("full")} />}
       states={hasSpace && <Space explorer={explorer} />}
+      onTakeOver={hasSpace ? explorer.takeOver : undefined}
       levels={hasSpace && <LevelBars explorer={explorer} />}
     />
   );

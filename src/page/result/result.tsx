@@ -22,11 +22,13 @@ interface Props {
   readonly tools?: ComponentChildren;
   /** The state space: a picture and its `.dock`. */
   readonly states?: ComponentChildren;
+  /** Somebody wants to go on by hand from the step in focus. */
+  readonly onTakeOver?: () => void;
   /** For the summary: states by steps from the start. */
   readonly levels?: ComponentChildren;
 }
 
-function Body({ reader, states, levels }: Props) {
+function Body({ reader, states, levels, onTakeOver }: Props) {
   const [result, run, view] = [reader.result.value, reader.run.value, reader.view.value];
   if (view === "states" && states) return states;
   if (view !== "steps" || !run) return result && <Summary reader={reader} result={result} levels={levels} />;
@@ -40,14 +42,14 @@ function Body({ reader, states, levels }: Props) {
     <>
       <Steps reader={reader} run={run} />
       <div class="dock">
-        <StatePanel run={run} step={reader.step} />
+        <StatePanel run={run} step={reader.step} onTakeOver={onTakeOver} />
         <Why reader={reader} run={run} />
       </div>
     </>
   );
 }
 
-export function Result({ reader, onPlace, status, notice, tools, states, levels }: Props) {
+export function Result({ reader, onPlace, status, notice, tools, states, levels, onTakeOver }: Props) {
   const result = reader.result.value;
   const views = {
     ...(reader.run.value && { steps: "Steps" }),
@@ -76,7 +78,7 @@ export function Result({ reader, onPlace, status, notice, tools, states, levels 
             </div>
           )}
         </header>
-        <Body reader={reader} states={states} levels={levels} />
+        <Body reader={reader} states={states} levels={levels} onTakeOver={onTakeOver} />
       </section>
     </ShowPlace.Provider>
   );

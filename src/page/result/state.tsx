@@ -6,7 +6,15 @@ import { lastStep, stepAfter } from "./reader.ts";
 import { StateTables } from "./state-tables.tsx";
 import { Listed } from "./terms.tsx";
 
-export function StatePanel({ run, step }: { readonly run: RunData; readonly step: Signal<number> }) {
+interface Props {
+  readonly run: RunData;
+  readonly step: Signal<number>;
+  /** What the keys do. */
+  readonly keys?: string;
+  readonly onTakeOver?: () => void;
+}
+
+export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Props) {
   const [at, last] = [step.value, lastStep(run)];
   const { process, action, changes, messages, state, fails } = run.steps[at]!;
   const isPhone = useIsPhone();
@@ -24,8 +32,13 @@ export function StatePanel({ run, step }: { readonly run: RunData; readonly step
         </button>
         {at === 0 ? "start" : at === last && run.loop === undefined ? "end" : `after step ${at}`}
         <span class="soft">{`${at} of ${last}`}</span>
+        {onTakeOver && (
+          <button type="button" class="link" onClick={onTakeOver}>
+            Go on by hand
+          </button>
+        )}
         <span class="soft keys" aria-hidden="true">
-          ↑ ↓ step
+          {keys}
         </span>
       </h2>
       {at > 0 && (isPhone || tellsChanges) && (

@@ -21,6 +21,8 @@ const tabs = [
   ["walk", "Walk"],
 ] as const;
 
+const keys = { graph: "← → step · ↑ ↓ other states", folds: "← → ↑ ↓ folds · PgUp PgDn states", walk: undefined };
+
 export function Space({ explorer }: { readonly explorer: SpaceExplorer }) {
   const { remote, surveyor, walker, reader } = explorer;
   const [chart, run, shown] = [surveyor.chart.value, reader.run.value, explorer.shown.value];
@@ -57,7 +59,7 @@ export function Space({ explorer }: { readonly explorer: SpaceExplorer }) {
           : chart && [<ChartPane explorer={explorer} chart={chart} />, <Legend explorer={explorer} chart={chart} />]}
       </div>
       <div class="dock">
-        {run ? <StatePanel run={run} step={reader.step} /> : <section />}
+        {run ? <StatePanel run={run} step={reader.step} keys={keys[shown]} /> : <section />}
         <Offers walker={walker} />
       </div>
     </>
