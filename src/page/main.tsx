@@ -12,7 +12,7 @@ import { createPageSession } from "./app/session.ts";
 import { createWorkspace, fileName } from "./app/workspace.ts";
 import { createCheckClient } from "./checking/check-client.ts";
 import { moveBetweenAreas } from "./controls/areas.ts";
-import { Parts } from "./controls/buttons.tsx";
+import { PaneSwitch } from "./controls/buttons.tsx";
 import { isolate } from "./host/isolate.ts";
 import { fetchSite, onSaved } from "./host/site.ts";
 
@@ -39,7 +39,7 @@ async function start(site: Site): Promise<void> {
         <ModelPane {...session} />
         <ResultPane session={session} canIsolate={canIsolate} />
       </main>
-      <Parts shown={session.part} />
+      <PaneSwitch shown={session.part} />
     </>,
     document.body,
   );

@@ -3,7 +3,7 @@ import type { ReadonlySignal } from "@preact/signals";
 import { useComputed } from "@preact/signals";
 import type { Notice } from "../checking/protocol.ts";
 import { Result } from "../result/result.tsx";
-import { Place, ShowPlace, Sign } from "../result/terms.tsx";
+import { PlaceLink, ShowPlace, Sign } from "../result/terms.tsx";
 import { LevelBars, Space } from "../space/space.tsx";
 import type { PageSession } from "./session.ts";
 import { fileName } from "./workspace.ts";
@@ -52,7 +52,7 @@ function Told({ session: { live, showPlace }, notice }: Pick<Props, "session"> &
           {title}
         </h1>
         <ShowPlace.Provider value={(lines) => showPlace(lines, true)}>
-          <Place place={place} />
+          <PlaceLink place={place} />
         </ShowPlace.Provider>
         <span class="soft">{aside}</span>
       </div>

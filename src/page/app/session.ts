@@ -2,7 +2,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import type { LineRange } from "../../view/index.ts";
 import { createLanguageClient } from "../checking/language-client.ts";
-import type { Part } from "../controls/buttons.tsx";
+import type { Pane } from "../controls/buttons.tsx";
 import { movedLines } from "../editor/difference.ts";
 import { createEditor } from "../editor/editor.ts";
 import { lineMarks } from "../result/line-marks.ts";
@@ -13,7 +13,7 @@ export type PageSession = ReturnType<typeof createPageSession>;
 
 export function createPageSession(workspace: Workspace, live: LiveCheck) {
   const { model, shownPath, text, files } = workspace;
-  const part = signal<Part>("result");
+  const part = signal<Pane>("result");
   const reader = computed(() => (live.reader.view.value === "states" ? live.explorer.reader : live.reader));
   /** The result may be older than the text. */
   const lineNow = computed(() => movedLines(live.shown.value?.files.get(shownPath.value) ?? "", text.value));
