@@ -2,7 +2,7 @@
 import { dataText, isRecord, type Outgoing, type TypedData } from "../runtime/index.ts";
 import type { Chronicle, Occurrence } from "./chronicle.ts";
 import type { BrokenRule } from "./referee.ts";
-import type { SimulatedRun } from "./run.ts";
+import type { Scene, SimulatedRun } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
 
 export interface RunRow {
@@ -24,13 +24,13 @@ export interface RunAccount {
   /** Why the answer does not fit, of a violated history. */
   readonly reasons: readonly string[];
   /** What the rows are made of, and more, for pictures. A function, so that it is no part of JSON. */
-  readonly course: () => Chronicle;
+  readonly course: () => { readonly chronicle: Chronicle; readonly scene: Scene };
 }
 
 const mostRows = 18;
 const longestValue = 60;
 
-export function accountOfRun({ violation, chronicle, history }: SimulatedRun, plan: RunPlan): RunAccount {
+export function accountOfRun({ violation, chronicle, history }: SimulatedRun, plan: RunPlan, scene: Scene): RunAccount {
   const rows = chronicle.leadingTo(violation!.about, mostRows);
   const anomaly = history?.result.partitions.find((partition) => partition.violation)?.violation;
   const failing = anomaly?.unplaced.find(({ operation }) => operation === anomaly.operation);
@@ -40,7 +40,7 @@ export function accountOfRun({ violation, chronicle, history }: SimulatedRun, pl
     earlier: (rows[0]?.number ?? 1) - 1,
     needed: neededFor(plan),
     reasons: failing?.reasons ?? [],
-    course: () => chronicle,
+    course: () => ({ chronicle, scene }),
   };
 }
 

@@ -61,7 +61,7 @@ export function simulatorOf(protocol: Protocol, models: Models): Simulator {
 
 function failureOfRun(scene: Scene, seed: number, first: SimulatedRun): SimulatedFailure {
   const best = shortened({ plan: drawnPlan(scene, seed), run: first }, (plan) => runOnce(scene, { seed, plan }));
-  const run = accountOfRun(best.run, best.plan);
+  const run = accountOfRun(best.run, best.plan, scene);
   return { seed, violation: run.violation, account: { kind: "run", run } };
 }
 

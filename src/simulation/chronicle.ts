@@ -64,12 +64,6 @@ export class Chronicle {
 
   numbered = (number: number): Occurrence | undefined => this.kept[number - (this.kept[0]?.number ?? 1)];
 
-  /** Who has taken steps. */
-  nodes(): readonly string[] {
-    const nodes = new Set(this.kept.flatMap(({ who, what }) => (what.kind === "client" ? [] : who)));
-    return [...this.latest.keys()].filter((name) => nodes.has(name));
-  }
-
   lose(message: Outgoing, cause: number): void {
     const sender = this.numbered(cause);
     if (sender) sender.lost = [...(sender.lost ?? []), message];

@@ -28,7 +28,7 @@ export async function retell(story: string, given: ReadonlyMap<string, string>):
 }
 
 /** Words of a command line: apart by spaces, single quotes keep them together. */
-function words(command: string): readonly string[] {
+export function words(command: string): readonly string[] {
   return [...command.matchAll(/(?:[^\s']|'[^']*')+/g)].map((match) => match[0].replaceAll("'", ""));
 }
 

@@ -3,12 +3,13 @@
  * explains.
  */
 import type { BlockedEvent, Conformance, LogPosition, Prefix } from "../../conform/index.ts";
+import type { Machine } from "../../interpreter/index.ts";
 import { type ConformanceAccount, conformanceWords, itemName, reasonLines } from "../../report/conform/index.ts";
 import { count, plural } from "../../report/index.ts";
 import { messageText, shower } from "../../trace/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/cards.ts";
-import type { ResultData, RunData, StateData, StepData } from "../run/data.ts";
+import type { RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
 import { lineRange, mistakeData } from "../run/places.ts";
 import { liveTrace } from "../run/trace-run.ts";
 import { markLate } from "../run/traffic.ts";
@@ -80,15 +81,19 @@ function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): R
     );
     if (at >= 0) messages[at] = { ...messages[at]!, end, fate: "received" };
   }
-  const remarks = prefix.blocked.map((blocked) => ({
-    label: `line ${blocked.item.line}`,
-    lines: [
-      itemName(blocked.item, blocked.node),
-      ...reasonLines(blocked, machine, Number.POSITIVE_INFINITY).map((line) => line.trim()),
-    ],
-    place: blocked.source && lineRange(blocked.source),
-  }));
+  const remarks = prefix.blocked.flatMap((blocked) => reasonsAgainst(blocked, machine));
   return { ...run, place: remarks[0]?.place, steps, messages: markLate(messages), remarks };
+}
+
+function reasonsAgainst(blocked: BlockedEvent, machine: Machine): readonly RemarkData[] {
+  const { item, node, source, mismatches } = blocked;
+  const reasons = reasonLines({ ...blocked, mismatches: [] }, machine, Number.POSITIVE_INFINITY);
+  const differ = mismatches[0]?.differences.map(
+    ({ name, when, logged, model }) =>
+      `${name}${when === "before" ? ", before" : ""}: ${logged} in the log, ${model} in the model`,
+  );
+  const lines = [`line ${item.line}: ${itemName(item, node)}`, ...reasons.map((line) => line.trim())];
+  return [{ label: "fails", lines, place: source && lineRange(source) }, ...labelledLines({ differ })];
 }
 
 /** A place knows its way back as far as that was not certain. */
@@ -133,12 +138,12 @@ function refusedStep({ node, item, source }: BlockedEvent, { attempt }: Conforma
     places: source ? [lineRange(source)] : [],
   };
   if (item.kind !== "event") return { ...step, action: item.kind === "gap" ? "gap" : item.fault.fault };
-  const { action, set = {}, msg: { received, sent = [] } = {} } = item.event;
+  const { action, input, set = {}, msg: { received, sent = [] } = {} } = item.event;
   const text = ({ message, fields }: (typeof sent)[number]) =>
     `${message}${JSON.stringify(fields ?? {}).replace(/^\{\}$/, "")}`;
   return {
     ...step,
-    action: [action ?? "?"].flat().join(", "),
+    action: [action ?? input ?? (received ? `on ${received.message}` : "a step")].flat().join(", "),
     changes: Object.entries(set).map(([name, value]) => `${name} := ${JSON.stringify(value)}`),
     messages: [
       ...(received ? [`received ${text(received)} from ${received.from}`] : []),

@@ -2,6 +2,7 @@
  * A simulated run that breaks a rule: as on its card, the last happenings that can have had an influence, by virtual
  * milliseconds. Of their messages, those are drawn that one of them receives, or that the network has lost.
  */
+import { processesOf } from "../../lockstep/index.ts";
 import { failedRunWords, type SimulatedRuns, simulatedRunsWords } from "../../report/conform/index.ts";
 import { count } from "../../report/index.ts";
 import {
@@ -38,7 +39,7 @@ type StepOf = (occurrence: Occurrence | undefined) => number;
 
 function runOf({ seed, account, violation }: SimulatedFailure, { again, model }: SimulatedRuns): RunData {
   if (account.kind === "walk") return partingRun(account.walk, again, `seed ${seed}`);
-  const chronicle = account.run.course();
+  const { chronicle, scene } = account.run.course();
   const shown = chronicle.leadingTo(violation.about, mostShown);
   const [first = 0, last = 0] = [shown[0]?.number, shown.at(-1)?.number];
   const standing = chronicle.splits.findLast(({ after }) => after < first);
@@ -48,7 +49,9 @@ function runOf({ seed, account, violation }: SimulatedFailure, { again, model }:
   const timeOf = (event: Occurrence | Split) => ("side" in event ? event.after + 0.5 : event.number);
   const events = [...shown, ...splits].sort((a, b) => timeOf(a) - timeOf(b));
   const stepOf: StepOf = (occurrence) => events.indexOf(occurrence!) + 1;
-  const nodes = chronicle.nodes();
+  const nodes = scene.nodes.map(({ me }) => me.name);
+  // A node may be several processes of the model.
+  const laneOf = (name: string) => scene.nodes.find(({ me }) => processesOf(me).includes(name))?.me.name ?? name;
   const kindOf = (node: string) => model.processes.find(({ members }) => members.includes(node))?.name ?? "nodes";
   const { title, extent, remarks } = failedRunWords(account.run, seed);
   const failing = violation.kind === "goal" ? undefined : shown.at(-1);
@@ -61,7 +64,7 @@ function runOf({ seed, account, violation }: SimulatedFailure, { again, model }:
       members: nodes.filter((node) => kindOf(node) === kind),
     })),
     steps: stepsOf(events, nodes, failing),
-    messages: messagesOf(shown, chronicle, stepOf),
+    messages: messagesOf(shown, chronicle, stepOf, laneOf),
     operations: operationsOf(shown, stepOf, failing),
     remarks: labelledLines({ ...remarks, again }),
   });
@@ -109,7 +112,12 @@ function stepsOf(
   return [start, ...steps];
 }
 
-function messagesOf(shown: readonly Occurrence[], chronicle: Chronicle, stepOf: StepOf): readonly MessageData[] {
+function messagesOf(
+  shown: readonly Occurrence[],
+  chronicle: Chronicle,
+  stepOf: StepOf,
+  laneOf: (name: string) => string,
+): readonly MessageData[] {
   const all: MessageData[] = [];
   const words = (message: Parameters<typeof typedText>[0]) => ({ name: message.type, text: typedText(message) });
   /** Positions by sending and receiver. */
@@ -139,7 +147,7 @@ function messagesOf(shown: readonly Occurrence[], chronicle: Chronicle, stepOf: 
       });
     }
     for (const { to, message } of lost)
-      all.push({ from: who, to, ...words(message), origin: "sent", begin: end, end, fate: "lost" });
+      all.push({ from: who, to: laneOf(to), ...words(message), origin: "sent", begin: end, end, fate: "lost" });
   }
   return markLate(all);
 }
