@@ -29,8 +29,8 @@ const endings: Readonly<Record<Standstill["ending"], string>> = {
 };
 
 /** `before`: how many steps led to the pair. */
-export function calmStory({ steps, silence, ending }: Standstill, before: number): CalmStory {
-  const first = Math.max(0, steps.length - mostRows);
+export function calmStory({ steps, silence, ending }: Standstill, before: number, most = mostRows): CalmStory {
+  const first = Math.max(0, steps.length - most);
   const lost =
     silence > 0 ? "; but what was on its way is lost, and so is what is sent before timers have run out twice" : "";
   const left = first > 0 ? `; steps ${before + 1} to ${before + first} are left out` : "";

@@ -1,5 +1,6 @@
 /** Anybody's code beside anybody's model, in every state that the two can be in together. */
 export { accountOfParting, type PartingAccount } from "./account.ts";
+export { calmStory } from "./calm-story.ts";
 export { Calls } from "./code/calls.ts";
 export { comparedFields } from "./code/compared-fields.ts";
 export { actionInputs } from "./code/inputs.ts";

@@ -71,6 +71,8 @@ const calls: readonly (readonly string[])[] = [
   ["m.spec", ...reports],
   ["m.spec", "--json"],
   ["m.spec", "--as-run"],
+  ["m.spec", "--mermaid"],
+  ["history", "h.jsonl", "--object", "kv", "--mermaid"],
   ["e.spec", "--profile"],
   ["m.spec", "--trace-out", `out${hostile}.itf.json`],
   [`${name}.spec`, ...reports],

@@ -43,9 +43,10 @@ describe.runIf(isFull)("code", { timeout: 300_000 }, () => {
       const run = comparisonData(compared.result).runs[0]!;
       expectDrawable(run);
       expect(run.steps.slice(1).map(({ action }) => action)).toEqual(
-        [...rows, ...(calm?.rows ?? [])].map(({ what }) => what),
+        [...rows, ...(calm ? [{ what: "then" }, ...calm.rows] : [])].map(({ what }) => what),
       );
       expect(run.messages.filter(({ begin }) => begin === 0)).toEqual([]);
+      if (calm) expect(new Set(run.messages.map(({ fate }) => fate))).toEqual(new Set(["lost"]));
     },
   );
 

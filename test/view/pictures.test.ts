@@ -78,11 +78,12 @@ test("a rejected log ends in the event that nothing explains", async () => {
       participant p1 as server
       participant p2 as c1
       participant p3 as c2
-      Note over p1,p3: ✗ wrong.jsonl is no behaviour of Lock
+      Note over p1,p3: ✗ nothing explains line 2<br>wrong.jsonl is no behaviour of Lock
       Note over p2: ✗ 2 ask<br>phase := #34;Holding#34;
-      Note over p1,p3: line 2: event 1 of c1, #96;ask#96;<br>The model can take this step, with differences:<br>phase     log    Holding<br>model  Waiting
+      Note over p1,p3: fails: line 2: event 1 of c1, #96;ask#96;
+      Note over p1,p3: differ: phase: Holding in the log, Waiting in the model
       Note over p1,p3: explained: 0 of 1 events, up to server 0, c1 0, c2 0
-      Note over p1,p3: hint: If phase in event 1 of c1 is not compared, the whole<br>log is accepted.<br>If event 1 of c1 is ignored, the whole log is accepted.
+      Note over p1,p3: hint: If phase in event 1 of c1 is not compared, the<br>whole log is accepted.<br>If event 1 of c1 is ignored, the whole log is accepted.
     "
   `);
 });
@@ -127,7 +128,17 @@ test.runIf(isFull)("code and model part in the last step, which has the code's v
   `);
 });
 
-test("a diagram and JSON can't share the output", async () => {
+test("a model's history has the answer that no order explains", async () => {
+  const { results } = await drawn("locks.spec --only OneLock", filesOf("test/golden/objects.story"));
+  expect(results[0]!.runs[0]!.operations.map((one) => Object.entries(one).flat().join(" "))).toMatchInlineSnapshot(`
+    [
+      "client c1 text acquire(c1) → True begin 1 end 3 order 1",
+      "client c2 text acquire(c2) → True begin 2 end 4 fails true",
+    ]
+  `);
+});
+
+test.runIf(isFull)("a diagram and JSON can't share the output", async () => {
   expect((await call(["m.spec", "--json", "--mermaid"], new Map())).errors).toContain("cannot be used with");
 });
 

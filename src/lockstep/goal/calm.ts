@@ -37,6 +37,8 @@ export interface CalmStep {
   readonly before: CalmNode;
   readonly input: Input;
   readonly call: CalmCall;
+  /** What it sends is still lost. */
+  readonly isUnheard: boolean;
 }
 
 /** How code goes on that does not come to its goal when nothing fails any more. */
@@ -180,7 +182,7 @@ export class Calm {
     const request = this.goal.requests?.[this.request];
     if (request && !request.once && call.answers.some((answer) => this.goal.isAnswer?.(answer, request) ?? true))
       this.goOn();
-    return { before, input, call };
+    return { before, input, call, isUnheard: this.silence > 0 };
   }
 
   private goOn(): void {

@@ -28,7 +28,8 @@ export function logData(account: ConformanceAccount): ResultData {
   const [wrong] = broken;
   const [prefix] = rejection?.prefixes ?? [];
   if (prefix) {
-    const run = rejectedRun(prefix, conformance, verdict);
+    const line = conformance.result.verdict === "rejected" && prefix.blocked[0]?.item.line;
+    const run = rejectedRun(prefix, conformance, line ? `nothing explains line ${line}` : verdict);
     runs.push({
       ...run,
       tone: own,

@@ -3,7 +3,7 @@
  * the last step have the values of the code.
  */
 import type { Envelope, ImmutableSet, Machine, State, Step } from "../../interpreter/index.ts";
-import { comparedFields, type Happening, type Parting, type PartingAccount } from "../../lockstep/index.ts";
+import { calmStory, comparedFields, type Happening, type Parting, type PartingAccount } from "../../lockstep/index.ts";
 import { type ComparisonResult, comparisonWords, partingExtent, repairWords } from "../../report/conform/index.ts";
 import { memoryValues } from "../../simulation/index.ts";
 import { sameEnvelope } from "../../trace/index.ts";
@@ -14,7 +14,6 @@ import { ModelTraffic } from "../run/envelopes.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
 import { laneMark, lanesOf } from "../run/trace-run.ts";
-import { Traffic } from "../run/traffic.ts";
 
 const tones = { holds: "good", violated: "bad", inconclusive: "open" } as const;
 
@@ -41,7 +40,7 @@ interface Move {
 
 /** `way`: how it was found, unless it is the shortest. */
 export function partingRun(account: PartingAccount, again?: string, way?: string): RunData {
-  const { title, rows, calm, notes, details, differences } = account;
+  const { title, rows, notes, details, differences } = account;
   const { parting, machine, lastSteps } = account.course!();
   const { model } = machine;
   const last = parting.pair.states[0]!;
@@ -60,22 +59,15 @@ export function partingRun(account: PartingAccount, again?: string, way?: string
       state: stateData(move.after ?? asInCode(move, machine), machine),
     };
   });
-  const alone = onItsOwn(account, parting);
-  return withLanes({
+  const run: RunData = {
     ...emptyRun,
     title,
     extent: partingExtent(account, way),
     place: steps.find(({ fails }) => fails)?.places[0],
     lanes: lanesOf(model),
-    steps: [{ ...startStep, state: stateData(moves[0]?.before ?? last, machine) }, ...steps, ...alone.steps],
-    messages: [...traffic.messages(), ...alone.messages],
+    steps: [{ ...startStep, state: stateData(moves[0]?.before ?? last, machine) }, ...steps],
+    messages: traffic.messages(),
     remarks: [
-      ...(calm
-        ? [
-            { label: "then", lines: [calm.start] },
-            { label: "end", lines: [calm.end] },
-          ]
-        : []),
       ...notes.map(({ label, text }) => ({ label, lines: [text] })),
       ...labelledLines({
         call: details,
@@ -84,7 +76,8 @@ export function partingRun(account: PartingAccount, again?: string, way?: string
         again,
       }),
     ],
-  });
+  };
+  return withLanes(parting.standstill ? withStandstill(run, parting.standstill) : run);
 }
 
 const stepOf = ({ who, what, actions, changes, sent }: PartingAccount["rows"][number]): StepData => ({
@@ -149,27 +142,50 @@ function asInCode({ happening, before }: Move, { model }: Machine): State {
   };
 }
 
-/** The last steps of code that does not come to its goal, in its own names: the model is far behind. */
-function onItsOwn(
-  { rows, calm }: PartingAccount,
-  { standstill }: Parting,
-): { steps: readonly StepData[]; messages: readonly MessageData[] } {
-  const traffic = new Traffic();
+const mostCalmSteps = 60;
+
+/** Goes on with the steps of code that does not come to its goal, in its own names: the model is far behind. */
+function withStandstill(run: RunData, standstill: NonNullable<Parting["standstill"]>): RunData {
+  // A row of its own says that faults end, and stands for the steps that are left out.
+  const calm = run.steps.length;
+  const { start, rows, end } = calmStory(standstill, calm - 1, mostCalmSteps);
+  const { state } = run.steps.at(-1)!;
+  const steps = [
+    ...run.steps,
+    { ...emptyStep, label: "", process: "–", action: "then", changes: start.split("; "), state },
+  ];
+  const messages = run.messages.map(
+    (one): MessageData =>
+      standstill.silence > 0 && one.fate === "in flight" ? { ...one, end: calm, fate: "lost" } : one,
+  );
   const memories = new Map<string, unknown>();
-  const steps: StepData[] = [];
-  for (const [at, { before, input, call }] of (standstill?.steps ?? []).entries()) {
-    const { name } = before.node;
-    memories.set(name, call.after.memory);
-    const row = calm?.rows.find(({ number }) => number === rows.length + at + 1);
-    if (!row) continue;
-    const groups = [...memories].map(([owner, memory]) => ({ owner, values: memoryValues(memory) }));
-    const kind = input.type === "restart" && input.from === name ? "restart" : "step";
-    const number =
-      rows.length + steps.push({ ...stepOf(row), kind, label: String(row.number), state: { groups, inFlight: [] } });
-    const received = { from: input.from, to: name, name: input.type, text: input.type };
-    if (traffic.isFlying(received)) traffic.end(received, number, "received");
-    for (const { input, receiver } of call.sent)
-      traffic.send({ from: name, to: receiver, name: input.type, text: input.type }, number);
+  for (const [at, { before, input, call, isUnheard }] of standstill.steps.entries()) {
+    const node = before.node.name;
+    memories.set(node, call.after.memory);
+    const row = rows.find(({ number }) => number === calm + at);
+    if (row) {
+      const groups = [...memories].map(([owner, memory]) => ({ owner, values: memoryValues(memory) }));
+      const kind = input.type === "restart" && input.from === node ? "restart" : "step";
+      steps.push({ ...stepOf(row), kind, label: String(row.number), state: { groups, inFlight: [] } });
+    }
+    const step = steps.length - 1;
+    const taken = messages.findIndex(
+      ({ from, to, name, fate }) =>
+        fate === "in flight" && from === input.from && to === (input.to ?? node) && name === input.type,
+    );
+    if (taken >= 0) messages[taken] = { ...messages[taken]!, end: step, fate: "received" };
+    for (const {
+      input: { type, from },
+      receiver: to,
+    } of call.sent) {
+      const message = { from, to, name: type, text: type, origin: "sent", begin: step } as const;
+      messages.push(isUnheard ? { ...message, end: step, fate: "lost" } : { ...message, fate: "in flight" });
+    }
   }
-  return { steps, messages: traffic.messages() };
+  return {
+    ...run,
+    steps,
+    messages: messages.filter(({ begin, end }) => begin !== calm || end !== calm),
+    remarks: [...labelledLines({ end }), ...run.remarks],
+  };
 }

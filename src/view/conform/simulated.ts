@@ -149,6 +149,19 @@ function messagesOf(
     for (const { to, message } of lost)
       all.push({ from: who, to: laneOf(to), ...words(message), origin: "sent", begin: end, end, fate: "lost" });
   }
+  // What the last one sends is often what is wrong.
+  const last = shown.at(-1);
+  for (const { to, message } of last?.sent ?? []) {
+    if (last?.lost?.some((one) => one.to === to && one.message === message)) continue;
+    all.push({
+      from: last!.who,
+      to: laneOf(to),
+      ...words(message),
+      origin: "sent",
+      begin: stepOf(last),
+      fate: "in flight",
+    });
+  }
   return markLate(all);
 }
 

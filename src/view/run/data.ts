@@ -158,7 +158,7 @@ export interface MessageData {
   readonly original?: number;
   /** 0: before the first step that is shown. */
   readonly begin: number;
-  /** `begin` itself for a rendezvous, a forgery, and what is dropped; absent while it is in flight. */
+  /** `begin` itself for a rendezvous, a forgery, and what is dropped or lost at once; absent while it is in flight. */
   readonly end?: number;
   readonly fate: "received" | "lost" | "dropped" | "in flight";
   /** Another one on the same way was sent later and received earlier. */

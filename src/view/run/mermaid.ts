@@ -5,7 +5,7 @@
 import type { MessageData, ResultData, RunData } from "./data.ts";
 
 /** Mermaid refuses a text of more than 50,000 characters, and does not break lines. */
-const most = { characters: 45_000, line: 60, lines: 12 };
+const most = { characters: 45_000, line: 56, lines: 16 };
 const signs = { good: "✓", bad: "✗", open: "?" } as const;
 
 /** Signs that end a statement, or begin a comment, a directive, markup, a formula or a fence, become entities. */
@@ -15,21 +15,24 @@ const escaped = (text: string): string =>
     .replace(/[#;%&<>"`$\\@]|:(?!=? |$)|(?<=wrap):/gi, (sign) => `#${sign.charCodeAt(0)};`)
     .trim() || "·";
 
-function lines(texts: readonly string[]): string {
-  const line = new RegExp(`\\S.{0,${most.line - 1}}(?=\\s|$)|\\S{${most.line}}`, "gsu");
+function lines(texts: readonly string[], width = most.line): string {
+  const line = new RegExp(`\\S.{0,${width - 1}}(?=\\s|$)|\\S{${width}}`, "gsu");
   const all = texts.flatMap((text) => text.match(line) ?? []);
   return (all.length > most.lines ? [...all.slice(0, most.lines), "…"] : all).map(escaped).join("<br>") || "·";
 }
 
 /** Without a run, it has the verdict alone. */
-export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone" | "verdict">): string {
+export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone" | "verdict" | "notes">): string {
   const members = run?.lanes.flatMap((lane) => lane.members) ?? [];
   const lanes = members.length > 0 ? members : ["model"];
   const id = (name: string) => `p${lanes.indexOf(name) + 1}`;
   const everybody = lanes.length > 1 ? `p1,p${lanes.length}` : "p1";
-  const note = (texts: readonly string[], over = everybody) => `  Note over ${over}: ${lines(texts)}`;
+  // A note over several lanes does not grow with its text.
+  const note = (texts: readonly string[], over = everybody) =>
+    `  Note over ${over}: ${lines(texts, over === "p1,p2" ? most.line / 2 : most.line)}`;
   const head = ["sequenceDiagram", ...lanes.map((name) => `  participant ${id(name)} as ${lines([name])}`)];
-  if (!run) return `${[...head, note([`${signs[result.tone]} ${result.verdict}`])].join("\n")}\n`;
+  const caveats = result.tone === "bad" ? [] : result.notes.map(({ text }) => note([text]));
+  if (!run) return `${[...head, note([`${signs[result.tone]} ${result.verdict}`]), ...caveats].join("\n")}\n`;
 
   const numberOf = (step: number) => run.steps[step]?.label ?? step;
   function arrow({ from, to, text, origin, begin, fate, late }: MessageData): string {
@@ -63,9 +66,12 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
   });
 
   const remarks = run.remarks.filter(({ label }) => !["again", "cites", "fair"].includes(label));
+  const blocked = run.blocked.map(({ processes, action, reason }) => `${processes.join(", ")} ${action}: ${reason}`);
   const foot = [
     ...run.operations.filter(({ end }) => end === undefined).map(({ client }) => `  deactivate ${id(client)}`),
+    ...(blocked.length > 0 ? [note(["blocked:", ...blocked])] : []),
     ...remarks.map(({ label, lines: [first, ...rest] }) => note([`${label}: ${first}`, ...rest])),
+    ...caveats,
   ];
   head.push(note([`${signs[run.tone]} ${run.title}`, ...(result.verdict === run.title ? [] : [result.verdict])]));
   // What is too long keeps its end, where things go wrong.
