@@ -15,18 +15,20 @@ export function useMedia(query: string): boolean {
 
 export const useIsPhone = (): boolean => useMedia("(max-width: 760px)");
 
-/** The inner width of an element: 0 while it is hidden, and known before anything is painted. */
-export function useWidth(element: RefObject<HTMLElement | null>): number {
-  const [width, setWidth] = useState(0);
+/** Of an element: 0 while it is hidden, and known before anything is painted. */
+export function useExtent(element: RefObject<HTMLElement | null>, side: "clientWidth" | "clientHeight"): number {
+  const [extent, setExtent] = useState(0);
   useLayoutEffect(() => {
     const measured = element.current!;
-    const observer = new ResizeObserver(() => setWidth(measured.clientWidth));
+    const observer = new ResizeObserver(() => setExtent(measured[side]));
     observer.observe(measured);
-    setWidth(measured.clientWidth);
+    setExtent(measured[side]);
     return () => observer.disconnect();
-  }, [element]);
-  return width;
+  }, [element, side]);
+  return extent;
 }
+
+export const useWidth = (element: RefObject<HTMLElement | null>): number => useExtent(element, "clientWidth");
 
 export const styleVariable = (name: string): string =>
   getComputedStyle(document.documentElement).getPropertyValue(name);

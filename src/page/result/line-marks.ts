@@ -22,12 +22,14 @@ export function lineMarks({ result, run, step, view }: Reader, path: string): Re
     return marks;
   }
   const { steps, place, tone } = run.value ?? {};
+  const { label: sign = String(step.value), fails } = steps?.[step.value] ?? {};
   const ran = view.value === "steps" ? (steps?.[step.value]?.places ?? []) : [];
   for (const { first, last } of ran.filter((lines) => lines.path === path))
     for (let line = first; line <= last; line++)
-      if (!marks.has(line)) marks.set(line, { kind: "lit", sign: line === first ? String(step.value) : undefined });
+      if (!marks.has(line)) marks.set(line, { kind: "lit", sign: line === first ? sign : undefined });
   if (tone === "bad" && place?.path === path)
     for (let line = place.first; line <= place.last; line++)
-      marks.set(line, { kind: "false", sign: line === place.first ? "✗" : undefined });
+      // An action that fails in the end may well have run before.
+      if (fails || !marks.has(line)) marks.set(line, { kind: "false", sign: line === place.first ? "✗" : undefined });
   return marks;
 }

@@ -6,22 +6,21 @@ import { marks } from "./diagram/marks.ts";
 import { ellipsized, folded, lineHeight, measure } from "./diagram/sheet.ts";
 import type { Reader } from "./reader.ts";
 import { placeText, signs } from "./terms.tsx";
+import { furtherRemarks, lastReads } from "./why.tsx";
 
 /** The widest of the usual mono fonts: the picture is seen on other computers. */
 const ch = 7.25;
 
 /** What stands below the steps, each part with its label. */
-function explanation({ remarks, blocked, steps }: RunData): RunData["remarks"] {
-  const values = steps
-    .at(-1)
-    ?.formula?.values.map(({ name, value }) => (value === undefined ? name : `${name} = ${value}`));
+function explanation(run: RunData): RunData["remarks"] {
   return [
+    { label: "formula", lines: run.formula ? [run.formula.text] : [] },
+    { label: "end", lines: lastReads(run) },
     {
       label: "blocked",
-      lines: blocked.map(({ processes, action, reason }) => `${processes.join(", ")} ${action}: ${reason}`),
+      lines: run.blocked.map(({ processes, action, reason }) => `${processes.join(", ")} ${action}: ${reason}`),
     },
-    ...remarks.filter(({ label }) => label !== "again"),
-    { label: "end", lines: values?.length ? [values.join(" · ")] : [] },
+    ...furtherRemarks(run).filter(({ label }) => label !== "again" && label !== "cites"),
   ];
 }
 

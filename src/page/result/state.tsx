@@ -1,5 +1,5 @@
 /** The left panel: the whole state after the step in focus, and its messages in words. */
-import type { Signal } from "@preact/signals";
+import { type Signal, useSignal } from "@preact/signals";
 import type { RunData } from "../../view/run/index.ts";
 import { useIsPhone } from "../controls/screen.ts";
 import { lastStep, stepAfter } from "./reader.ts";
@@ -16,7 +16,8 @@ interface Props {
 
 export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Props) {
   const [at, last] = [step.value, lastStep(run)];
-  const { process, action, changes, messages, state, fails } = run.steps[at]!;
+  const { label, process, action, changes, messages, state, fails } = run.steps[at]!;
+  const isLarge = useSignal(false);
   const isPhone = useIsPhone();
   const pending = run.operations.filter(({ begin, end = Infinity }) => begin <= at && at < end);
   // What a failing step claims is in no state.
@@ -30,7 +31,7 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
         <button type="button" aria-label="Step forward" onClick={() => (step.value = stepAfter(run, at))}>
           ›
         </button>
-        {at === 0 ? "start" : at === last && run.loop === undefined ? "end" : `after step ${at}`}
+        {at === 0 ? "start" : at === last && run.loop === undefined ? "end" : `after ${label ?? `step ${at}`}`}
         <span class="soft">{`${at} of ${last}`}</span>
         {onTakeOver && (
           <button type="button" class="link" onClick={onTakeOver}>
@@ -40,6 +41,16 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
         <span class="soft keys" aria-hidden="true">
           {keys}
         </span>
+        <button
+          type="button"
+          class="enlarge wide-only"
+          aria-label="More room for the state"
+          title="More room for the state"
+          aria-pressed={isLarge.value}
+          onClick={() => (isLarge.value = !isLarge.value)}
+        >
+          ↕
+        </button>
       </h2>
       {at > 0 && (isPhone || tellsChanges) && (
         <p class="mono">
@@ -47,9 +58,11 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
         </p>
       )}
       <StateTables lanes={run.lanes} state={state} before={run.steps[at - 1]?.state} sample={run.steps[last]!.state} />
+      <dl class={messages.length <= 3 && messages.join("").length <= 240 ? "pinned" : undefined}>
+        <Listed name="messages" lines={messages} />
+      </dl>
       <dl>
         <Listed name="changes" lines={tellsChanges ? changes : []} />
-        <Listed name="messages" lines={messages} />
         <Listed name="in flight" lines={state.inFlight} />
         <Listed name="pending" lines={pending.map(({ client, text }) => `${client} ${text}`)} />
       </dl>

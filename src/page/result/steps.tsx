@@ -2,7 +2,7 @@
 import { type Signal, useComputed, useSignal } from "@preact/signals";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { RunData, StepData } from "../../view/run/index.ts";
-import { characterWidth, keepInView, useIsPhone, useWidth } from "../controls/screen.ts";
+import { characterWidth, keepInView, useExtent, useIsPhone, useWidth } from "../controls/screen.ts";
 import { Diagram } from "./diagram/diagram.tsx";
 import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
@@ -134,7 +134,7 @@ function Head({
 export function Steps({ reader, run }: { readonly reader: Reader; readonly run: RunData }) {
   const pane = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLDivElement>(null);
-  const width = useWidth(pane);
+  const [width, inView] = [useWidth(pane), useExtent(pane, "clientHeight")];
   const isPhone = useIsPhone();
   const columns = useWatchedColumns(reader);
   const watched = isPhone ? undefined : columns;
@@ -157,10 +157,10 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
     for (const part of [y + height - 28, y - headHeight])
       keepInView(pane.current!, sheet.lanes.get(run.steps[step]!.process), part);
     noteScroll();
-  }, [step, sheet]);
+  }, [step, sheet, inView]);
   const height = sheet.bottom + 12;
   const [top, bottom] =
-    lastStep(run) < manySteps ? [0, height] : [scrolled.value - stride, scrolled.value + innerHeight + 2 * stride];
+    lastStep(run) < manySteps ? [0, height] : [scrolled.value - stride, scrolled.value + inView + 2 * stride];
   const drawn = [...sheet.rows.entries()].filter(
     ([index, row]) => index === step || (row.top + row.height >= top && row.top <= bottom),
   );

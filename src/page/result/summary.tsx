@@ -58,6 +58,13 @@ interface Props {
 
 export function Summary({ reader, result, levels }: Props) {
   const { asked, warnings, actions, coverage, runs } = result;
+  function open(run: number) {
+    reader.open(reader.results.value.indexOf(result), run);
+    // The button that had the focus is gone.
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>(".steps [data-area]")?.focus({ preventScroll: true }),
+    );
+  }
   return (
     <section class="covered" aria-label="Summary" tabIndex={0} data-area>
       {asked.length > 0 && (
@@ -92,18 +99,17 @@ export function Summary({ reader, result, levels }: Props) {
               </div>
             </div>
           ))}
-          <p class="note soft">Nothing is known beyond that.</p>
+          <p class="note soft">
+            {/steps? cut/.test(result.verdict) && "A step is cut where a bound ends the exploration. "}Nothing is known
+            beyond that.
+          </p>
         </Section>
         {warnings.length > 0 && <Section title="Warnings">{warnings.map(Warning)}</Section>}
         {runs.length > 0 && (
           <Section title="Runs to step through">
             {runs.map(({ tone, title, extent }, index) => (
               <div class="entry">
-                <button
-                  type="button"
-                  class="link"
-                  onClick={() => reader.open(reader.results.value.indexOf(result), index)}
-                >
+                <button type="button" class="link" onClick={() => open(index)}>
                   <Sign tone={tone} />
                   {title}
                 </button>

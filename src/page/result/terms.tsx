@@ -35,6 +35,9 @@ interface Entry {
   readonly place?: LineRange;
 }
 
+/** The card sets off where something stands, and for whom, by three spaces. */
+export const withAside = (line: string): string[] => line.split(/ {3}(?=\()/);
+
 /** An entry of a `<dl>`, unless it has no lines. */
 export const Listed = ({ name, lines, place }: Entry) =>
   lines.length > 0 && (
@@ -43,8 +46,10 @@ export const Listed = ({ name, lines, place }: Entry) =>
         <PlaceLink place={place}>{name}</PlaceLink>
       </dt>
       <dd>
-        {lines.map((line) => (
-          <p class="hanging">{line}</p>
+        {lines.map(withAside).map(([text, ...aside]) => (
+          <p class="hanging">
+            {text} <span class="aside soft">{aside}</span>
+          </p>
         ))}
       </dd>
     </>

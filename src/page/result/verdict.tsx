@@ -14,7 +14,9 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
   const view = reader.view.value;
   const run =
     view === "steps" || (view === "states" && reader.run.value?.kind === "finding") ? reader.run.value : undefined;
-  const warnings = result.warnings.length;
+  // Beside a failure, what only limits a success is left to the summary.
+  const notes = result.notes.filter(({ tone }) => tone || result.tone !== "bad");
+  const counts = { warning: result.warnings.length, note: view === "summary" ? 0 : result.notes.length - notes.length };
   return (
     <>
       <div class="headline" aria-live="polite">
@@ -23,17 +25,29 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
           {run?.title ?? result.verdict}
         </h1>
         {run?.extent && <span class="soft">{run.extent}</span>}
-        <PlaceLink place={run?.place} />
+        <PlaceLink place={run?.place}>
+          {run?.place && run.place.path === result.path ? `line ${run.place.first}` : undefined}
+        </PlaceLink>
       </div>
       <div class="within soft">
         {/* It keeps its room while the status covers it. */}
         <p style={{ visibility: status ? "hidden" : undefined }}>
-          {[...(run ? [result.verdict] : []), ...result.figures].join(" · ")}
-          {warnings > 0 && <span class="by-fault">{` · ${warnings} warning${warnings > 1 ? "s" : ""}`}</span>}
+          {[...(run && run.title !== result.verdict ? [result.verdict] : []), ...result.figures].join(" · ")}
+          {Object.entries(counts).map(
+            ([name, count]) =>
+              count > 0 && [
+                " · ",
+                <button
+                  type="button"
+                  class="link"
+                  onClick={() => (reader.view.value = "summary")}
+                >{`${count} ${name}${count > 1 ? "s" : ""}`}</button>,
+              ],
+          )}
         </p>
         {status && <div class="instead">{status}</div>}
       </div>
-      {view !== "summary" && <Notes notes={result.notes} />}
+      {view !== "summary" && <Notes notes={notes} />}
     </>
   );
 }

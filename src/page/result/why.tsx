@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { RunData } from "../../view/run/index.ts";
 import { useAnswer } from "./answer.ts";
 import { lastStep, type Reader } from "./reader.ts";
-import { BlockedTable, Listed, Marked, PlaceLink } from "./terms.tsx";
+import { BlockedTable, Listed, Marked, PlaceLink, withAside } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;
@@ -47,6 +47,19 @@ function Reads({ run, step }: { readonly run: RunData; readonly step: number }) 
   );
 }
 
+/** The values that the formula reads in the end, as the card writes them. */
+export const lastReads = ({ steps }: RunData): string[] =>
+  steps.at(-1)?.formula?.values.map(({ name, value }) => (value === undefined ? name : `${name} = ${value}`)) ?? [];
+
+/** The card's remarks, without what the formula and its values have said already. */
+export function furtherRemarks(run: RunData): RunData["remarks"] {
+  const said = new Set([...lastReads(run), `¬(${run.formula?.text})`]);
+  const isNew = (line: string) => !said.has(withAside(line)[0]!);
+  return run.remarks.map((remark) =>
+    remark.label === "why" ? { ...remark, lines: remark.lines.filter(isNew) } : remark,
+  );
+}
+
 export function Why({ reader, run }: Props) {
   const step = reader.step.value;
   const isOpen = useSignal(false);
@@ -55,11 +68,14 @@ export function Why({ reader, run }: Props) {
   const canAsk = run.steps.some(({ alternatives }) => alternatives ?? reader.oracle.value);
   const isStuck = isEnd && blocked.length > 0;
   // Before the end, what is said of the last state would be taken to be about this one.
-  const remarks = isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? run.remarks : [];
+  const remarks = isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : [];
   const onlyAsks = canAsk && !formula && !isStuck && remarks.length === 0;
-  const title = isStuck ? "blocked" : onlyAsks ? "why not another step?" : (formula?.name ?? "why");
-  const isWhy = ({ label }: { label: string }) => label === "why";
-  const listed = (some: RunData["remarks"]) => some.map(({ label, ...remark }) => <Listed name={label} {...remark} />);
+  const title = isStuck
+    ? "blocked"
+    : onlyAsks
+      ? "why not another step?"
+      : (formula?.name ?? (run.tone === "bad" ? "what is wrong" : "remarks"));
+
   return (
     <section class="why" aria-label="Why" tabIndex={0} data-area>
       <h2>
@@ -69,9 +85,10 @@ export function Why({ reader, run }: Props) {
       {formula && <p class="mono">{formula.text}</p>}
       {isStuck && <BlockedTable blocked={blocked} />}
       <dl>
-        {listed(remarks.filter(isWhy))}
         <Reads run={run} step={step} />
-        {listed(remarks.filter((remark) => !isWhy(remark)))}
+        {remarks.map(({ label, ...remark }) => (
+          <Listed name={label} {...remark} />
+        ))}
       </dl>
       {onlyAsks && <Alternatives reader={reader} run={run} />}
       {canAsk && !onlyAsks && !isStuck && (

@@ -24,7 +24,7 @@ function caption(kind: Caption["kind"], text: string, [x, y]: Pixel, side: numbe
   return { kind, text, x: x + (side * width) / 2, y, width };
 }
 
-/** With its fields if they fit between two lanes, else the name alone. */
+/** With its fields if they fit between two lanes, else the name alone, at last across lanes. */
 function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
   const { message, direction, points } = bundle[0]!;
   if (neverLeaves(message) || message.original !== undefined) return [];
@@ -43,13 +43,14 @@ function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
   const crossed = [...sheet.lanes.values()].filter((x) => (x - startX) * (x - endX) < 0);
   const stops = [startX, ...crossed, ...turns.map(([x]) => x)].sort((a, b) => (a - b) * direction);
   const onLine = (x: number): Pixel => [x, startY + ((endY - startY) * (x - startX)) / (endX - startX)];
-  return texts.flatMap((text) =>
-    stops.slice(1).flatMap((stop, index) => {
-      const middle = (stop + stops[index]!) / 2;
-      const play = (Math.abs(stop - stops[index]!) - named(text, [0, 0], 0).width - 16) / 2;
-      return play < 0 ? [] : [0, play, -play].map((shift) => named(text, onLine(middle + shift * direction), 0));
-    }),
-  );
+  const between = (text: string, from: number, to: number) => {
+    const play = (Math.abs(to - from) - named(text, [0, 0], 0).width - 16) / 2;
+    return play < 0 ? [] : [0, play, -play].map((shift) => named(text, onLine((from + to) / 2 + shift * direction), 0));
+  };
+  return [
+    ...texts.flatMap((text) => stops.slice(1).flatMap((stop, index) => between(text, stops[index]!, stop))),
+    ...between(message.name, startX, endX),
+  ];
 }
 
 /** What the environment did to messages. */

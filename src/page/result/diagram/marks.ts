@@ -79,7 +79,7 @@ function signsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
     case "crash":
       return [sign("fault", cross, [x, y])];
     case "pause":
-      return [sign("fault", "m-3 -5v10m6 0v-10", [x, y])];
+      return [sign("ground", "m-3 -6v12h6v-12z", [x, y]), sign("fault", "m-2.5 -5v10m5 0v-10", [x, y])];
     case "restart":
     case "resume":
       return [sign("fault", circle(4), [x, y])];
@@ -88,6 +88,14 @@ function signsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
     default:
       return [sign("dot", circle(4.5), [x, y])];
   }
+}
+
+/** What never arrives waits as a dashed line, which is not taken for a lane. From below, so that shared dashes coincide. */
+function linesOfCourse({ message, points }: Course): Stroke[] {
+  if (message.fate !== "in flight") return [line("message", ...points)];
+  const [[x, y], foot] = [points.at(-2)!, points.at(-1)!];
+  const bend: Pixel = [x, Math.min(foot[1], y + 12)];
+  return [line("message", ...points.slice(0, -1), bend), line("message stays", foot, bend)];
 }
 
 function signsOfCourse({ message: { origin, fate }, points }: Course): Stroke[] {
@@ -160,7 +168,7 @@ export function marks(run: RunData, sheet: Sheet): Marks {
       ...[...sheet.lanes].flatMap(([name, x]) => lane(run, name, x, sheet)),
       ...partitions(run, sheet),
       ...run.operations.map((operation) => interval(operation, sheet)),
-      ...ofCourses(({ points }) => [line("message", ...points)]),
+      ...ofCourses(linesOfCourse),
     ],
     signs: [...ofCourses(signsOfCourse), ...dots, ...loop(run, sheet)],
     captions: captionsOf(run, bundles, sheet),
