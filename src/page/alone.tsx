@@ -62,6 +62,7 @@ const Page = () => (
       <ThemeButton />
     </header>
     <main data-shown={shown.value}>
+      {shown.value === "model" && <h1 class="hidden phone-only">Model</h1>}
       <Model />
       <Result reader={reader} onPlace={paths.length > 0 ? showPlace : undefined} />
     </main>

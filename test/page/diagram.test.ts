@@ -40,9 +40,9 @@ describe("the sheet", () => {
 
   it("breaks lines between changes, at 72 characters", () => {
     const [short, long] = ["x".repeat(30), "y".repeat(100)];
-    const { rows, columns } = measure(run(abc, [step("a", { changes: [short, short, short, long] })]), room);
-    expect(rows[1]?.cells.at(-1)).toEqual([`${short} · ${short}`, short, long]);
-    expect(rows.map(({ height }) => height)).toEqual([28, 64]);
+    const { rows, columns } = measure(run(abc, [step("a", { changes: [short, short, short, `${long} → 1`] })]), room);
+    expect(rows[1]?.cells.at(-1)).toEqual([`${short} · ${short}`, short, long, "  → 1"]);
+    expect(rows.map(({ height }) => height)).toEqual([28, 82]);
     expect(columns.at(-1)?.characters).toBe(72);
   });
 

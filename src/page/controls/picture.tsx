@@ -1,7 +1,7 @@
 /** To hand on: what is shown as an SVG that needs nothing else, and as text for programs that draw. */
 import { useSignal } from "@preact/signals";
 import { render, type VNode } from "preact";
-import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { CopyButton, Switch } from "./buttons.tsx";
 import { styleVariable } from "./screen.ts";
 
@@ -39,10 +39,12 @@ function standalone(drawing: VNode): string {
   return new XMLSerializer().serializeToString(svg).replace(/(?!\n)[\p{Cc}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
 }
 
-function PictureDialog({ picture, onClose }: { readonly picture: Picture; readonly onClose: () => void }) {
+type Developed = Picture & { readonly svg: string };
+
+function PictureDialog({ picture, onClose }: { readonly picture: Developed; readonly onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  const svg = useMemo(() => standalone(picture.drawing), [picture]);
+  const { svg } = picture;
   const texts: Record<string, string> = { SVG: svg, ...picture.texts };
   const format = useSignal("SVG");
   const text = texts[format.value] ?? svg;
@@ -72,10 +74,15 @@ function PictureDialog({ picture, onClose }: { readonly picture: Picture; readon
 
 /** Without `draw` there is nothing to be pictured. */
 export function PictureButton({ draw }: { readonly draw?: () => Picture | Promise<Picture> }) {
-  const picture = useSignal<Picture>();
+  const picture = useSignal<Developed>();
+  async function open() {
+    const drawn = await draw?.();
+    // Not in the dialog: Preact can't render one tree in the middle of another.
+    picture.value = drawn && { ...drawn, svg: standalone(drawn.drawing) };
+  }
   return (
     <>
-      <button type="button" class="wide-only" disabled={!draw} onClick={async () => (picture.value = await draw?.())}>
+      <button type="button" class="wide-only" disabled={!draw} onClick={open}>
         Picture
       </button>
       {picture.value && <PictureDialog picture={picture.value} onClose={() => (picture.value = undefined)} />}

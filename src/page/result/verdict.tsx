@@ -66,7 +66,7 @@ const Choose = <Item extends { readonly tone: Tone }>({ label, items, chosen, na
       {items.map((item, index) => (
         <option
           selected={item === chosen}
-        >{`${index + 1} of ${items.length}: ${signs[item.tone]} ${nameOf(item)}`}</option>
+        >{`${label} ${index + 1} of ${items.length}: ${signs[item.tone]} ${nameOf(item)}`}</option>
       ))}
     </select>
   );

@@ -70,11 +70,7 @@ export function Why({ reader, run }: Props) {
   // Before the end, what is said of the last state would be taken to be about this one.
   const remarks = isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : [];
   const onlyAsks = canAsk && !formula && !isStuck && remarks.length === 0;
-  const title = isStuck
-    ? "blocked"
-    : onlyAsks
-      ? "why not another step?"
-      : (formula?.name ?? (run.tone === "bad" ? "what is wrong" : "remarks"));
+  const title = isStuck ? "blocked" : onlyAsks ? "why not another step?" : (formula?.name ?? run.title);
 
   return (
     <section class="why" aria-label="Why" tabIndex={0} data-area>

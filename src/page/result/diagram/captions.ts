@@ -49,7 +49,7 @@ function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
   };
   return [
     ...texts.flatMap((text) => stops.slice(1).flatMap((stop, index) => between(text, stops[index]!, stop))),
-    ...between(message.name, startX, endX),
+    ...turns.flatMap(([x]) => between(message.name, startX, x)),
   ];
 }
 

@@ -80,6 +80,12 @@ function column(
 const actionLines = (action: string, room: number): string[] =>
   action.split(/ (?=\S+ = )/).flatMap((part) => folded(part.split(/(?<=,) /), room, " "));
 
+/** A change that is too long breaks before its arrow: the new value is what one wants to read. */
+const changeLines = (changes: readonly string[], room: number): string[] =>
+  folded(changes, room, " · ").flatMap((line) =>
+    line.length > room ? line.replace(" → ", "\n  → ").split("\n") : line,
+  );
+
 function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | "forever" | "bottom"> {
   const leaving = groupBy(
     run.messages.filter(({ original }) => original === undefined),
@@ -127,7 +133,7 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room
     );
     columns.push(...column(run, "action", forAction, ({ action }) => actionLines(action, forAction)));
     const room = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, roomBeside(wanted)));
-    columns.push(...column(run, "what changed", room, ({ changes }) => folded(changes, room, " · ")));
+    columns.push(...column(run, "what changed", room, ({ changes }) => changeLines(changes, room)));
   }
 
   const widths = columns.map(widthOf);
