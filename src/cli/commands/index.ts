@@ -21,4 +21,5 @@ export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
   ["cluster", async () => (await import("../cluster/cluster.ts")).cluster],
   ["merge", async () => (await import("../cluster/merge.ts")).merge],
   ["history", async () => (await import("./history.ts")).history],
+  ["lsp", async () => (await import("../lsp/lsp.ts")).lsp],
 ]);

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import type { PageData } from "../../view/run/index.ts";
 import type { Host } from "./host.ts";
 
 type Package = Pick<Host, "packageFolder">;
@@ -22,3 +23,6 @@ export function pageAlone(host: Package, data: unknown): string {
   const json = JSON.stringify(data).replaceAll("<", "\\u003c");
   return textOf(host, "alone.html").replace('id="data">', (opening) => opening + json);
 }
+
+/** What `pageAlone` was given. */
+export const dataOfPage = (html: string): PageData => JSON.parse(/id="data">([^<]*)/.exec(html)![1]!);

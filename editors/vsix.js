@@ -1,0 +1,63 @@
+/**
+ * `npm run vsix [-- FILE]`: the extension as VS Code installs it, a zip file with two manifests. The built program is in it, so
+ * that it needs nothing else.
+ */
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { build } from "esbuild";
+import { zipSync } from "fflate";
+
+const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+const manifest = { ...JSON.parse(readFileSync("editors/package.json", "utf8")), version, main: "./extension.js" };
+const target = process.argv[2] ?? `lockstep-${version}.vsix`;
+
+const { outputFiles, metafile } = await build({
+  entryPoints: ["editors/extension.ts"],
+  bundle: true,
+  platform: "node",
+  target: "node20",
+  external: ["vscode"],
+  minify: true,
+  metafile: true,
+  write: false,
+});
+const bundled = new Set(Object.keys(metafile.inputs).flatMap((path) => /.*node_modules\/[^/]+/.exec(path) ?? []));
+const licences = [...bundled].map((home) => {
+  const file = readdirSync(home).find((name) => /^licen[cs]e/i.test(name));
+  return `${home.split("/").at(-1)}\n\n${readFileSync(`${home}/${file}`, "utf8")}`;
+});
+
+const files = {
+  "extension/package.json": JSON.stringify(manifest, undefined, 2),
+  "extension/extension.js": outputFiles[0].text,
+  "extension/licences.txt": licences.join("\n\n"),
+  "extension/README.md": readFileSync("docs/editors.md"),
+};
+for (const name of ["language-configuration.json", "lockstep.tmLanguage.json"])
+  files[`extension/${name}`] = readFileSync(`editors/${name}`);
+const below = (path) =>
+  statSync(path).isDirectory() ? readdirSync(path).flatMap((name) => below(`${path}/${name}`)) : [path];
+for (const path of ["package.json", "dist", "spec"].flatMap(below))
+  files[`extension/lockstep/${path}`] = readFileSync(path);
+
+files["extension.vsixmanifest"] = `<?xml version="1.0" encoding="utf-8"?>
+<PackageManifest Version="2.0.0" xmlns="http://schemas.microsoft.com/developer/vsx-schema/2011">
+  <Metadata>
+    <Identity Language="en-US" Id="${manifest.name}" Version="${version}" Publisher="${manifest.publisher}"/>
+    <DisplayName>${manifest.displayName}</DisplayName>
+    <Description>${manifest.description}</Description>
+    <Properties><Property Id="Microsoft.VisualStudio.Code.Engine" Value="${manifest.engines.vscode}"/></Properties>
+  </Metadata>
+  <Installation><InstallationTarget Id="Microsoft.VisualStudio.Code"/></Installation>
+  <Assets><Asset Type="Microsoft.VisualStudio.Code.Manifest" Path="extension/package.json" Addressable="true"/></Assets>
+</PackageManifest>
+`;
+const endings = new Set(Object.keys(files).map((name) => name.split(".").at(-1)));
+files["[Content_Types].xml"] = `<?xml version="1.0" encoding="utf-8"?>
+<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
+${[...endings].map((ending) => `  <Default Extension=".${ending}" ContentType="application/octet-stream"/>`).join("\n")}
+</Types>
+`;
+
+const entries = Object.entries(files).map(([name, content]) => [name, Buffer.from(content)]);
+writeFileSync(target, zipSync(Object.fromEntries(entries)));
+console.log(`code --install-extension ${target}`);

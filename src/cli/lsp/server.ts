@@ -1,0 +1,55 @@
+/** The life of the language server, from `initialize` to `exit` or the end of its input. */
+import { createConnection, TextDocumentSyncKind } from "vscode-languageserver";
+import { createProtocolConnection } from "vscode-languageserver/node";
+import type { Host } from "../host/host.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
+import { offerActions } from "./actions.ts";
+import { Checks } from "./checks.ts";
+import { Publisher } from "./publisher.ts";
+import { offerQueries } from "./queries.ts";
+import { Workspace } from "./workspace.ts";
+
+export async function serveEditor(host: Host): Promise<ExitCode> {
+  if (process.stdin.isTTY) host.errors.write("This is for an editor to start, and waits for one. Ctrl-C ends.\n");
+  const life = { shutdownReceived: false, initialize() {}, exit() {} };
+  const ended = new Promise<void>((resolve) => (life.exit = resolve));
+  process.stdin.once("end", life.exit).once("close", life.exit);
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, life.exit);
+  // Whatever is sent to an editor that has gone is rejected.
+  process.on("unhandledRejection", (error) => host.errors.write(`${error}\n`));
+
+  const connection = createConnection((log) => createProtocolConnection(process.stdin, process.stdout, log), life);
+  const workspace = new Workspace(connection, host, (path) => publisher.schedule(path));
+  const publisher: Publisher = new Publisher(connection, workspace);
+  let checks: Checks | undefined;
+  connection.onInitialize((client) => {
+    const { capabilities, workspaceFolders, rootUri } = client;
+    workspace.changeFolders({ added: workspaceFolders ?? (rootUri ? [{ uri: rootUri, name: "" }] : []), removed: [] });
+    if (capabilities.workspace?.workspaceFolders)
+      connection.onInitialized(() =>
+        connection.workspace.onDidChangeWorkspaceFolders((change) => workspace.changeFolders(change)),
+      );
+    const session = { connection, client, host, workspace, publisher };
+    checks = new Checks(session);
+    return {
+      serverInfo: { name: "lockstep", version: host.version },
+      capabilities: {
+        textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
+        workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
+        ...offerQueries(session),
+        ...offerActions(session, checks),
+      },
+    };
+  });
+  // Some editors do not wait for `exit` to be done.
+  connection.onShutdown(() => checks?.close());
+  connection.listen();
+
+  await ended;
+  await checks?.close();
+  workspace.close();
+  publisher.close();
+  connection.dispose();
+  process.stdin.destroy();
+  return life.shutdownReceived ? exitCodes.holds : exitCodes.missed;
+}

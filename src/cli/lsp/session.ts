@@ -1,0 +1,52 @@
+/** What the parts of the server share, and how each of them answers a request about a file. */
+import {
+  type Connection,
+  type InitializeParams,
+  LSPErrorCodes,
+  ResponseError,
+  type TextDocumentIdentifier,
+} from "vscode-languageserver";
+import type { Host } from "../host/host.ts";
+import type { Publisher } from "./publisher.ts";
+import type { OpenFile, Workspace } from "./workspace.ts";
+
+export interface EditorSession {
+  readonly connection: Connection;
+  readonly client: InitializeParams;
+  readonly host: Host;
+  readonly workspace: Workspace;
+  readonly publisher: Publisher;
+}
+
+interface AboutFile {
+  readonly textDocument: TextDocumentIdentifier;
+}
+
+/** Enough to analyse all files of a workspace. */
+const secondsForAnswer = 30;
+
+export function failRequest(reason: string): never {
+  throw new ResponseError(LSPErrorCodes.RequestFailed, reason);
+}
+
+export function answering({ host, workspace, publisher }: EditorSession) {
+  const atOnce =
+    <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R) =>
+    (asked: P): R | null => {
+      const file = workspace.fileAt(asked.textDocument.uri);
+      if (!file) return null;
+      const done = host.endable(() => answer(file, asked), secondsForAnswer * 1000);
+      return "value" in done ? done.value : failRequest(`there is no answer after ${secondsForAnswer} s`);
+    };
+  /** For what editors ask by themselves after every key: it must not hold up what the user waits for. */
+  const whenAnalysed =
+    <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R) =>
+    async (asked: P): Promise<R | null> => {
+      const version = () => workspace.fileAt(asked.textDocument.uri)?.text.version;
+      const before = version();
+      await publisher.settled();
+      if (version() !== before) throw new ResponseError(LSPErrorCodes.ContentModified, "the text has changed");
+      return atOnce(answer)(asked);
+    };
+  return { atOnce, whenAnalysed };
+}
