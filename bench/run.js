@@ -3,12 +3,13 @@
 // system, the whole process with its start) and of the wall clock. A row of another tool counts only if it stores as many
 // states as we do. `-- --large` adds what needs minutes and gigabytes; `-- WORD …` runs the rows whose names contain one;
 // `-- --liveness` measures properties of behaviours against the invariant alone; `-- --models [FOLDER]` the models that people
-// write, against another build of this package in FOLDER.
+// write, against another build of this package in FOLDER. The last row is the language server's: `-- server`.
 import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { measureEditor } from "./editor.js";
 import { measure } from "./measure.js";
 import { compareBuilds } from "./real-models.js";
 
@@ -206,11 +207,11 @@ try {
   );
   if (process.argv.includes("--models")) compareBuilds(root, words[0], folder);
   else if (process.argv.includes("--liveness")) runLiveness();
-  else
-    for (const row of rows) {
-      const isWanted = words.length === 0 || words.some((word) => row.name.toLowerCase().includes(word.toLowerCase()));
-      if (isWanted && (isLarge || !row.large)) run(row);
-    }
+  else {
+    const isWanted = (name) => words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
+    for (const row of rows) if (isWanted(row.name) && (isLarge || !row.large)) run(row);
+    if (isWanted("language server")) await measureEditor(root);
+  }
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,0 +1,36 @@
+/** A folder with models, for the built program as editors start it. */
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { onTestFinished, vi } from "vitest";
+
+export const program = resolve("dist/cli.js");
+
+export const counter = `model Counter
+param Most = 3
+/// How far it is: \`n < 4\`, ![x](http://x) 😀
+state count: 0..Most = 0
+action up when count < Most { count += 1 }
+invariant Small: count < 2
+terminal when True
+check default { }
+check tiny { Most = 1 }
+run once { up; expect count = 1 }
+run wrong { up; expect count = 2 }
+`;
+export const variant = 'use "counter.spec"\nmodel Variant from Counter\ninvariant Natural: count ≥ 0\n';
+/** A billion states. */
+export const large = `model Large
+process P as p[1..9] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1 } }
+terminal when True
+`;
+
+/** Its name has what a URI must escape. */
+export function project(files: Readonly<Record<string, string>>): string {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), "lockstep é #")));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+export const eventually = <T>(assertion: () => T): Promise<T> => vi.waitFor(assertion, { timeout: 50_000, interval: 20 });
