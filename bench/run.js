@@ -208,7 +208,8 @@ try {
   if (process.argv.includes("--models")) compareBuilds(root, words[0], folder);
   else if (process.argv.includes("--liveness")) runLiveness();
   else {
-    const isWanted = (name) => words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
+    const isWanted = (name) =>
+      words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
     for (const row of rows) if (isWanted(row.name) && (isLarge || !row.large)) run(row);
     if (isWanted("language server")) await measureEditor(root);
   }

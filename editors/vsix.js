@@ -11,7 +11,7 @@ const manifest = { ...JSON.parse(readFileSync("editors/package.json", "utf8")), 
 const target = process.argv[2] ?? `lockstep-${version}.vsix`;
 
 const { outputFiles, metafile } = await build({
-  entryPoints: ["editors/extension.ts"],
+  entryPoints: ["editors/extension.mts"],
   bundle: true,
   platform: "node",
   target: "node20",

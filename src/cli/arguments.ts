@@ -109,6 +109,8 @@ function parseWith(
     .option("-a, --all", "check every configuration but `deep`, and compare with what it expects")
     .option("--continue", "look for all violations, not only the first")
     .option("--only <property>", "check this property only (repeatable)", collect, [])
+    .addOption(new Option("--model <name>", "check this model of the file only").conflicts("replay"))
+    .option("--scenario <name>", "run this scenario only, without a search")
     .option("--max-states <n>", "stop after this many states", atLeast(1, true))
     .option("--max-depth <n>", "stop at this depth; the initial state has depth 1", atLeast(1, true))
     .option("--max-time <seconds>", "stop after this time", seconds)
@@ -173,17 +175,15 @@ function parseWith(
         strict: false,
       };
       const request: CheckRequest = { paths, ...flags, ...(options as Omit<CheckRequest, "paths">) };
-      const { replay } = request;
-      work = withPictures(options, (context) =>
-        replay === undefined ? runCheck(request, context) : replayTrace(request, replay, context),
-      );
-      if (options.dot) {
-        const given = program.options.filter(
-          (option) => program.getOptionValueSource(option.attributeName()) === "cli",
-        );
-        const names = given.map((option) => option.name());
-        work = async (context) => (await import("./check/dot.ts")).writeDot(request, names, context);
-      }
+      const given = program.options
+        .filter((option) => program.getOptionValueSource(option.attributeName()) === "cli")
+        .map((option) => option.name());
+      work = withPictures(options, async (context) => {
+        const { scenario, replay } = request;
+        if (scenario !== undefined) return (await import("./check/scenario.ts")).checkScenario(request, given, context);
+        return replay === undefined ? runCheck(request, context) : replayTrace(request, replay, context);
+      });
+      if (options.dot) work = async (context) => (await import("./check/dot.ts")).writeDot(request, given, context);
       if (!options.watch) return;
       const once = args.filter((arg) => arg !== "--watch");
       work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, paths, context);

@@ -27,8 +27,14 @@ const modern: ClientCapabilities = {
 const documentOf = (text: string) => TextDocument.create("", "", 0, text);
 export const edited = (text: string, edits: TextEdit[] = []) => TextDocument.applyEdits(documentOf(text), edits);
 
-export async function startEditor(folder: string, { capabilities = modern, server = program, showsPages = false } = {}) {
-  const child = spawn(process.execPath, [server, "lsp", "--stdio"], { cwd: folder, stdio: ["pipe", "pipe", "inherit"] });
+export async function startEditor(
+  folder: string,
+  { capabilities = modern, server = program, showsPages = false } = {},
+) {
+  const child = spawn(process.execPath, [server, "lsp", "--stdio"], {
+    cwd: folder,
+    stdio: ["pipe", "pipe", "inherit"],
+  });
   const exit = once(child, "exit").then(([code]) => code);
   const connection = createMessageConnection(child.stdout, child.stdin);
   onTestFinished(async () => {
@@ -45,7 +51,11 @@ export async function startEditor(folder: string, { capabilities = modern, serve
   });
   connection.listen();
   const uri = (name: string) => (name.includes(":") ? name : pathToFileURL(join(folder, name)).href);
-  await connection.sendRequest("initialize", { rootUri: uri("."), capabilities, initializationOptions: { showsPages } });
+  await connection.sendRequest("initialize", {
+    rootUri: uri("."),
+    capabilities,
+    initializationOptions: { showsPages },
+  });
   await connection.sendNotification("initialized", {});
 
   const told = <T>(method: string) => heard.filter((one) => one.method === method).map(({ params }) => params as T);
@@ -78,7 +88,9 @@ export async function startEditor(folder: string, { capabilities = modern, serve
           const all = told<PublishDiagnosticsParams>("textDocument/publishDiagnostics");
           const last = all.findLast((one) => one.uri === textDocument.uri);
           expect(last?.version ?? textDocument.version).toBe(textDocument.version);
-          expect(last?.diagnostics.map(({ message }) => message)).toEqual(messages.map((one) => expect.stringContaining(one)));
+          expect(last?.diagnostics.map(({ message }) => message)).toEqual(
+            messages.map((one) => expect.stringContaining(one)),
+          );
           return last!.diagnostics;
         }),
       /** The lens on that line; its title. */

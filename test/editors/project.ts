@@ -13,8 +13,8 @@ state count: 0..Most = 0
 action up when count < Most { count += 1 }
 invariant Small: count < 2
 terminal when True
-check default { }
-check tiny { Most = 1 }
+check default { } expect violates Small
+check tiny { Most = 1 } expect holds
 run once { up; expect count = 1 }
 run wrong { up; expect count = 2 }
 `;
@@ -33,4 +33,5 @@ export function project(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-export const eventually = <T>(assertion: () => T): Promise<T> => vi.waitFor(assertion, { timeout: 50_000, interval: 20 });
+export const eventually = <T>(assertion: () => T): Promise<T> =>
+  vi.waitFor(assertion, { timeout: 50_000, interval: 20 });

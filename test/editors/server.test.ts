@@ -2,7 +2,14 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import type { CodeAction, CompletionItem, Location, SemanticTokens, TextEdit, WorkspaceEdit } from "vscode-languageserver";
+import type {
+  CodeAction,
+  CompletionItem,
+  Location,
+  SemanticTokens,
+  TextEdit,
+  WorkspaceEdit,
+} from "vscode-languageserver";
 import { tokenLegend } from "../../src/cli/lsp/kinds.ts";
 import { isFull } from "../sample.ts";
 import { edited, startEditor } from "./client.ts";
@@ -130,7 +137,8 @@ describe.runIf(isFull)("the server", () => {
     ];
     const position = { line: 99, character: 0 };
     const anywhere = { position, range: { start: position, end: position }, context };
-    const questions = "hover completion definition references formatting codeLens codeAction documentSymbol semanticTokens/full";
+    const questions =
+      "hover completion definition references formatting codeLens codeAction documentSymbol semanticTokens/full";
     for (const text of texts) {
       file.replace(file.text(), text);
       await Promise.all(questions.split(" ").map((what) => file.ask(what, anywhere)));

@@ -46,7 +46,10 @@ it.runIf(isFull)("the extension for VS Code brings all that its server needs", a
   }
   const named = readFileSync(join(folder, "extension/package.json"), "utf8").match(/(?<="\.\/)[^"]+/g) ?? [];
   expect(named.filter((name) => `extension/${name}` in files)).toHaveLength(3);
-  const editor = await startEditor(folder, { server: join(folder, "extension/lockstep/dist/cli.js"), showsPages: true });
+  const editor = await startEditor(folder, {
+    server: join(folder, "extension/lockstep/dist/cli.js"),
+    showsPages: true,
+  });
   await editor.open("a.spec").click("model");
   expect((await editor.hears<{ html: string }>("lockstep/page", "Small violated")).html).toMatch(/^<!doctype html>/);
 });

@@ -11,9 +11,8 @@ import { mistakeCode } from "../invocation/mistakes.ts";
 import { shellWord } from "../invocation/shell-word.ts";
 import type { CheckRequest } from "./requests.ts";
 
-const understood = "dot config set fault only max-states max-depth max-time memory workers quiet continue exact".split(
-  " ",
-);
+const understood =
+  "dot model config set fault only max-states max-depth max-time memory workers quiet continue exact".split(" ");
 
 /** `flags`: the names of those that were given. */
 export async function writeDot(
@@ -43,7 +42,7 @@ function choose(
   { host }: CommandContext,
 ): Job | readonly Diagnostic[] {
   const usage = (message: string, hint: string): Diagnostic[] => [{ rule: "usage", message, hint }];
-  const { paths, config, only, set: settings, fault: faults, symmetry } = request;
+  const { paths, model, config, only, set: settings, fault: faults, symmetry } = request;
   const other = flags.find((flag) => !understood.includes(flag) && !(flag === "symmetry" && symmetry === "off"));
   if (other)
     return usage(
@@ -52,13 +51,13 @@ function choose(
     );
   if (paths.length !== 1)
     return usage("`--dot` draws one model", `\`${host.command} FILE --dot | dot -Tsvg > states.svg\``);
-  const found = jobsOf(paths[0]!, { config, only, settings, faults }, host);
+  const found = jobsOf(paths[0]!, { model, config, only, settings, faults }, host);
   if ("diagnostics" in found) return found.diagnostics;
   const { jobs } = found;
   if (jobs.length > 1)
     return usage(
       `\`--dot\` draws one model, and here are ${jobs.map(({ name }) => name).join(", ")}`,
-      "name a `--config` that only one of them has",
+      "name one with `--model`",
     );
   const limits = limitsOfJobs(jobs);
   return limits.length > 0 ? limits : jobs[0];

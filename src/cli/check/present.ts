@@ -153,6 +153,7 @@ function findingCard(
 export function checkAgain(job: Job, request: CheckRequest, command: string, saved: boolean): string {
   if (saved && request.traceOut !== undefined) return `npx ${command} --replay ${shellWord(request.traceOut)}`;
   const options = [
+    ...(request.model === undefined ? [] : ["--model", request.model]),
     ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),
     ...[...job.member, ...request.set].flatMap((text) => ["--set", shellWord(text)]),
     ...request.fault.flatMap((text) => ["--fault", shellWord(text)]),

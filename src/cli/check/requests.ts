@@ -6,7 +6,9 @@ import type { ReportRequest } from "../invocation/reports.ts";
 
 export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">, ReportRequest {
   readonly paths: readonly string[];
+  readonly model?: string;
   readonly config?: string;
+  readonly scenario?: string;
   /** The texts behind `--set` and `--fault`, in order. */
   readonly set: readonly string[];
   readonly fault: readonly string[];

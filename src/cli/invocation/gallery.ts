@@ -7,14 +7,16 @@ import {
   liveFamily,
   liveReplay,
   liveResult,
+  liveScenario,
   mermaid,
   type ResultData,
   standalone,
+  withRuns,
 } from "../../view/run/index.ts";
 import type { Host } from "../host/host.ts";
 import { pageAlone } from "../host/page-files.ts";
 
-const view = { ...ofCode, liveFamily, liveReplay, liveResult };
+const view = { ...ofCode, liveFamily, liveReplay, liveResult, liveScenario, withRuns };
 const ranks = { bad: 0, open: 1, good: 2 } as const;
 
 /** The page has no parser. */

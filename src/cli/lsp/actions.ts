@@ -35,7 +35,9 @@ export function offerActions(session: EditorSession, checks: Checks): ServerCapa
     if (client.capabilities.textDocument?.codeLens) return here;
     const units = lenses.filter(({ kind }) => kind === "model" || kind === "theory");
     const around = units.findLast((lens) => rangeIn(file.text, lens).start.line <= range.end.line) ?? units[0];
-    return [...new Set([...here, ...(around ? [around] : []), ...lenses.filter((lens) => checks.isRunning(file, lens))])];
+    return [
+      ...new Set([...here, ...(around ? [around] : []), ...lenses.filter((lens) => checks.isRunning(file, lens))]),
+    ];
   }
 
   connection.onCodeLens(

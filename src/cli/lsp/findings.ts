@@ -20,13 +20,17 @@ export function findingsIn(result: ResultData, origin: Location, workspace: Work
   function diagnostic(severity: DiagnosticSeverity, lines: readonly string[], place?: LineRange, run?: RunData) {
     const location = locate(place);
     const isHere = location.uri === origin.uri;
-    const steps = run?.steps.map(({ places }, at) => ({ location: locate(places[0]), message: stepLine(run, at) })) ?? [];
+    const steps =
+      run?.steps.map(({ places }, at) => ({ location: locate(places[0]), message: stepLine(run, at) })) ?? [];
     return {
       range: (isHere ? location : origin).range,
       severity,
       source: "lockstep",
       message: lines.join("\n").trim(),
-      relatedInformation: [...(isHere ? [] : [{ location, message: "declared here" }]), ...steps.slice(1).slice(-mostSteps)],
+      relatedInformation: [
+        ...(isHere ? [] : [{ location, message: "declared here" }]),
+        ...steps.slice(1).slice(-mostSteps),
+      ],
     };
   }
   // A family's counterexample may be the expected one.

@@ -35,4 +35,5 @@ const tokenTypeOf: Readonly<Partial<Record<ClassifiedToken["kind"], string>>> = 
 export const tokenLegend = { tokenTypes: [...new Set(Object.values(tokenTypeOf))], tokenModifiers: [] };
 
 /** Its position in the legend; negative for a token without a colour. */
-export const tokenNumber = ({ kind }: ClassifiedToken): number => tokenLegend.tokenTypes.indexOf(tokenTypeOf[kind] ?? "");
+export const tokenNumber = ({ kind }: ClassifiedToken): number =>
+  tokenLegend.tokenTypes.indexOf(tokenTypeOf[kind] ?? "");

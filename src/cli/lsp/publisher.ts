@@ -6,7 +6,7 @@ import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 
 const pauseMilliseconds = 50;
 /** Constants are computed while a text is analysed, and one digit too many can make that endless. */
-const secondsForAnalysis = 5;
+export const secondsForAnalysis = 5;
 
 const tooSlow: Diagnostic = {
   range: Range.create(0, 0, 1, 0),
@@ -59,6 +59,12 @@ export class Publisher {
     this.schedule(path);
   }
 
+  /** Such a text is not tried again: it would hold up the key that mends it. */
+  hasGivenUp({ path, text }: OpenFile): boolean {
+    const last = this.#published.get(path);
+    return last?.text === text.getText() && !last.problems;
+  }
+
   problemsOf({ path }: OpenFile): readonly Problem[] {
     return this.#published.get(path)?.problems ?? [];
   }
@@ -66,11 +72,14 @@ export class Publisher {
   diagnosticOf(file: OpenFile, problem: Problem): Diagnostic {
     return {
       range: rangeIn(file.text, problem),
-      severity: DiagnosticSeverity.Error,
+      severity: problem.severity === "warning" ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error,
       source: "lockstep",
       code: problem.rule,
       message: problem.message,
-      relatedInformation: problem.related.map((one) => ({ location: this.#workspace.locate(one), message: one.message })),
+      relatedInformation: problem.related.map((one) => ({
+        location: this.#workspace.locate(one),
+        message: one.message,
+      })),
     };
   }
 
@@ -88,9 +97,7 @@ export class Publisher {
     const { uri, version } = file.text;
     const text = file.text.getText();
     const last = this.#published.get(file.path);
-    // What was given up must not hold up the typing in other files.
-    const isHopeless = last?.text === text && !last.problems;
-    const done = isHopeless ? undefined : endable(() => file.spec.diagnostics(), secondsForAnalysis * 1000);
+    const done = this.hasGivenUp(file) ? undefined : endable(() => file.spec.diagnostics(), secondsForAnalysis * 1000);
     const problems = done && "value" in done ? done.value : undefined;
     const mistakes = problems?.map((problem) => this.diagnosticOf(file, problem)) ?? [tooSlow];
     const news = { uri, version, diagnostics: [...mistakes, ...this.#found(file)] };

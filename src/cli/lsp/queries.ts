@@ -15,6 +15,9 @@ import { protocolKinds, tokenLegend, tokenNumber } from "./kinds.ts";
 import { answering, type EditorSession, failRequest } from "./session.ts";
 import { type OpenFile, rangeIn } from "./workspace.ts";
 
+/** Any of its files may have to be analysed. */
+const secondsForWorkspace = 60;
+
 export function offerQueries(session: EditorSession): ServerCapabilities {
   const { connection, workspace } = session;
   const { atOnce, whenAnalysed } = answering(session);
@@ -33,11 +36,13 @@ export function offerQueries(session: EditorSession): ServerCapabilities {
     }),
   );
   connection.onReferences(
-    atOnce((file, { position, context }) =>
-      file.spec
-        .references(file.text.offsetAt(position), workspace.othersThan(file))
-        .filter(({ declares }) => context.includeDeclaration || !declares)
-        .map((found) => workspace.locate(found)),
+    atOnce(
+      (file, { position, context }) =>
+        file.spec
+          .references(file.text.offsetAt(position), workspace.othersThan(file))
+          .filter(({ declares }) => context.includeDeclaration || !declares)
+          .map((found) => workspace.locate(found)),
+      secondsForWorkspace,
     ),
   );
   connection.onPrepareRename(
@@ -50,7 +55,7 @@ export function offerQueries(session: EditorSession): ServerCapabilities {
     atOnce((file, { position, newName }) => {
       const found = file.spec.rename(file.text.offsetAt(position), newName, workspace.othersThan(file));
       return "refused" in found ? failRequest(found.refused) : workspace.edit(found.edits);
-    }),
+    }, secondsForWorkspace),
   );
   connection.onCompletion(atOnce((file, { position }) => completions(file, position)));
   connection.onDocumentFormatting(
@@ -65,7 +70,7 @@ export function offerQueries(session: EditorSession): ServerCapabilities {
       return understood?.documentSymbol?.hierarchicalDocumentSymbolSupport ? tree : flattened(tree, file.text.uri);
     }),
   );
-  connection.languages.semanticTokens.on(whenAnalysed(colours));
+  connection.languages.semanticTokens.on(async (asked) => (await whenAnalysed(colours)(asked)) ?? { data: [] });
   return {
     hoverProvider: true,
     definitionProvider: true,

@@ -27,7 +27,7 @@ export async function serveEditor(host: Host): Promise<ExitCode> {
     workspace.changeFolders({ added: workspaceFolders ?? (rootUri ? [{ uri: rootUri, name: "" }] : []), removed: [] });
     if (capabilities.workspace?.workspaceFolders)
       connection.onInitialized(() =>
-        connection.workspace.onDidChangeWorkspaceFolders((change) => workspace.changeFolders(change)),
+        void connection.workspace.onDidChangeWorkspaceFolders((change) => workspace.changeFolders(change)),
       );
     const session = { connection, client, host, workspace, publisher };
     checks = new Checks(session);

@@ -7,7 +7,7 @@ import {
   type TextDocumentIdentifier,
 } from "vscode-languageserver";
 import type { Host } from "../host/host.ts";
-import type { Publisher } from "./publisher.ts";
+import { type Publisher, secondsForAnalysis } from "./publisher.ts";
 import type { OpenFile, Workspace } from "./workspace.ts";
 
 export interface EditorSession {
@@ -22,21 +22,18 @@ interface AboutFile {
   readonly textDocument: TextDocumentIdentifier;
 }
 
-/** Enough to analyse all files of a workspace. */
-const secondsForAnswer = 30;
-
 export function failRequest(reason: string): never {
   throw new ResponseError(LSPErrorCodes.RequestFailed, reason);
 }
 
 export function answering({ host, workspace, publisher }: EditorSession) {
   const atOnce =
-    <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R) =>
+    <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R, seconds = secondsForAnalysis) =>
     (asked: P): R | null => {
       const file = workspace.fileAt(asked.textDocument.uri);
-      if (!file) return null;
-      const done = host.endable(() => answer(file, asked), secondsForAnswer * 1000);
-      return "value" in done ? done.value : failRequest(`there is no answer after ${secondsForAnswer} s`);
+      if (!file || publisher.hasGivenUp(file)) return null;
+      const done = host.endable(() => answer(file, asked), seconds * 1000);
+      return "value" in done ? done.value : failRequest(`there is no answer after ${seconds} s`);
     };
   /** For what editors ask by themselves after every key: it must not hold up what the user waits for. */
   const whenAnalysed =

@@ -1,4 +1,5 @@
 /** The files as an editor sees them: open ones as they are typed, the others as they are on disk. All paths are absolute. */
+import { statSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
@@ -12,7 +13,13 @@ import {
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
 import type { Library } from "../../ir/index.ts";
-import { type FileEdit, type FileRange, openDocument, type SpecDocument, type TextRange } from "../../language/index.ts";
+import {
+  type FileEdit,
+  type FileRange,
+  openDocument,
+  type SpecDocument,
+  type TextRange,
+} from "../../language/index.ts";
 import type { Source } from "../../source/index.ts";
 import { createLibrary, expandPaths, readSource, withTexts } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
@@ -56,7 +63,10 @@ export class Workspace {
 
   /** `onChange`: a file was opened, edited or closed, or one that is used has changed on disk. */
   constructor(connection: Connection, host: Host, onChange: (path: string) => void) {
-    this.#host = withTexts(host, this.texts);
+    // A model may `use` a device or a pipe, which would be read for ever.
+    const read = (path: string) =>
+      host.kind(path) && !statSync(path).isFile() ? { failure: "it is no ordinary file" } : host.read(path);
+    this.#host = withTexts({ ...host, read }, this.texts);
     this.#watcher = watchSaves((paths) => paths.forEach(onChange));
     const library = this.#library();
     const documents = new TextDocuments(TextDocument);
