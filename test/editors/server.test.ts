@@ -68,7 +68,7 @@ describe.runIf(isFull)("the server", () => {
     used.close();
     await user.shows();
     rmSync(join(folder, "counter.spec"));
-    await user.shows("no such file");
+    await user.shows("no such file", "no model `Counter`");
     writeFileSync(join(folder, "counter.spec"), `\n${counter}`);
     await user.shows();
     const declared = { uri: editor.uri("counter.spec"), range: { start: { line: 4 } } };
@@ -92,7 +92,7 @@ describe.runIf(isFull)("the server", () => {
     await file.click("check tiny");
     await editor.hears("window/showMessage", "✓ Counter (tiny) holds for Most=1");
     expect(await file.click("run once")).toBe("run scenario");
-    await editor.hears("window/showMessage", "run once passed");
+    await editor.hears("window/showMessage", "✓ One run of Counter");
     await file.click("run wrong");
     await file.shows("does not hold");
     await editor.connection.sendRequest("shutdown");

@@ -50,7 +50,7 @@ describe.runIf(isFull)("--watch", () => {
     mkdirSync(join(folder, "new"));
     writeFileSync(join(folder, "new/a.spec"), counter + large);
     await prints("Small violated");
-    writeFileSync(join(folder, "new/a.spec"), counter.replace("Small", "Tiny") + large);
+    writeFileSync(join(folder, "new/a.spec"), counter.replaceAll("Small", "Tiny") + large);
     await prints("Stopped", "Tiny violated");
     child.kill("SIGKILL");
     await closed;

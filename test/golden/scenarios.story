@@ -50,3 +50,31 @@ $ check door.spec
 |   30 states · 76 transitions · depth 5 · 0.0 s · P(missed) < 1e-9
 |   4 of 5 scenarios failed
 exit 1
+
+$ check door.spec --scenario polite
+| ✓ Door: run polite passed
+exit 0
+
+$ check door.spec --model Door --scenario impolite
+| door.spec:21:26 error[scenario] run impolite: `host.close` cannot happen here: open is false (line 7)
+|   21 │ run impolite { g1.knock; host.close }
+|      │                          ^^^^^^^^^^
+|   found    enabled: host.on Knock from g1, g1.knock loud = False, g1.knock loud
+|            = True, g2.knock loud = False, g2.knock loud = True
+| ✗ Door: run impolite failed
+exit 1
+
+$ check door.spec --scenario polit
+! error[usage] there is no scenario `polit`
+!   expected polite, impolite, wrong, possible, noMessage
+!   hint     did you mean `polite`?
+exit 151
+
+$ check door.spec --scenario polite --json
+! error[usage] `--scenario` does not go with `--json`
+!   hint     it runs one scenario with the file's own settings, and nothing else
+exit 151
+
+$ check door.spec --model Gate
+! error[usage] `door.spec` has no model Gate
+exit 151

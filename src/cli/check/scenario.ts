@@ -56,19 +56,11 @@ function tryNamed(
   });
 }
 
-function tryOne({ model, name, path }: Job, run: Run, { print, paint, width, pictures }: CommandContext): ExitCode {
-  const machine = createMachine(model);
-  const result = runScenario(machine, run);
-  const { failure } = result;
-  const verdict = `${name}: run ${run.name} ${failure ? "failed" : "passed"}`;
+function tryOne(job: Job, run: Run, { print, paint, width, pictures }: CommandContext): ExitCode {
+  const { failure } = runScenario(createMachine(job.model), run);
+  const verdict = `${job.name}: run ${run.name} ${failure ? "failed" : "passed"}`;
   if (failure) print(diagnosticText(failure, paint, width));
   print(`${failure ? paint.bad("✗") : paint.good("✓")} ${verdict}`);
-  pictures?.add((view) => {
-    const live = view.liveScenario(result, machine);
-    return view.withRuns(
-      { name, path, tone: live.data.tone, verdict, figures: [], notes: [], warnings: [], asked: [] },
-      [live],
-    );
-  });
+  pictures?.add((view) => view.playScenario(job, run.name).live);
   return failure ? exitCodes.missed : exitCodes.holds;
 }

@@ -7,16 +7,15 @@ import {
   liveFamily,
   liveReplay,
   liveResult,
-  liveScenario,
   mermaid,
+  playScenario,
   type ResultData,
   standalone,
-  withRuns,
 } from "../../view/run/index.ts";
 import type { Host } from "../host/host.ts";
 import { pageAlone } from "../host/page-files.ts";
 
-const view = { ...ofCode, liveFamily, liveReplay, liveResult, liveScenario, withRuns };
+const view = { ...ofCode, liveFamily, liveReplay, liveResult, playScenario };
 const ranks = { bad: 0, open: 1, good: 2 } as const;
 
 /** The page has no parser. */

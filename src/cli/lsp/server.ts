@@ -26,8 +26,8 @@ export async function serveEditor(host: Host): Promise<ExitCode> {
     const { capabilities, workspaceFolders, rootUri } = client;
     workspace.changeFolders({ added: workspaceFolders ?? (rootUri ? [{ uri: rootUri, name: "" }] : []), removed: [] });
     if (capabilities.workspace?.workspaceFolders)
-      connection.onInitialized(() =>
-        void connection.workspace.onDidChangeWorkspaceFolders((change) => workspace.changeFolders(change)),
+      connection.onInitialized(
+        () => void connection.workspace.onDidChangeWorkspaceFolders((change) => workspace.changeFolders(change)),
       );
     const session = { connection, client, host, workspace, publisher };
     checks = new Checks(session);

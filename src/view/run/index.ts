@@ -5,7 +5,7 @@ export type * from "./data.ts";
 export { readExpression } from "./expression.ts";
 export { mermaid } from "./mermaid.ts";
 export { lineRange, mistakeData } from "./places.ts";
-export { liveFamily, liveReplay, liveResult, standalone, withRuns } from "./result.ts";
+export { liveFamily, liveReplay, liveResult, standalone } from "./result.ts";
 export { playScenario } from "./scenario.ts";
 export { alternativesIn, stateData, stepText } from "./state.ts";
 export { liveTrace } from "./trace-run.ts";
