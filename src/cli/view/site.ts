@@ -7,35 +7,30 @@ import type { Host } from "../host/host.ts";
 
 const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
 
-export interface ReadSite {
-  readonly site: Site;
-  /** Where the model and the files that it uses were looked for. */
-  readonly paths: readonly string[];
-}
+/** The site as it is now. `onInput` hears where the model, and each file that it uses, is about to be looked for. */
+export type ReadSite = (onInput?: (path: string) => void) => Site;
 
-/** Reads the site as it is now, whenever it is called. */
-export function siteReader(host: Host, path: string | undefined, config: string | undefined): () => ReadSite {
+export function siteReader(host: Host, path: string | undefined, config: string | undefined): ReadSite {
   const textAt = (place: string) => {
     const read = readSource(host, place);
     return "source" in read ? read.source.text : undefined;
   };
   const folders = ["examples", "models", "spec"].map((name) => join(host.packageFolder, name));
   const own = new Map(expandPaths(host, folders).files.map((place) => [nameIn(host.packageFolder, place), place]));
-  // A `spec/consensus.spec` of the user must not be taken for the package's: then his names begin with that of his folder.
+  // A `spec/consensus.spec` of the user must not be taken for the package's: then paths begin a folder higher.
   const clashes = [...own].some(([name, place]) => resolve(name) !== resolve(place) && host.kind(name));
   const base = !clashes ? "." : folders.some((folder) => basename(folder) === basename(resolve())) ? "../.." : "..";
-  return () => {
+  return (onInput) => {
     const files = Object.fromEntries([...own].map(([name, place]) => [name, textAt(place) ?? ""]));
-    if (path === undefined) return { site: { files }, paths: [] };
-    const paths = new Set<string>();
+    if (path === undefined) return { files };
     const library = textLibrary((name) => {
       const place = own.get(name) ?? resolve(base, name);
-      paths.add(place);
+      onInput?.(place);
       return textAt(place);
     });
     const inPackage = nameIn(host.packageFolder, path);
     const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), config };
     link(opened.path, library);
-    return { site: { files: { ...files, ...Object.fromEntries(library.texts) }, opened }, paths: [...paths] };
+    return { files: { ...files, ...Object.fromEntries(library.texts) }, opened };
   };
 }

@@ -5,6 +5,7 @@ import type { Diagnostic } from "../../source/index.ts";
 import { expandPaths, readSource, saveText } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
 import { pageFiles } from "../host/page-files.ts";
+import { watchSaves } from "../host/saves.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { jobsOf } from "../invocation/jobs.ts";
@@ -42,7 +43,7 @@ async function show(path: string | undefined, options: ViewOptions, context: Com
   if (mistakes.length === 0) {
     const read = siteReader(host, path, options.config);
     mistakes =
-      options.out === undefined ? await serveSite(read, options, context) : writeSite(read(), options.out, context);
+      options.out === undefined ? await serveSite(read, options, context) : writeSite(read, options.out, context);
   }
   context.tell(mistakes);
   return mistakes.length > 0 ? mistakesCode(mistakes) : exitCodes.holds;
@@ -62,8 +63,8 @@ function refusals(path: string, config: string | undefined, host: Host): readonl
     : [];
 }
 
-function writeSite({ site }: ReadSite, folder: string, { host, say }: CommandContext): readonly Diagnostic[] {
-  const files = pageFiles(host).set("site.json", JSON.stringify(site));
+function writeSite(read: ReadSite, folder: string, { host, say }: CommandContext): readonly Diagnostic[] {
+  const files = pageFiles(host).set("site.json", JSON.stringify(read()));
   const isThere = (name: string) => host.kind(join(folder, name)) !== undefined;
   const taken = isThere("site.json") && isThere("isolation.js") ? undefined : [...files.keys()].find(isThere);
   if (taken)
@@ -77,20 +78,26 @@ function writeSite({ site }: ReadSite, folder: string, { host, say }: CommandCon
 }
 
 async function serveSite(
-  read: () => ReadSite,
+  read: ReadSite,
   { port, open }: ViewOptions,
   { host, say }: CommandContext,
 ): Promise<readonly Diagnostic[]> {
   const files = pageFiles(host);
-  files.set("site.json", JSON.stringify({ ...read().site, isLive: true }));
   const server = await serve(files, port ?? usualPort).catch(() => (port === undefined ? serve(files, 0) : undefined));
   if (!server)
     return [
       { rule: "usage", message: `port ${port} is taken or not allowed`, hint: "without `--port`, a free one is found" },
     ];
+  const watcher = watchSaves(() => publish());
+  const publish = () => {
+    files.set("site.json", JSON.stringify({ ...read(watcher.add), isLive: true }));
+    server.announce();
+  };
+  publish();
   say(`The page is at ${server.address} until you press Ctrl-C.`);
   if (open && host.output.isTerminal) startBrowser(server.address, host);
   await new Promise<void>((resolve) => host.onInterrupt(resolve));
+  watcher.close();
   server.close();
   return [];
 }

@@ -1,0 +1,53 @@
+/**
+ * `npm run page`: how large the playground is, and how long a browser that has never seen it takes to the first verdict.
+ * With `-- --picture`, it takes the picture of the README instead.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { launch } from "../test/page/browser.ts";
+import { hostSite } from "../test/page/site.ts";
+
+const [site, browser] = await Promise.all([hostSite(), launch()]);
+
+async function takePicture(): Promise<void> {
+  const page = await browser.newPage({ viewport: { width: 1360, height: 760 } });
+  await page.goto(site.address);
+  await page.getByRole("heading", { name: "violated" }).waitFor();
+  await page.locator(".cm-line span").first().waitFor(); // colours
+  await page.screenshot({ path: "docs/page.png" });
+}
+
+/** Milliseconds from the start of the navigation. */
+async function firstVerdict(file: string): Promise<number> {
+  const page = await browser.newPage();
+  await page.addInitScript(() =>
+    new MutationObserver(() => {
+      if (/holds|violated/.test(document.querySelector(".result h1")?.textContent ?? ""))
+        console.log(performance.now());
+    }).observe(document, { subtree: true, childList: true, characterData: true }),
+  );
+  // A new profile keeps the browser busy for a while.
+  await page.waitForTimeout(2000);
+  const [said] = await Promise.all([page.waitForEvent("console"), page.goto(`${site.address}#file=${file}`)]);
+  await page.close();
+  return Math.round(Number(said.text()));
+}
+
+async function measure(): Promise<void> {
+  const sizes = readdirSync(site.folder).map((name) => gzipSync(readFileSync(join(site.folder, name))).length);
+  console.log(`all files, with gzip: ${Math.round(sizes.reduce((sum, size) => sum + size) / 1000)} KB`);
+  for (const file of ["examples/replica.spec", "models/two-phase-commit.spec", "models/raft.spec"]) {
+    const times: number[] = [];
+    while (times.length < 5) times.push(await firstVerdict(file));
+    times.sort((a, b) => a - b);
+    console.log(`${file}: first verdict after ${times[2]} ms (${times[0]} to ${times[4]})`);
+  }
+}
+
+try {
+  await (process.argv.includes("--picture") ? takePicture() : measure());
+} finally {
+  site.close();
+  await browser.close();
+}
