@@ -5,7 +5,7 @@ import { overlap } from "../../src/page/result/diagram/captions.ts";
 import { coursesOf } from "../../src/page/result/diagram/courses.ts";
 import { marks } from "../../src/page/result/diagram/marks.ts";
 import { measure } from "../../src/page/result/diagram/sheet.ts";
-import { tablesOf } from "../../src/page/result/tabulate.ts";
+import { tablesByKind } from "../../src/page/result/tabulate.ts";
 import type { MessageData, RunData } from "../../src/view/run/index.ts";
 import { Traffic } from "../../src/view/run/traffic.ts";
 import { message, run, step } from "./runs.ts";
@@ -32,7 +32,7 @@ function drawn(data: RunData, width = room.width) {
 }
 const sending = (...messages: MessageData[]) => drawn(run(abc, ["a", "b", "b", "b"], { messages }));
 
-describe("the sheet", () => {
+describe("the layout", () => {
   it.each([10, 14])("has room for %i processes", (count) => {
     const steps = [step("n1", { action: "on RequestVoteResponse", changes: ["x".repeat(200)] })];
     expect(measure(run(nodes(count), steps, { messages: [message("n1", "n2", 1)] }), room).width).toBe(room.width);
@@ -147,7 +147,7 @@ describe("lanes", () => {
 
 it("a state's table is turned over 56 characters, and continued after seven members", () => {
   const tables = (count: number, value: string) =>
-    tablesOf([{ kind: "Node", members: nodes(count) }], {
+    tablesByKind([{ kind: "Node", members: nodes(count) }], {
       groups: nodes(count).map((owner) => ({ owner, values: [{ name: "x", value }, { name: "down" }] })),
       inFlight: [],
     }).map(({ members, variables, isTurned }) => `${members.length} ${variables} ${isTurned}`);

@@ -1,12 +1,12 @@
 /** The values of a state, with what has changed. */
 import type { RunData, StateData } from "../../view/run/index.ts";
-import { ownedBy, tablesOf, valueIn } from "./tabulate.ts";
+import { ownedBy, tablesByKind, valueIn } from "./tabulate.ts";
 
 interface Props {
   readonly lanes: RunData["lanes"];
   readonly state: StateData;
   readonly before?: StateData;
-  /** As for `tablesOf`. */
+  /** As for `tablesByKind`. */
   readonly sample?: StateData;
 }
 
@@ -23,7 +23,7 @@ export function StateTables({ lanes, state, before, sample }: Props) {
   ];
   return (
     <div class="values">
-      {tablesOf(lanes, state, sample).map(({ kind, members, variables, isTurned }) => (
+      {tablesByKind(lanes, state, sample).map(({ kind, members, variables, isTurned }) => (
         <table>
           <thead>
             <tr>

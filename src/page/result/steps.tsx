@@ -149,14 +149,14 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
   useStepKeys(run, reader.step);
 
   const scrolled = useSignal(0);
-  const noteScroll = () => (scrolled.value = Math.floor(pane.current!.scrollTop / stride) * stride);
+  const noteScroll = ({ scrollTop }: Element) => (scrolled.value = Math.floor(scrollTop / stride) * stride);
   useLayoutEffect(() => {
     if (width === 0) return;
     const { y, height } = sheet.rows[step]!;
     // Its last line, then its first, which must not end up under the head.
     for (const part of [y + height - 28, y - headHeight])
       keepInView(pane.current!, sheet.lanes.get(run.steps[step]!.process), part);
-    noteScroll();
+    noteScroll(pane.current!);
   }, [step, sheet, inView]);
   const height = sheet.bottom + 12;
   const [top, bottom] =
@@ -171,7 +171,7 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
   }
 
   return (
-    <div class="steps" ref={pane} onScroll={noteScroll}>
+    <div class="steps" ref={pane} onScroll={(event) => noteScroll(event.currentTarget)}>
       {width > 0 && (
         <div
           class="sheet"

@@ -118,6 +118,7 @@ export function Summary({ reader, result, levels }: Props) {
             ))}
           </Section>
         )}
+        {levels && <Section title="States by steps from the start">{levels}</Section>}
       </div>
       {(actions || coverage) && (
         <Section title="What happened">
@@ -126,7 +127,6 @@ export function Summary({ reader, result, levels }: Props) {
           {coverage?.gaps.map(Warning)}
         </Section>
       )}
-      {levels && <Section title="States by steps from the start">{levels}</Section>}
     </section>
   );
 }

@@ -20,7 +20,7 @@ export const valueIn = (state: StateData | undefined, member: string, variable: 
   ownedBy(state, member).find(({ name }) => name === variable)?.value;
 
 /** `sample` decides which tables are turned, so that they do not turn from step to step. */
-export function tablesOf(lanes: RunData["lanes"], state: StateData, sample = state): Table[] {
+export function tablesByKind(lanes: RunData["lanes"], state: StateData, sample = state): Table[] {
   const withLane = new Set(lanes.flatMap(({ members }) => members));
   const others = state.groups
     .filter(({ owner }) => !withLane.has(owner))

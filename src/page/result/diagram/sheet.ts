@@ -41,7 +41,7 @@ export interface Sheet {
 
 export const headHeight = 28;
 export const lineHeight = 18;
-/** Between two lanes, for names on messages. */
+/** Between two lanes, for names on messages. More than four lanes share less, since names cross lanes there anyway. */
 const namedGap = 160;
 
 /** Parts as lines of at most `room` characters; no part is broken. */
@@ -115,7 +115,8 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room
   const hasWords = run.messages.length + run.operations.length > 0;
   // Operations are named to the right of their lane, and so is what a lone process sends to itself.
   const gaps = run.operations.length > 0 || names.length === 1 ? names.length : Math.max(0, names.length - 1);
-  const wanted = Math.max(sum(needs), hasWords ? Math.min(3, gaps) * namedGap * (names.length > 4 ? 0.8 : 1) + 40 : 0);
+  const forNames = 40 + namedGap * (gaps <= 3 ? gaps : 2.4);
+  const wanted = Math.max(sum(needs), hasWords ? forNames : 0);
   const widthOf = ({ characters }: Pick<Column, "characters">) => Math.ceil(characters * ch) + 14;
   const watchedWidths = watched.map((characters) => widthOf({ characters }));
 
@@ -127,10 +128,9 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room
     columns.push(...column(run, "action", room, ({ action }) => [action.split(/ \S+ = /)[0]!]));
   } else {
     columns.push(...column(run, "process", 24, ({ process }) => [process]));
-    const forAction = Math.max(
-      Math.min(20, Math.max(12, roomBeside(sum(needs)) - 26)),
-      Math.floor(roomBeside(wanted) * 0.45),
-    );
+    // Actions get almost half of the room for text; 24 characters in any case, unless that would push lanes out of view.
+    const least = Math.min(24, Math.max(12, roomBeside(sum(needs)) - 26));
+    const forAction = Math.max(least, Math.floor(roomBeside(wanted) * 0.45));
     columns.push(...column(run, "action", forAction, ({ action }) => actionLines(action, forAction)));
     const room = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, roomBeside(wanted)));
     columns.push(...column(run, "what changed", room, ({ changes }) => changeLines(changes, room)));
