@@ -14,7 +14,7 @@ const viewport = { width: 900, height: 480, character: 7 };
 
 describe("a graph of 2,000 states", () => {
   const { graph = [], bands } = chartOf(space, { expression: "z div 4" });
-  const layout = layOutGraph(graph, bands, viewport, false);
+  const layout = layOutGraph(graph, bands, viewport, true);
   const { spots, strips } = layout;
 
   it("has each state in its band", () => {
@@ -35,10 +35,17 @@ describe("a graph of 2,000 states", () => {
     expect(clashes).toEqual([]);
   });
 
-  it("is all in view when it is to fit", () => {
-    const { width, height } = layOutGraph(graph, bands, viewport, true);
+  it("is all in view without zoom, and no state touches another", () => {
+    const whole = chartOf(space);
+    const { width, height, spots } = layOutGraph(whole.graph!, whole.bands, viewport, false);
     expect(width).toBe(viewport.width);
     expect(height).toBeLessThanOrEqual(viewport.height);
+    const touching = spots.filter((one, at) =>
+      spots
+        .slice(at + 1, at + 200)
+        .some(({ x, y, radius }) => Math.hypot(x - one.x, y - one.y) < radius + one.radius + 2),
+    );
+    expect(touching).toEqual([]);
   });
 
   it("finds states by pointer and by key", () => {

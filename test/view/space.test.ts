@@ -140,13 +140,13 @@ describe("a walk by hand", () => {
     const { space } = spaceOf(flawed);
     const at = (...names: string[]) => look(space, named(...names));
     expect(at().offers.map(({ name }) => name)).toEqual(["x = 0", "x = 1", "x = 6"]);
-    expect(at("x = 1", "up")).toMatchObject({ flaws: [], notes: ["Two is reached"] });
+    expect(at("x = 1", "up")).toMatchObject({ flaws: [], reached: ["Two"] });
     expect(at("x = 1", "up", "up", "aside", "aside").flaws).toMatchObject([
       { text: "NotThree is false" },
       { text: "deadlock" },
     ]);
     expect(at("x = 1", "aside").failures[0]?.text).toMatch(/^overflow fails: y/);
-    expect(at("x = 6")).toMatchObject({ cut: ["up"], notes: [expect.stringContaining("outside")] });
+    expect(at("x = 6")).toMatchObject({ cut: ["up"], isOutside: true });
     expect(space.situation(named("x = 0"), 1, "ASI")).toMatchObject({ offerCount: 1, offers: [{ name: "aside" }] });
   });
 

@@ -9,11 +9,14 @@ export type AbstractAnswer = "allowed" | "refused" | { readonly crowded: number 
 export class AbstractSteps {
   readonly #probe: Probe;
   readonly #wordCount: number;
+  readonly #most: number;
   readonly #followers = new Map<Key, ReadonlySet<Key>>();
   #found = new Set<Key>();
   #crowded: number | undefined;
 
-  constructor(assembly: ProbeAssembly) {
+  /** `most`: of so many states it is remembered. */
+  constructor(assembly: ProbeAssembly, most = Number.POSITIVE_INFINITY) {
+    this.#most = most;
     this.#wordCount = assembly.wordCount;
     this.#probe = openProbe(assembly, {
       emit: () => void this.#found.add(keyOf(this.#probe.successor)),
@@ -34,6 +37,7 @@ export class AbstractSteps {
       this.#probe.expand();
       if (this.#crowded !== undefined) return { crowded: this.#crowded };
       followers = this.#found;
+      if (this.#followers.size >= this.#most) this.#followers.clear();
       this.#followers.set(key, followers);
     }
     return followers.has(keyOf(images.subarray(this.#wordCount))) ? "allowed" : "refused";

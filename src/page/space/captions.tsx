@@ -62,8 +62,10 @@ export function extentCaption({ states, transitions, depth, cut, end }: Extent):
   return `only the first ${figures}, the last level in part${end ? " · no more fit into memory" : ""}`;
 }
 
-export function ExtentLine({ explorer: { surveyor, remote, results } }: { readonly explorer: SpaceExplorer }) {
-  const extent = surveyor.chart.value?.extent;
+export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: { readonly explorer: SpaceExplorer }) {
+  // For a walk nothing is searched: the chart may be that of an older text.
+  const isWalk = shown.value === "walk" && results.view.value === "states";
+  const extent = isWalk ? undefined : surveyor.chart.value?.extent;
   const progress = surveyor.progress.value ?? (remote.overdue.value > 0 ? "working" : undefined);
   if (remote.failure.value)
     return (
@@ -125,14 +127,17 @@ function Pager({ explorer: { walker }, chart }: Props) {
       </button>
       <span aria-live="polite">
         {`of ${counted(size, "state")} after ${distanceText(chart, place.column)}`}
-        {chart.by !== "level" && [chart.by === "action" ? ", first reached by " : ", with ", <code>{band.name}</code>]}
+        {chart.by !== "level" && [
+          chart.by === "action" ? ", first reached by " : ", with the value ",
+          <code>{band.name}</code>,
+        ]}
       </span>
     </span>
   );
 }
 
 export function Legend({ explorer, chart }: Props) {
-  const { walker, allSteps, fits, shown } = explorer;
+  const { walker, allSteps, isZoomed, shown } = explorer;
   const graph = shown.value === "graph" ? chart.graph : undefined;
   const wrong = addUp(chart.bands.flatMap(({ flawed }) => flawed));
   return (
@@ -172,10 +177,10 @@ export function Legend({ explorer, chart }: Props) {
           <label>
             <input
               type="checkbox"
-              checked={fits.value}
-              onChange={(event) => (fits.value = event.currentTarget.checked)}
+              checked={isZoomed.value}
+              onChange={(event) => (isZoomed.value = event.currentTarget.checked)}
             />
-            fit
+            zoom
           </label>
         </>
       )}

@@ -2,9 +2,18 @@
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Chart, Fold, GraphNode } from "../../view/space/index.ts";
 import { characterWidth, keepInView, useWidth } from "../controls/screen.ts";
-import { Axes, Bars, boxOf, Graph, Trail } from "./drawings.tsx";
+import { BandNames, Bars, boxOf, Graph, LevelAxis, Trail } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
-import { addUp, foldBeside, type GraphLayout, layOutBars, layOutGraph, stateBelow, stateNear } from "./layout.ts";
+import {
+  addUp,
+  axisHeight,
+  foldBeside,
+  type GraphLayout,
+  layOutBars,
+  layOutGraph,
+  stateBelow,
+  stateNear,
+} from "./layout.ts";
 import type { HandWalker } from "./walker.ts";
 
 /** More steps than these hide each other. */
@@ -64,20 +73,20 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
   const pane = useRef<HTMLDivElement>(null);
   const width = useWidth(pane);
   const graph = explorer.shown.value === "graph" ? chart.graph : undefined;
-  const [fits, allSteps] = [explorer.fits.value, drawsAllSteps(explorer, graph ?? [])];
+  const [isZoomed, allSteps] = [explorer.isZoomed.value, drawsAllSteps(explorer, graph ?? [])];
   // What stays the same from step to step is drawn once.
   const { layout, grid, ground } = useMemo(() => {
     const viewport = { width, height: pane.current?.clientHeight ?? 0, character: characterWidth() };
-    const layout = graph && layOutGraph(graph, chart.bands, viewport, fits);
+    const layout = graph && layOutGraph(graph, chart.bands, viewport, isZoomed);
     const grid = layout ?? layOutBars(chart.bands, viewport);
     const ground = (
       <g>
         {layout && <Graph graph={graph} layout={layout} allSteps={allSteps} />}
-        <Axes chart={chart} grid={grid} levelsPerColumn={layout ? 1 : chart.levelsPerColumn} />
+        <BandNames chart={chart} grid={grid} />
       </g>
     );
     return { layout, grid, ground };
-  }, [chart, graph, width, fits, allSteps]);
+  }, [chart, graph, width, isZoomed, allSteps]);
 
   const place = walker.place.value;
   const spot = place && (layout ? layout.spots[place.state] : boxOf(grid, place));
@@ -101,7 +110,7 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
 
   /** A successor is reached by its step, any other state by a shortest way. */
   function click({ clientX, clientY }: MouseEvent) {
-    const { left, top } = pane.current!.firstElementChild!.getBoundingClientRect();
+    const { left, top } = pane.current!.lastElementChild!.getBoundingClientRect();
     const state = layout && stateNear(layout, { x: clientX - left, y: clientY - top });
     if (state === undefined || state === place?.state) return;
     if (names.has(state)) walker.take((offers) => offers.find((offer) => offer.state === state));
@@ -125,6 +134,9 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
       onKeyDown={press}
       onClick={click}
     >
+      <svg class="level-axis" aria-hidden="true" width={grid.width} height={axisHeight}>
+        <LevelAxis chart={chart} grid={grid} />
+      </svg>
       {width > 0 && (
         <svg aria-hidden="true" width={grid.width} height={grid.height}>
           {ground}

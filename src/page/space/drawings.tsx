@@ -10,15 +10,13 @@ export const disc = ({ x, y }: Spot, r: number): string =>
 export const diamond = ({ x, y }: Spot, r: number): string => `M${point(x - r, y)}l${r} ${-r} ${r} ${r} ${-r} ${r}z`;
 
 /** A step within a level, or back, makes a bow, so that it hides no step forward. */
-function curve(from: Spot, to: Spot): string {
+function curve(from: GraphLayout["spots"][number], to: typeof from): string {
   const [start, end, middle] = [point(from.x, from.y), point(to.x, to.y), (from.x + to.x) / 2];
   if (from === to) return `M${start}c-20 -26 20 -26 0 0`;
-  if (to.x > from.x) return `M${start}C${point(middle, from.y)} ${point(middle, to.y)} ${end}`;
+  if (to.level > from.level) return `M${start}C${point(middle, from.y)} ${point(middle, to.y)} ${end}`;
   const y = (from.y + to.y) / 2;
-  return `M${start}Q${to.x === from.x ? point(middle + 28, y) : point(middle, y - 28)} ${end}`;
+  return `M${start}Q${to.level === from.level ? point(middle + 28, y) : point(middle, y - 28)} ${end}`;
 }
-
-const radiusIn = ({ gap }: GraphLayout): number => Math.max(1, Math.min(4, Math.floor(gap) / 4 + 0.5));
 
 /** `12 steps`, `12 to 15 steps`. */
 export function distanceText({ levelsPerColumn, extent }: Chart, column: number): string {
@@ -27,29 +25,32 @@ export function distanceText({ levelsPerColumn, extent }: Chart, column: number)
   return `${first < last ? `${first.toLocaleString("en")} to ` : ""}${counted(last, "step")}`;
 }
 
-/** The numbers of levels, and the names of bands. */
-export function Axes({
-  chart,
-  grid,
-  levelsPerColumn,
-}: {
+interface GridProps {
   readonly chart: Chart;
   readonly grid: Grid;
-  readonly levelsPerColumn: number;
-}) {
-  const { columns, pitch, strips, namesAbove, width } = grid;
+}
+
+export function LevelAxis({ chart, grid }: GridProps) {
+  const levelsPerColumn = "spots" in grid ? 1 : chart.levelsPerColumn;
   const needed = 8 * String(chart.extent.depth).length + 10;
-  const every = [1, 2, 5, 10, 20, 50, 100].find((count) => count * pitch >= needed) ?? 500;
+  const every = [1, 2, 5, 10].find((count) => count * grid.pitch >= needed) ?? 20;
   return (
     <>
       <text class="small" x={margin} y={16}>
         steps
       </text>
-      {Array.from({ length: Math.ceil(columns / every) }, (_, tick) => (
+      {Array.from({ length: Math.ceil(grid.columns / every) }, (_, tick) => (
         <text class="small" x={middleOf(grid, tick * every)} y={16} text-anchor="middle">
           {tick * every * levelsPerColumn}
         </text>
       ))}
+    </>
+  );
+}
+
+export function BandNames({ chart, grid: { strips, namesAbove, width } }: GridProps) {
+  return (
+    <>
       {chart.bands.map((band, index) => (
         <g class="band" transform={`translate(${margin} ${strips[index]!.top - (namesAbove ? nameHeight : 0)})`}>
           <title>{band.name}</title>
@@ -74,7 +75,6 @@ interface GraphProps {
 /** Without `allSteps`, only the one by which each state is first reached. */
 export function Graph({ graph, layout, allSteps }: GraphProps & { readonly allSteps: boolean }) {
   const { spots } = layout;
-  const radius = radiusIn(layout);
   // By level: a browser paints only the paths that are in view.
   const steps = new Array<string>(layout.columns).fill("");
   for (const [from, { successors, level }] of graph.entries())
@@ -84,13 +84,13 @@ export function Graph({ graph, layout, allSteps }: GraphProps & { readonly allSt
   const marks = (kind: string, mark: typeof disc, more: number, has: (node: GraphNode) => boolean) => (
     <path
       class={`node ${kind}`}
-      d={spots.map((spot, state) => (has(graph[state]!) ? mark(spot, radius + more) : "")).join("")}
+      d={spots.map((spot, state) => (has(graph[state]!) ? mark(spot, spot.radius + more) : "")).join("")}
     />
   );
   return (
     <>
       {steps.map((path) => (
-        <path class="edge" d={path} />
+        <path class={layout.isCrowded ? "edge crowded" : "edge"} d={path} />
       ))}
       {marks("plain", disc, 0, ({ level, flaw }) => level > 0 && !flaw)}
       {marks("initial", disc, 1.5, ({ level }) => level === 0)}
@@ -111,16 +111,17 @@ interface TrailProps extends GraphProps {
 /** The walk, and all steps into and out of the chosen state. */
 export function Trail({ graph, layout, way, names, considered }: TrailProps) {
   const { spots, width } = layout;
-  const radius = radiusIn(layout);
   const line = (from = -1, to = -1) => (spots[from] && spots[to] ? curve(spots[from], spots[to]) : "");
   const dots = (states: TrailProps["way"]) =>
-    states.map((state = -1) => (graph[state]?.level && !graph[state].flaw ? disc(spots[state]!, radius) : "")).join("");
+    states.map((state = -1) => (graph[state]?.level && !graph[state].flaw ? disc(spots[state]!, 3.5) : "")).join("");
   const chosen = way.at(-1) ?? -1;
   const next = graph[chosen]?.successors ?? [];
+  // In a crowd, names would hide states.
+  const hasName = (state: number) =>
+    state !== chosen && names.has(state) && (!layout.isCrowded || state === considered);
   const named: number[] = [];
   for (const state of next.toSorted((one, other) => Number(other === considered) - Number(one === considered)))
-    if (names.has(state) && named.every((other) => Math.abs(spots[other]!.y - spots[state]!.y) > 11.5))
-      named.push(state);
+    if (hasName(state) && named.every((other) => Math.abs(spots[other]!.y - spots[state]!.y) > 11.5)) named.push(state);
   return (
     <>
       <path
@@ -146,7 +147,7 @@ export function Trail({ graph, layout, way, names, considered }: TrailProps) {
           </g>
         );
       })}
-      {spots[chosen] && <path class="chosen" d={disc(spots[chosen], radius + 6)} />}
+      {spots[chosen] && <path class="chosen" d={disc(spots[chosen], 9)} />}
     </>
   );
 }
@@ -156,9 +157,7 @@ export function boxOf({ left, pitch, strips }: Grid, { band, column }: Fold) {
   return { x: left + column * pitch, y: top + 1, width: pitch, height: Math.max(0, height - 1) };
 }
 
-interface BarsProps {
-  readonly chart: Chart;
-  readonly grid: Grid;
+interface BarsProps extends GridProps {
   /** The folds of the walk. */
   readonly way?: readonly (Fold | null)[];
   readonly onChoose?: (fold: Fold) => void;

@@ -37,7 +37,7 @@ export function createExplorer(results: Reader) {
     shown: computed(() => (wanted.value === "graph" && !surveyor.chart.value?.graph ? "folds" : wanted.value)),
     /** Of the graph; unless somebody has said, all steps are drawn where there are few. */
     allSteps: signal<boolean>(),
-    fits: signal(false),
+    isZoomed: signal(false),
 
     /** After `results.show`. What is drawn of the same model stays until there is something new. */
     connect(connection: SpaceConnection | undefined): void {

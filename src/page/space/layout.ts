@@ -28,17 +28,20 @@ export interface Grid {
 
 export interface GraphLayout extends Grid {
   /** By state. */
-  readonly spots: readonly Spot[];
-  /** The least distance between two. */
-  readonly gap: number;
+  readonly spots: readonly (Spot & { readonly level: number; readonly radius: number })[];
+  /** Some stand abreast. */
+  readonly isCrowded: boolean;
 }
 
 export const margin = 16;
 export const nameHeight = 20;
-const axisHeight = 24;
+export const axisHeight = 24;
 /** For a name, and its figures below. */
 const leastStrip = 34;
 const padding = 8;
+/** Between two states: in a crowd, and where each step can be followed. */
+const tight = 7;
+const loose = 12;
 
 const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
 export const addUp = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
@@ -56,7 +59,7 @@ function gridOf(
   columns: number,
   { width, height, character }: Viewport,
   [leastPitch, mostPitch]: readonly [number, number],
-  heights: (free: number) => readonly number[],
+  heights: (free: number, pitch: number) => readonly number[],
 ): Grid {
   const names = Math.max(
     0,
@@ -67,7 +70,7 @@ function gridOf(
   const left = margin + (namesAbove ? 32 : Math.ceil(names) + padding);
   const pitch = clamp((width - left - margin) / columns, leastPitch, mostPitch);
   let bottom = axisHeight;
-  const strips = heights(height - axisHeight - padding - above * bands.length).map((wanted) => {
+  const strips = heights(height - axisHeight - padding - above * bands.length, pitch).map((wanted) => {
     const strip = { top: bottom + above, height: Math.max(leastStrip - above, Math.floor(wanted)) };
     bottom = strip.top + strip.height;
     return strip;
@@ -83,34 +86,42 @@ export const layOutBars = (bands: readonly Band[], viewport: Viewport): Grid =>
 
 /**
  * Each state stands as near to its parent as its neighbours allow, and in the order of the parents: so shortest ways never
- * cross within a band. With `fits`, states move together until all are in view.
+ * cross within a band. Unless it `isZoomed`, a level that is too tall for the view stands several abreast.
  */
 export function layOutGraph(
   graph: readonly GraphNode[],
   bands: readonly Band[],
   viewport: Viewport,
-  fits: boolean,
+  isZoomed: boolean,
 ): GraphLayout {
   const levels = (graph.at(-1)?.level ?? -1) + 1;
   const cells = Array.from({ length: levels }, () => bands.map((): number[] => []));
   for (const [state, { level, band }] of graph.entries()) cells[level]![band]!.push(state);
   const rows = bands.map((_, band) => Math.max(0, ...cells.map((cell) => cell[band]!.length)));
-  let gap = 0;
-  const grid = gridOf(bands, levels, viewport, [fits ? 0 : 32, 160], (free) => {
-    gap = clamp((free - 2 * padding * bands.length) / addUp(rows), fits ? 0.1 : 12, 32);
-    return rows.map((count) => count * gap + 2 * padding);
+  let leastGap = 0;
+  const grid = gridOf(bands, levels, viewport, [isZoomed ? 96 : 16, 160], (free, pitch) => {
+    const mostAbreast = Math.floor((0.75 * pitch) / tight);
+    leastGap = clamp((free - 2 * padding * bands.length) / addUp(rows), isZoomed ? loose : tight / mostAbreast, 32);
+    return rows.map((count) => count * leastGap + 2 * padding);
   });
-  const spots: Spot[] = new Array(graph.length);
+  const spots = new Array<GraphLayout["spots"][number]>(graph.length);
   for (const [level, cell] of cells.entries())
     for (const [band, states] of cell.entries()) {
       const { top, height } = grid.strips[band]!;
-      const [middle, reach] = [top + height / 2, ((rows[band]! - 1) * gap) / 2];
+      const [middle, span] = [top + height / 2, (rows[band]! - 1) * leastGap];
+      const gap = Math.max(leastGap, states.length > 1 ? Math.min(loose, span / (states.length - 1)) : loose);
+      // A quotient may be a hair above a whole number.
+      const abreast = Math.ceil(tight / gap - 1e-9);
+      const radius = clamp(Math.floor(gap) / 4 + 0.5, 2, 4);
       const wish = (state: number) => spots[graph[state]!.parent ?? -1]?.y ?? middle;
       states.sort((one, other) => wish(one) - wish(other));
-      const heights = spread(states.map(wish), gap, middle - reach, middle + reach);
-      for (const [row, state] of states.entries()) spots[state] = { x: middleOf(grid, level), y: heights[row]! };
+      const heights = spread(states.map(wish), gap, middle - span / 2, middle + span / 2);
+      for (const [row, state] of states.entries()) {
+        const x = middleOf(grid, level) + ((row % abreast) - (abreast - 1) / 2) * tight;
+        spots[state] = { x, y: heights[row]!, level, radius };
+      }
     }
-  return { ...grid, spots, gap: Math.min(gap, grid.pitch) };
+  return { ...grid, spots, isCrowded: leastGap < tight };
 }
 
 /** Places nearest to ascending wishes that are `gap` apart: isotonic regression, by pooling adjacent violators. */
@@ -139,7 +150,7 @@ export function stateNear({ spots }: GraphLayout, { x, y }: Spot): number | unde
 
 /** So many rows below a state in its level, or as far as it goes. */
 export function stateBelow({ spots }: GraphLayout, state: number, rows: number): number | undefined {
-  const level = [...spots.keys()].filter((other) => spots[other]!.x === spots[state]?.x);
+  const level = [...spots.keys()].filter((other) => spots[other]!.level === spots[state]?.level);
   level.sort((one, other) => spots[one]!.y - spots[other]!.y);
   return level[clamp(level.indexOf(state) + rows, 0, level.length - 1)];
 }

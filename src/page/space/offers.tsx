@@ -63,7 +63,7 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
       </h2>
       <div aria-live="polite">
         <Flaws flaws={here?.flaws ?? []} />
-        <p class="mono soft">{here?.notes.join(" · ")}</p>
+        {here?.isOutside && <p class="by-fault">Outside the constraints: no search goes on from here.</p>}
       </div>
       {here && (
         <>
@@ -111,6 +111,7 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
           <Flaws flaws={here.failures} />
           <dl>
             <Listed name="cut by a bound" lines={here.cut} />
+            <Listed name="reached" lines={here.reached} />
           </dl>
           {here.blocked.length > 0 && (
             <details open={here.offerCount === 0}>

@@ -4,7 +4,7 @@ import { folded, lineHeight } from "../result/diagram/sheet.ts";
 import { pictureOf } from "../result/run-picture.tsx";
 import { extentCaption } from "./captions.tsx";
 import { drawsAllSteps, placesSoFar } from "./chart.tsx";
-import { Axes, Bars, Graph, Trail } from "./drawings.tsx";
+import { BandNames, Bars, Graph, LevelAxis, Trail } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import { layOutBars, layOutGraph, margin } from "./layout.ts";
 
@@ -17,7 +17,7 @@ export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promis
   if (!chart) return undefined;
   return async () => {
     const { title, bands, by, extent, graph = [] } = chart;
-    const layout = shown === "graph" ? layOutGraph(graph, bands, viewport, explorer.fits.value) : undefined;
+    const layout = shown === "graph" ? layOutGraph(graph, bands, viewport, explorer.isZoomed.value) : undefined;
     const grid = layout ?? layOutBars(bands, viewport);
     const allSteps = drawsAllSteps(explorer, graph);
     const steps = layout ? ` · ${allSteps ? "steps forward" : "one shortest way to each state"}` : "";
@@ -33,7 +33,8 @@ export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promis
         ) : (
           <Bars chart={chart} grid={grid} />
         )}
-        <Axes chart={chart} grid={grid} levelsPerColumn={layout ? 1 : chart.levelsPerColumn} />
+        <BandNames chart={chart} grid={grid} />
+        <LevelAxis chart={chart} grid={grid} />
         {lines.map((line, index) => (
           <text class="small" x={margin} y={grid.height + (index + 1) * lineHeight}>
             {line}

@@ -7,7 +7,7 @@ import { Steps } from "../result/steps.tsx";
 import { recordedIn, WatchField } from "../result/watch.tsx";
 import { ExtentLine, GroupBy, Legend } from "./captions.tsx";
 import { ChartPane } from "./chart.tsx";
-import { Axes, Bars } from "./drawings.tsx";
+import { BandNames, Bars, LevelAxis } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import { layOutBars } from "./layout.ts";
 import { Offers } from "./offers.tsx";
@@ -88,7 +88,8 @@ export function LevelBars({ explorer }: { readonly explorer: SpaceExplorer }) {
             aria-label="A bar for each level; the view of states has them in words"
             viewBox={`0 0 ${grid.width} ${grid.height}`}
           >
-            <Axes chart={chart} grid={grid} levelsPerColumn={chart.levelsPerColumn} />
+            <BandNames chart={chart} grid={grid} />
+            <LevelAxis chart={chart} grid={grid} />
             <Bars chart={chart} grid={grid} onChoose={open} />
           </svg>
         )}

@@ -16,6 +16,7 @@ export const mostNodes = 2000;
 /** The way to a state is taken by the interpreter, and drawn as a run. */
 const mostLevels = 5000;
 const mostBytes = 256 * 2 ** 20;
+const mostImages = 20_000;
 /** Of the lists below, and of a chart's. */
 const bytesPerState = 48;
 
@@ -114,7 +115,9 @@ export class Atlas {
     const { properties, actions } = this.layout.model;
     const looked = [...properties.keys()].filter((at) => properties[at]!.kind !== "reachable");
     const assembly = assembleProbe(this.layout, looked, { everyImage: true });
-    const abstract = new Map([...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract)]));
+    const abstract = new Map(
+      [...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract, mostImages)]),
+    );
     const complain = () => void this.#complaints++;
     const crowded = (room: number) => {
       this.#crowded ??= room;

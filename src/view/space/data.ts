@@ -94,8 +94,10 @@ export interface Situation {
   readonly rank?: number;
   /** Of the state, and of the step that led to it. */
   readonly flaws: readonly Flaw[];
-  /** What else there is to say: `Elected is reached`, `outside the constraints`. */
-  readonly notes: readonly string[];
+  /** The `reachable`s that are true. */
+  readonly reached: readonly string[];
+  /** Of the constraints. */
+  readonly isOutside?: boolean;
   readonly offers: readonly Offer[];
   /** How many there are, listed or not. */
   readonly offerCount: number;

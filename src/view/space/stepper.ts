@@ -94,13 +94,16 @@ export class Stepper {
     const offered = { offers: options.slice(0, most).map(offer), offerCount: options.length };
     if (!state) {
       const failures = this.initial.failures.slice(0, most).map((failure) => flawOf(failure, "the start"));
-      return { ...offered, failures, flaws: [], notes: [], cut: [], blocked: [] };
+      return { ...offered, failures, flaws: [], reached: [], cut: [], blocked: [] };
     }
     const { failures, cuts } = machine.expand(state);
     return {
       ...offered,
       flaws: [...this.flawsOfStep(state, stateBeforeLast(trace)), ...this.flawsOfState(state)],
-      notes: this.#notesOn(state),
+      reached: machine.model.properties
+        .filter(({ kind, formula }) => kind === "reachable" && machine.value(formula, state) === true)
+        .map(({ name }) => name),
+      isOutside: !this.isInside(state),
       failures: failures.map(({ label, failure }) => flawOf(failure, stepText(label, machine))),
       cut: [...new Set(cuts.map((label) => stepText(label, machine)))],
       blocked: alternativesIn(state, machine).blocked,
@@ -137,13 +140,6 @@ export class Stepper {
     });
   }
 
-  #notesOn(state: State): readonly string[] {
-    const reached = this.machine.model.properties
-      .filter(({ kind, formula }) => kind === "reachable" && this.machine.value(formula, state) === true)
-      .map(({ name }) => `${name} is reached`);
-    return this.isInside(state) ? reached : [...reached, "outside the constraints: no search goes on from here"];
-  }
-
   #optionsIn(state: State | undefined): readonly Option[] {
     return state
       ? this.machine.expand(state).steps.map((step, ordinal) => ({ ordinal, target: step.target, step }))
@@ -156,6 +152,7 @@ export class Stepper {
 
   /** What the last step has changed and sent; without steps, what was chosen at the start. */
   #effects(initial: State, steps: readonly Step[]): readonly string[] {
+    if (steps[0] && this.machine.key(steps[0].target) === this.machine.key(initial)) return ["changes nothing"];
     const row = tell({ model: this.machine.model, initial, steps }, this.machine).rows.at(-1);
     const sent = row?.messages.filter(({ kind }) => kind === "sent" || kind === "dropped") ?? [];
     return [...(row?.changes ?? []), ...sent.map(({ text }) => text)];
