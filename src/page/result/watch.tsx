@@ -12,7 +12,7 @@ export interface WatchedColumn {
   readonly mistake?: MistakeData;
 }
 
-export const recordedIn = ({ state, formula }: StepData): NamedValue[] =>
+const recordedIn = ({ state, formula }: StepData): NamedValue[] =>
   [
     ...state.groups.flatMap(({ owner, values }) =>
       values.map(({ name, value }) => ({ name: owner ? `${owner}.${name}` : name, value })),

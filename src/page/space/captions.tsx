@@ -1,6 +1,6 @@
 /** The lines above and below a chart: by what it is grouped, how much of the space it shows, and where one is in it. */
 import type { Chart, Extent } from "../../view/space/index.ts";
-import { drawsAllSteps, leafThrough } from "./chart.tsx";
+import { drawsAllSteps, leafThrough, placesSoFar } from "./chart.tsx";
 import { diamond, disc, distanceText } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import { addUp, counted } from "./layout.ts";
@@ -9,7 +9,7 @@ import type { Surveyor } from "./surveyor.ts";
 /** Seconds for which a search goes on that somebody has asked for. */
 const searchOnFor = 60;
 
-export function GroupBy({ surveyor, names = [] }: { readonly surveyor: Surveyor; readonly names?: readonly string[] }) {
+export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
   const [by, mistake] = [surveyor.by.value, surveyor.mistake.value];
   const typed = typeof by === "string" ? "" : by.expression;
   return (
@@ -41,7 +41,7 @@ export function GroupBy({ surveyor, names = [] }: { readonly surveyor: Surveyor;
         onInput={() => (surveyor.mistake.value = undefined)}
       />
       <datalist id="variables">
-        {names.map((name) => (
+        {surveyor.chart.value?.variables.map((name) => (
           <option key={name} value={name} />
         ))}
       </datalist>
@@ -104,7 +104,9 @@ function Pager({ explorer: { walker }, chart }: Props) {
   const [place, rank = 0] = [walker.place.value, walker.here.value?.rank];
   const band = place && chart.bands[place.band];
   if (!band)
-    return <span class="pager">{walker.walk.value?.run && "The walk has left the states that are drawn."}</span>;
+    return (
+      <span class="pager">{placesSoFar(walker).at(-1) === null && "The walk has left the states that are drawn."}</span>
+    );
   const size = band.counts[place.column] ?? 0;
   function choose(field: HTMLInputElement) {
     const wanted = Math.max(1, Math.min(size, Math.round(Number(field.value.replaceAll(",", ""))) || 1));
@@ -144,12 +146,12 @@ export function Legend({ explorer, chart }: Props) {
     <div class="legend">
       <Pager explorer={explorer} chart={chart} />
       {graph && (
-        <span class="wide-only">
+        <span>
           <Mark kind="initial" mark={disc} />
           start
         </span>
       )}
-      <span class="wide-only">
+      <span>
         <Mark kind="walked" mark={disc} />
         way here
       </span>

@@ -4,7 +4,7 @@ import type { Fold } from "../../view/space/index.ts";
 import { characterWidth, useWidth } from "../controls/screen.ts";
 import { StatePanel } from "../result/state.tsx";
 import { Steps } from "../result/steps.tsx";
-import { recordedIn, WatchField } from "../result/watch.tsx";
+import { WatchField } from "../result/watch.tsx";
 import { ExtentLine, GroupBy, Legend } from "./captions.tsx";
 import { ChartPane } from "./chart.tsx";
 import { BandNames, Bars, LevelAxis } from "./drawings.tsx";
@@ -47,11 +47,7 @@ export function Space({ explorer }: { readonly explorer: SpaceExplorer }) {
               </button>
             ))}
           </div>
-          {shown === "walk" ? (
-            <WatchField reader={reader} />
-          ) : (
-            <GroupBy surveyor={surveyor} names={run && recordedIn(run.steps[0]!).map(({ name }) => name)} />
-          )}
+          {shown === "walk" ? <WatchField reader={reader} /> : <GroupBy surveyor={surveyor} />}
           <ExtentLine explorer={explorer} />
         </div>
         {shown === "walk"

@@ -126,7 +126,10 @@ export class HandWalker {
     const here = await this.#look({ route, step }, stays ? this.listing.value : firstListing);
     const result = this.#results.result.value;
     batch(() => {
-      this.walk.value = walk;
+      // The chart of the text before is still there, and the way in it must not blink.
+      const old = this.walk.value;
+      const isSame = old?.route.length === route.length && old.route.every(({ name }, at) => name === route[at]!.name);
+      this.walk.value = isSame && walk.places.length === 0 ? { ...walk, places: old.places } : walk;
       this.here.value = here;
       if (!stays) this.listing.value = firstListing;
       this.considered.value = undefined;

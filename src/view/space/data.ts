@@ -43,6 +43,8 @@ export interface Chart {
   readonly extent: Extent;
   /** The model with its bounds. */
   readonly title: string;
+  /** Expressions to suggest. */
+  readonly variables: readonly string[];
   readonly by: Grouping;
   readonly bands: readonly Band[];
   readonly levelsPerColumn: number;
@@ -70,7 +72,7 @@ export interface WalkData {
   /** How many initial states there are; without any there is no run. */
   readonly starts: number;
   readonly run?: RunData;
-  /** Of each state on the way that the last chart has. */
+  /** Of each state on the way, null unless the last chart has it. Empty before there is a chart. */
   readonly places: readonly ((Fold & { readonly state: number }) | null)[];
 }
 

@@ -12,7 +12,7 @@ export interface Banding {
   of(state: number): number;
 }
 
-export const byLevel: Banding = { bands: [{ name: "all" }], of: () => 0 };
+export const byLevel: Banding = { bands: [{ name: "visited" }], of: () => 0 };
 
 export function byAction({ layout: { model }, actions, stepsByAction }: Atlas): Banding {
   const bands = model.actions.map((action, at) => ({ name: qualifiedName(action, model), steps: stepsByAction[at] }));
@@ -38,7 +38,7 @@ export class Folds {
   /** The first state of each column, and the end of the last. */
   readonly #starts: readonly number[];
 
-  constructor({ extent, title, levels, flaws, parents, successors }: Atlas, by: Grouping, banding: Banding) {
+  constructor({ extent, title, layout, levels, flaws, parents, successors }: Atlas, by: Grouping, banding: Banding) {
     const isGraph = extent.states <= mostNodes;
     const levelsPerColumn = Math.max(1, Math.ceil(levels.length / mostColumns));
     const columns = levels.filter((_, level) => level % levelsPerColumn === 0);
@@ -60,7 +60,18 @@ export class Folds {
       successors: [...targets].filter((target) => target < extent.states),
       flaw: flaws[state],
     });
-    this.chart = { extent, title, by, bands, levelsPerColumn, graph: isGraph ? successors.map(node) : undefined };
+    const variables = layout.model.variables
+      .filter(({ role }) => role === "field")
+      .flatMap(({ name, process }) => process?.members.map((member) => `${member}.${name}`) ?? name);
+    this.chart = {
+      extent,
+      title,
+      variables,
+      by,
+      bands,
+      levelsPerColumn,
+      graph: isGraph ? successors.map(node) : undefined,
+    };
   }
 
   /** Undefined for a state that is not in the chart. */

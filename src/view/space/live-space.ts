@@ -5,7 +5,7 @@ import { count } from "../../report/index.ts";
 import { assert } from "../../source/index.ts";
 import { lastState, type Trace } from "../../trace/index.ts";
 import { liveTrace, readExpression } from "../run/index.ts";
-import { Atlas } from "./atlas.ts";
+import { Atlas, mostNodes } from "./atlas.ts";
 import type { Grouping, LiveSpace } from "./data.ts";
 import { dotOf } from "./dot.ts";
 import { type Banding, byAction, byLevel, byValue, Folds } from "./folds.ts";
@@ -97,7 +97,7 @@ export function liveSpace(
       const { route, trace } = followed.trace ? followed : stepper().follow([{ ordinal: 0 }]);
       const states = trace ? [trace.initial, ...trace.steps.map(({ target }) => target)] : [];
       const run = trace && liveTrace(trace, machine, title).data;
-      return { route, run, places: states.map(placeOf), starts: stepper().initial.states.length };
+      return { route, run, places: shown ? states.map(placeOf) : [], starts: stepper().initial.states.length };
     },
     situation(route, most, words) {
       const { trace } = stepper().follow(route);
@@ -109,6 +109,6 @@ export function liveSpace(
       const { trace } = stepper().follow(route);
       return trace ? liveTrace(trace, machine, title).watch(expression) : { values: [] };
     },
-    dot: () => dotOf(atlas()),
+    dot: () => (atlas().extent.states <= mostNodes ? dotOf(atlas()) : ""),
   };
 }
