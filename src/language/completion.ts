@@ -1,10 +1,10 @@
 /** What can be written at the cursor: the keywords that the grammar takes, and whatever a name in that place could mean. */
 import { compatible, hasInterchangeable, type Program, type Type } from "../ir/index.ts";
-import { spanText } from "../source/index.ts";
+import { type Source, spanText } from "../source/index.ts";
 import { fragmentAt, type Lexeme, type Unit } from "../syntax/index.ts";
 import type { Completion, Completions } from "./answers.ts";
 import { describeSymbol } from "./describe.ts";
-import type { TypeFacts } from "./facts.ts";
+import { fieldsOfType, type TypeFacts } from "./facts.ts";
 import { keywordEntries } from "./glossary.ts";
 import { graft } from "./graft.ts";
 import { caseSymbols, fieldSymbols, kindOfRole, memberNames, type SpecSymbol, type SpecSymbols } from "./symbols.ts";
@@ -27,16 +27,18 @@ export function completionsAt(
     return { start, end, items: [] };
   const { keywords, unit } = fragmentAt(text, lexemes, { kind: "name", text: holeName, start, end });
   const names = unit ? programs.flatMap((program) => namesAtHole(program, unit)) : [];
-  // Behind a point the grammar takes `on`, and before a field whatever begins a set.
-  const isSelection =
-    names[0]?.kind === "field" || (/[^.]\.$/.test(text.slice(start - 2, start)) && names[0]?.kind !== "action");
-  const words = (isSelection ? [] : meaningful(keywords, unit)).map((label): Completion => {
+  // The grammar takes any word behind a point, and before a field whatever begins a set.
+  const isSelection = names[0]?.kind === "field" || /[^.]\.$/.test(text.slice(start - 2, start));
+  const handlers = names[0]?.kind === "action" && !isScenario(unit) ? ["on"] : [];
+  const words = (isSelection ? handlers : meaningful(keywords, unit)).map((label): Completion => {
     const { usage = "", doc = "" } = keywordEntries.get(label) ?? {};
     return { label, kind: "keyword", detail: usage, doc };
   });
   const seen = new Set([holeName]);
   return { start, end, items: [...names, ...words].filter(({ label }) => !seen.has(label) && seen.add(label)) };
 }
+
+const isScenario = (fragment: Unit | undefined): boolean => fragment?.declarations.at(-1)?.kind === "run";
 
 /** Without those that the grammar takes only to refuse them in better words. */
 function meaningful(keywords: readonly string[], unit: Unit | undefined): readonly string[] {
@@ -66,11 +68,11 @@ function namesAtHole(program: Program, fragment: Unit): readonly Completion[] {
     const type = symbol.role === "type" || symbol.role === "process" ? undefined : typeOf(symbol);
     return expected && type && compatible(expected, type);
   };
-  const isScenario = fragment.declarations.at(-1)?.kind === "run";
   const all =
-    hole?.candidates.filter((one) => isScenario || !one.role.startsWith("member") || !isInterchangeable(typeOf(one))) ??
-    [];
-  const offered = fieldsAtHole(facts, source.text) ?? [...caseSymbols(expected), ...all.filter(fits), ...all];
+    hole?.candidates.filter(
+      (one) => isScenario(fragment) || !one.role.startsWith("member") || !isInterchangeable(typeOf(one)),
+    ) ?? [];
+  const offered = fieldsAtHole(facts, source) ?? [...caseSymbols(expected), ...all.filter(fits), ...all];
   return offered.flatMap((symbol) =>
     (symbol.role === "members" ? memberNames(typeOf(symbol)).slice(0, mostMembers) : [symbol.name]).map((label) => {
       const { code, doc } = describeSymbol(symbol, facts, label);
@@ -82,15 +84,23 @@ function namesAtHole(program: Program, fragment: Unit): readonly Completion[] {
 /** Only scenarios may name such members. */
 const isInterchangeable = (type: Type | undefined): boolean => type !== undefined && hasInterchangeable(type);
 
-/** Before its colon is typed, a field of a record reads like an item of a set. */
-function fieldsAtHole({ expected }: TypeFacts, text: string): SpecSymbols | undefined {
-  const at = text.indexOf(holeName);
-  for (const [span, type] of expected) {
-    if (type.kind !== "record" || span.source.text !== text || at < span.start || span.end < at) continue;
-    const before = text.slice(span.start, at);
+/**
+ * Before its colon is typed, a field of a record reads like an item of a set. In `append { term: 1,` nothing says yet which
+ * record is meant: then it is any that has the fields so far.
+ */
+function fieldsAtHole({ expected, types }: TypeFacts, source: Source): SpecSymbols | undefined {
+  const at = source.text.indexOf(holeName);
+  for (const [span, written] of types) {
+    if (span.source !== source || at < span.start || span.end < at) continue;
+    const before = source.text.slice(span.start, at);
     const depth = before.split(/[([{]/).length - before.split(/[)\]}]/).length;
     if (depth !== 1 || !/^\{(?:.*,)?\s*$/s.test(before)) continue;
-    return fieldSymbols(type).filter(({ name }) => !new RegExp(`[{,]\\s*${name}\\s*:`).test(spanText(span)));
+    const given = fieldsOfType(written).flatMap(({ name }) => (name === holeName ? [] : name));
+    const hasGiven = (type: Type) =>
+      given.length > 0 && given.every((name) => fieldsOfType(type).some((one) => one.name === name));
+    const wanted = expected.get(span);
+    const records = wanted?.kind === "record" ? [wanted] : [...new Set(types.values())].filter(hasGiven);
+    return records.length > 0 ? records.flatMap(fieldSymbols).filter(({ name }) => !given.includes(name)) : undefined;
   }
   return undefined;
 }

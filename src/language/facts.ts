@@ -12,12 +12,18 @@ export class TypeFacts implements LoweringListener {
   readonly namesakes = new Map<MappingDeclaration | HistoryDeclaration, Map<Name, Type | undefined>>();
   /** The fields of written types; those of a literal are declared by whatever it meets. */
   readonly declaredFields = new Map<Span, Field>();
+  private readonly heard = new Set<Span>();
 
   constructor(readonly ties = new Ties()) {}
 
   expression({ span }: Expression, type: Type, expected: Type | undefined): void {
+    this.heard.add(span);
     keepFirst(this.types, span, type);
     if (expected) keepFirst(this.expected, span, expected);
+  }
+
+  hasHeardOf({ span }: Expression): boolean {
+    return this.heard.has(span);
   }
 
   typed(span: Span, type: Type): void {

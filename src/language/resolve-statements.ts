@@ -33,7 +33,7 @@ export class StatementResolver extends ExpressionResolver {
         if (node.place.kind !== "name") this.expressions(scope, node.place);
         else
           this.refer(asName(node.place), [
-            ...withRole(scope.values, "variable", "local"),
+            ...withRole(scope.values, "variable", "local", "member", "members"),
             ...this.procedures(scope.process),
           ]);
         this.expressions(scope, node.value);

@@ -39,6 +39,8 @@ export function fragmentAt(text: string, lexemes: readonly Lexeme[], hole: Lexem
   const keywords = read.prefix.keywords();
   // What follows may bind names too: `{ p.… for p in Node }`.
   for (let at = before.length; at < all.length && !declares(at); at++) {
+    // A bracket on the next line would make a call of the name.
+    if (at === before.length + 1 && all[at]!.text === "(" && gapAt(at).includes("\n")) break;
     const next = isTrailingComma(all, at) ? read : readOn(read, placed(at));
     if (!next) break;
     read = next;

@@ -20,7 +20,7 @@ const examples = [...readFileSync("docs/language.md", "utf8").matchAll(/```spec(
   .map(([, options = "", text = ""], at) => ({ path: /file=(\S+)/.exec(options)?.[1] ?? `example-${at}.spec`, text }));
 const library = libraryOf(examples);
 const workspace = new SpecWorkspace(
-  [...packaged, ...examples].filter((_, at) => isSampled(at, 40)),
+  [...packaged, ...examples].filter((_, at) => isSampled(at, 70)),
   library,
 );
 const sources = [...workspace.sources.values()];
@@ -116,7 +116,7 @@ describe("renaming", () => {
     for (const source of sources) {
       const file = new EditedFile(source, library);
       const all = workspace.analysis(source.path).occurrences.filter((one) => !("refused" in asRenamable(one)));
-      for (const { span } of spread(all, places >> 1)) {
+      for (const { span } of spread(all, Math.ceil(places / 4))) {
         const answer = file.rename(span.start, "quiteFresh");
         expect.soft("refused" in answer && answer.refused, place(source, span.start)).toBe(false);
       }

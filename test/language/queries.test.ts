@@ -4,6 +4,7 @@ import { builtinNames } from "../../src/ir/expressions/calls.ts";
 import { builtIn, keywordEntries } from "../../src/language/glossary.ts";
 import { classify, type OutlineItem, openDocument } from "../../src/language/index.ts";
 import { allKeywords } from "../../src/syntax/lexer/tokens.ts";
+import { isFull } from "../sample.ts";
 import { libraryOf, opened } from "./files.ts";
 
 const model = (code = "", claims = "") => `model M
@@ -91,6 +92,9 @@ describe("completion, in a file that is opened like this", () => {
     ["if size == 0 && msg.‸", "term entry"],
     ["if size > > 0 {\n      log := []\n    }\n    require msg.‸", "term entry"],
     ["require { e.‸ for e in log }", "term ok"],
+    ["append msg.‸", "term entry"],
+    ["require bitOr(msg.‸)", "term entry"],
+    ["append { ok: True, ‸", "term"],
     ["self.‸", "log state size"],
     ["send ‸", "Vote"],
     ["send Vote { term: 0, ‸", "entry"],
@@ -160,6 +164,21 @@ describe("diagnostics", () => {
       /too-many.*too-many/,
     );
   });
+});
+
+it("every prefix of a text survives, key by key", () => {
+  const text = model("if msg.entry.ok { reply Vote { term: 0, entry: { term: 1, ok: !True } } }").replaceAll(
+    "\n",
+    "\r\n",
+  );
+  const { file } = opened("");
+  for (let end = 0; end <= text.length; end += isFull ? 1 : 97) {
+    file.update(text.slice(0, end));
+    for (const question of ["completions", "hover", "definition", "references", "renamable"] as const)
+      file[question](end);
+    for (const question of ["diagnostics", "tokens", "outline", "lenses"] as const)
+      expect(file[question]().every((range) => range.end <= end)).toBe(true);
+  }
 });
 
 it("outline, lenses and format", () => {

@@ -4,10 +4,10 @@
  */
 
 import { unreachable } from "../../source/index.ts";
-import type { Block, Statement } from "../../syntax/tree.ts";
+import type { Block, Expression, Statement } from "../../syntax/tree.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { argument } from "../expressions/defines.ts";
-import { coerce, condition, expression, typed } from "../expressions/expected.ts";
+import { coerce, condition, expression, typed, typeSkipped } from "../expressions/expected.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
 import { lowerMatch } from "../expressions/patterns.ts";
 import { assignment } from "../model/builders.ts";
@@ -52,10 +52,19 @@ function list(context: Context, code: CodeKind, scope: Scope, nodes: readonly St
       result.push({ kind: "pick", binders, where, body: list(context, code, picked, nodes, at + 1), span: node.span });
       return result;
     } else {
-      result.push(...statement(context, code, inner, node));
+      const lowered = statement(context, code, inner, node);
+      if (lowered.length === 0) typeSkipped(context, inner, operandsOf(node));
+      result.push(...lowered);
     }
   }
   return result;
+}
+
+function operandsOf(node: Statement): readonly Expression[] {
+  if (node.kind === "call") return node.call.kind === "call" ? node.call.arguments : [];
+  if (node.kind === "invoke") return node.arguments;
+  if ("message" in node) return node.message.fields.flatMap(({ value }) => value ?? []);
+  return "value" in node && node.value ? [node.value] : [];
 }
 
 function declaration(

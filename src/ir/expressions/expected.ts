@@ -15,7 +15,13 @@ import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
 export function expression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
   const result = context.lowerExpression(context, scope, node, expected);
   context.listener?.expression(node, result.type, expected);
+  if (node.kind === "call" && result.type.kind === "never") typeSkipped(context, scope, node.arguments);
   return result;
+}
+
+/** What a mistake has made lowering pass over is of interest to a listener: in `f(msg.` an argument is still missing. */
+export function typeSkipped(context: Context, scope: Scope, nodes: readonly Expression[]): void {
+  for (const node of nodes) if (context.listener?.hasHeardOf(node) === false) expression(context, scope, node);
 }
 
 /** An expression that must be a Bool. */

@@ -6,6 +6,7 @@ import type { Type } from "../model/types.ts";
 /** While somebody listens, the fields and cases of types know where they were written. */
 export interface LoweringListener {
   expression(node: Expression, type: Type, expected: Type | undefined): void;
+  hasHeardOf(node: Expression): boolean;
   /** Of a written type, a local's name, or the word that members of a process are called by. */
   typed(span: Span, type: Type): void;
   constant(parameter: Name, value: number | boolean): void;
