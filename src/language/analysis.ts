@@ -35,7 +35,7 @@ export class FileAnalysis {
   constructor(
     readonly source: Source,
     library: Library,
-    readonly parsed: Phase<File> = parse(source),
+    parsed: Phase<File> = parse(source),
   ) {
     this.file = parsed.value;
     this.library = {
@@ -66,11 +66,8 @@ export class FileAnalysis {
       one?.failed && one.file ? parse(one.file.span.source).diagnostics : [],
     );
     const syntax = [...parsed.diagnostics, ...elsewhere];
-    const asked = suspects.some(({ config }) => !config)
-      ? [{}]
-      : syntax.length > 0
-        ? []
-        : suspects.slice(0, mostSuspects);
+    const others = syntax.length > 0 ? [] : suspects.slice(0, mostSuspects);
+    const asked = suspects.some(({ config }) => !config) ? [{}] : others;
     this.mistakes = worthTelling(syntax, onceEach(asked.flatMap((suspect) => this.askCommand(suspect))));
   }
 
@@ -113,6 +110,7 @@ function learn(program: Program, unit: Unit, listener: TypeFacts): readonly Susp
       [],
       { listener },
     );
+  // With the defines that settings mention.
   const bare = skeletonOf(unit, ({ kind }) => kind === "check").declarations.filter(({ kind }) => kind !== "check");
   const others = all.filter((one) => {
     if (one === standard || (one.settings.length === 0 && !one.family)) return false;

@@ -70,10 +70,7 @@ export class EditedFile implements SpecDocument {
     const known = word && this.lookUp(word);
     const found = known?.occurrences.at(-1);
     const span = found?.symbol && asDeclared(found.symbol, found.facts).span;
-    if (!known || !span) return undefined;
-    // Otherwise the declaration was moved, or typed anew.
-    const place = this.present(span, known.analysis);
-    return place ?? (this.latest === this.analyse() ? undefined : this.definition(offset));
+    return known && span && this.present(span, known.analysis);
   }
 
   completions(offset: number) {

@@ -112,7 +112,7 @@ describe("renaming", () => {
     );
   });
 
-  it("one symbol to a fresh name is not refused", () => {
+  it.runIf(isFull)("one symbol to a fresh name is not refused", () => {
     for (const source of sources) {
       const file = new EditedFile(source, library);
       const all = workspace.analysis(source.path).occurrences.filter((one) => !("refused" in asRenamable(one)));

@@ -4,8 +4,7 @@
  * mistake is marked there.
  */
 
-import type { Diagnostic, Phase, Source, Span } from "../../source/index.ts";
-import { commandLinePath } from "../../source/index.ts";
+import { commandLinePath, type Diagnostic, type Phase, type Source, type Span } from "../../source/index.ts";
 import { type CheckDeclaration, parse, type Setting } from "../../syntax/index.ts";
 
 /** All settings of the command line, in order. */
