@@ -3,12 +3,12 @@ import { effect, signal } from "@preact/signals";
 import { render } from "preact";
 import type { Site } from "../view/index.ts";
 import { createAddress } from "./app/address.ts";
-import { Bar } from "./app/bar.tsx";
-import { guardAgainstCrashes } from "./app/crash-guard.ts";
+import { TopBar } from "./app/bar.tsx";
 import { createLiveCheck } from "./app/live-check.ts";
 import { ModelPane } from "./app/model-pane.tsx";
 import { ResultPane } from "./app/result-pane.tsx";
 import { createPageSession } from "./app/session.ts";
+import { guardAgainstCrashes } from "./app/tab.ts";
 import { createWorkspace, fileName } from "./app/workspace.ts";
 import { createCheckClient } from "./checking/check-client.ts";
 import { moveBetweenAreas } from "./controls/areas.ts";
@@ -34,7 +34,7 @@ async function start(site: Site): Promise<void> {
   const canIsolate = signal(false);
   render(
     <>
-      <Bar session={session} link={address.link} />
+      <TopBar session={session} link={address.link} />
       <main data-shown={session.part}>
         <ModelPane {...session} />
         <ResultPane session={session} canIsolate={canIsolate} />

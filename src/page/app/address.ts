@@ -1,8 +1,9 @@
 /** The browser's address holds model, check and step; and what an address says is opened. */
 import { computed, effect } from "@preact/signals";
-import type { Notice } from "../checking/protocol.ts";
+import type { NoVerdict } from "../checking/protocol.ts";
 import { packTexts, readLink, unpackTexts, writeLink } from "./link.ts";
 import type { LiveCheck } from "./live-check.ts";
+import { tab } from "./tab.ts";
 import { type OpenModel, siteProject, type Workspace } from "./workspace.ts";
 
 const firstExample = "examples/replica.spec";
@@ -20,20 +21,21 @@ export function createAddress(workspace: Workspace, live: LiveCheck) {
   /** As it was last read or written here. */
   let known = "";
 
-  /** The history knows what this page has written itself, also after a reload; a link can't say so. */
-  function ownModel(): OpenModel | undefined {
-    const own: OpenModel | null = history.state;
-    if (!own) return undefined;
+  /** What this tab had open is no stranger's. Its texts are the drafts, which may be newer than the address. */
+  function ownModel(isReload: boolean): OpenModel | undefined {
+    const { href, model: own } = tab.get("address") ?? {};
+    if (!own || !(isReload || href === location.href)) return undefined;
     const isThere =
       own.project === siteProject ? workspace.siteFiles.value.has(own.path) : workspace.projects.value.has(own.project);
     return isThere ? own : undefined;
   }
 
-  async function follow(notice?: Notice): Promise<void> {
+  async function follow(notice?: NoVerdict, isReload = false): Promise<void> {
     const { hash } = location;
     const link = readLink(hash);
     const { file, check: target, at } = link;
-    const own = ownModel();
+    const own = ownModel(isReload);
+    tab.set("address", { href: location.href, model: own });
     const texts = own || link.text === undefined ? undefined : await unpackTexts(link);
     if (hash !== location.hash) return;
     known = hash;
@@ -54,12 +56,13 @@ export function createAddress(workspace: Workspace, live: LiveCheck) {
   function keepUp(): () => void {
     let isCurrent = true;
     // Where drafts are not kept, the address is all that a reload has.
-    const own = workspace.areKept.value || !needsText.value ? model.value : null;
+    const own = workspace.areKept.value || !needsText.value ? model.value : undefined;
     const next = fragment(needsText.value);
     const timer = setTimeout(async () => {
       const hash = await next;
       if (!isCurrent || location.hash !== known) return;
-      history.replaceState(own, "", hash);
+      history.replaceState(null, "", hash);
+      tab.set("address", { href: location.href, model: own });
       known = location.hash;
     }, delay);
     return () => {
@@ -70,9 +73,10 @@ export function createAddress(workspace: Workspace, live: LiveCheck) {
 
   return {
     /** `notice`: why the first model is not to be checked unasked. */
-    async begin(notice?: Notice): Promise<void> {
+    async begin(notice?: NoVerdict): Promise<void> {
       addEventListener("hashchange", () => follow());
-      await follow(notice);
+      const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+      await follow(notice, navigation?.type === "reload");
       effect(keepUp);
     },
     /** Always with the text: the site's files may change, the link must not. */

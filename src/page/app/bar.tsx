@@ -101,7 +101,7 @@ const Picture = ({ live: { reader, explorer } }: PageSession) => (
   <PictureButton draw={reader.view.value === "states" ? pictureOfSpace(explorer) : pictureOf(reader)} />
 );
 
-export const Bar = ({ session, link }: { readonly session: PageSession; link(): Promise<string> }) => (
+export const TopBar = ({ session, link }: { readonly session: PageSession; link(): Promise<string> }) => (
   <header class="bar playground" data-area>
     <strong class="wide-only">Lockstep</strong>
     <Models {...session} />

@@ -1,7 +1,7 @@
 /** A link, all in the fragment, which no host gets to see: `#file=lock.spec&check=Lock.three&at=7&text=…`. */
 import type { Texts } from "../checking/protocol.ts";
 
-export interface Link {
+export interface Permalink {
   readonly file?: string;
   /** The key of a `Target`. */
   readonly check?: string;
@@ -16,9 +16,9 @@ const mostBytes = 2 ** 20;
 const mostFiles = 100;
 const damaged = "Its text is damaged, or a program on the way has cut it short. Ask for it again, or for the file.";
 
-export const readLink = (fragment: string): Link => Object.fromEntries(new URLSearchParams(fragment.slice(1)));
+export const readLink = (fragment: string): Permalink => Object.fromEntries(new URLSearchParams(fragment.slice(1)));
 
-export function writeLink(link: Link): string {
+export function writeLink(link: Permalink): string {
   const parts = Object.entries(link).filter(([, value]) => value);
   return `#${new URLSearchParams(parts).toString().replaceAll("%2F", "/")}`;
 }
@@ -32,7 +32,7 @@ export async function packTexts(files: Texts): Promise<string> {
 }
 
 /** The files, of which `file` is one; or a sentence about what is wrong. */
-export async function unpackTexts({ file = "", text = "" }: Link): Promise<Texts | string> {
+export async function unpackTexts({ file = "", text = "" }: Permalink): Promise<Texts | string> {
   try {
     const json = await inflate(atob(text.replaceAll("-", "+").replaceAll("_", "/")));
     if (json === undefined) return "It holds more than a megabyte of text. Ask for the file instead.";

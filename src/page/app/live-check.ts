@@ -2,7 +2,7 @@
 import { batch, computed, effect, signal, untracked } from "@preact/signals";
 import type { CheckClient, StartedCheck } from "../checking/check-client.ts";
 import { Terminated } from "../checking/connection.ts";
-import type { CheckAnswer, FileSurvey, Notice, Texts } from "../checking/protocol.ts";
+import type { CheckAnswer, FileSurvey, NoVerdict, Texts } from "../checking/protocol.ts";
 import { createReader } from "../result/reader.ts";
 import { createExplorer } from "../space/explorer.ts";
 import { type OpenModel, siteProject, type Workspace } from "./workspace.ts";
@@ -14,15 +14,15 @@ const delays = { typing: 250, progress: 300 };
 /** How the open model may run. It is never stored: a reload asks again. */
 type Permission = "none" | "limited" | "full";
 
-export interface Opening {
+export interface OpenOptions {
   readonly target?: string;
   /** Where the reader goes in the first result. */
   readonly at?: string;
   /** Why even a model of one's own is not checked at once. */
-  readonly notice?: Notice;
+  readonly notice?: NoVerdict;
 }
 
-const fromLink: Notice = {
+const fromLink: NoVerdict = {
   title: "This model came with a link",
   detail: `It runs in this browser when you say so, for ${limitsOfLinks.maxTime} seconds at most, with ${limitsOfLinks.memory / 2 ** 20} MB for its search.`,
 };
@@ -46,7 +46,7 @@ export function createLiveCheck(workspace: Workspace, client: CheckClient) {
   const target = signal<string>();
   const wantedPlace = signal<string>();
   const survey = signal<FileSurvey>();
-  const notice = signal<Notice>();
+  const notice = signal<NoVerdict>();
   /** The check whose answer is waited for. */
   const running = signal<StartedCheck>();
   const progress = signal("");
@@ -66,7 +66,7 @@ export function createLiveCheck(workspace: Workspace, client: CheckClient) {
     () => survey.value?.paths ?? workspace.link.value?.files.map(([path]) => path) ?? [workspace.model.value.path],
   );
 
-  function clearLeftOver(instead?: Notice): void {
+  function clearLeftOver(instead?: NoVerdict): void {
     if (!isLeftOver) return;
     isLeftOver = false;
     batch(() => {
@@ -143,7 +143,7 @@ export function createLiveCheck(workspace: Workspace, client: CheckClient) {
       start();
     });
 
-  const open = (model: OpenModel, opening: Opening = {}): void =>
+  const open = (model: OpenModel, opening: OpenOptions = {}): void =>
     batch(() => {
       const reason = model.project === siteProject ? opening.notice : fromLink;
       workspace.open(model);

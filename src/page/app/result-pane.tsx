@@ -1,7 +1,7 @@
 /** The result, with what the playground has to say in place of the verdict or of its second line. */
 import type { ReadonlySignal } from "@preact/signals";
 import { useComputed } from "@preact/signals";
-import type { Notice } from "../checking/protocol.ts";
+import type { NoVerdict } from "../checking/protocol.ts";
 import { Result } from "../result/result.tsx";
 import { PlaceLink, ShowPlace, Sign } from "../result/terms.tsx";
 import { LevelBars, Space } from "../space/space.tsx";
@@ -42,7 +42,7 @@ function Status({ session: { live }, canIsolate }: Props) {
   );
 }
 
-function Told({ session: { live, showPlace }, notice }: Pick<Props, "session"> & { readonly notice: Notice }) {
+function Told({ session: { live, showPlace }, notice }: Pick<Props, "session"> & { readonly notice: NoVerdict }) {
   const { title, isMistake, place, aside, detail } = notice;
   return (
     <>

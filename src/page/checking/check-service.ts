@@ -6,7 +6,7 @@ import { lineRange, textLibrary } from "../../view/index.ts";
 import { type LiveSpace, liveSpace } from "../../view/space/index.ts";
 import { createWorld } from "../host/world.ts";
 import { type CheckedTarget, checkTarget } from "./check-target.ts";
-import type { CheckAnswer, CheckNews, CheckOrder, Notice } from "./protocol.ts";
+import type { CheckAnswer, CheckNews, CheckOrder, NoVerdict } from "./protocol.ts";
 import { surveyFile } from "./targets.ts";
 
 export type CheckService = ReturnType<typeof createCheckService>;
@@ -14,7 +14,7 @@ export type CheckService = ReturnType<typeof createCheckService>;
 /** Milliseconds: nobody reads figures that change faster. */
 const progressInterval = 200;
 
-function noticeOf([first, ...others]: readonly Diagnostic[]): Notice {
+function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
   if (!first) return { title: "Nothing to check", detail: "This file has no mistakes, and theories only: no model." };
   return {
     title: printable(first.message),

@@ -38,7 +38,7 @@ export interface FileSurvey {
 export type CheckNews = { readonly survey: FileSurvey } | { readonly progress: string };
 
 /** Why there is no verdict. */
-export interface Notice {
+export interface NoVerdict {
   readonly title: string;
   readonly isMistake?: boolean;
   readonly place?: LineRange;
@@ -49,7 +49,7 @@ export interface Notice {
 }
 
 export type CheckAnswer =
-  | { readonly notice: Notice }
+  | { readonly notice: NoVerdict }
   | {
       readonly result: ResultData;
       /** Whether it has states to explore: a family has only where one member is shown. */

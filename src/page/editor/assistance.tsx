@@ -1,7 +1,7 @@
 /** What the editor knows of the language: mistakes and their fixes, hover, completion, definitions. */
-import { autocompletion, type CompletionSource } from "@codemirror/autocomplete";
+import { autocompletion, type CompletionSource, closeCompletion, selectedCompletion } from "@codemirror/autocomplete";
 import { type Diagnostic, linter, setDiagnostics } from "@codemirror/lint";
-import type { Extension } from "@codemirror/state";
+import { type Extension, Prec } from "@codemirror/state";
 import { activateHover, EditorView, hoverTooltip, keymap, ViewPlugin } from "@codemirror/view";
 import { effect } from "@preact/signals";
 import { render } from "preact";
@@ -36,13 +36,12 @@ function mistakes(language: LanguageClient): Extension {
 
 function hover(language: LanguageClient): Extension {
   const tooltip = hoverTooltip(
-    async (view, offset) => {
+    async (_, offset) => {
       const found = await language.aboutMeaning((service, sources) => service.hover(sources, offset));
       if (!found) return null;
-      view.dispatch({ effects: EditorView.announce.of(`${found.code} ${found.doc}`) });
       const dom = document.createElement("div");
       render(
-        <div class="hover">
+        <div class="hover" role="alert">
           <pre>{found.code}</pre>
           {found.doc && <p>{found.doc}</p>}
         </div>,
@@ -74,7 +73,16 @@ function completion(language: LanguageClient): Extension {
     }));
     return { from: found.start, options, validFor: /^[\p{L}\d_]*$/u };
   };
-  return autocompletion({ override: [source], icons: false });
+  // Most lines end in a name: where that is whole, Enter begins the next line.
+  const closeIfWhole = (view: EditorView) => {
+    const label = selectedCompletion(view.state)?.label;
+    if (label && view.state.sliceDoc(0, view.state.selection.main.head).endsWith(label)) closeCompletion(view);
+    return false;
+  };
+  return [
+    Prec.highest(keymap.of([{ key: "Enter", run: closeIfWhole }])),
+    autocompletion({ override: [source], icons: false }),
+  ];
 }
 
 function definitions(language: LanguageClient, select: (place: FileRange) => void): Extension {
