@@ -30,7 +30,12 @@ async function start(site: Site): Promise<void> {
   const address = createAddress(workspace, live);
   await address.begin(guardAgainstCrashes(live.isWorking));
 
-  const session = createPageSession(workspace, live);
+  // Other workers must not take the processor from it, unless it is slow anyway.
+  const firstVerdict = new Promise<void>((resolve) => {
+    live.isWorking.subscribe((isWorking) => isWorking || resolve());
+    setTimeout(resolve, 1000);
+  });
+  const session = createPageSession(workspace, live, firstVerdict);
   const canIsolate = signal(false);
   render(
     <>
@@ -49,12 +54,7 @@ async function start(site: Site): Promise<void> {
     document.title = `${fileName(workspace.model.value.path)} · Lockstep`;
   });
   onSaved(site, (saved) => (workspace.site.value = saved));
-
-  // The rest must not take the processor from the first verdict.
-  await new Promise((resolve) => {
-    live.isWorking.subscribe((isWorking) => isWorking || resolve(undefined));
-    setTimeout(resolve, 1000);
-  });
+  await firstVerdict;
   canIsolate.value = await isolate();
 }
 

@@ -1,5 +1,5 @@
 /** The playground in a browser: the live verdict, the editor, drafts, links, and the models of strangers. */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { packTexts, writeLink } from "../../src/page/app/link.ts";
@@ -13,6 +13,8 @@ const endlessStep = `${small}action stuck when ${never} { total := 0 }\n`;
 const doublings = Array.from({ length: 60 }, (_, at) => `define d${at + 1} = max(d${at}, d${at})\n`).join("");
 const endlessSize = `${small}define d0 = 1\n${doublings}type Size = 0..d60\n`;
 const endlessSearch = "model Long\nstate n: 0..2000000000 = 0\naction up { n += 1 }\n";
+const largeStates =
+  "model Large\nstate m: Map<0..399, 0..60000> = {i: 0 for i in 0..399}\naction up(i in 0..399) { m[i] += 1 }\n";
 const wide = { width: 1440, height: 900 };
 
 let browser: Browser;
@@ -109,11 +111,23 @@ describe.runIf(isFull)("the playground", () => {
     expect(readFileSync(await download.path(), "utf8")).toBe(`${small}terminal when True`);
   });
 
+  it("shows a file that has changed under its draft, and keeps the draft", async () => {
+    const path = `${site.folder}/site.json`;
+    const { files } = JSON.parse(readFileSync(path, "utf8"));
+    writeFileSync(path, JSON.stringify({ files: { ...files, "untitled.spec": small } }));
+    await page.reload();
+    await sees(".verdict", "Small fails");
+    await sees(".remark", "The file has changed");
+    await button("Restore").click();
+    await verdict("Small holds");
+  });
+
   it("completes, explains, formats, mends and is left by keyboard alone", async () => {
     await writeOwn(`${small}invariant   Low: 2>totl`);
     await sees(".cm-lintRange-error", "totl");
     await press("Control+Shift+M");
     await sees(".cm-diagnosticAction", "total");
+    expect(await barriers(page)).toEqual([]);
     await press("r");
     await verdict("Low violated");
     await press("Escape", "Control+End", "Backspace", "Backspace", "Control+Space");
@@ -148,6 +162,11 @@ model Other\nstate b: Bool = True\n`);
       await choose("Check or scenario", key);
       await verdict(text);
     }
+  });
+
+  it("is no greener than the terminal: a scenario that fails is the verdict", async () => {
+    await writeOwn(`${small}terminal when True\nrun TooOften { up; up; up; up }`);
+    await verdict("✗ run TooOften failed");
   });
 
   it("follows a variant into its base, and hands on both with the step", async () => {
@@ -193,6 +212,13 @@ model Other\nstate b: Bool = True\n`);
     expect(await barriers(page)).toEqual([]);
     expect(await page.evaluate("[...called]")).toEqual(["colours"]);
     expect(await page.locator("img[src], b").count()).toBe(0);
+  });
+
+  it("limits the memory of a stranger's search", async () => {
+    await visit(await linkTo(largeStates));
+    await button("Run this model").click();
+    await verdict(/inconclusive.*memory/);
+    await button("Run without limits").waitFor();
   });
 
   it("stops a search, and says how far it has come", async () => {

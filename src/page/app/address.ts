@@ -4,13 +4,13 @@ import type { NoVerdict } from "../checking/protocol.ts";
 import { packTexts, readLink, unpackTexts, writeLink } from "./link.ts";
 import type { LiveCheck } from "./live-check.ts";
 import { tab } from "./tab.ts";
-import { type OpenModel, siteProject, type Workspace } from "./workspace.ts";
+import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
 const firstExample = "examples/replica.spec";
 /** Milliseconds. Browsers refuse as many changes as a key makes that is held down. */
 const delay = 150;
 
-export function createAddress(workspace: Workspace, live: LiveCheck) {
+export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   const { model, files, site } = workspace;
   const packed = computed(() =>
     packTexts(new Map(live.paths.value.map((path) => [path, files.value.get(path) ?? ""]))),

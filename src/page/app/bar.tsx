@@ -4,7 +4,7 @@ import { PictureButton } from "../controls/picture.tsx";
 import { pictureOf } from "../result/run-picture.tsx";
 import { pictureOfSpace } from "../space/space-picture.tsx";
 import type { PageSession } from "./session.ts";
-import { fileName, type OpenModel, siteProject, untitled, type Workspace } from "./workspace.ts";
+import { fileName, type OpenFiles, type OpenModel, siteProject, untitled } from "./workspace.ts";
 
 interface Entry {
   readonly group: string;
@@ -37,7 +37,7 @@ const Select = ({ label, entries, chosen, onChoose }: Menu) => (
 
 const keyOf = ({ project, path }: OpenModel): string => (project === siteProject ? path : `link ${project}`);
 
-function modelsOf({ site, siteFiles, projects }: Workspace): readonly (Entry & OpenModel)[] {
+function modelsOf({ site, siteFiles, projects }: OpenFiles): readonly (Entry & OpenModel)[] {
   const entry = (group: string, project: string, path: string) => {
     const drafts = projects.value.get(project)?.drafts ?? [];
     const isEdited = drafts.some(

@@ -5,7 +5,7 @@ import { Terminated } from "../checking/connection.ts";
 import type { CheckAnswer, FileSurvey, NoVerdict, Texts } from "../checking/protocol.ts";
 import { createReader } from "../result/reader.ts";
 import { createExplorer } from "../space/explorer.ts";
-import { type OpenModel, siteProject, type Workspace } from "./workspace.ts";
+import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
 export const limitsOfLinks = { maxTime: 30, memory: 256 * 2 ** 20 };
 /** Milliseconds: without a key before a check starts, and of a check before it shows. */
@@ -39,7 +39,7 @@ const failure = (error: Error): CheckAnswer => ({
 
 export type LiveCheck = ReturnType<typeof createLiveCheck>;
 
-export function createLiveCheck(workspace: Workspace, client: CheckClient) {
+export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
   const reader = createReader();
   const explorer = createExplorer(reader);
   const permission = signal<Permission>("none");

@@ -97,8 +97,8 @@ export function ModelPane(session: PageSession) {
     <section class="editor editable" aria-label="Editor" data-area>
       {session.part.value === "model" && <h1 class="hidden phone-only">Model</h1>}
       <div ref={pane} />
-      <FileTools {...session} />
       <Remark {...session} />
+      <FileTools {...session} />
     </section>
   );
 }

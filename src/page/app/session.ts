@@ -7,11 +7,11 @@ import { movedLines } from "../editor/difference.ts";
 import { createEditor } from "../editor/editor.ts";
 import { lineMarks } from "../result/line-marks.ts";
 import type { LiveCheck } from "./live-check.ts";
-import type { Workspace } from "./workspace.ts";
+import type { OpenFiles } from "./workspace.ts";
 
 export type PageSession = ReturnType<typeof createPageSession>;
 
-export function createPageSession(workspace: Workspace, live: LiveCheck) {
+export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVerdict: Promise<void>) {
   const { model, shownPath, text, files } = workspace;
   const part = signal<Pane>("result");
   const reader = computed(() => (live.reader.view.value === "states" ? live.explorer.reader : live.reader));
@@ -37,6 +37,7 @@ export function createPageSession(workspace: Workspace, live: LiveCheck) {
     language: createLanguageClient(
       workspace.shown,
       computed(() => live.permission.value !== "none"),
+      navigator.hardwareConcurrency < 4 ? firstVerdict : undefined,
     ),
     file: computed(() => ({ id: `${model.value.project} ${shownPath.value}`, text: text.value, marks: marks.value })),
     edit: workspace.edit,

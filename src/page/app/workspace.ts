@@ -21,7 +21,7 @@ export interface OpenModel {
   readonly path: string;
 }
 
-export type Workspace = ReturnType<typeof createWorkspace>;
+export type OpenFiles = ReturnType<typeof createWorkspace>;
 
 export const fileName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 

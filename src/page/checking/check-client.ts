@@ -9,9 +9,9 @@ import type { CheckNews, CheckOrder } from "./protocol.ts";
 const grace = 1000;
 /**
  * Seconds. A search keeps its limits by itself. A single evaluation can't, and a browser neither limits nor tells what a worker
- * allocates: under limits, one that gives no sign of life for so long is ended.
+ * allocates: under limits, one that does not pause for so long is ended.
  */
-const longestSilence = 5;
+const longestStretch = 5;
 
 type Question<T> = (service: Remote<CheckService>, id: number) => Promise<T>;
 export type CheckClient = ReturnType<typeof createCheckClient>;
@@ -36,22 +36,22 @@ export function createCheckClient() {
     const endIn = (seconds: number, why: string) => setTimeout(() => connection.end(why), seconds * 1000);
 
     let calls = 0;
-    let silence: ReturnType<typeof endIn> | undefined;
-    function expectLife(): void {
-      clearTimeout(silence);
+    let watchdog: ReturnType<typeof endIn> | undefined;
+    function expectPause(): void {
+      clearTimeout(watchdog);
       if (limits && calls > 0)
-        silence = endIn(longestSilence, `A single evaluation took more than ${longestSilence} seconds.`);
+        watchdog = endIn(longestStretch, `A single evaluation took more than ${longestStretch} seconds.`);
     }
 
     function ask<T>(question: Question<T>): Promise<T> {
-      if (calls++ === 0) expectLife();
-      const deadline = limits && endIn(limits.maxTime + longestSilence, "The limit on time was reached.");
+      if (calls++ === 0) expectPause();
+      const deadline = limits && endIn(limits.maxTime + longestStretch, "The limit on time was reached.");
       return connection
         .call((service) => question(service, id))
         .finally(() => {
           calls--;
           clearTimeout(deadline);
-          expectLife();
+          expectPause();
         });
     }
 
@@ -61,13 +61,13 @@ export function createCheckClient() {
     }
 
     function hear(news: CheckNews): void {
-      expectLife();
+      if ("survey" in news || news.hasPaused) expectPause();
       listener(news);
     }
 
     const answer = askAtLength(async (service) => service.check(id, shown, order, proxy(hear)));
-    // The worker may still be loading, which is not the model's fault: its survey is the first sign of life.
-    clearTimeout(silence);
+    // The worker may still be loading, which is not the model's fault: the time counts from its survey.
+    clearTimeout(watchdog);
     return { id, answer, longCalls, ask, askAtLength, abandon: () => connection.end() };
   }
 

@@ -35,14 +35,23 @@ export function createCheckService() {
   const results = new Map<number, CheckedTarget & { readonly space?: LiveSpace }>();
   let tell: (news: CheckNews) => void;
   let lastTold = 0;
-  const world = createWorld((phase) => ({
+  let hasPaused = false;
+  const host = createWorld((phase) => ({
     show(progress) {
       if (performance.now() - lastTold < progressInterval) return;
       lastTold = performance.now();
-      tell({ progress: progressText(phase, progress) });
+      tell({ progress: progressText(phase, progress), hasPaused });
+      hasPaused = false;
     },
     clear() {},
   }));
+  const world = {
+    ...host,
+    breathe() {
+      hasPaused = true;
+      return host.breathe();
+    },
+  };
 
   async function answer(id: number, order: CheckOrder): Promise<CheckAnswer> {
     const library = textLibrary((path) => order.files.get(path));

@@ -36,8 +36,8 @@ const plainSearch: JobRequest = {
   compares: false,
 };
 
-/** Counting visits all states again: up to so many, the verdict waits for it. */
-const fewStates = 20_000;
+/** Counting visits all states again, without symmetry: for how many it is done before the verdict and after it, and its limits. */
+const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15, memory: 256 * 2 ** 20 } };
 
 /** Neither a value nor a mistake, where the file has theories only. */
 export async function checkTarget(
@@ -72,13 +72,13 @@ async function checkConfiguration(job: Job, request: JobRequest, world: World): 
   const { machine, verdict } = subject;
   const options = { again: commandFor(job) };
   async function count() {
-    const counted = await profile(machine, verdict, { ...request, deadlock: false }, world);
+    const counted = await profile(machine, verdict, { ...request, ...counting.limits, deadlock: false }, world);
     return counted.limit ? undefined : liveResult({ ...subject, profile: counted }, options);
   }
-  // A profile knows no orbits: it would visit many times as many states as the search.
+  const { states } = verdict.statistics;
   const isCountable =
-    !verdict.limit && !verdict.symmetry?.types.length && verdict.findings.every(({ kind }) => kind === "unreached");
-  const isSmall = verdict.statistics.states <= fewStates;
+    states <= counting.afterwards && !verdict.limit && verdict.findings.every(({ kind }) => kind === "unreached");
+  const isSmall = states <= counting.atOnce && !verdict.symmetry?.types.length;
   const live = (isCountable && isSmall && (await count())) || liveResult(subject, options);
   return { value: { live, subject, count: isCountable && !isSmall ? count : undefined }, diagnostics };
 }

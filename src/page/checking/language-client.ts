@@ -12,9 +12,13 @@ type Question<T> = (service: Remote<LanguageService>, sources: Sources) => Promi
 export type LanguageClient = ReturnType<typeof createLanguageClient>;
 
 /** There is no answer about a text that has changed meanwhile. */
-export function createLanguageClient(sources: ReadonlySignal<Sources>, mayEvaluate: ReadonlySignal<boolean>) {
+export function createLanguageClient(
+  sources: ReadonlySignal<Sources>,
+  mayEvaluate: ReadonlySignal<boolean>,
+  mayStart?: Promise<void>,
+) {
   let connection: Connection<LanguageService> | undefined;
-  let queue: Promise<unknown> = Promise.resolve();
+  let queue: Promise<unknown> = Promise.resolve(mayStart);
   let endless: Sources | undefined;
 
   async function answer<T>(question: Question<T>, asked: Sources, evaluates: boolean): Promise<T | undefined> {

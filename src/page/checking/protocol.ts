@@ -34,8 +34,8 @@ export interface FileSurvey {
   readonly chosen?: Target;
 }
 
-/** While it checks. `progress` is `checking · 12,345 states`. */
-export type CheckNews = { readonly survey: FileSurvey } | { readonly progress: string };
+/** While it checks. `progress` is `checking · 12,345 states`; `hasPaused`: it has looked at its limits since the last news. */
+export type CheckNews = { readonly survey: FileSurvey } | { readonly progress: string; readonly hasPaused: boolean };
 
 /** Why there is no verdict. */
 export interface NoVerdict {

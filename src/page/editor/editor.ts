@@ -86,16 +86,17 @@ export function createEditor({ language, file, edit, showFile, leave }: Surround
     });
   });
 
+  const hasFocus = (): boolean => view.dom.contains(document.activeElement);
   const startOf = (line: number): number => view.state.doc.line(Math.min(line, view.state.doc.lines)).from;
   return {
     element: view.dom,
-    hasFocus: () => view.hasFocus,
+    hasFocus,
     format,
     goToLine: (line: number) => putCursor(startOf(line)),
     /** Scrolls no more than it must, and never away from somebody who types. */
     reveal(first: number, last: number): void {
       const lines = EditorSelection.range(startOf(last), startOf(first));
-      if (!view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(lines, { yMargin: 60, xMargin: 16 }) });
+      if (!hasFocus()) view.dispatch({ effects: EditorView.scrollIntoView(lines, { yMargin: 60, xMargin: 16 }) });
     },
   };
 }
