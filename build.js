@@ -28,6 +28,12 @@ const jitiBeside = {
   name: "jiti is a file of its own",
   setup: ({ onResolve }) => onResolve({ filter: /\/dist\/jiti\.cjs$/ }, () => ({ path: "./jiti.cjs", external: true })),
 };
+/** Nearly half of the MCP SDK validates forms that a server has its user fill in. Ours has none. */
+const withoutAjv = {
+  name: "no validator of forms",
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /ajv-provider\.js$/ }, () => ({ contents: "export class AjvJsonSchemaValidator {}" })),
+};
 const { outputFiles, metafile } = await build({
   entryPoints: {
     cli: "src/cli.ts",
@@ -55,7 +61,7 @@ const { outputFiles, metafile } = await build({
   chunkNames: "part-[hash]",
   // Only `check code` needs it, and it is several times as large as all the rest: it is the project's.
   external: ["ts-morph"],
-  plugins: [jitiBeside],
+  plugins: [jitiBeside, withoutAjv],
   minifyIdentifiers: !keepsNames,
   minifyWhitespace: true,
   minifySyntax: true,

@@ -33,6 +33,8 @@ const table: Readonly<Record<string, readonly string[]>> = {
   lockstep: ["source", "ir", "interpreter", "trace", "log", "runtime", "conform"],
   // Runs of anybody's code in virtual time.
   simulation: ["source", "ir", "interpreter", "trace", "log", "runtime", "conform", "lockstep"],
+  // Edits that make a model or a core right.
+  repair: ["source", "syntax", "ir", "interpreter", "trace", "checker", "report"],
   // What an editor asks about a text.
   language: ["source", "syntax", "ir", "checker"],
   // What pictures are drawn from, as plain data.
@@ -84,6 +86,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
     "report",
     "language",
     "view",
+    "repair",
     "@modelcontextprotocol",
     "zod",
     "vscode-languageserver",

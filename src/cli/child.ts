@@ -2,14 +2,15 @@
 import { once } from "node:events";
 import { resolve, sep } from "node:path";
 import { Worker } from "node:worker_threads";
-import { eraseLine } from "../report/index.ts";
+import { guardedEraseLine } from "../report/index.ts";
 import type { ChildNews, ChildOrder } from "./host/apart.ts";
 import { withTexts } from "./host/files.ts";
 import { createHost, type Host } from "./host/host.ts";
 import { stampOf } from "./host/saves.ts";
-import { mainOfProcess } from "./main.ts";
+import { main, mainOfProcess } from "./main.ts";
+import type { ToolCall } from "./mcp/call.ts";
 
-const tell = (news: ChildNews) => process.send?.(news, () => {});
+const tell = (news: ChildNews) => new Promise<void>((sent) => process.send?.(news, () => sent()));
 
 function tellingInputs(host: Host): Host {
   const folders: string[] = [];
@@ -34,8 +35,8 @@ function tellingInputs(host: Host): Host {
 /** Progress is what a terminal would write over. */
 function tellingProgress(host: Host): Host {
   const write = (text: string) => {
-    if (!text.startsWith(eraseLine)) host.errors.write(text);
-    else if (text !== eraseLine) tell({ progress: text.slice(eraseLine.length) });
+    if (!text.startsWith(guardedEraseLine)) host.errors.write(text);
+    else if (text !== guardedEraseLine) tell({ progress: text.slice(guardedEraseLine.length) });
   };
   return { ...host, errors: { write, isTerminal: true, columns: 120 } };
 }
@@ -52,4 +53,7 @@ let host: Host = { ...createHost(import.meta.url), command: order.command };
 if (order.texts) host = withTexts(host, order.texts);
 if (order.tellsInputs) host = tellingInputs(host);
 if (order.tellsProgress) host = tellingProgress(host);
-await mainOfProcess(order.args, host);
+if (order.toolCall) {
+  const { answerCall } = await import("./mcp/answering.ts");
+  await answerCall(order.toolCall as ToolCall, main, host, (draft) => tell({ draft }));
+} else await mainOfProcess(order.args, host);

@@ -10,9 +10,10 @@ import type { Host } from "./host/host.ts";
 import { whereabouts } from "./host/whereabouts.ts";
 import { createContext } from "./invocation/context.ts";
 import { codeOfLimit, type ExitCode, exitCodes } from "./invocation/exit.ts";
+import type { CommandListener } from "./invocation/listener.ts";
 
-export async function main(args: readonly string[], given: Host): Promise<ExitCode> {
-  const context = createContext(given);
+export async function main(args: readonly string[], given: Host, listener?: CommandListener): Promise<ExitCode> {
+  const context = createContext(given, listener);
   const { host } = context;
   try {
     const parsed = await parseArguments(args, host.command, host.version, host.output.columns);

@@ -225,7 +225,7 @@ interface Nearest {
 }
 
 /** How the code's state differs from those that the model could be in now: the most alike first, and who has done the most. */
-function nearestTo(
+export function nearestTo(
   { node, opening, deed }: CodeHappening,
   { states }: StatePair,
   model: ModelSide,
@@ -276,7 +276,7 @@ function insteadOf(
 }
 
 /** Why the model can't take the message; or, when there is none, do any of the node's actions. `asked`: the input names it. */
-function refusalsOf(
+export function refusalsOf(
   { node, opening, input }: CodeHappening,
   { states }: StatePair,
   model: ModelSide,

@@ -10,6 +10,7 @@ import { Values } from "./code/values.ts";
 import type { Protocol } from "./definition/protocol.ts";
 import { ModelSide } from "./model-side.ts";
 import { wayOf } from "./replay.ts";
+import { type PartingScene, sceneOfParting } from "./scene.ts";
 import { type Compared, type Exploration, explorePairs } from "./search.ts";
 
 export interface CodeAndModel extends Pick<Exploration, "goesOn"> {
@@ -26,6 +27,7 @@ export interface ComparisonOutcome extends Compared {
   readonly isNarrowed: boolean;
   /** Where the two part. */
   readonly account?: PartingAccount;
+  readonly scene?: PartingScene;
   /** What has happened until then, to be replayed; nothing, when it shows only in many calls. */
   readonly way?: readonly string[] | undefined;
 }
@@ -41,7 +43,8 @@ export async function compareWithModel({
 }: CodeAndModel): Promise<ComparisonOutcome> {
   const { processes, within, pairs = standardPairs } = protocol;
   const values = new Values(protocol.values, protocol.messages);
-  const nodes = nodesOf(model, processes).map((one) => new CodeNode(processes[one.code]!, one, model, values));
+  const members = nodesOf(model, processes);
+  const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values));
   const side = new ModelSide(createMachine(withoutGhosts(model)), nodes);
   let unbounded: ModelSide | undefined;
   let isNarrowed = false;
@@ -69,5 +72,8 @@ export async function compareWithModel({
   const compared = { ...explored, isNarrowed };
   const { parting } = compared;
   if (!parting) return compared;
-  return { ...compared, account: accountOfParting(parting, nodes, side), way: wayOf(parting, side.machine) };
+  const account = accountOfParting(parting, nodes, side);
+  const [codes, differing] = [members.map(({ code }) => code), account.differences.map(({ what }) => what)];
+  const scene = sceneOfParting(parting, nodes, codes, differing, side);
+  return { ...compared, account, scene, way: wayOf(parting, side.machine) };
 }

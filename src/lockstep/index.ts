@@ -23,6 +23,7 @@ export type { Sides, Successor } from "./outcome.ts";
 export { askersOf, OutsideInputs } from "./outside-input.ts";
 export type { Happening, Parting, Share, StatePair } from "./pairs.ts";
 export { savedTestText } from "./saved-test.ts";
+export type { PartingScene } from "./scene.ts";
 export { Successors } from "./successors.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";

@@ -14,7 +14,7 @@ export { diagnosticText, type Severity } from "./text/diagnostics.ts";
 export { jsonText, printable, printableLines } from "./text/foreign.ts";
 export { count, plural } from "./text/numbers.ts";
 export type { Output } from "./text/output.ts";
-export { createPaint, eraseLine, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
+export { createPaint, eraseLine, guardedEraseLine, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";
 export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";

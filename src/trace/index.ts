@@ -28,7 +28,7 @@ export { minimise, type Traced } from "./minimise.ts";
 export { type Closure, stateReads } from "./reads.ts";
 export { reorder } from "./reorder.ts";
 export { readDocument, replay } from "./replay.ts";
-export { retraceOn } from "./retrace.ts";
+export { extendedTrace, retraceOn } from "./retrace.ts";
 export { type RunResult, runScenario } from "./scenario.ts";
 export { inFlightTexts, type Row, type Snapshot, type Story, tell, valuesByOwner } from "./story.ts";
 export { differences } from "./text/changes.ts";

@@ -14,12 +14,12 @@ const mostLaps = 3;
 /** `initial`: one of the machine's initial states. */
 export function retraceOn({ steps, loop }: Trace, initial: State, machine: Machine): Finding | undefined {
   const { model } = machine;
-  let trace = extended({ model, initial, steps: [] }, steps.slice(0, loop), machine);
+  let trace = extendedTrace({ model, initial, steps: [] }, steps.slice(0, loop), machine);
   if (loop === undefined) return trace && brokenInvariant(trace, machine);
   const starts: number[] = [];
   while (trace && starts.length < mostLaps) {
     starts.push(trace.steps.length);
-    const longer = extended(trace, steps.slice(loop), machine);
+    const longer = extendedTrace(trace, steps.slice(loop), machine);
     const back = longer && starts.find((at) => machine.key(stateAt(longer, at)) === machine.key(lastState(longer)));
     if (longer && back !== undefined) return brokenProperty({ ...longer, loop: back }, machine);
     trace = longer;
@@ -28,7 +28,7 @@ export function retraceOn({ steps, loop }: Trace, initial: State, machine: Machi
 }
 
 /** Undefined where a step can't be taken, or the constraints are left. */
-function extended(trace: Trace, suggested: readonly Step[], machine: Machine): Trace | undefined {
+export function extendedTrace(trace: Trace, suggested: readonly Step[], machine: Machine): Trace | undefined {
   const { actions, constraints } = machine.model;
   const isInside = (state: State) =>
     constraints.map((one) => machine.evaluate(one, state)).every((result) => "value" in result && result.value);

@@ -43,6 +43,7 @@ export class Results {
     if (result.job.member.length === 0)
       this.#context.pictures?.add((view) => view.liveResult(result, this.#drawing(result)));
     else if (isShown || (!this.#member && result.verdict.findings.length > 0)) this.#member = result;
+    this.#context.listener?.({ kind: "model", result, code: codeOfResult(result) });
     const warns = request.strict && result.warnings.length > 0;
     return worst([codeOfResult(result), warns ? exitCodes.warning : exitCodes.holds]);
   }

@@ -99,6 +99,7 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
     conformance,
     mapping: prepared.mapping,
   };
+  context.listener?.({ kind: "log", ...account });
   const exit = exitOf(conformance);
   const seconds = (host.now() - started) / 1000;
   context.pictures?.add((view) => view.logData(account));

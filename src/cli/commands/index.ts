@@ -22,4 +22,5 @@ export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
   ["merge", async () => (await import("../cluster/merge.ts")).merge],
   ["history", async () => (await import("./history.ts")).history],
   ["lsp", async () => (await import("../lsp/lsp.ts")).lsp],
+  ["mcp", async () => (await import("../mcp/command.ts")).mcp],
 ]);

@@ -26,7 +26,7 @@ export async function compareDefinition(
   const { name, protocol, model } = found;
   const started = host.now();
   const watch = createWatch(name, request, context);
-  const compared = await compareFile({
+  const question = {
     name,
     protocol: request.maxPairs === undefined ? protocol : { ...protocol, pairs: request.maxPairs },
     path: model,
@@ -37,7 +37,8 @@ export async function compareDefinition(
     },
     files: host,
     goesOn: watch.goesOn,
-  }).finally(watch.end);
+  };
+  const compared = await compareFile(question).finally(watch.end);
   if ("problem" in compared)
     return refuse([{ rule: "protocol", message: compared.problem }], exitCodes.usage, request, context);
   if ("diagnostics" in compared)
@@ -48,6 +49,13 @@ export async function compareDefinition(
     seconds: (host.now() - started) / 1000,
     again: again(wanted, request, context),
   };
+  context.listener?.({
+    ...compared,
+    kind: "code",
+    result,
+    question,
+    file: request.run.length === 0 ? found.file : undefined,
+  });
   if (!request.json && (!request.quiet || result.kind !== "holds")) print(comparisonText(result, paint, width));
   context.pictures?.add((view) => view.comparisonData(result));
   const verdict = watch.isInterrupted() ? exitCodes.interrupted : codeOf(result);

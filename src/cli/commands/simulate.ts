@@ -156,6 +156,7 @@ function close(
 ): ExitCode {
   const { host, paint, width, print } = context;
   context.pictures?.add((view) => view.simulatedData(runs));
+  context.listener?.({ kind: "runs", runs });
   const verdict = codeOf(runs.result);
   if (!request.json && (!request.quiet || verdict !== exitCodes.holds)) print(simulatedRunsText(runs, paint, width));
   const code = saveReports(request, [checked(runs)], [], worst([verdict, ...found]), context);

@@ -9,8 +9,6 @@ import type { Host } from "./host.ts";
 export interface ApartOptions {
   /** The working folder. */
   readonly folder?: string;
-  /** Its standard input. */
-  readonly stdin?: string;
   /** Read in place of the files at these absolute paths, which need not exist. */
   readonly texts?: ReadonlyMap<string, string>;
   /** It writes to this process' own output and errors; otherwise they are collected, without colours. */
@@ -21,6 +19,9 @@ export interface ApartOptions {
   onProgress?(line: string): void;
   /** A file or folder that the result depends on, with its `stampOf` from before it was read. */
   onInput?(path: string, stamp: string): void;
+  /** Of `cli/mcp`: the command prints nothing, and drafts of an answer come instead. */
+  readonly toolCall?: object;
+  onDraft?(draft: object): void;
 }
 
 export interface ApartResult {
@@ -31,14 +32,17 @@ export interface ApartResult {
 }
 
 /** The one message to the child. */
-export interface ChildOrder extends Pick<ApartOptions, "texts"> {
+export interface ChildOrder extends Pick<ApartOptions, "texts" | "toolCall"> {
   readonly args: readonly string[];
   readonly command: string;
   readonly tellsProgress: boolean;
   readonly tellsInputs: boolean;
 }
 
-export type ChildNews = { readonly progress: string } | { readonly input: string; readonly stamp: string };
+export type ChildNews =
+  | { readonly progress: string }
+  | { readonly input: string; readonly stamp: string }
+  | { readonly draft: object };
 
 /** Of each output: a user's code may print without end. */
 const mostCharacters = 64 * 1024 * 1024;
@@ -47,36 +51,45 @@ const mostCharacters = 64 * 1024 * 1024;
 export function runApart(
   args: readonly string[],
   { packageFolder, command, environment }: Pick<Host, "packageFolder" | "command" | "environment">,
-  { folder, stdin, texts, sharesOutput, signal, onProgress, onInput }: ApartOptions = {},
+  { folder, texts, sharesOutput, signal, onProgress, onInput, toolCall, onDraft }: ApartOptions = {},
 ): Promise<ApartResult> {
   const stream = sharesOutput ? "inherit" : "pipe";
   const child = fork(join(packageFolder, "dist", "child.js"), {
     cwd: folder,
     env: sharesOutput ? environment : { ...environment, NO_COLOR: "1", FORCE_COLOR: undefined },
     execArgv: [],
-    stdio: ["pipe", stream, stream, "ipc"],
+    stdio: ["ignore", stream, stream, "ipc"],
     serialization: "advanced",
     signal,
     killSignal: "SIGKILL",
   });
-  // It may end without reading.
-  child.stdin?.on("error", () => {}).end(stdin);
   const written = { output: "", errors: "" };
   const collect = (name: keyof typeof written) => (text: string) => {
     if (written[name].length < mostCharacters) written[name] += text;
   };
   child.stdout?.setEncoding("utf8").on("data", collect("output"));
   child.stderr?.setEncoding("utf8").on("data", collect("errors"));
-  child.on("message", (news: ChildNews) =>
-    "progress" in news ? onProgress?.(news.progress) : onInput?.(news.input, news.stamp),
-  );
+  child.on("message", (message) => {
+    // A user's code can send messages too.
+    const news: ChildNews = Object(message);
+    if ("progress" in news) onProgress?.(news.progress);
+    else if ("input" in news) onInput?.(news.input, news.stamp);
+    else if ("draft" in news) onDraft?.(news.draft);
+  });
   child.on("error", (error) => {
     if (!signal?.aborted) written.errors += `${error.message}\n`;
     // A program that the child has started may hold them open.
     child.stdout?.destroy();
     child.stderr?.destroy();
   });
-  child.send({ args, command, texts, tellsProgress: !!onProgress, tellsInputs: !!onInput } satisfies ChildOrder);
+  child.send({
+    args,
+    command,
+    texts,
+    toolCall,
+    tellsProgress: !!onProgress,
+    tellsInputs: !!onInput,
+  } satisfies ChildOrder);
   return new Promise((resolve) =>
     child.on("close", (code) => resolve({ ...written, code: code === null || code < 0 ? undefined : code })),
   );

@@ -10,6 +10,16 @@ import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
 import { isOwn, ownLibrary } from "./own-modules.ts";
 
+export async function createLoader(filename: string) {
+  const { createJiti } = await import("jiti");
+  // Without the cache on the disk: there are read-only folders, and others could write into one for all.
+  return createJiti(filename, {
+    fsCache: false,
+    interopDefault: false,
+    virtualModules: { lockstep: await ownLibrary() },
+  });
+}
+
 /** What the module at `path` exports, or why it can't be loaded, with the line where that happened. */
 export async function loadModule(
   host: Host,
@@ -19,13 +29,7 @@ export async function loadModule(
   const read = readSource(host, path);
   if ("diagnostic" in read) return read;
   const filename = resolve(path);
-  const { createJiti } = await import("jiti");
-  // Without the cache on the disk: there are read-only folders, and others could write into one for all.
-  const loader = createJiti(filename, {
-    fsCache: false,
-    interopDefault: false,
-    virtualModules: { lockstep: await ownLibrary() },
-  });
+  const loader = await createLoader(filename);
   try {
     const exports = await loader.evalModule(read.source.text, { id: filename, filename, async: true });
     return { exports: Object(exports) as Readonly<Record<string, unknown>> };

@@ -2,6 +2,7 @@
 import {
   type CodeAndModel,
   compareWithModel,
+  type PartingScene,
   type Protocol,
   problemWithMessages,
   problemWithPlay,
@@ -24,12 +25,19 @@ export interface ComparisonQuestion extends Pick<CodeAndModel, "goesOn"> {
   readonly replay?: readonly string[] | undefined;
 }
 
+export interface ComparedFile {
+  readonly result: ComparisonResult;
+  readonly isComplete: boolean;
+  /** To a violation, to be replayed. */
+  readonly way?: readonly string[] | undefined;
+  readonly scene?: PartingScene | undefined;
+}
+
 export async function compareFile({ protocol, path, choice, files, name, replay, goesOn }: ComparisonQuestion): Promise<
   | { readonly diagnostics: readonly Diagnostic[] }
   /** Why this code can't be held against this model, in one sentence. */
   | { readonly problem: string }
-  /** `way`: to a violation, to be replayed. */
-  | { readonly result: ComparisonResult; readonly isComplete: boolean; readonly way?: readonly string[] | undefined }
+  | ComparedFile
 > {
   const { config, set, processes } = protocol;
   const meant = { config, set, ...choice };
@@ -65,7 +73,7 @@ export async function compareFile({ protocol, path, choice, files, name, replay,
     ...(account ? { account } : {}),
     ...(limit === undefined ? {} : { limit }),
   };
-  return { result, isComplete, way };
+  return { result, isComplete, way, scene: outcome.scene };
 }
 
 /** Why code that does nothing wrong does nothing at all that could be compared. */

@@ -13,6 +13,7 @@ import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import { whereabouts } from "../host/whereabouts.ts";
 import type { Gallery } from "./gallery.ts";
+import type { CommandListener } from "./listener.ts";
 
 export interface CommandContext {
   /** Its outputs let no text of others command a terminal. */
@@ -21,6 +22,7 @@ export interface CommandContext {
   readonly width: number;
   /** Takes the results, where they are to be drawn. */
   readonly pictures?: Gallery;
+  readonly listener?: CommandListener;
   /** Writes lines to the standard output. */
   print(text: string): void;
   /** Writes one line, whatever names and values of others are in it. */
@@ -34,7 +36,7 @@ export interface CommandContext {
 /** More mistakes than this are not told in one run. */
 const mostTold = 50;
 
-export function createContext(given: Host): CommandContext {
+export function createContext(given: Host, listener?: CommandListener): CommandContext {
   const host = { ...given, output: guardOutput(given.output), errors: guardOutput(given.errors) };
   const paint = createPaint(wantsColor(host.environment, host.output.isTerminal));
   const errorPaint = createPaint(wantsColor(host.environment, host.errors.isTerminal));
@@ -43,10 +45,12 @@ export function createContext(given: Host): CommandContext {
     host,
     paint,
     width,
+    listener,
     say: (line) => host.output.write(`${printable(line)}\n`),
     copy: (text) => (given.output.isTerminal ? host : given).output.write(text),
     print: (text) => host.output.write(`${text}\n`),
     tell(diagnostics, severity = "error") {
+      listener?.({ kind: "diagnostics", diagnostics, severity });
       for (const diagnostic of diagnostics.slice(0, mostTold)) {
         const { message, hint = "" } = diagnostic;
         host.errors.write(`${diagnosticText(diagnostic, errorPaint, Math.max(40, host.errors.columns), severity)}\n`);

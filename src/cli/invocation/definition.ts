@@ -89,7 +89,7 @@ const foldersBeside = (host: Host, wanted: string): readonly string[] => {
 };
 
 /** A CommonJS module is its own export; one that a compiler made has `default` in it. */
-function defaultOf(exports: Readonly<Record<string, unknown>>): unknown {
+export function defaultOf(exports: Readonly<Record<string, unknown>>): unknown {
   const value = exports.default ?? ("processes" in exports ? exports : undefined);
   const isNested = typeof value === "object" && value !== null && "__esModule" in value && "default" in value;
   return isNested ? value.default : value;

@@ -41,10 +41,13 @@ export function createPaint(color: boolean): Paint {
   };
 }
 
+/** What `guardOutput` makes of `eraseLine`. */
+export const guardedEraseLine = `\r${escapeSign}[2K`;
+
 /** An output that lets our own colours through, and nothing else that could command a terminal. */
 export const guardOutput = (output: Output): Output => ({
   write: (text) =>
-    output.write(printableLines(text).replaceAll(eraseLine, `\r${escapeSign}[2K`).replaceAll(own, escapeSign)),
+    output.write(printableLines(text).replaceAll(eraseLine, guardedEraseLine).replaceAll(own, escapeSign)),
   isTerminal: output.isTerminal,
   get columns() {
     return output.columns;

@@ -1,0 +1,64 @@
+/** One call of a tool, in a process of its own: files are read anew, and whatever the user's code does, the server goes on. */
+import { resolve } from "node:path";
+import { runApart } from "../host/apart.ts";
+import type { Host } from "../host/host.ts";
+import { reportLines, type ToolAnswer } from "./answer.ts";
+
+export interface ToolCall {
+  readonly args: readonly string[];
+  readonly seconds: number;
+  readonly suggestSeconds: number;
+  /** `N=3`, as among `args`. */
+  readonly settings: readonly string[];
+  readonly unsaved?: { readonly path: string; readonly text: string };
+}
+
+/** The verdict comes first, and again with each suggestion: a candidate that hangs takes nothing away. */
+export interface AnswerDraft {
+  readonly answer: ToolAnswer;
+  readonly isFinal: boolean;
+}
+
+/** Seconds for starting, and for ending by itself when time is up. */
+const grace = 6;
+
+export async function answerApart(
+  call: ToolCall,
+  host: Host,
+  cancelled: AbortSignal,
+  onProgress: (line: string) => void,
+): Promise<ToolAnswer> {
+  const stop = new AbortController();
+  const stopAfter = (seconds: number) => setTimeout(() => stop.abort(), (seconds + grace) * 1000);
+  let timer = stopAfter(call.seconds);
+  let answer: ToolAnswer | undefined;
+  const { unsaved, ...question } = call;
+  const { output, errors } = await runApart(call.args, host, {
+    texts: unsaved && new Map([[resolve(unsaved.path), unsaved.text]]),
+    signal: AbortSignal.any([cancelled, stop.signal]),
+    onProgress,
+    toolCall: question,
+    onDraft(told) {
+      const draft = told as AnswerDraft;
+      if (!answer) {
+        clearTimeout(timer);
+        timer = stopAfter(call.suggestSeconds);
+      }
+      answer = draft.answer;
+      if (draft.isFinal) stop.abort();
+    },
+  });
+  clearTimeout(timer);
+  const printed = [output, errors].flatMap((text) => reportLines(text.slice(-2000)).slice(-5));
+  return { ...(answer ?? (stop.signal.aborted ? unfinished : ended)), printed };
+}
+
+const unfinished: ToolAnswer = {
+  verdict: "inconclusive",
+  next: "Time was up, and it had to be stopped from outside. Look for an endless loop in the code, or give more `seconds`.",
+};
+
+const ended: ToolAnswer = {
+  verdict: "failed",
+  next: "The process ended without a verdict: the code exits, throws outside of a step or waits for what never comes, or memory ran out. See `printed`, mend that, and call again.",
+};

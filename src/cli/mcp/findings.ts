@@ -1,0 +1,179 @@
+/** What a command has found, as the fields of an answer. */
+import { verdictOf } from "../../conform/index.ts";
+import type { PartingAccount } from "../../lockstep/index.ts";
+import { suspectsOf } from "../../repair/index.ts";
+import { failureTitle } from "../../report/conform/index.ts";
+import { jsonDiagnostic, plural, within } from "../../report/index.ts";
+import { verdictKind } from "../../trace/index.ts";
+import { exitCodes } from "../invocation/exit.ts";
+import type { CommandNews } from "../invocation/listener.ts";
+import { answerPlace, type ToolAnswer } from "./answer.ts";
+
+/** `next`: what to do if this is what went wrong. */
+export type AnswerPart = Partial<ToolAnswer>;
+
+const adviceFor = {
+  violated:
+    "Find the first step in `report` that the real system would not take, and mend its guard or statement (`places`). Keep the property.",
+  unreached:
+    "No state is as the `reachable` says: look for a guard that is too strict (`places`), a missing statement, or a bound that is too low.",
+  deadlock:
+    "`places` has what blocks each action. Mend that, or the step that should have enabled one; only if stopping there is meant, add `terminal when`.",
+  liveness:
+    "If a step is enabled but never taken (`places`), add `fair weak` or `fair strong` for it; otherwise mend what blocks progress.",
+  impossible: "No fair behaviour is as the `possible` says: look for a guard that is too strict (`places`).",
+  error: "Guard what fails (`places`), or widen its type; `bound` cuts off what grows without end.",
+};
+
+const differencesOf = (account: PartingAccount | undefined) =>
+  account?.differences.map(({ what, code, model }) => ({ field: what, code, model }));
+
+export function answerPartOf(news: CommandNews): AnswerPart {
+  switch (news.kind) {
+    case "diagnostics":
+      return { [news.severity === "error" ? "diagnostics" : "warnings"]: news.diagnostics.map(jsonDiagnostic) };
+    case "model": {
+      const { job, verdict, warnings, expectation, simulation } = news.result;
+      const {
+        findings: [finding],
+        statistics,
+        limit,
+      } = verdict;
+      const isFine = news.code === exitCodes.holds;
+      // The report sums up the members of a family.
+      if (isFine && job.member.length > 0) return {};
+      const result = {
+        name: job.name,
+        verdict: verdictKind(verdict),
+        property: finding && "property" in finding ? finding.property?.name : undefined,
+        within: within(job.model, statistics) || "the sizes in the model",
+        only: job.wanted,
+        asExpected: expectation?.met,
+        states: statistics.states,
+        limit,
+      };
+      const wrong = !isFine && {
+        places: suspectsOf(news.result).map(answerPlace),
+        next: finding ? adviceFor[finding.kind] : simulation && nothingFound,
+      };
+      return { results: [result], warnings: warnings.map(jsonDiagnostic), ...wrong };
+    }
+    case "code": {
+      const { code, name, kind, model, figures, limit, account } = news.result;
+      const bounds = within(model, figures) || "the sizes in the model";
+      const { repairs } = account ?? {};
+      return {
+        results: [
+          {
+            name: `${code} against ${name}`,
+            verdict: kind,
+            why: account?.title,
+            within: bounds,
+            pairs: figures.pairs,
+            neverTaken: account ? [] : figures.never,
+            limit,
+          },
+        ],
+        differences: differencesOf(account),
+        places: news.scene?.places.map(answerPlace),
+        next: repairs
+          ? `If the model is right, ${repairs.code}. If the code is, ${repairs.model}.`
+          : account && "Mend the code at the last step of `report`.",
+      };
+    }
+    case "runs": {
+      const {
+        code,
+        from,
+        result: { failure, runs, stopped },
+      } = news.runs;
+      const verdict = failure ? "violated" : "inconclusive";
+      return {
+        verdict,
+        results: [
+          {
+            name: code,
+            verdict,
+            why: failure && failureTitle(failure),
+            seed: failure?.seed,
+            within: `${plural(runs, "seed")} from ${from}`,
+            limit: stopped,
+          },
+        ],
+        differences: differencesOf(failure?.account.kind === "walk" ? failure.account.walk : undefined),
+        next: failure
+          ? `Mend the code at the last step of \`report\`, and repeat seed ${failure.seed}. \`lockstep\` may find a shorter way, and edits.`
+          : nothingFound,
+      };
+    }
+    case "log": {
+      const { conformance, path: file } = news;
+      const {
+        fitted,
+        survey,
+        rejection,
+        path: { broken },
+      } = conformance;
+      const blocked = rejection?.prefixes[0]?.blocked ?? [];
+      const verdict = broken ? "violated" : verdictOf(conformance);
+      return {
+        results: [
+          {
+            name: `${file} against ${fitted.whole.name}`,
+            verdict,
+            property: broken?.property.name,
+            within: `this log of ${plural(survey.events, "event")}`,
+          },
+        ],
+        places: [
+          ...(broken
+            ? [
+                { role: "violates the property", file, line: broken.place?.via?.item?.line },
+                answerPlace({ role: "property", span: broken.property.span }),
+              ]
+            : []),
+          ...blocked.flatMap(({ item, source, refusals }) => [
+            { role: "not explained", file, line: item.line },
+            ...refusals.map(({ span }) => answerPlace({ role: "forbids it", span })),
+            ...(source ? [answerPlace({ role: "the model's action", span: source })] : []),
+          ]),
+        ],
+        next:
+          verdict === "violated" || verdict === "rejected"
+            ? "Mend the code that wrote this line of the log (`places`), or the model if the code is right. `report` says how they differ."
+            : undefined,
+      };
+    }
+    case "history": {
+      const { path: file, object, events, result, limit } = news.account;
+      const places = result.partitions.flatMap(({ violation }) =>
+        violation
+          ? {
+              role: "fits into no order",
+              file,
+              line: violation.operation.lastLine ?? violation.operation.firstLine,
+              text: violation.text,
+            }
+          : [],
+      );
+      return {
+        results: [
+          {
+            name: `${file} as ${object}`,
+            verdict: result.verdict,
+            within: `this history of ${plural(events, "event")}`,
+            limit,
+          },
+        ],
+        places,
+        next:
+          places.length > 0
+            ? "Make sure that `object` and `initial` are right; then find out how the system came to answer so (`places`)."
+            : undefined,
+      };
+    }
+  }
+}
+
+const nothingFound =
+  "Nothing bad was found, which proves nothing. Try another `seed` or more `runs`, and call `check` or `lockstep` with small sizes.";

@@ -1,0 +1,23 @@
+/** Automated repair: where a model or a core may be wrong, and small edits that were checked to make it right (decision 0036). */
+export {
+  type BabelNode,
+  childOf,
+  descendants,
+  instrument,
+  isBranch,
+  type ScriptNode,
+  scriptOf,
+} from "./code/script.ts";
+export { editsOfScripts } from "./code/script-edits.ts";
+export { repairModel } from "./model/repair-model.ts";
+export { repairSlip } from "./model/slips.ts";
+export { type Suspect, suspectsOf } from "./model/suspects.ts";
+export type { Workshop } from "./model/trial.ts";
+export { wordsOfText } from "./search/layout.ts";
+export {
+  type CandidateFix,
+  type RepairState,
+  type RepairWatch,
+  searchFixes,
+  type Validation,
+} from "./search/search.ts";
