@@ -38,7 +38,7 @@ it.runIf(isFull)("Neovim shows a mistake, mends it, checks, and has the card bes
 
 it.runIf(isFull)("the extension for VS Code brings all that its server needs", async () => {
   const folder = project({ "a.spec": `use "lockstep/consensus"\n${counter}` });
-  execFileSync(process.execPath, ["editors/vsix.js", join(folder, "a.vsix")]);
+  execFileSync(process.execPath, ["editors/vsix.mjs", join(folder, "a.vsix")]);
   const files = unzipSync(readFileSync(join(folder, "a.vsix")));
   for (const [name, bytes] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });

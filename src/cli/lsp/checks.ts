@@ -130,7 +130,8 @@ export class Checks {
     const { connection, client, host } = this.#session;
     const { failure } = host.write(path, text);
     if (failure) throw new Error(`${path}: ${failure}`);
-    if (!client.capabilities.window?.showDocument?.support) return false;
+    // Helix can, and does not say so.
+    if (!client.capabilities.window?.showDocument?.support && client.clientInfo?.name !== "helix") return false;
     return (await connection.window.showDocument({ uri: pathToFileURL(path).href, takeFocus: false })).success;
   }
 
