@@ -1,7 +1,7 @@
 /** The VS Code extension: starts the language server, and shows the page of a result beside the text. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { commands, type ExtensionContext, Uri, ViewColumn, type WebviewPanel, window, workspace } from "vscode";
+import { ColorThemeKind, commands, type ExtensionContext, Uri, ViewColumn, type WebviewPanel, window, workspace } from "vscode";
 import { LanguageClient } from "vscode-languageclient/node.js";
 
 let client: LanguageClient | undefined;
@@ -68,6 +68,14 @@ function showPage({ title, html }: { readonly title: string; readonly html: stri
     panel.onDidDispose(() => (panel = undefined));
   }
   panel.title = title;
-  panel.webview.html = html;
+  panel.webview.html = inEditorStyle(html);
   panel.reveal(undefined, true);
+}
+
+/** Light or dark like the editor, and without the styles that it gives to every webview. */
+function inEditorStyle(html: string): string {
+  const isDark = [ColorThemeKind.Dark, ColorThemeKind.HighContrast].includes(window.activeColorTheme.kind);
+  return html
+    .replace("<html", `<html data-theme="${isDark ? "dark" : "light"}"`)
+    .replace("<style>", "<style>body, code, kbd { all: revert }");
 }
