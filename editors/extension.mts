@@ -1,7 +1,16 @@
 /** The VS Code extension: starts the language server, and shows the page of a result beside the text. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { ColorThemeKind, commands, type ExtensionContext, Uri, ViewColumn, type WebviewPanel, window, workspace } from "vscode";
+import {
+  ColorThemeKind,
+  commands,
+  type ExtensionContext,
+  Uri,
+  ViewColumn,
+  type WebviewPanel,
+  window,
+  workspace,
+} from "vscode";
 import { LanguageClient } from "vscode-languageclient/node.js";
 
 let client: LanguageClient | undefined;

@@ -18,24 +18,37 @@ import { UnitResolver } from "./resolve-unit.ts";
 import { skeletonOf } from "./skeleton.ts";
 import { Ties } from "./ties.ts";
 
+/** Work that pauses after each lowering, so that a server can answer in between. */
+export type Sliced<T> = Generator<void, T>;
+
+export function withoutPause<T>(work: Sliced<T>): T {
+  let slice = work.next();
+  while (!slice.done) slice = work.next();
+  return slice.value;
+}
+
 export class FileAnalysis {
   readonly file?: File;
-  readonly program?: Program;
+  program?: Program;
   /** All that was asked of the library, directly or not. */
   readonly used = new Map<string, ReturnType<Library["load"]>>();
   readonly ties = new Ties();
   /** Those in this text. Where a word has two meanings, a field comes before a value, and a replacement before what it replaces. */
-  readonly occurrences: readonly NameOccurrence[];
-  readonly namesakes: readonly Namesake[];
+  occurrences: readonly NameOccurrence[] = [];
+  namesakes: readonly Namesake[] = [];
   /** What `check` says; where it says nothing, what is wrong with the settings of other configurations. */
-  readonly mistakes: readonly Diagnostic[];
+  mistakes: readonly Diagnostic[] = [];
   private readonly byStart = new Map<number, readonly NameOccurrence[]>();
   private readonly library: Library;
 
-  constructor(
+  static of(source: Source, library: Library, parsed: Phase<File>): Sliced<FileAnalysis> {
+    return new FileAnalysis(source, library, parsed).fill(parsed);
+  }
+
+  private constructor(
     readonly source: Source,
     library: Library,
-    parsed: Phase<File> = parse(source),
+    parsed: Phase<File>,
   ) {
     this.file = parsed.value;
     this.library = {
@@ -46,14 +59,19 @@ export class FileAnalysis {
         return this.used.get(path);
       },
     };
+  }
+
+  private *fill(parsed: Phase<File>): Sliced<FileAnalysis> {
+    const { source } = this;
     const linked = link(source.path, this.library);
     this.program = linked.value;
     const suspects: Suspect[] = linked.diagnostics.length > 0 ? [{}] : [];
-    const resolved = (this.program?.units ?? []).map((unit, at) => {
+    const resolved = [];
+    for (const [at, unit] of (this.program?.units ?? []).entries()) {
       const facts = new TypeFacts(this.ties);
-      suspects.push(...learn(this.program!, unit, facts));
-      return new UnitResolver(this.program!, unit, facts).unit(this.file!.units[at]!, unit.declarations);
-    });
+      suspects.push(...(yield* learn(this.program!, unit, facts)));
+      resolved.push(new UnitResolver(this.program!, unit, facts).unit(this.file!.units[at]!, unit.declarations));
+    }
     this.occurrences = resolved.flatMap(({ occurrences }, at) => {
       const { start, end } = this.file!.units[at]!.span;
       return occurrences.filter(
@@ -68,7 +86,13 @@ export class FileAnalysis {
     const syntax = [...parsed.diagnostics, ...elsewhere];
     const others = syntax.length > 0 ? [] : suspects.slice(0, mostSuspects);
     const asked = suspects.some(({ config }) => !config) ? [{}] : others;
-    this.mistakes = worthTelling(syntax, onceEach(asked.flatMap((suspect) => this.askCommand(suspect))));
+    const meaning: Diagnostic[] = [];
+    for (const suspect of asked) {
+      yield;
+      meaning.push(...this.askCommand(suspect));
+    }
+    this.mistakes = worthTelling(syntax, onceEach(meaning));
+    return this;
   }
 
   private askCommand(suspect: Suspect): readonly Diagnostic[] {
@@ -97,10 +121,11 @@ interface Suspect {
 const mostSuspects = 3;
 
 /** Lowers the standard configuration, and of the others as much as their settings need. */
-function learn(program: Program, unit: Unit, listener: TypeFacts): readonly Suspect[] {
+function* learn(program: Program, unit: Unit, listener: TypeFacts): Sliced<readonly Suspect[]> {
   const all = configurations(unit);
   const standard = standardOf(all);
   const isWrong = !lower(program, unit, standard.settings, { listener }).value;
+  yield;
   const plain = { ...program, variants: new Map() };
   // The values in the declarations, for which scenarios are written.
   if (standard.settings.length > 0)
@@ -112,14 +137,16 @@ function learn(program: Program, unit: Unit, listener: TypeFacts): readonly Susp
     );
   // With the defines that settings mention.
   const bare = skeletonOf(unit, ({ kind }) => kind === "check").declarations.filter(({ kind }) => kind !== "check");
-  const others = all.filter((one) => {
-    if (one === standard || (one.settings.length === 0 && !one.family)) return false;
+  const others: Configuration[] = [];
+  for (const one of all) {
+    if (one === standard || (one.settings.length === 0 && !one.family)) continue;
     const { diagnostics } = lower(plain, { ...unit, declarations: [...bare, ...familyConditions(one)] }, one.settings, {
       listener,
     });
     // A family's parameters have their declared values here, which need not be those of any member.
-    return diagnostics.some(({ span }) => !one.family || (span && encloses(one.span, span)));
-  });
+    if (diagnostics.some(({ span }) => !one.family || (span && encloses(one.span, span)))) others.push(one);
+    yield;
+  }
   return isWrong ? [{}] : others.map(({ name }) => ({ model: unit.name.text, config: name }));
 }
 

@@ -93,6 +93,8 @@ export interface SpecDocument {
   update(text: string): void;
   /** Analyses the text, if it or a file that it uses has changed: call it when the keys pause. */
   diagnostics(): readonly Problem[];
+  /** The work of `diagnostics` ahead of it, with pauses in which anything may be asked. Drop it after an `update`. */
+  analyseInSlices(): Iterator<void>;
 
   // From the last analysis, through the edits since.
   hover(offset: number): Hover | undefined;

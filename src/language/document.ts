@@ -6,7 +6,7 @@ import type { Library } from "../ir/index.ts";
 import { type Phase, type Source, type Span, spanText } from "../source/index.ts";
 import { type File, fragmentAt, type Lexeme, lexemesOf, operatorSpelt, parse, print } from "../syntax/index.ts";
 import { Alignment } from "./alignment.ts";
-import { FileAnalysis } from "./analysis.ts";
+import { FileAnalysis, type Sliced, withoutPause } from "./analysis.ts";
 import type { FileRange, Problem, SpecDocument } from "./answers.ts";
 import { classified } from "./colours.ts";
 import { completionsAt } from "./completion.ts";
@@ -133,10 +133,16 @@ export class EditedFile implements SpecDocument {
   }
 
   private analyse(): FileAnalysis {
+    return withoutPause(this.analyseInSlices());
+  }
+
+  *analyseInSlices(): Sliced<FileAnalysis> {
     if (this.latest?.source === this.source && this.latest.isCurrent(this.library)) return this.latest;
-    this.latest = new FileAnalysis(this.source, this.library, this.parsed());
+    const parsed = this.parsed();
+    yield;
+    this.latest = yield* FileAnalysis.of(this.source, this.library, parsed);
     this.alignments.clear();
-    if (this.parsed().diagnostics.length === 0) this.good = this.latest;
+    if (parsed.diagnostics.length === 0) this.good = this.latest;
     return this.latest;
   }
 
@@ -224,6 +230,16 @@ export function openDocument(source: Source, library: Library): SpecDocument {
   ];
   return {
     update: (text) => file.update(text),
+    analyseInSlices() {
+      const slices = file.analyseInSlices();
+      return {
+        next: () =>
+          attempt<IteratorResult<void>>(
+            () => slices.next(),
+            () => ({ done: true, value: undefined }),
+          ),
+      };
+    },
     diagnostics: () => attempt(() => file.diagnostics(), failure),
     hover: (offset) => attempt(() => file.hover(offset), nothing),
     definition: (offset) => attempt(() => file.definition(offset), nothing),

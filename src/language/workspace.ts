@@ -2,7 +2,7 @@
 import type { Library } from "../ir/index.ts";
 import type { Phase, Source } from "../source/index.ts";
 import { type File, parse } from "../syntax/index.ts";
-import { FileAnalysis } from "./analysis.ts";
+import { FileAnalysis, withoutPause } from "./analysis.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
 import { Ties } from "./ties.ts";
 
@@ -48,7 +48,9 @@ export class SpecWorkspace implements Library {
   }
 
   analysis(path: string): FileAnalysis {
-    return this.analyses.get(path) ?? this.add(new FileAnalysis(this.sources.get(path)!, this, this.tree(path)));
+    return (
+      this.analyses.get(path) ?? this.add(withoutPause(FileAnalysis.of(this.sources.get(path)!, this, this.tree(path))))
+    );
   }
 
   add(analysis: FileAnalysis): FileAnalysis {

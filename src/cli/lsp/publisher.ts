@@ -1,10 +1,11 @@
 /** Publishes the diagnostics of open files when the keys pause: their mistakes, and what their last check has found. */
+import { setImmediate } from "node:timers/promises";
 import { type Connection, type Diagnostic, DiagnosticSeverity, Range } from "vscode-languageserver";
 import type { Problem } from "../../language/index.ts";
 import { endable } from "../host/endable.ts";
 import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 
-const pauseMilliseconds = 50;
+const pauseMilliseconds = 30;
 /** Constants are computed while a text is analysed, and one digit too many can make that endless. */
 export const secondsForAnalysis = 5;
 
@@ -29,12 +30,18 @@ interface Published {
   readonly json: string;
 }
 
+/** A request takes several turns of the event loop to be read, queued and answered. */
+async function letRequestsIn(): Promise<void> {
+  for (let turn = 0; turn < 6; turn++) await setImmediate();
+}
+
 export class Publisher {
   readonly #connection: Connection;
   readonly #workspace: Workspace;
   readonly #findings = new Map<string, CheckFindings>();
   readonly #published = new Map<string, Published>();
   readonly #waiting: (() => void)[] = [];
+  /** Every change makes a new one, and the work on the old one ends. */
   #queue: string[] = [];
   #timer: NodeJS.Timeout | undefined;
 
@@ -47,7 +54,7 @@ export class Publisher {
   schedule(path: string): void {
     this.#queue = [...new Set([path, ...this.#queue, ...this.#workspace.open.keys()])];
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#next(), pauseMilliseconds);
+    this.#timer = setTimeout(() => this.#work(this.#queue), pauseMilliseconds);
   }
 
   async settled(): Promise<void> {
@@ -83,22 +90,38 @@ export class Publisher {
     };
   }
 
-  /** One file at a time: requests are answered in between. */
-  #next(): void {
-    const path = this.#queue.shift()!;
-    const file = this.#workspace.open.get(path);
-    if (file) this.#publish(file);
-    else this.#withdraw(path);
-    if (this.#queue.length > 0) this.#timer = setTimeout(() => this.#next(), 1);
-    else for (const resolve of this.#waiting.splice(0)) resolve();
+  async #work(queue: string[]): Promise<void> {
+    for (let path = queue[0]; path !== undefined; path = queue[0]) {
+      const file = this.#workspace.open.get(path);
+      const problems = file && (await this.#analyse(file, () => queue === this.#queue));
+      if (queue !== this.#queue) return;
+      queue.shift();
+      if (file) this.#publish(file, problems);
+      else this.#withdraw(path);
+    }
+    for (const resolve of this.#waiting.splice(0)) {
+      await letRequestsIn();
+      resolve();
+    }
   }
 
-  #publish(file: OpenFile): void {
+  /** Nothing when it is given up, or no longer wanted. */
+  async #analyse(file: OpenFile, isWanted: () => boolean): Promise<readonly Problem[] | undefined> {
+    if (this.hasGivenUp(file)) return undefined;
+    const slices = file.spec.analyseInSlices();
+    while (isWanted()) {
+      const done = endable(() => slices.next().done && file.spec.diagnostics(), secondsForAnalysis * 1000);
+      if ("ended" in done) break;
+      if (done.value) return done.value;
+      await letRequestsIn();
+    }
+    return undefined;
+  }
+
+  #publish(file: OpenFile, problems: readonly Problem[] | undefined): void {
     const { uri, version } = file.text;
     const text = file.text.getText();
     const last = this.#published.get(file.path);
-    const done = this.hasGivenUp(file) ? undefined : endable(() => file.spec.diagnostics(), secondsForAnalysis * 1000);
-    const problems = done && "value" in done ? done.value : undefined;
     const mistakes = problems?.map((problem) => this.diagnosticOf(file, problem)) ?? [tooSlow];
     const news = { uri, version, diagnostics: [...mistakes, ...this.#found(file)] };
     const json = JSON.stringify(news);
@@ -119,6 +142,7 @@ export class Publisher {
   }
 
   close(): void {
+    this.#queue = [];
     clearTimeout(this.#timer);
   }
 }
