@@ -65,6 +65,9 @@ describe.runIf(isFull)("the view of states", () => {
 
   it("folds all of Raft, and leads from a fold to its states", async () => {
     await open("models/raft.spec&at=states");
+    // A busy computer does not get through by itself.
+    await sees(".extent", /all|Search on/);
+    if (await page.getByText("Search on").count()) await push("Search on");
     await sees(".extent", /all 147,407 states · 500,068 transitions.*without symmetry/);
     await group("s1.rol");
     await sees(".group-by [role=alert]", "role");

@@ -196,6 +196,7 @@ describe("--dot", () => {
       errors: expect.stringContaining("`--max-depth 9` draws the first 9"),
     });
     expect((await dot(counter(9), "--max-states", "9", "--max-depth", "9")).output).toContain("only a part: 9 states");
+    expect((await dot(refining, "--model", "Slow")).output).toContain("4 states");
     expect(await dot(counter(9), "--all")).toMatchObject({ code: 151, output: "" });
   });
 });

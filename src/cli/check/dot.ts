@@ -4,6 +4,7 @@ import { createMachine } from "../../interpreter/index.ts";
 import { count } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { Atlas, dotOf, mostNodes, Stepper } from "../../view/space/index.ts";
+import { expandPaths } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { codeOfLimit, type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { jobsOf } from "../invocation/jobs.ts";
@@ -49,9 +50,11 @@ function choose(
       `\`--dot\` does not go with \`--${other}\``,
       "it draws all states of one configuration, and does nothing else",
     );
-  if (paths.length !== 1)
+  const { files, diagnostics } = expandPaths(host, paths);
+  if (diagnostics.length > 0) return diagnostics;
+  if (files.length !== 1)
     return usage("`--dot` draws one model", `\`${host.command} FILE --dot | dot -Tsvg > states.svg\``);
-  const found = jobsOf(paths[0]!, { model, config, only, settings, faults }, host);
+  const found = jobsOf(files[0]!, { model, config, only, settings, faults }, host);
   if ("diagnostics" in found) return found.diagnostics;
   const { jobs } = found;
   if (jobs.length > 1)

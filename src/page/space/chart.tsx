@@ -1,7 +1,7 @@
 /** The graph or the folds in their pane, for pointer and keyboard. */
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Chart, Fold, GraphNode } from "../../view/space/index.ts";
-import { characterWidth, keepInView, useWidth } from "../controls/screen.ts";
+import { characterWidth, keepInView, useExtent, useWidth } from "../controls/screen.ts";
 import { BandNames, Bars, boxOf, Graph, LevelAxis, Trail } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import {
@@ -71,12 +71,12 @@ function foldKeys(walker: HandWalker, { bands }: Chart): Keys {
 export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplorer; readonly chart: Chart }) {
   const { walker } = explorer;
   const pane = useRef<HTMLDivElement>(null);
-  const width = useWidth(pane);
+  const [width, height] = [useWidth(pane), useExtent(pane, "clientHeight")];
   const graph = explorer.shown.value === "graph" ? chart.graph : undefined;
   const [isZoomed, allSteps] = [explorer.isZoomed.value, drawsAllSteps(explorer, graph ?? [])];
   // What stays the same from step to step is drawn once.
   const { layout, grid, ground } = useMemo(() => {
-    const viewport = { width, height: pane.current?.clientHeight ?? 0, character: characterWidth() };
+    const viewport = { width, height, character: characterWidth() };
     const layout = graph && layOutGraph(graph, chart.bands, viewport, isZoomed);
     const grid = layout ?? layOutBars(chart.bands, viewport);
     const ground = (
@@ -86,12 +86,12 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
       </g>
     );
     return { layout, grid, ground };
-  }, [chart, graph, width, isZoomed, allSteps]);
+  }, [chart, graph, width, height, isZoomed, allSteps]);
 
   const place = walker.place.value;
   const spot = place && (layout ? layout.spots[place.state] : boxOf(grid, place));
   useLayoutEffect(() => {
-    if (spot) pane.current!.scrollTop = spot.y - pane.current!.clientHeight / 2;
+    if (spot) pane.current!.scrollTop = spot.y - height / 2;
   }, [grid, Boolean(spot)]);
   useLayoutEffect(() => {
     if (spot) keepInView(pane.current!, spot.x, spot.y);

@@ -20,7 +20,7 @@ class Outdated extends Error {}
 
 export class RemoteSpace {
   readonly connection = signal<SpaceConnection>();
-  /** How many answers are. */
+  /** The number of answers that are overdue. */
   readonly overdue = signal(0);
   readonly failure = signal<string>();
   readonly #pending = new Set<object>();
