@@ -296,8 +296,9 @@ export class ModelSide {
     finish: (explained: Explained) => readonly Explained[],
   ): readonly Explained[] {
     const sends = deed && new Set(deed.sent.map(this.mail.textOf));
+    const isNeedless = (envelope: Envelope) => isInner(actor)(envelope) || this.mail.isKept(states[0]!, envelope);
     const isSent = ({ sent }: Step) =>
-      !sends || sent.every(({ envelope }) => sends.has(this.mail.textOf(envelope)) || isInner(actor)(envelope));
+      !sends || sent.every(({ envelope }) => sends.has(this.mail.textOf(envelope)) || isNeedless(envelope));
     const isMeant = (step: Step) => isSent(step) && (!deed?.asked || isAsked(step, deed.asked));
     const goOn = (from: Explained, steps: readonly Step[]): readonly Explained[] =>
       steps.map((step) => ({ ...from, state: step.target, steps: [...from.steps, step] }));

@@ -44,3 +44,19 @@ it("goes every way in which a network drops what has no room, beside another one
   for (const processes of together)
     expect(await lockstep("bell.spec", processes)).toMatchObject({ pairs: states, cut: 0, never: [] });
 });
+
+it("lets code leave out a message that a set has already, and no other", async () => {
+  const greeting = (only: number) =>
+    lockstep("greeter.spec", {
+      Host: {
+        recover: ({ greetings = 0 }) => ({ greetings }),
+        step({ greetings }, { type }) {
+          if (type !== "greet" || greetings === 2) return undefined;
+          const state = { greetings: greetings + 1 };
+          return { state, store: state, send: state.greetings === only ? { type: "Hello", to: "guest" } : [] };
+        },
+      },
+    });
+  expect((await greeting(1)).pairs).toBe(3);
+  await expect(greeting(2)).rejects.toThrow("Hello");
+});

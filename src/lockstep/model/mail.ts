@@ -51,6 +51,10 @@ export class Mail {
   /** Whether the network has the message still after it was received. */
   keeps = ({ message }: Envelope): boolean => this.machine.model.networks[message.network]?.discipline === "set";
 
+  /** Whether a set has it already: sending it again changes nothing. */
+  isKept = (state: State, envelope: Envelope): boolean =>
+    this.keeps(envelope) && this.inFlight(state).includes(this.textOf(envelope));
+
   /** Whether others can't arrive before it is received. */
   isAhead = ({ message }: Envelope): boolean => this.machine.model.networks[message.network]?.discipline === "fifo";
 
