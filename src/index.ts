@@ -16,6 +16,7 @@ export {
   type Effects,
   effectsOf,
   type Goal,
+  isSame,
   type Kind,
   type Me,
   type Model,

@@ -1,14 +1,10 @@
-/** What a replica owes beside its model, which knows neither values nor clients nor timers. */
-import { fromJS, is } from "immutable";
-import { type Call, effectsOf } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 import type { State } from "./replica.ts";
 
 interface ReplicaCall extends Call {
   readonly before?: State;
   readonly after: State;
 }
-
-export const isSame = (one: unknown, other: unknown): boolean => one === other || is(fromJS(one), fromJS(other));
 
 const isBehind = ({ me, before, input }: ReplicaCall): boolean =>
   me.nodes.Replica.some((name: string) => input.seen?.[name] > before!.clock[name]!);

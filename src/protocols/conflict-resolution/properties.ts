@@ -1,5 +1,5 @@
 /** Strong eventual consistency (Shapiro et al., §2.2), of all replicas together. */
-import { isSame } from "./contract.ts";
+import { isSame } from "lockstep";
 import type { State } from "./replica.ts";
 import { covers } from "./version-vector.ts";
 

@@ -2,7 +2,7 @@
  * The failure detector of one node (Chandra and Toueg, figure 10). Its clock is its own heartbeat: a node that was paused has not
  * counted the time in which it could not listen, and blames nobody for it.
  */
-import { type Process, rules, type Turn } from "lockstep";
+import { isSame, type Process, rules, type Turn } from "lockstep";
 import type { Node } from "./model.ts";
 
 export interface Peer {
@@ -85,8 +85,6 @@ export const monitor: Omit<Process<Node, Own>, "shows"> = {
 };
 
 const aged = (peer: Peer): Peer => ({ ...peer, credit: peer.credit ? peer.credit - 1 : null });
-
-const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 function awaitBeat({ later }: Turning): void {
   later({ type: "beat", after: "period" });

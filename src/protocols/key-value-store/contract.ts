@@ -1,8 +1,4 @@
-/** What is owed beside the model, which knows neither the clients of a session nor timers. */
-import { fromJS, is } from "immutable";
-import { type Call, effectsOf } from "lockstep";
-
-const isSame = (one: unknown, other: unknown): boolean => one === other || is(fromJS(one), fromJS(other));
+import { type Call, effectsOf, isSame } from "lockstep";
 
 /** Why a session does not begin an operation, if it does not. */
 function replyTo({ before, input: { type, from, number, value } }: Call) {

@@ -1,13 +1,11 @@
 /** What nodes owe beside their model, which may always wait, and abort whenever it likes. */
-import { type Call, effectsOf } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 import type { CoordinatorState } from "./coordinator.ts";
 
 interface CoordinatorCall extends Call {
   readonly before: CoordinatorState;
   readonly after: CoordinatorState;
 }
-
-export const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** A rule for the steps of one kind of node: what it has done wrong. */
 const of =

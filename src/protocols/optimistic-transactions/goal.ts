@@ -1,6 +1,5 @@
 /** What it comes to when nothing fails any more: every transaction has committed, with the right answer, and nobody is in doubt. */
-import type { Goal } from "lockstep";
-import { isSame } from "./contract.ts";
+import { type Goal, isSame } from "lockstep";
 import type { States } from "./properties.ts";
 import type { Transaction } from "./transaction.ts";
 

@@ -1,5 +1,5 @@
 /** The theorem, with the contents of pages: transactions are as if executed one by one, in the order of their commits (§3.1). */
-import { isSame } from "./contract.ts";
+import { isSame } from "lockstep";
 import type { CoordinatorState } from "./coordinator.ts";
 import { blank, type Page } from "./pages.ts";
 import type { StoreState } from "./store.ts";

@@ -2,8 +2,7 @@
  * A client that keeps each value under two keys, which lie in different stores as a rule. So every operation is a transaction over
  * several nodes, and one that is torn shows in the history: as a value that nobody has written.
  */
-import type { Workload } from "lockstep";
-import { isSame } from "./contract.ts";
+import { isSame, type Workload } from "lockstep";
 
 const mostTries = 30;
 

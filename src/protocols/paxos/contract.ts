@@ -1,5 +1,5 @@
 /** What a node owes beside its model, which may always wait: that it answers, goes on when it can, and tries again. */
-import { type Call, effectsOf } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 import { numberOf, type State } from "./node.ts";
 
 interface NodeCall extends Call {
@@ -9,7 +9,6 @@ interface NodeCall extends Call {
 
 const durable = ["round", "promised", "accepted", "decided"] as const;
 const isMajority = (some: readonly string[], { me }: Call): boolean => 2 * some.length > me.nodes.Acceptor.length;
-const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 export const contract = {
   /** The goal and the theorem tell acceptors and learners by that, and would overlook one without. */

@@ -1,8 +1,5 @@
-/** What is owed beside the model, which knows neither clients nor timers. */
-import { fromJS, is } from "immutable";
-import { type Call, effectsOf } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 
-const isSame = (one: unknown, other: unknown): boolean => one === other || is(fromJS(one), fromJS(other));
 const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "done" || type === "busy");
 
 export const contract = {

@@ -2,7 +2,7 @@
  * What each step of a server owes: what it makes of a command, what it writes, whom it tells what, which timers it starts. The
  * model says which steps may follow each other; this is about what must not be left out, and what must not be done for nothing.
  */
-import { effectsOf } from "lockstep";
+import { effectsOf, isSame } from "lockstep";
 import type { Dues, ServerCall } from "./dues.ts";
 import { discarded, entriesUpTo } from "./log.ts";
 import { isSameEntry, isSameLog, keeps } from "./properties.ts";
@@ -105,11 +105,7 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
 
 /** Whether all of what is due is there; there may be more. */
 function has(found: object, due: object): boolean {
-  for (const name in due) {
-    const own: unknown = found[name as keyof object];
-    const value: unknown = due[name as keyof object];
-    if (own !== value && (typeof value !== "object" || JSON.stringify(own) !== JSON.stringify(value))) return false;
-  }
+  for (const name in due) if (!isSame(found[name as keyof object], due[name as keyof object])) return false;
   return true;
 }
 

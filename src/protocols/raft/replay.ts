@@ -2,6 +2,7 @@
  * What the applied entries make of the empty store, each command executed once however often it comes: written a second time,
  * by other means than the servers', so that a mistake in their store is none here.
  */
+import { isSame } from "lockstep";
 import { discarded, entriesUpTo } from "./log.ts";
 import type { Command, Operation, Result, Store } from "./store.ts";
 import type { Entry, ServerState } from "./types.ts";
@@ -31,16 +32,16 @@ export function isReplayed(state: ServerState, before?: ServerState): boolean {
   const expected = goesOn
     ? replay(entriesUpTo(state, lastApplied).slice(before.lastApplied - discarded(state)), replayedBy(before))
     : fromTheStart(state);
-  const isSame =
+  const isRight =
     store.values.size === expected.values.size &&
     store.sessions.size === expected.last.size &&
     [...expected.values].every(([key, value]) => store.values.get(key) === value) &&
     [...expected.last].every(([client, { sequence, result }]) => {
       const session = store.sessions.get(client);
-      return session?.sequence === sequence && isSameResult(session.result, result);
+      return session?.sequence === sequence && isSame(session.result, result);
     });
-  if (isSame) known.set(store, expected);
-  return isSame;
+  if (isRight) known.set(store, expected);
+  return isRight;
 }
 
 /** What a command gave, if it is the last of its client. */
@@ -48,8 +49,6 @@ export function resultOf(state: ServerState, { client, sequence }: Command): Res
   const session = replayedBy(state).last.get(client);
   return session?.sequence === sequence ? session.result : undefined;
 }
-
-export const isSameResult = (one: Result, other: Result): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 function replay(entries: readonly Entry[], start: Replayed): Replayed {
   const [values, last] = [new Map(start.values), new Map(start.last)];

@@ -1,14 +1,12 @@
 /** What a step owes beside the model, which has no data and no clients, loses no message, and may always wait. */
-import { type Call, effectsOf } from "lockstep";
-import { type Balances, rankOf, type State } from "./state.ts";
+import { type Call, effectsOf, isSame } from "lockstep";
+import { rankOf, type State } from "./state.ts";
 
 interface SiteCall extends Call {
   readonly before?: State;
   readonly after: State;
 }
 
-const textOf = (balances?: Balances) => balances && Object.entries(balances).sort().join();
-const isSame = (one?: Balances, other?: Balances): boolean => textOf(one) === textOf(other);
 const sentBack = (call: Call) => effectsOf(call).sent.find(({ to }) => to === call.input.from);
 
 export const contract = {

@@ -1,8 +1,4 @@
-/** What a site owes beside its model, which knows neither contents nor clients nor timers. */
-import { fromJS, is } from "immutable";
-import { type Call, effectsOf } from "lockstep";
-
-const isSame = (one: unknown, other: unknown): boolean => one === other || is(fromJS(one), fromJS(other));
+import { type Call, effectsOf, isSame } from "lockstep";
 
 /** Whether the client has read what it wants to replace. */
 function isCurrent({ me, before: { file, rival }, input: { type, base } }: Call): boolean {

@@ -1,0 +1,15 @@
+import { Map as ImmutableMap } from "immutable";
+import { isSame } from "lockstep";
+import { expect, it } from "vitest";
+
+it.each([
+  [{ a: [1], b: 2 }, { b: 2, a: [1], c: undefined }, true],
+  [new Set([1, 2]), new Set([2, 1]), true],
+  [ImmutableMap({ a: [1], b: 2 }), ImmutableMap({ b: 2, a: [1] }), true],
+  [{ a: 1 }, { a: 1, b: null }, false],
+  [[1, 2], [2, 1], false],
+  [[], {}, false],
+  [new Map([[1, 2]]), new Map([[1, 3]]), false],
+])("%o and %o are the same data: %s", (one, other, answer) => {
+  expect([isSame(one, other), isSame(other, one)]).toEqual([answer, answer]);
+});
