@@ -12,6 +12,7 @@ export { Values } from "./code/values.ts";
 export { type CodeAndModel, compareWithModel } from "./comparison.ts";
 export { problemWithCode, problemWithMessages, problemWithPlay } from "./configuration.ts";
 export { type Effects, effectsOf } from "./definition/effects.ts";
+export { clientObjectOf } from "./definition/object.ts";
 export { problemWithDefinition } from "./definition/parts.ts";
 export type * from "./definition/process.ts";
 export type * from "./definition/protocol.ts";

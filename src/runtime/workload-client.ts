@@ -3,7 +3,7 @@
  * runs it carries out its moves, and tells it what it hears, and when its patience has ended.
  */
 import type { OperationLine } from "../log/index.ts";
-import { type ObjectKind, type ObjectOperation, OperationDraw } from "./operations.ts";
+import { type ClientObject, type ObjectOperation, OperationDraw } from "./operations.ts";
 import { Complaint, dataText, isRecord } from "./plain-data.ts";
 import type { TypedData } from "./step-parts.ts";
 import type { Outgoing } from "./trace-note.ts";
@@ -16,7 +16,7 @@ export interface ClientSettings {
   readonly name: string;
   readonly workload: ClientCode;
   /** Without one there is one operation. */
-  readonly object?: ObjectKind | undefined;
+  readonly object?: ClientObject | undefined;
   /** What it does, where that is not drawn at random. */
   readonly wishes?: Wishes | undefined;
   /** How many operations it does. */

@@ -25,6 +25,8 @@ interface Figures {
   readonly steps: number;
   /** Of clients. */
   readonly operations: number;
+  /** Histories that had too many orders to try. */
+  readonly undecided?: number;
 }
 
 interface Attempt extends Figures {
@@ -53,7 +55,8 @@ export function simulatorOf(protocol: Protocol, models: Models): Simulator {
       const run = runOnce(scene, { seed, plan, write: write && ((line) => lines.push(line)) });
       const trace = scene.tellsClients && write ? castClients(lines, models, protocol) : lines;
       for (const line of trace) write?.(line);
-      const { steps, operations, violation } = run;
+      const { steps, operations, violation, isUndecided } = run;
+      if (isUndecided) return { steps, operations, undecided: 1 };
       return { steps, operations, ...(violation ? { violation, failure: () => failureOfRun(scene, seed, run) } : {}) };
     },
   };
@@ -109,16 +112,20 @@ export async function runSeeds(
   simulator: Simulator,
   { from, seeds, stop, breathe }: Campaign,
 ): Promise<CampaignResult> {
-  let [runs, steps, operations] = [0, 0, 0];
-  while (seeds === undefined || runs < seeds) {
-    if (runs % betweenBreaths === 0) await breathe(runs);
+  const sum: { runs: number; steps: number; operations: number; undecided?: number } = {
+    runs: 0,
+    steps: 0,
+    operations: 0,
+  };
+  while (seeds === undefined || sum.runs < seeds) {
+    if (sum.runs % betweenBreaths === 0) await breathe(sum.runs);
     const stopped = stop?.();
-    if (stopped !== undefined) return { runs, steps, operations, stopped };
-    const attempt = simulator.run(from + runs);
-    runs++;
-    steps += attempt.steps;
-    operations += attempt.operations;
-    if (attempt.failure) return { runs, steps, operations, failure: attempt.failure() };
+    if (stopped !== undefined) return { ...sum, stopped };
+    const attempt = simulator.run(from + sum.runs++);
+    sum.steps += attempt.steps;
+    sum.operations += attempt.operations;
+    if (attempt.undecided) sum.undecided = (sum.undecided ?? 0) + attempt.undecided;
+    if (attempt.failure) return { ...sum, failure: attempt.failure() };
   }
-  return { runs, steps, operations };
+  return sum;
 }

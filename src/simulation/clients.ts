@@ -1,7 +1,7 @@
 /** The clients of a run: they do what the protocol's workload says until it gets calm, each under names of its own. */
 import type { Protocol } from "../lockstep/index.ts";
 import type { OperationLine } from "../log/index.ts";
-import { type ClientMove, type Outgoing, WorkloadClient } from "../runtime/index.ts";
+import { type ClientMove, type ClientObject, type Outgoing, WorkloadClient } from "../runtime/index.ts";
 import type { Agenda } from "./agenda.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
@@ -24,7 +24,13 @@ export class Clients {
   private readonly waiting = new Map<WorkloadClient, number>();
   private waits = 0;
 
-  constructor({ workload, object }: Protocol, plan: RunPlan, random: Random, connection: Connection) {
+  constructor(
+    { workload }: Protocol,
+    object: ClientObject | undefined,
+    plan: RunPlan,
+    random: Random,
+    connection: Connection,
+  ) {
     this.connection = connection;
     this.random = random;
     this.plan = plan;

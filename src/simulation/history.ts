@@ -17,7 +17,7 @@ export interface TimedOperation {
   readonly occurrence: number;
 }
 
-/** More than any history of a simulated run has needed. */
+/** More than a run of the package's protocols has needed; a stack or a list may need more. */
 const mostConfigurations = 200_000;
 
 export interface HistoryFault {
@@ -29,13 +29,13 @@ export interface HistoryFault {
   readonly about: readonly number[];
 }
 
-export function faultOfHistory(
+export function judgeOperations(
   specification: Specification,
   operations: readonly TimedOperation[],
-): HistoryFault | undefined {
+): HistoryFault | HistoryResult["verdict"] {
   const history = historyOfLines(operations.map(({ line }) => line));
   const object = specification.objectFor(history.operations);
-  assert(typeof object !== "string", "an object of the package can begin");
+  assert(typeof object !== "string", "an object that was loaded can begin");
   const result = checkHistory(history.operations, { object, maxConfigurations: mostConfigurations });
   const faultOf = ({ firstLine, lastLine = firstLine }: Operation, why: string): HistoryFault => {
     const [begin, end] = [operations[firstLine - 1]!, operations[lastLine - 1]!];
@@ -44,7 +44,7 @@ export function faultOfHistory(
   const [misfit] = result.misfits;
   if (misfit) return faultOf(misfit.operation, misfit.problem);
   const anomaly = result.partitions.find(({ violation }) => violation)?.violation;
-  if (!anomaly) return undefined;
+  if (!anomaly) return result.verdict;
   const { operation } = anomaly;
   return faultOf(operation, `no order of the operations explains ${anomaly.text} by ${operation.client}`);
 }

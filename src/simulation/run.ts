@@ -3,7 +3,7 @@
  * that happens, so that a run which shows a mistake can be had again. The first rule that is broken ends it.
  */
 import type { Specification } from "../conform/index.ts";
-import { corrupted, type Me, type Protocol, processesOf } from "../lockstep/index.ts";
+import { clientObjectOf, corrupted, type Me, type Protocol, processesOf } from "../lockstep/index.ts";
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../log/index.ts";
 import { Complaint, type Outgoing, type TypedData, viewOf, waitOf } from "../runtime/index.ts";
 import { Agenda } from "./agenda.ts";
@@ -12,7 +12,7 @@ import { Clients } from "./clients.ts";
 import { detectFailures } from "./failure-detectors.ts";
 import { GoalSeeker } from "./goal-seeker.ts";
 import type { Hazards } from "./hazards.ts";
-import { faultOfHistory, type HistoryFault, type TimedOperation } from "./history.ts";
+import { type HistoryFault, judgeOperations, type TimedOperation } from "./history.ts";
 import { scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
 import { type BrokenRule, Referee } from "./referee.ts";
@@ -53,6 +53,7 @@ export interface SimulatedRun {
   readonly violation?: BrokenRule;
   /** With a violation of the history. */
   readonly history?: HistoryFault;
+  readonly isUndecided?: boolean;
   readonly chronicle: Chronicle;
   /** Calls of the code. */
   readonly steps: number;
@@ -144,7 +145,7 @@ class Simulation implements NodeWorld {
       ask: (outgoing: Outgoing) => this.ask(outgoing),
       told: (line: OperationLine) => this.told(line),
     };
-    this.clients = new Clients(protocol, plan, ofClients, connection);
+    this.clients = new Clients(protocol, clientObjectOf(protocol, scene.specification), plan, ofClients, connection);
     const pace = paceOf(scale, protocol.longestDelay);
     this.goal = new GoalSeeker(protocol.goal, pace, { ...connection, everybody: scene.nodes.map(({ me }) => me) });
   }
@@ -177,7 +178,7 @@ class Simulation implements NodeWorld {
     const last = isOfAll ? this.nodes.flatMap(({ name }) => this.chronicle.lastOf(name) ?? []) : [];
     return {
       ...(violation ? { violation: { ...violation, about: [...violation.about, ...last] } } : {}),
-      ...(history ? { history } : {}),
+      ...history,
       chronicle: this.chronicle,
       steps: this.steps,
       operations: this.operations.filter(({ line }) => line.operation === "invoke").length,
@@ -197,22 +198,21 @@ class Simulation implements NodeWorld {
     return !this.isStormy && this.clients.areDone && this.goal.isReached(this.referee.states);
   }
 
-  private judgeHistory(): HistoryFault | undefined {
-    const { object, workload, linearizable } = this.scene.protocol;
-    if (linearizable?.(this.scene.parameters) === false) return undefined;
-    if (this.referee.violation || !object || !workload) return undefined;
-    const fault = faultOfHistory(this.scene.specification!, this.operations);
-    if (fault) this.referee.broken("history", object, fault.why, fault.about, fault.at);
-    return fault;
+  private judgeHistory(): Pick<SimulatedRun, "history" | "isUndecided"> {
+    const { protocol, specification, parameters } = this.scene;
+    if (this.referee.violation || !specification || protocol.linearizable?.(parameters) === false) return {};
+    const fault = judgeOperations(specification, this.operations);
+    if (typeof fault === "string") return { isUndecided: fault === "unknown" };
+    this.referee.broken("history", specification.name, fault.why, fault.about, fault.at);
+    return { history: fault };
   }
 
   // ------------------------------------------------------------------------------------------------------- nodes
 
   happens(node: SimulatedNode, what: Occurrence["what"], cause?: number): Occurrence {
     const { now } = this.agenda;
-    this.steps++;
-    this.atOnce = this.atOnce.time === now ? { time: now, steps: this.atOnce.steps + 1 } : { time: now, steps: 1 };
-    if (this.atOnce.steps > mostAtOnce)
+    if (this.atOnce.time !== now) this.atOnce = { time: now, steps: this.steps };
+    if (++this.steps - this.atOnce.steps > mostAtOnce)
       throw new Complaint(
         `${node.name} takes ${mostAtOnce} steps at once, and no end: a timer runs for 0 ms again and again`,
       );

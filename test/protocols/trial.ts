@@ -84,7 +84,7 @@ export async function trial(name: string): Promise<void> {
       expect(await check("cluster", name, ...options, "--trace-dir", "run", "--do", script)).toMatch(answers);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
       expect(verdictOf(hold(modelPathOf(protocol), trace))).toBe("accepted");
-      if (protocol.object) await check("history", "run/clients.jsonl", "--object", protocol.object);
+      if (protocol.object) await check("history", "run/clients.jsonl", "--object", String(protocol.object));
     });
 
     it.each(sample(Object.entries(mistakes)))("is found out when %s", async (_what, mistake) => {

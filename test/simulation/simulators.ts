@@ -1,7 +1,7 @@
 /** Simulated runs of the protocols in this folder, without the command line. */
 import { disk } from "../../src/cli/host/host.ts";
 import { pathOfModel } from "../../src/cli/host/model-path.ts";
-import { loadObject } from "../../src/cli/invocation/objects.ts";
+import { objectOfProtocol } from "../../src/cli/invocation/objects.ts";
 import { prepareRuns, protocolModels } from "../../src/cli/invocation/protocol-runs.ts";
 import { files } from "../../src/cli/library/model-file.ts";
 import type { Protocol } from "../../src/index.ts";
@@ -17,7 +17,7 @@ export const modelPathOf = ({ model }: Protocol): string =>
 export function sceneIn(protocol: Protocol): Scene {
   const models = protocolModels({ model: modelPathOf(protocol), protocol }, { set: [], fault: [] }, reach);
   if ("diagnostics" in models) throw new Error(models.diagnostics.map(({ message }) => message).join("\n"));
-  return sceneOf(protocol, { ...models, specification: protocol.object && loadObject(protocol.object, reach).value });
+  return sceneOf(protocol, { ...models, specification: objectOfProtocol({ protocol }, reach)?.value });
 }
 
 export function simulatorIn(protocol: Protocol): Simulator {

@@ -13,10 +13,12 @@ import {
 import type { Model } from "../../ir/index.ts";
 import { conspiraciesOf, endProgram, nodesOf, type Protocol, problemWithCode } from "../../lockstep/index.ts";
 import type { HeaderLine } from "../../log/index.ts";
+import { objectKindOf } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type Definition, loadDefinition } from "../invocation/definition.ts";
+import { objectOfProtocol } from "../invocation/objects.ts";
 import { protocolModels } from "../invocation/protocol-runs.ts";
 
 /** How it is asked for. */
@@ -66,7 +68,9 @@ export async function systemNamed(
   const { byzantine = [] } = request;
   const refusal = refusalOfLiars(byzantine, found.model, protocol);
   if (refusal) return { diagnostics: [refusal] };
-  const system = systemOf(protocol, found, byzantine);
+  const object = objectKindOf(protocol.object) ? undefined : objectOfProtocol(definition, host);
+  if (object && !object.value) return object;
+  const system = systemOf(protocol, { ...found, specification: object?.value }, byzantine);
   const sizes = found.model.parameters.filter(
     ({ name, shown }) => found.usual.parameters.find((usual) => usual.name === name)?.shown !== shown,
   );

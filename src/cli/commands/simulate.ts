@@ -102,8 +102,8 @@ async function runOnly(
   seed: number,
   write: ((line: string) => void) | undefined,
 ): Promise<CampaignResult> {
-  const { steps, operations, failure } = simulator.run(seed, write);
-  return { runs: 1, steps, operations, ...(failure ? { failure: failure() } : {}) };
+  const { steps, operations, undecided, failure } = simulator.run(seed, write);
+  return { runs: 1, steps, operations, undecided, ...(failure ? { failure: failure() } : {}) };
 }
 
 /** Runs with an eye on the clock and on interrupts. */

@@ -12,7 +12,7 @@ import { namesIn, type Unit } from "../../syntax/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";
-import { loadObject } from "./objects.ts";
+import { objectOfProtocol } from "./objects.ts";
 
 export interface RunWishes {
   readonly config?: string;
@@ -26,11 +26,11 @@ export interface RunWishes {
 
 /** What runs the protocol, or why nothing can. */
 export function prepareRuns(
-  definition: Pick<Definition, "model" | "protocol">,
+  definition: Pick<Definition, "model" | "protocol"> & { readonly file?: string },
   wishes: RunWishes,
   files: Files,
 ): { readonly simulator: Simulator; readonly model: Model } | { readonly diagnostics: readonly Diagnostic[] } {
-  const { processes, workload, goal, object } = definition.protocol;
+  const { processes, workload, goal } = definition.protocol;
   const models = protocolModels(definition, wishes, files);
   if ("diagnostics" in models) return models;
   const { model } = models;
@@ -42,7 +42,7 @@ export function prepareRuns(
     problemWithLiars(model, definition.protocol) ??
     problemWithMessages(model, definition.protocol);
   if (problem !== undefined) return refuse(problem);
-  const loaded = object && loadObject(object, files);
+  const loaded = objectOfProtocol(definition, files);
   if (loaded && !loaded.value) return { diagnostics: loaded.diagnostics };
   const isTraced = wishes.traceOut !== undefined;
   const simulator = simulatorOf(definition.protocol, { ...models, specification: loaded?.value, isTraced });

@@ -22,6 +22,8 @@ export interface SimulateResult {
   readonly steps: number;
   /** Of clients. */
   readonly operations: number;
+  /** Runs whose histories had too many orders to try, if there were any. */
+  readonly undecided?: number;
 }
 
 const optionNames = ["config", "set", "signal", "seeds", "seed"];
@@ -35,7 +37,11 @@ export async function simulate(protocol: Protocol, options: SimulateOptions = {}
   const { config, set, signal, seeds = 100, seed = 1 } = options;
   const path = modelOf(protocol, options, optionNames, caller);
   const larger = { ...protocol, runs: { ...protocol.runs, ...set } };
-  const prepared = prepareRuns({ model: path, protocol: larger }, { config, set: [], fault: [] }, files);
+  const prepared = prepareRuns(
+    { model: path, protocol: larger, file: caller.file },
+    { config, set: [], fault: [] },
+    files,
+  );
   if ("diagnostics" in prepared) throw refusal(caller, prepared.diagnostics);
   const { simulator, model } = prepared;
   const began = performance.now();
@@ -44,8 +50,8 @@ export async function simulate(protocol: Protocol, options: SimulateOptions = {}
     seeds,
     breathe: () => breathe(signal),
   });
-  const { failure, runs, steps, operations } = result;
-  if (!failure) return { runs, steps, operations };
+  const { failure, runs, steps, operations, undecided } = result;
+  if (!failure) return { runs, steps, operations, ...(undecided ? { undecided } : {}) };
   const code = Object.keys(protocol.processes).join(", ");
   const again = `simulate(…, { seed: ${failure.seed}, seeds: 1 })`;
   const { isPlayed, missing } = simulator;

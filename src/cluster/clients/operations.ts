@@ -1,6 +1,6 @@
 /** Operations of an object as people write them: `put x 1`, `acquire`. */
 import type { Json } from "../../log/index.ts";
-import type { ObjectKind, ObjectOperation } from "../../runtime/index.ts";
+import type { ClientObject, ObjectKind, ObjectOperation } from "../../runtime/index.ts";
 import { valueOfWord } from "./requests.ts";
 
 type Words = readonly (readonly [words: string, what: string])[];
@@ -34,14 +34,26 @@ const commands: { readonly [kind in ObjectKind]: Words } = {
 };
 const fieldOf: Readonly<Record<string, string>> = { KEY: "key", VALUE: "value", OLD: "expected", NEW: "value" };
 
-export const commandsOf = (object: ObjectKind): Words => commands[object];
+export function commandsOf(object: ClientObject): Words {
+  if (typeof object === "string") return commands[object];
+  return object.map(({ name, parameters }) => [
+    [name, ...parameters.map((one) => one.name.toUpperCase())].join(" "),
+    "an operation of the object",
+  ]);
+}
 
-export function operationOf(words: readonly string[], object: ObjectKind): ObjectOperation | undefined {
-  const found = commands[object].map(([line]) => line.split(" ")).find(([kind]) => kind === words[0]);
-  if (!found || found.length !== words.length) return undefined;
-  const fields = found.slice(1).map((place, at) => {
-    const word = words[at + 1] ?? "";
-    return [fieldOf[place], place === "KEY" ? word : valueOfWord(word)];
-  });
-  return { kind: words[0] ?? "", ...(Object.fromEntries(fields) as { readonly [name: string]: Json }) };
+export function operationOf(
+  [kind = "", ...words]: readonly string[],
+  object: ClientObject,
+): ObjectOperation | undefined {
+  const fields = fieldsOf(kind, object);
+  if (fields?.length !== words.length) return undefined;
+  const values = words.map((word, at) => [fields[at], object === "kv" && at === 0 ? word : valueOfWord(word)]);
+  return { kind, ...(Object.fromEntries(values) as { readonly [name: string]: Json }) };
+}
+
+function fieldsOf(kind: string, object: ClientObject): readonly string[] | undefined {
+  if (typeof object !== "string") return object.find(({ name }) => name === kind)?.parameters.map(({ name }) => name);
+  const found = commands[object].map(([line]) => line.split(" ")).find(([first]) => first === kind);
+  return found?.slice(1).map((place) => fieldOf[place]!);
 }

@@ -49,7 +49,8 @@ class SystemShell implements Shell {
     for (const name of settings.played ?? []) this.names.take(name);
     const { traceOf, log: _, ...reach } = settings;
     this.correspondence = new Correspondence({ system, reach, traceOf, hear: (outgoing) => this.hear(outgoing) });
-    const { workload, object } = protocol;
+    const { workload } = protocol;
+    const { object } = system;
     this.commands = [
       ...(workload && object ? commandsOf(object) : []),
       ...(workload && object
@@ -61,7 +62,8 @@ class SystemShell implements Shell {
   }
 
   perform(words: readonly string[]): Promise<Feedback> | undefined {
-    const { workload, object } = this.protocol;
+    const { workload } = this.protocol;
+    const { object } = this.system;
     const [verb, ...numbers] = words;
     const operation = workload && object && operationOf(words, object);
     if (operation) return this.guarded(() => this.operate(operation));
@@ -138,7 +140,8 @@ class SystemShell implements Shell {
   private worker(): Worker | undefined {
     const name = this.names.next();
     if (name === undefined) return undefined;
-    const { workload, object } = this.protocol;
+    const { workload } = this.protocol;
+    const { object } = this.system;
     const { system, settings } = this;
     const client = {
       name,

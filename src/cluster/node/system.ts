@@ -2,6 +2,7 @@
 import { randomInt } from "node:crypto";
 import type { Model } from "../../ir/index.ts";
 import {
+  clientObjectOf,
   corrupted,
   type Me,
   modelNamesOf,
@@ -13,7 +14,7 @@ import {
   traceHeaderOf,
 } from "../../lockstep/index.ts";
 import type { HeaderLine } from "../../log/index.ts";
-import type { Code, ModelNames, TypedData, Wait } from "../../runtime/index.ts";
+import type { ClientObject, Code, ModelNames, TypedData, Wait } from "../../runtime/index.ts";
 import { type Codec, codecOf } from "./encoding.ts";
 
 export interface SystemNode {
@@ -35,6 +36,7 @@ export interface System {
   /** By kind of process: the parameters by which the model has so many of it. */
   readonly sizes: ReadonlyMap<string, readonly string[]>;
   readonly waits: { readonly [name: string]: Wait };
+  readonly object: ClientObject | undefined;
   readonly codec: Codec;
   readonly outside: OutsideInputs;
   /** The first line of a trace; `about`: whose it is. */
@@ -45,6 +47,7 @@ export interface System {
 
 interface SizedModel extends Pick<System, "sizes"> {
   readonly model: Model;
+  readonly specification?: Parameters<typeof clientObjectOf>[1];
   /** Parameters that only bound its exploration. */
   readonly bounding: ReadonlySet<string>;
 }
@@ -52,7 +55,7 @@ interface SizedModel extends Pick<System, "sizes"> {
 /** `liars`: the nodes that are byzantine. */
 export function systemOf(
   protocol: Protocol,
-  { model, bounding, sizes }: SizedModel,
+  { model, bounding, sizes, specification }: SizedModel,
   liars: readonly string[] = [],
 ): System {
   const { processes, waits = {}, encoding } = protocol;
@@ -82,6 +85,7 @@ export function systemOf(
     clients: new Map(clients.map(({ name, members }) => [name, members])),
     sizes,
     waits,
+    object: clientObjectOf(protocol, specification),
     codec: codecOf(encoding),
     outside: new OutsideInputs(model, codeKinds, ownInputs, protocol.messages),
     nodeCalled: (name) => called.get(name),

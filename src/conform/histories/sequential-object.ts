@@ -2,6 +2,7 @@
  * The meaning of one operation: which states of the object it may be applied to, and what it makes of them. An object is
  * nothing but a first state and the effects that its operations are.
  */
+import type { Type, TypedObject } from "../../ir/index.ts";
 import type { Json } from "../../log/index.ts";
 import type { Operation } from "./operation.ts";
 
@@ -29,6 +30,8 @@ export type Meaning = Effect | { readonly problem: string };
 export interface Specification {
   readonly name: string;
   readonly operations: readonly string[];
+  /** The first object, with the types that its theory does not define. */
+  readonly first: { readonly object: TypedObject; readonly open: ReadonlySet<Type> };
   /** For these operations, and no others. `initial`: what it holds at first instead; a text says why it can't. */
   objectFor(operations: readonly Operation[], initial?: Json): SequentialObject | string;
 }

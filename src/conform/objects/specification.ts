@@ -33,6 +33,7 @@ export function specificationOf(name: string, objects: readonly DeclaredObject[]
   const value: Specification = {
     name,
     operations: candidates.flatMap(({ operations }) => operations),
+    first: candidates[0]!.whole,
     objectFor(operations, initial) {
       const { whole, single } = likelyObject(candidates, operations)!;
       if (single && operations.every(({ call }) => call.key !== undefined))

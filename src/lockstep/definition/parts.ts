@@ -43,10 +43,7 @@ export const protocolParts: { readonly [name in keyof Required<Protocol>]: Part 
   contract: { isRight: functions, what: "an object of functions, by rule" },
   goal: { isRight: (value) => isRecord(value) && isFunction(value.missing), what: "an object with `missing`" },
   workload: { isRight: isFunction, what: "a generator function" },
-  object: {
-    isRight: (value) => ["register", "kv", "queue", "lock", "counter"].includes(value as string),
-    what: "register, kv, queue, lock or counter",
-  },
+  object: { isRight: (value) => isText(value) || isUrl(value), what: "the name of an object, or its file" },
   linearizable: { isRight: isFunction, what: "a function of the model's parameters" },
   waits: { isRight: isRecord, what: "an object of ranges in milliseconds: `{ patience: [150, 300] }`" },
   longestDelay: { isRight: (value) => typeof value === "number" && value >= 100, what: "100 milliseconds or more" },

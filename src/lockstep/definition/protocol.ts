@@ -29,8 +29,8 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "signa
   readonly goal?: Goal;
   /** What clients do in simulated runs and clusters. Finds what only long runs show. */
   readonly workload?: Workload;
-  /** What clients see of it. Finds histories that are not linearizable. */
-  readonly object?: "register" | "kv" | "queue" | "lock" | "counter";
+  /** What clients see of it, as `check history --object` has it: `kv`, `stack.spec`. Finds histories that are not linearizable. */
+  readonly object?: string | URL;
   /** Whether that is promised with these parameters of the model. If not, clients do the same, and simulated runs do not judge it. */
   readonly linearizable?: (parameters: Me["parameters"]) => boolean;
   /** Milliseconds, for timers whose `after` is a name. */

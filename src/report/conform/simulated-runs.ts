@@ -39,6 +39,7 @@ export function simulatedRunsWords(runs: SimulatedRuns) {
     ...(failure ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
     `${plural(result.steps, "step")} of the code`,
     ...(result.operations > 0 ? [`${plural(result.operations, "operation")} of clients`] : []),
+    ...(result.undecided ? [`linearizability not decided in ${plural(result.undecided, "run")}: too many orders`] : []),
     duration(seconds),
   ].join(" · ");
   const notes = [
