@@ -178,6 +178,11 @@ define members = manager.config.backups ∪ {manager.config.primary}
 /// §2.1 and §2.4, the commit and reconfiguration invariants: what anybody has committed, all that may take over have prepared.
 invariant CommitInvariant: ∀ p ∈ Replica, q ∈ members: p.prepared[1..p.committed] = q.prepared[1..p.committed]
 
+/// An acknowledgement counts in its own version only: by a later one, reconciliation may have taken the request away again.
+invariant AckedInThisVersion: ∀ p, r ∈ Replica:
+  p.acked[r] > 0 ∧ r.config.version ≤ p.config.version
+    → r.config = p.config ∧ r.reconciled ∧ len(r.prepared) ≥ p.acked[r]
+
 invariant Linearizable: linearizable(ops)
 
 /// One shard, whose data are the places of the list. A replica that was dropped keeps what it has.

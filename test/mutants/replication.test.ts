@@ -58,6 +58,12 @@ without("primary-backup", [
   ],
   ["every proposal is installed", "= config.version + 1", "≥ config.version", "CommitInvariant"],
   ["a deposed primary is listened to", "on Prepare when msg.version = version ∧", "on Prepare when", "CatchesUp"],
+  [
+    "an old version's acknowledgement counts",
+    "msg.version = version ∧ msg.serial ≥",
+    "isPrimary ∧ msg.serial ≥",
+    "AckedInThisVersion",
+  ],
   ["a candidate takes over", " ∧ self ∈ config.backups", "", "CommitInvariant"],
   ["a candidate need not catch up", " ∧ msg.serial ≥ committed", "", "CommitInvariant"],
   ["a proposed backup does not count yet", "else proposal.value.backups", "else config.backups", "CommitInvariant"],
