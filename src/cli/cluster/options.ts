@@ -81,10 +81,11 @@ export function refuse(
 export function untilTold({ host }: CommandContext, stop: () => void, untilInputEnds: boolean): () => void {
   const release = host.onInterrupt(stop);
   process.on("SIGTERM", stop);
-  if (untilInputEnds) process.stdin.resume().once("close", stop);
+  // A file, such as /dev/null, ends and is never closed.
+  if (untilInputEnds) process.stdin.resume().once("end", stop).once("close", stop);
   return () => {
     release();
     process.off("SIGTERM", stop);
-    if (untilInputEnds) process.stdin.off("close", stop).destroy();
+    if (untilInputEnds) process.stdin.off("end", stop).off("close", stop).destroy();
   };
 }
