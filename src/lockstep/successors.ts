@@ -272,12 +272,13 @@ export class Successors {
   ): Generator<Successor> {
     const { model } = this.sides;
     const { node, opening } = plain;
-    if (parts.length === 0 || standingOf(this.sides, pair, at, whole.after) !== true) return;
+    if (parts.length === 0) return;
     const { text, on } = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
     const asked = { node, text, on: on === "steps" ? "faults" : on } as const;
     const failures = this.precedents.once(whole, asked, pair.states, () =>
       model.failuresOf(pair.states, node, opening),
     );
+    if (failures.length === 0 || standingOf(this.sides, pair, at, whole.after) !== true) return;
     for (const failure of failures)
       for (const part of parts) {
         const query = { ...asked, text: `${failure} ${text}` };

@@ -127,6 +127,8 @@ export class LiveNode {
 
   /** Does it, until all is done or the node is gone. `isMessage`: the input has come from another node. */
   carryOut(call: StepCall, isMessage = false): CarriedOut {
+    // Most messages are repetitions, which do nothing.
+    if (call.steps.length === 0 && !this.names) return { happened: this.ground.isUp(), unsent: [] };
     for (const [at, step] of this.prepare(call, isMessage).entries()) {
       const unsent = this.carryOutStep(step);
       if (unsent) return { happened: at > 0 || unsent !== notHappened, unsent };

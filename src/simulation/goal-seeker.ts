@@ -56,7 +56,9 @@ export class GoalSeeker {
   missing(states: ReadonlyMap<string, unknown>): string | undefined {
     const { goal } = this;
     const request = goal?.requests?.[this.request];
-    return goal && (judged("goal", () => goal.missing(states)) ?? (request && `nobody answers ${request.type}`));
+    return (
+      goal && (judged("goal", (all) => goal.missing(all), states) ?? (request && `nobody answers ${request.type}`))
+    );
   }
 
   private goOn(): void {

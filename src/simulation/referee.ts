@@ -12,7 +12,11 @@ export interface BrokenRule {
   readonly about: readonly number[];
 }
 
-type Rules<About> = readonly (readonly [rule: string, check: (about: About) => string | undefined])[];
+type Check<About> = (about: About) => string | undefined;
+type Rules<About> = readonly { readonly rule: string; readonly check: Check<About> }[];
+
+const listed = <About>(rules: { readonly [rule: string]: Check<About> } = {}): Rules<About> =>
+  Object.entries(rules).flatMap(([rule, check]) => (check ? { rule, check } : []));
 
 export class Referee {
   violation: BrokenRule | undefined;
@@ -24,9 +28,9 @@ export class Referee {
   private readonly now: () => number;
 
   constructor({ contract, timing, properties }: Protocol, parameters: Me["parameters"], now: () => number) {
-    this.contract = Object.entries(contract ?? {});
-    this.timing = Object.entries(timing?.(now) ?? {});
-    this.properties = Object.entries(properties?.(parameters) ?? {});
+    this.contract = listed(contract);
+    this.timing = listed(timing?.(now));
+    this.properties = listed(properties?.(parameters));
     this.now = now;
   }
 
@@ -57,16 +61,16 @@ export class Referee {
   }
 
   private check<About>(kind: BrokenRule["kind"], rules: Rules<About>, about: About, occurrence: number): void {
-    for (const [rule, check] of rules) {
-      const why = judged(rule, () => check?.(about));
+    for (const { rule, check } of rules) {
+      const why = judged(rule, check, about);
       if (why !== undefined) this.broken(kind, rule, why, [occurrence]);
     }
   }
 }
 
-export function judged(rule: string, ask: () => string | undefined): string | undefined {
+export function judged<About>(rule: string, check: Check<About>, about: About): string | undefined {
   try {
-    return ask();
+    return check(about);
   } catch (problem) {
     throw new Complaint(`the rule \`${rule}\` of the protocol throws ${String(problem)}`);
   }

@@ -4,8 +4,8 @@
  * found, or nothing.
  */
 import { lockstep, type Protocol } from "lockstep";
-import { hold, verdictOf } from "../conform/logs.ts";
-import type { Settings } from "../protocols/subject.ts";
+import { type Asked, hold, verdictOf } from "../conform/logs.ts";
+import type { Settings, Subject } from "../protocols/subject.ts";
 import { subjects } from "../protocols/subjects.ts";
 import { modelPathOf, simulatorIn } from "../simulation/simulators.ts";
 
@@ -61,19 +61,24 @@ const histories: Catcher = {
 };
 
 /** What `check conform` says of the traces of the first seeds. */
-export function* verdictsOfTraces(protocol: Protocol, seeds: number, places?: number): Generator<string> {
+export function* verdictsOfTraces(
+  protocol: Protocol,
+  seeds: number,
+  limits: Asked["limits"],
+  bounds: Subject["bounds"] = {},
+): Generator<string> {
   const simulator = simulatorIn(protocol);
   for (let seed = 1; seed <= seeds; seed++) {
     const lines: string[] = [];
     simulator.run(seed, (line) => lines.push(`${line}\n`));
-    yield verdictOf(hold(modelPathOf(protocol), lines.join(""), places ? { limits: { places } } : {}));
+    yield verdictOf(hold(modelPathOf(protocol), lines.join(""), { limits, mapping: { bounds: bounds[seed] } }));
   }
 }
 
 const traces: Catcher = {
   name: "traces",
   async examine(protocol, _name, effort) {
-    for (const verdict of verdictsOfTraces({ ...protocol, ...nobody }, effort.traces, effort.places))
+    for (const verdict of verdictsOfTraces({ ...protocol, ...nobody }, effort.traces, { places: effort.places }))
       if (verdict !== "accepted" && verdict !== "unknown") return verdict;
     return undefined;
   },

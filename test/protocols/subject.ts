@@ -16,8 +16,10 @@ export interface Subject {
   readonly further?: readonly Settings[];
   /** Of simulated runs: as many as fit into five seconds, and 100 at least. */
   readonly seeds: number;
-  /** Other simulated clusters than the protocol's own: a tenth of the seeds each. */
+  /** Other simulated clusters than the protocol's own: each gets a tenth of the seeds. */
   readonly runs?: readonly Settings[];
+  /** By seed: bounds of the model that its trace needs. Without them the search begins again whenever one has to grow. */
+  readonly bounds?: { readonly [seed: number]: { readonly [parameter: string]: number } };
   /** `check cluster NAME`, installed. Its trace has to be accepted, and the history of an `object` linearizable. */
   readonly cluster: {
     readonly options?: readonly string[];

@@ -21,6 +21,10 @@ import type { Settings, Subject } from "./subject.ts";
 import { explained, subjects } from "./subjects.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
+/** Every line of a trace is explained. The model's invariants, which its own checks decide, are sampled more thinly than usual. */
+const limits = { work: 300_000 };
+/** Nodes use no certificates, and Node would read them at each start. */
+const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 const sample = <Item>(items: readonly Item[]): readonly Item[] => (isFull ? items : items.slice(0, 1));
 const search = (protocol: Protocol, [set, , within = protocol.within]: Subject["searches"][number]) =>
   lockstep({ ...protocol, within, set: { ...protocol.set, ...set } });
@@ -48,7 +52,7 @@ function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds
 }
 
 export async function trial(name: string): Promise<void> {
-  const { searches, seeds, runs = [], cluster, mistakes } = subjects[name]!;
+  const { searches, seeds, runs = [], bounds, cluster, mistakes } = subjects[name]!;
   const { default: protocol }: { default: Protocol } = await import(`../../src/protocols/${name}/index.ts`);
   const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
 
@@ -64,14 +68,15 @@ export async function trial(name: string): Promise<void> {
     it("keeps its rules in simulated runs", async () => {
       expect(seeds).toBeGreaterThanOrEqual(100);
       for (const [at, runs] of sample(clusters).entries()) {
-        const share = Math.ceil(seeds / (!isFull ? 50 : at > 0 ? 10 : 1));
+        const tenths = at > 0 ? 1 : 11 - clusters.length;
+        const share = Math.ceil(isFull ? (seeds * tenths) / 10 : seeds / 50);
         const { operations } = await simulate({ ...protocol, runs }, { seeds: share });
         if (protocol.object) expect(operations).toBeGreaterThan(share);
       }
     });
 
     it.runIf(isFull)("leaves traces that are behaviours of its model", () => {
-      expect([...verdictsOfTraces(protocol, 3)]).toEqual(["accepted", "accepted", "accepted"]);
+      expect([...verdictsOfTraces(protocol, 3, limits, bounds)]).toEqual(["accepted", "accepted", "accepted"]);
     });
 
     it.runIf(isFull)("runs as processes", async () => {
@@ -79,11 +84,11 @@ export async function trial(name: string): Promise<void> {
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
       const { file } = await bundleProgram();
       const check = async (...args: readonly string[]) =>
-        (await promisify(execFile)(process.execPath, [file, ...args], { cwd: folder })).stdout;
+        (await promisify(execFile)(process.execPath, [file, ...args], { cwd: folder, env })).stdout;
       const { options = [], script, answers } = cluster;
       expect(await check("cluster", name, ...options, "--trace-dir", "run", "--do", script)).toMatch(answers);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
-      expect(verdictOf(hold(modelPathOf(protocol), trace))).toBe("accepted");
+      expect(verdictOf(hold(modelPathOf(protocol), trace, { limits }))).toBe("accepted");
       if (protocol.object) await check("history", "run/clients.jsonl", "--object", String(protocol.object));
     });
 

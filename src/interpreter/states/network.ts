@@ -10,7 +10,7 @@ import { assert, type Span } from "../../source/index.ts";
 import { misfit } from "../values/domains.ts";
 import { equal, type Value } from "../values/values.ts";
 import { fail } from "./failure.ts";
-import { type Branch, type Parcel, parcel, type View } from "./state.ts";
+import { type Branch, type Parcel, parcel, partitionPoint, type View } from "./state.ts";
 import type { Envelope } from "./steps.ts";
 import { membersOf, type Universe } from "./universe.ts";
 
@@ -162,8 +162,8 @@ export function insert(
       return;
     }
   }
-  const later = parcels.findIndex((found) => compareParcels(universe, network, found, item) > 0);
-  branch.networks[network.id] = parcels.toSpliced(later < 0 ? parcels.length : later, 0, item);
+  const later = partitionPoint(parcels, (found) => compareParcels(universe, network, found, item) <= 0);
+  branch.networks[network.id] = parcels.toSpliced(later, 0, item);
 }
 
 /** Positions of the parcels that could be received now: all, of a fifo the head of each channel. */
@@ -171,7 +171,8 @@ export function deliverable(network: Network, view: View): readonly number[] {
   const parcels = view.networks[network.id]!;
   const isHead = (position: number) =>
     position === 0 || !sameChannel(parcels[position - 1]!.envelope, parcels[position]!.envelope);
-  return [...parcels.keys()].filter((position) => network.discipline !== "fifo" || isHead(position));
+  const positions = parcels.map((_parcel, position) => position);
+  return network.discipline === "fifo" ? positions.filter(isHead) : positions;
 }
 
 /** Positions of the parcels that could be lost or duplicated, with different effects. */

@@ -29,17 +29,20 @@ export interface View {
 /** A set is sorted by message first, and after a long run it is large. */
 function parcelsIn({ networks }: View, { id, network }: Message): readonly Parcel[] {
   const parcels = networks[network]!;
-  const startOf = (wanted: number) => {
-    let low = 0;
-    let high = parcels.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (parcels[middle]!.envelope.message.id < wanted) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
+  const startOf = (wanted: number) => partitionPoint(parcels, ({ envelope }) => envelope.message.id < wanted);
   return parcels.slice(startOf(id), startOf(id + 1));
+}
+
+/** By binary search: how many parcels at the start are like this, where no later one is. */
+export function partitionPoint(parcels: readonly Parcel[], isEarly: (parcel: Parcel) => boolean): number {
+  let low = 0;
+  let high = parcels.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isEarly(parcels[middle]!)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 export class StoredState implements State, View {

@@ -80,18 +80,18 @@ export class MapOrBag implements MapValue {
 }
 
 const noItems: List<Value> = List();
-const constants = new Map<string, CaseValue>();
+const constants = new Map<string, CaseValue[]>();
 
 /** A case with its arguments; cases without arguments are made once, so that comparing them is mostly a pointer's work. */
 export function variant(tag: string, index: number, items: readonly Value[] = []): CaseValue {
   if (items.length > 0) return new CaseValue(tag, index, List(items));
-  const name = `${tag} ${index}`;
-  let constant = constants.get(name);
-  if (!constant) {
-    constant = new CaseValue(tag, index, noItems);
-    constants.set(name, constant);
+  let byIndex = constants.get(tag);
+  if (!byIndex) {
+    byIndex = [];
+    constants.set(tag, byIndex);
   }
-  return constant;
+  byIndex[index] ??= new CaseValue(tag, index, noItems);
+  return byIndex[index];
 }
 
 export const none = variant("None", 0);

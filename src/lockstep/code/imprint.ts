@@ -4,8 +4,7 @@
  */
 import { dataText, isPlain } from "../../runtime/index.ts";
 
-const [opens, closes, instance] = [Symbol(), Symbol(), Symbol()];
-type Mark = (mark: unknown) => boolean;
+const [opens, closes, list, instance] = [Symbol(), Symbol(), Symbol(), Symbol()];
 
 export class Imprint {
   readonly text: string;
@@ -16,27 +15,48 @@ export class Imprint {
   constructor(data: unknown, what: string) {
     this.what = what;
     this.text = dataText(data, what);
-    this.everyMark(data, (mark) => this.marks.push(mark) > 0);
+    this.record(data);
   }
 
   /** Whether these data have the same text. */
   fits(data: unknown): boolean {
-    const { marks } = this;
-    let at = 0;
-    return this.everyMark(data, (mark) => mark === marks[at++]) || dataText(data, this.what) === this.text;
+    return this.match(data, 0) >= 0 || dataText(data, this.what) === this.text;
   }
 
   /** Names, values and brackets, in the order in which they were written. */
-  private everyMark(data: unknown, take: Mark): boolean {
-    if (typeof data !== "object" || data === null) return take(data);
-    if (Array.isArray(data)) {
-      if (!take(opens) || !take(data.length)) return false;
-      for (const item of data) if (!this.everyMark(item, take)) return false;
-      return true;
+  private record(data: unknown): void {
+    const { marks } = this;
+    if (typeof data !== "object" || data === null) marks.push(data);
+    else if (Array.isArray(data)) {
+      marks.push(list, data.length);
+      for (const item of data) this.record(item);
+    } else if (!isPlain(data)) marks.push(instance, dataText(data, this.what));
+    else {
+      marks.push(opens);
+      for (const name in data) {
+        marks.push(name);
+        this.record(data[name as keyof object]);
+      }
+      marks.push(closes);
     }
-    if (!isPlain(data)) return take(instance) && take(dataText(data, this.what));
-    if (!take(opens)) return false;
-    for (const name in data) if (!take(name) || !this.everyMark(data[name as keyof object], take)) return false;
-    return take(closes);
+  }
+
+  /** Where the marks of these data end, if they begin at `from`; otherwise -1. */
+  private match(data: unknown, from: number): number {
+    const { marks } = this;
+    let at = from + 1;
+    if (typeof data !== "object" || data === null) return marks[from] === data ? at : -1;
+    if (Array.isArray(data)) {
+      if (marks[from] !== list || marks[at++] !== data.length) return -1;
+      for (let item = 0; item < data.length && at >= 0; item++) at = this.match(data[item], at);
+      return at;
+    }
+    if (!isPlain(data)) return marks[from] === instance && marks[at] === dataText(data, this.what) ? at + 1 : -1;
+    if (marks[from] !== opens) return -1;
+    for (const name in data) {
+      at = marks[at] === name ? this.match(data[name as keyof object], at + 1) : -1;
+      if (at < 0) return -1;
+    }
+    return marks[at] === closes ? at + 1 : -1;
   }
 }

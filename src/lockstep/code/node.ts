@@ -207,7 +207,7 @@ export class CodeNode {
       ),
     );
     const asked = askedBy(input, this.actions, this.values);
-    const after = this.state(memory, disk, timers, told);
+    const after = effects.length === 0 ? before : this.state(memory, disk, timers, told);
     return { whole: { after, steps, sent, answers, writes, started, asked }, parts };
   }
 

@@ -22,8 +22,9 @@ export function effectsOf({ steps }: Pick<Call, "steps">): Effects {
   if (last?.steps === steps) return last.effects;
   const effects: { [list in keyof Effects]: Anything[] } = { sent: [], written: [], timers: [] };
   for (const { send, store, append, later } of steps) {
-    for (const { to: all, ...message } of listOf(send))
-      for (const to of listOf(all)) effects.sent.push(Object.assign({}, message, { to }));
+    for (const message of listOf(send))
+      for (const to of listOf(message.to))
+        effects.sent.push(to === message.to ? message : Object.assign({}, message, { to }));
     if (store || append) effects.written.push(Object.assign({}, store, append));
     effects.timers.push(...listOf(later));
   }

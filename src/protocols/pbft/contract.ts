@@ -14,10 +14,15 @@ const owed = (complaint: string, isKept: (call: ReplicaCall) => boolean) => (cal
   !call.input || !call.me.names.Replica || isKept(call as ReplicaCall) ? undefined : `${call.me.name} ${complaint}`;
 
 const starts = ({ steps }: Call, timer: string): boolean =>
-  steps.some(({ later }) => later && [later].flat().some(({ type, after }) => type === timer && after !== undefined));
+  steps.some(
+    ({ later }) =>
+      later &&
+      (Array.isArray(later) ? later : [later]).some(({ type, after }) => type === timer && after !== undefined),
+  );
 const fits = ({ me, after }: ReplicaCall, sequence: number): boolean =>
   Math.ceil((sequence - after.checkpoint.sequence) / (2 * me.parameters.Period)) === 1;
-const leads = ({ me, after }: ReplicaCall, name: string): boolean => name === `r${after.view % (me.peers.length + 1)}`;
+const leads = ({ me, after }: ReplicaCall, name: string): boolean =>
+  name === me.nodes.Replica[after.view % (me.peers.length + 1)];
 const wanting = ({ changes }: State, least: number) => Object.values(changes).filter(({ view }) => view >= least);
 const waitOf = (state: State, { me }: Call) =>
   state.active ? state.pending[0]?.request : wanting(state, state.view).length >= 2 * me.parameters.F;
@@ -35,7 +40,7 @@ export const contract = {
 
   "§4.1: the client asks and answers at once": (call: Call) => {
     const { me, before, after } = call;
-    if (!before?.open || call.input.type === "resend") return undefined;
+    if (!before?.open || call.input.type === "resend" || before === after) return undefined;
     const change = Math.abs(Object.keys(after.open).length - Object.keys(before.open).length);
     const isKept = change === 0 ? after.believed === before.believed : change === 1 && effectsOf(call).sent.length > 0;
     return isKept ? undefined : `${me.name} lets a request lie`;
@@ -66,7 +71,9 @@ export const contract = {
     const others = 2 * me.parameters.F;
     const hasQuorum = outbox.some((own) => {
       if (own.type !== "Prepare" && own.type !== "Commit" && own.type !== "Checkpoint") return false;
-      const alike = Object.entries(votes[own.type][own.sequence] ?? {}).filter(
+      const heard = votes[own.type][own.sequence];
+      if (!heard) return false;
+      const alike = Object.entries(heard).filter(
         ([name, signature]) =>
           signature === own.signature.replace(me.name, name) && !(own.type === "Prepare" && leads(call, name)),
       );
@@ -93,10 +100,11 @@ export const contract = {
       ("view" in one && one.view !== after.view);
     return (
       !after.outbox.some(isOld) &&
-      before.outbox.every((one) => isOld(one) || after.outbox.some(({ type }) => type === one.type)) &&
-      Object.values(after.votes)
-        .flatMap(Object.keys)
-        .every((sequence) => fits(call, Number(sequence))) &&
+      (before.outbox === after.outbox ||
+        before.outbox.every((one) => isOld(one) || after.outbox.some(({ type }) => type === one.type))) &&
+      Object.values(after.votes).every((votes) =>
+        Object.keys(votes).every((sequence) => fits(call, Number(sequence))),
+      ) &&
       (before.executed === after.executed ||
         after.pending.length === before.pending.filter(({ request }) => !outcomeSince(after.service, request)).length ||
         call.input.type === "RequestMessage")
@@ -118,11 +126,15 @@ export const contract = {
     );
   }),
 
-  "§4.4: a view begins at min-s": owed("may give a number away again", ({ after: { outbox, checkpoint } }) =>
-    outbox.every(
-      (one) =>
-        one.type !== "NewView" || Object.values(one.changes).every(({ stable }) => stable <= checkpoint.sequence),
-    ),
+  "§4.4: a view begins at min-s": owed(
+    "may give a number away again",
+    ({ before, after }) =>
+      before === after ||
+      after.outbox.every(
+        (one) =>
+          one.type !== "NewView" ||
+          Object.values(one.changes).every(({ stable }) => stable <= after.checkpoint.sequence),
+      ),
   ),
 
   "what it has said is on its disk": owed("writes too much, or too little", ({ before, after, steps }) => {

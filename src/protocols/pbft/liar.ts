@@ -59,27 +59,30 @@ export const liar: Process = {
   recover: (disk): Liar => ({ core: replica.recover(disk), requests: [] }),
 
   step(before: Liar, input, me) {
-    const { state: core = before.core, send = [], ...rest }: Step<Replica> = replica.step(before.core, input, me) ?? {};
+    const step: Step<Replica> | undefined = replica.step(before.core, input, me);
     const { type, request, signature, seed = before.seed } = input;
     const requests =
       type === "RequestMessage" ? [...before.requests.slice(-1), { request, signature }] : before.requests;
+    const core = step?.state ?? before.core;
     const state = { core, seed, requests };
+    if (!step) return { state };
     const draw = (...about: Statement) => digestOf([...about, seed]) >>> 8;
-    const told = [send].flat().flatMap((truth) =>
-      [truth.to].flat().flatMap((to) => {
-        const chance = draw(
-          truth.type,
-          seed % 2 ? to : "all",
-          core.view,
-          "sequence" in truth ? truth.sequence : core.executed,
-        );
-        // Of each type of message none is false, or a quarter, half, three quarters.
-        if (chance % 4 >= draw(truth.type) % 4) return { ...truth, to };
-        const lies = liesAbout(truth, state, me.name);
-        const lie = lies[(chance >>> 2) % (lies.length + 1)];
-        return lie ? { ...truth, ...lie, to } : [];
-      }),
-    );
-    return { state, send: told, ...rest };
+    const send = [];
+    for (const truth of [step.send ?? []].flat()) {
+      // Of each type of message none is false, or a quarter, half, three quarters.
+      const quarters = draw(truth.type) % 4;
+      const sequence = "sequence" in truth ? truth.sequence : core.executed;
+      let lies: readonly object[] | undefined;
+      for (const to of [truth.to].flat()) {
+        const chance = draw(truth.type, seed % 2 ? to : "all", core.view, sequence);
+        if (chance % 4 >= quarters) send.push({ ...truth, to });
+        else {
+          lies ??= liesAbout(truth, state, me.name);
+          const lie = lies[(chance >>> 2) % (lies.length + 1)];
+          if (lie) send.push({ ...truth, ...lie, to });
+        }
+      }
+    }
+    return { state, store: step.store, send, later: step.later };
   },
 };

@@ -1,7 +1,10 @@
 /** What a server with snapshots owes beside what every server does, and what holds of all of them. */
+
+import { isSame } from "lockstep";
 import type { Dues, ServerCall } from "../raft/dues.ts";
 import { discarded } from "../raft/log.ts";
 import { changes } from "../raft/properties.ts";
+import type { Store } from "../raft/store.ts";
 import type { ServerInput } from "../raft/types.ts";
 import type { Compaction } from "./snapshots.ts";
 
@@ -26,7 +29,8 @@ export const withSnapshotDues = (raft: Dues): Dues => ({
       due.push({ type: "timeout", after: "election" });
     if (input?.type !== "apply") return due;
     const { values = {}, sessions = {} } = after.snapshot ?? {};
-    const isLong = after.lastApplied > discarded(after) + 2 * [values, sessions].flatMap(Object.keys).length;
+    const isLong =
+      after.lastApplied > discarded(after) + 2 * (Object.keys(values).length + Object.keys(sessions).length);
     return isLong ? [...due, { type: "takeSnapshot", after: 0 }] : due;
   },
 });
@@ -38,16 +42,20 @@ export const contract = {
       : undefined,
 };
 
+const agree = (one: Store[keyof Store], other: Store[keyof Store]): boolean =>
+  one === other || (one.size === other.size && one.every((item, key) => isSame(item, other.get(key))));
+
 export const properties = () => {
-  const stores = new Map<number, string>();
+  const stores = new Map<number, Store>();
   return {
     /** So many entries make the same values and sessions, whether they came one by one or as a snapshot. */
     StoresAgree: changes((name, { store, lastApplied }, before) => {
       if (store === before?.store) return undefined;
-      const text = JSON.stringify([[...store.values].sort(), [...store.sessions].sort()]);
-      const other = stores.get(lastApplied) ?? text;
+      const other = stores.get(lastApplied) ?? store;
       stores.set(lastApplied, other);
-      return text === other ? undefined : `${name} has another store after ${lastApplied} entries than others had`;
+      return agree(store.values, other.values) && agree(store.sessions, other.sessions)
+        ? undefined
+        : `${name} has another store after ${lastApplied} entries than others had`;
     }),
   };
 };

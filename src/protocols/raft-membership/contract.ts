@@ -39,7 +39,9 @@ export const withMembershipDues = (raft: Dues): Dues => ({
 });
 
 export const contract = {
-  "§4.1: a server goes by the latest configuration in its log": ({ me, after }: Call) => {
+  "§4.1: a server goes by the latest configuration in its log": ({ me, before, after }: Call) => {
+    if (before?.log === after.log && before.snapshot === after.snapshot && before.configuration === after.configuration)
+      return undefined;
     const latest = after.log.findLast((entry) => entry.configuration) ?? after.snapshot;
     const due = latest?.configuration ?? [me.nodes.Server.slice(0, me.parameters.Founders)];
     const [wanted, found] = [due, after.configuration].map((sets) => sets?.join(" and "));

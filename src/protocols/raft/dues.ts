@@ -33,7 +33,16 @@ export interface Dues {
   timers(call: Call): readonly TimerDue[];
 }
 
-export const dues: Dues = { messages: messagesDue, timers: timersDue };
+export const dues: Dues = { messages: messagesDue, timers: onceForEachCall(timersDue) };
+
+/** Several rules ask, one after the other. */
+function onceForEachCall(find: Dues["timers"]): Dues["timers"] {
+  let last: { readonly call: Call; readonly due: readonly TimerDue[] } | undefined;
+  return (call) => {
+    if (last?.call !== call) last = { call, due: find(call) };
+    return last.due;
+  };
+}
 
 export const belongs = (server: string, { configuration }: ServerState): boolean =>
   configuration?.some((members) => members.some((member) => member === server)) ?? true;

@@ -43,7 +43,8 @@ export const properties = () => {
 
   return {
     /** §5.2: each server votes for at most one candidate in a term, whether it has failed since or not. */
-    OneVoteATerm: changes((name, { currentTerm, votedFor }) => {
+    OneVoteATerm: changes((name, { currentTerm, votedFor }, before) => {
+      if (currentTerm === before?.currentTerm && votedFor === before.votedFor) return undefined;
       const vote = votes.get(`${name} ${currentTerm}`) ?? votedFor;
       if (vote !== null) votes.set(`${name} ${currentTerm}`, vote);
       return vote === votedFor ? undefined : `${name} has voted for ${vote} in term ${currentTerm}, and not any more`;
@@ -103,6 +104,7 @@ export const properties = () => {
     CommittedEntriesStay(states: States) {
       for (const [name, state] of states) {
         const before = stored.get(name);
+        if (before === state) continue;
         if (!before || discarded(state) !== discarded(before) || !isPrefix(before, state)) safe = 0;
         stored.set(name, state);
       }
@@ -132,7 +134,8 @@ export function changes(
   return (states: States) =>
     first(states, (name, after) => {
       const before = known.get(name);
+      if (before === after) return undefined;
       known.set(name, after);
-      return before === after ? undefined : check(name, after, before, states);
+      return check(name, after, before, states);
     });
 }

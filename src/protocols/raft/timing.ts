@@ -19,18 +19,26 @@ export const waits = {
 export const timingOf =
   (dues: Dues, times: NonNullable<Protocol["waits"]> = waits) =>
   (now: () => number) => {
-    /** By server and input: the first moment at which it may come. */
-    const earliest = new Map<string, number>();
-    const nameOf = ({ me }: ServerCall, timer: { type: string; peer?: string; follower?: string }) =>
-      `${me.name} ${timer.type} ${timer.peer ?? timer.follower}`;
+    /** By server, for each timer: the first moment at which it may come. */
+    const timers: { [server: string]: { type: string; about?: string; earliest: number }[] } = {};
+    function timerOf(
+      { name }: ServerCall["me"],
+      { type, peer, follower }: { type: string; peer?: string; follower?: string },
+    ) {
+      const about = peer ?? follower;
+      timers[name] ??= [];
+      const known = timers[name].find((timer) => timer.type === type && timer.about === about);
+      if (!known) timers[name].push({ type, about, earliest: 0 });
+      return known ?? timers[name].at(-1)!;
+    }
 
     return {
       "§5.2, §5.6: nobody starts an election or sends a message again before its time": (call: ServerCall) => {
         const { me, input } = call;
-        const early = input?.from === me.name ? (earliest.get(nameOf(call, input)) ?? 0) - now() : 0;
+        const early = input?.from === me.name ? timerOf(me, input).earliest - now() : 0;
         for (const timer of dues.timers(call)) {
           const wait = timer.after === 0 ? 0 : times[timer.after]![0];
-          earliest.set(nameOf(call, timer), now() + wait);
+          timerOf(me, timer).earliest = now() + wait;
         }
         return early > 0 ? `it is ${early} ms too early for the ${input?.type} of ${me.name}` : undefined;
       },

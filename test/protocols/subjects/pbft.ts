@@ -14,6 +14,7 @@ export const pbft: Subject = {
     [{ ...liar("r1", "ViewChange, NewView"), MaxView: 1 }, 597],
   ],
   seeds: 100,
+  bounds: { 2: { MaxView: 2, Requests: 32 }, 3: { Requests: 16 } },
   cluster: {
     options: ["--set", "Sequences=24", "--wait", "resend=500", "--wait", "patience=2000"],
     script:

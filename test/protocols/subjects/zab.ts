@@ -41,6 +41,7 @@ export const zab: Subject = {
   seeds: 100,
   /** Only here a quorum is more than the leader and whoever answers first; and two of four are none. */
   runs: [{ Servers: 4 }, { Servers: 5 }],
+  bounds: { 2: { MaxLog: 32, Values: 32 }, 3: { MaxLog: 16, Values: 16 } },
   cluster: {
     options: ["--wait", "silence=3000..5000"],
     script: "put kept for-good; load 6 2; kill s1; kill s2; kill s3; start s2; start s3; get kept; start s1; load 6 2",

@@ -113,7 +113,9 @@ export function parseLine(source: string): ParsedLine {
   if (!isObject(value)) return { problem: "a line is one JSON object" };
   const kind = names.find((name) => Object.hasOwn(value, name)) ?? (isNameless(value) ? "action" : undefined);
   if (kind === undefined) return { problem: `this line has none of the fields ${names.join(", ")}` };
-  for (const [name, { shape, words, optional: absent }] of Object.entries(kinds[kind] ?? {})) {
+  const fields = kinds[kind]!;
+  for (const name in fields) {
+    const { shape, words, optional: absent } = fields[name]!;
     const part = value[name];
     if (part === undefined && absent) continue;
     if (part === undefined) return { problem: `this line (\`${kind}\`) has no field \`${name}\`` };
@@ -121,7 +123,7 @@ export function parseLine(source: string): ParsedLine {
   }
   const problem = kind === "fault" ? faultProblem(value) : undefined;
   if (problem !== undefined) return { problem };
-  const line = kind === "action" ? { ...value, action: value.action ?? null } : value;
+  const line = kind === "action" ? Object.assign(value, { action: value.action ?? null }) : value;
   return { line: line as unknown as TraceLine };
 }
 
