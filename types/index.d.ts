@@ -144,6 +144,8 @@ export interface SimulateResult {
   readonly steps: number;
   /** Of clients. */
   readonly operations: number;
+  /** Runs whose histories had too many orders to try, if there were any. */
+  readonly undecided?: number;
 }
 /**
  * Runs all nodes and clients of a protocol in virtual time, with the faults that its model has, a seed for each run. Rejects with
@@ -260,6 +262,8 @@ export interface Goal {
   /** What the nodes still lack. `shared`: the memory that they share, if there is any. */
   missing(states: ReadonlyMap<string, Anything>, shared?: Anything): string | undefined;
 }
+/** Whether two pieces of data are equal. The order of fields does not count, nor does a field that is undefined. */
+export declare function isSame(one: unknown, other: unknown): boolean;
 /** The names of a kind of process in its model. */
 export interface Kind {
   readonly name: string;
@@ -366,8 +370,8 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "signa
   readonly goal?: Goal;
   /** What clients do in simulated runs and clusters. Finds what only long runs show. */
   readonly workload?: Workload;
-  /** What clients see of it. Finds histories that are not linearizable. */
-  readonly object?: "register" | "kv" | "queue" | "lock" | "counter";
+  /** What clients see of it, as `check history --object` has it: `kv`, `stack.spec`. Finds histories that are not linearizable. */
+  readonly object?: string | URL;
   /** Whether that is promised with these parameters of the model. If not, clients do the same, and simulated runs do not judge it. */
   readonly linearizable?: (parameters: Me["parameters"]) => boolean;
   /** Milliseconds, for timers whose `after` is a name. */

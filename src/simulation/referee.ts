@@ -15,7 +15,7 @@ export interface BrokenRule {
 type Check<About> = (about: About) => string | undefined;
 type Rules<About> = readonly { readonly rule: string; readonly check: Check<About> }[];
 
-const listed = <About>(rules: { readonly [rule: string]: Check<About> } = {}): Rules<About> =>
+const listed = <About>(rules: { readonly [rule: string]: Check<About> | undefined } = {}): Rules<About> =>
   Object.entries(rules).flatMap(([rule, check]) => (check ? { rule, check } : []));
 
 export class Referee {

@@ -1,3 +1,4 @@
+/** What a replica owes beside its model, which knows neither values nor clients nor timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
 import type { State } from "./replica.ts";
 

@@ -1,3 +1,4 @@
+/** What is owed beside the model, which knows neither the clients of a session nor timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
 
 /** Why a session does not begin an operation, if it does not. */

@@ -1,3 +1,4 @@
+/** What is owed beside the model, which knows neither clients nor timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
 
 const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "done" || type === "busy");

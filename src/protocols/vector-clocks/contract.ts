@@ -1,3 +1,4 @@
+/** What a site owes beside its model, which knows neither contents nor clients nor timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
 
 /** Whether the client has read what it wants to replace. */
