@@ -31,7 +31,8 @@ const family = `lockstep-installed-${hash(root)}-`;
 /** The folder of a project that has the package, and nothing else, in its `node_modules`. */
 export async function installedProject(): Promise<string> {
   const { files } = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")) as { files: readonly string[] };
-  const sources = ["package.json", "package-lock.json", "build.js", "README.md", "src", ...files];
+  const folders = files.map((pattern) => pattern.split("/")[0]!);
+  const sources = ["package.json", "package-lock.json", "build.js", "README.md", "src", ...folders];
   const contents = sources.filter((name) => name !== "dist").flatMap((name) => filesBelow(path.join(root, name)));
   const project = path.join(tmpdir(), family + hash(...contents.flatMap((file) => [file, readFileSync(file)])));
   if (!existsSync(project)) await install(project);
