@@ -4,13 +4,13 @@ model Replica
 param Writes = 2
 type Version = 0..Writes
 
-message Copy   { version: Version } from Primary to Backup
+message Copy { version: Version } from Primary to Backup
 message Stored { version: Version } from Backup to Primary
 network unordered capacity 3 overflow drop
 
 process Primary as primary {
   durable written: Version = 0
-  durable confirmed: Version = 0               // what the client was told
+  durable confirmed: Version = 0  // what the client was told
 
   action write when written < Writes {
     written += 1
@@ -21,7 +21,7 @@ process Primary as primary {
 
 process Backup as b[1..2] {
   durable value: Version = 0
-  volatile newest: Version = 0                 // kept in memory
+  volatile newest: Version = 0  // kept in memory
 
   on Copy {
     if msg.version > newest {

@@ -2,8 +2,8 @@
 model Retry
 
 message Request from Client to Server
-message Grant   from Server to Client
-message Refuse  from Server to Client
+message Grant from Server to Client
+message Refuse from Server to Client
 message Release from Client to Server
 network unordered capacity 1 each overflow block
 

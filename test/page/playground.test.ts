@@ -125,12 +125,12 @@ describe.runIf(isFull)("the playground", () => {
   it("completes, explains, formats, mends and is left by keyboard alone", async () => {
     await writeOwn(`${small}invariant   Low: 2>totl`);
     await sees(".cm-lintRange-error", "totl");
-    await press("Control+Shift+M");
+    await press("Control+Home", "F8");
     await sees(".cm-diagnosticAction", "total");
     expect(await barriers(page)).toEqual([]);
-    await press("r");
+    await press("Control+.");
     await verdict("Low violated");
-    await press("Escape", "Control+End", "Backspace", "Backspace", "Control+Space");
+    await press("Control+End", "Backspace", "Backspace", "Control+Space");
     await sees(".cm-tooltip-autocomplete [aria-selected]", "total");
     expect(await barriers(page)).toEqual([]);
     await press("Tab", "Shift+Alt+F");
@@ -141,7 +141,10 @@ describe.runIf(isFull)("the playground", () => {
     await page.waitForFunction(() =>
       getSelection()?.anchorNode?.parentElement?.closest(".cm-line")?.textContent.startsWith("state"),
     );
-    await press("Escape");
+    await press("Home", "Control+Space");
+    await sees(".cm-completionListIncompleteBottom");
+    expect(await barriers(page)).toEqual([]);
+    await press("Escape", "Escape");
     await sees(".file-tools :focus");
     await press("F6");
     await sees(".verdict :focus");

@@ -11,7 +11,7 @@ const keys = {
   "Ctrl+I": "type and documentation",
   "F12, Ctrl+click": "go to the definition",
   F8: "next mistake",
-  "Ctrl+Shift+M": "all mistakes, and their fixes",
+  "Ctrl+.": "take the fix that it offers",
   "Shift+Alt+F": "format",
   "Ctrl+F": "find and replace",
 };

@@ -1,6 +1,13 @@
 /** What the editor knows of the language: mistakes and their fixes, hover, completion, definitions. */
 import { autocompletion, type CompletionSource, closeCompletion, selectedCompletion } from "@codemirror/autocomplete";
-import { type Diagnostic, linter, setDiagnostics } from "@codemirror/lint";
+import {
+  type Diagnostic,
+  forEachDiagnostic,
+  linter,
+  nextDiagnostic,
+  previousDiagnostic,
+  setDiagnostics,
+} from "@codemirror/lint";
 import { type Extension, Prec } from "@codemirror/state";
 import { activateHover, EditorView, hoverTooltip, keymap, ViewPlugin } from "@codemirror/view";
 import { effect } from "@preact/signals";
@@ -10,6 +17,14 @@ import type { LanguageClient } from "../checking/language-client.ts";
 
 /** Milliseconds without a key. */
 const pause = 150;
+
+function fixAtCursor(view: EditorView): boolean {
+  const { head } = view.state.selection.main;
+  forEachDiagnostic(view.state, ({ actions }, from, to) => {
+    if (from <= head && head <= to) actions?.[0]?.apply(view, from, to);
+  });
+  return true;
+}
 
 function mistakes(language: LanguageClient): Extension {
   async function underline(view: EditorView, path: string) {
@@ -31,7 +46,12 @@ function mistakes(language: LanguageClient): Extension {
       return () => clearTimeout(timer);
     }),
   }));
-  return [linter(null), asking];
+  // Not CodeMirror's panel, whose buttons a screen reader can't reach.
+  const keys = keymap.of([
+    { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
+    { key: "Mod-.", run: fixAtCursor },
+  ]);
+  return [linter(null), asking, keys];
 }
 
 function hover(language: LanguageClient): Extension {
@@ -81,7 +101,7 @@ function completion(language: LanguageClient): Extension {
   };
   return [
     Prec.highest(keymap.of([{ key: "Enter", run: closeIfWhole }])),
-    autocompletion({ override: [source], icons: false }),
+    autocompletion({ override: [source], icons: false, maxRenderedOptions: 8 }),
   ];
 }
 

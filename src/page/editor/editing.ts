@@ -2,7 +2,6 @@
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { bracketMatching, indentOnInput, indentService } from "@codemirror/language";
-import { lintKeymap } from "@codemirror/lint";
 import { searchKeymap } from "@codemirror/search";
 import { EditorState, type Extension } from "@codemirror/state";
 import { highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
@@ -33,7 +32,6 @@ export const editing = (): Extension => [
   keymap.of([
     ...closeBracketsKeymap,
     ...searchKeymap,
-    ...lintKeymap,
     ...historyKeymap,
     // That one is the page's.
     ...defaultKeymap.filter(({ key }) => key !== "Mod-Enter"),
