@@ -69,6 +69,19 @@ describe.runIf(isFull)("with the edits of the answers alone", () => {
     expect(words(read("wrong.spec"))).toEqual(words(right));
   });
 
+  it("a lock that nobody releases is not taken for the end", async () => {
+    const text = `model M state locked: Bool = False
+      process P as p[1..2] {
+        durable inside: Bool = False
+        action enter when not locked { locked := True; inside := True }
+        action leave when inside { inside := False }
+      }
+      invariant Alone: count(q in P where q.inside) <= 1`;
+    const titles = (await agent.ask("check", { text, ...patient })).suggestions?.map(({ title }) => title);
+    expect(titles?.[0]).toContain("locked := False");
+    expect(titles?.join()).not.toContain("terminal");
+  });
+
   it("a core comes to recover what it has stored", async () => {
     write("index.mjs", core.replace("disk.holder", "null"));
     const [wrong, right] = await agent.mend("lockstep", { protocol: ".", ...patient });

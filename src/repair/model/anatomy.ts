@@ -118,7 +118,7 @@ export class Anatomy {
 
   /** ASCII in the spelling of the file. */
   spelt(text: string): string {
-    if (!/[∧∨¬∀∃]/.test(spanText(this.unit.span))) return text;
+    if (!/[∧∨¬∀∃≠≤≥◇□]/.test(spanText(this.unit.span))) return text;
     const words = /\b(?:and|or|notin|forall|exists)\b|\bnot |[!<>]=(?!>)/g;
     return text.replace(words, (word) => symbols[word as keyof typeof symbols]);
   }

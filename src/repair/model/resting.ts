@@ -18,6 +18,8 @@ export function* terminalCondition(anatomy: Anatomy, sample: StateSample, machin
   if (terminal.length > 0 || stuck.length === 0 || stuck.some(hasMail)) return;
   const start = machine.initialStates().states[0]!;
   const conditions: string[] = [];
+  let goesRound = false;
+  let isCounted = false;
   for (const variable of variables) {
     const { role, type, name, process } = variable;
     const values = [...new Set(stuck.flatMap((state) => shownValues(variable, state, machine)))];
@@ -27,7 +29,9 @@ export function* terminalCondition(anatomy: Anatomy, sample: StateSample, machin
     const left = valuesLeft(variable, sample, machine);
     const isPhase = type.kind === "variant" || type.kind === "bool";
     if (isPhase && values.some((value) => left.has(value) && !isAtStart(value))) return;
+    goesRound ||= isPhase && left.size > 1 && values.some(isAtStart);
     if (values.some((value) => left.has(value) || isAtStart(value))) continue;
+    isCounted ||= type.kind === "int";
     const owner = process?.single ? process.members[0] : "member";
     const place = process ? `${owner}.${name}` : name;
     const among = values.length === 1 ? `= ${values[0]}` : `in {${values.join(", ")}}`;
@@ -39,8 +43,12 @@ export function* terminalCondition(anatomy: Anatomy, sample: StateSample, machin
           : type.kind === "option" && `${place} != None`;
     if (claim) conditions.push(process && !process.single ? `(forall member in ${process.name}: ${claim})` : claim);
   }
+  // Who comes back to where it began is meant to go on: a flag that stops it is a lock that nobody released. A counter may be
+  // a budget or a semaphore, so edits of the code come first.
+  if (goesRound && !isCounted) return;
   const text = anatomy.spelt(`terminal when ${conditions.join(" and ")}`);
-  if (conditions.length > 0) yield newDeclaration(anatomy, text, 1.5, "the system is meant to stop there");
+  if (conditions.length > 0)
+    yield newDeclaration(anatomy, text, goesRound ? 3.5 : 1.5, "the system is meant to stop there");
 }
 
 /** Those that some step of the protocol changes. */

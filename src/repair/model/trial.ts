@@ -111,6 +111,8 @@ export class ModelTrial {
       ...(job.configuration.checks ? [`only ${job.configuration.checks.join(", ")}`] : []),
       ...(miscount ? ["the file expects other counts"] : []),
       ...warnings.map(({ rule }) => `warning: ${rule}`),
+      ...result.runs.flatMap(({ run, failure }) => (failure ? `scenario ${run.name} fails` : [])),
+      ...(violationsOf(job.configuration) ? ["the file still expects the violation"] : []),
       ...others,
     ];
     const distance = jaccardDistance(this.#stepTexts, stepTextsOf(sample, machine));
@@ -142,7 +144,7 @@ export class ModelTrial {
     this.#known = this.#known.toSpliced(1, 0, { trace, start, kind }).slice(0, mostCounterexamples);
   }
 
-  #isRefuted({ model, withRuns }: Job): boolean {
+  #isRefuted({ model, withRuns, configuration }: Job): boolean {
     const machine = createMachine(model);
     const { states, failures } = machine.initialStates();
     const recurs = this.#known.some(({ trace, start, kind }) => {
@@ -158,7 +160,9 @@ export class ModelTrial {
         : !this.#mayIdle && idles([{ ...end, state }], machine);
       return end.failures.length > 0 || (kind === "deadlock" && isStuck);
     });
-    return recurs || failures.length > 0 || (withRuns && model.runs.some((run) => runScenario(machine, run).failure));
+    // Where a violation is expected, scenarios show it.
+    const keepsRuns = withRuns && !violationsOf(configuration);
+    return recurs || failures.length > 0 || (keepsRuns && model.runs.some((run) => runScenario(machine, run).failure));
   }
 
   /** What there is to say of the file's other configurations; undefined if the edit breaks one. */
