@@ -186,6 +186,13 @@ function resolveUse(host: Files, use: string, from: string): string {
 }
 
 export function saveText(text: string, path: string, host: Host): Diagnostic | undefined {
+  // `check --html *.spec` names the first model as the file to write.
+  if (path.endsWith(".spec") && host.kind(path) === "file")
+    return {
+      rule: "usage",
+      message: `\`${path}\` is a model, and was left as it is`,
+      hint: "name another file to write",
+    };
   const written = host.write(path, text);
   return written.failure === undefined
     ? undefined
