@@ -143,6 +143,10 @@ describe.runIf(isFull)("the server", () => {
       file.replace(file.text(), text);
       await Promise.all(questions.split(" ").map((what) => file.ask(what, anywhere)));
     }
+    const doubling = Array.from({ length: 40 }, (_, at) => `type T${at + 1} = (T${at}, T${at})\n`);
+    file.replace(file.text(), `model M\ntype T0 = Bool\n${doubling.join("")}state t: T40 = 0`);
+    await file.shows("given up");
+    expect(await file.askAt("hover", "T1")).toBeNull();
     file.replace(file.text(), counter);
     await file.shows();
   });

@@ -8,6 +8,7 @@ import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { CodeLensRefreshRequest, MessageType, Range, ShowMessageNotification } from "vscode-languageserver";
 import type { Lens } from "../../language/index.ts";
+import type { ResultData } from "../../view/run/index.ts";
 import { type ApartResult, runApart } from "../host/apart.ts";
 import { dataOfPage } from "../host/page-files.ts";
 import { shortest } from "../host/whereabouts.ts";
@@ -22,9 +23,13 @@ export function lensTitle({ kind, unit, name }: Lens): string {
   return kind === "check" ? `check ${unit} (${name})` : `check ${unit}`;
 }
 
-function optionsOf({ kind, unit, name }: Lens): readonly string[] {
+function optionsOf(lens: Lens | undefined, page: string): readonly string[] {
+  if (!lens) return ["--html", page];
+  const { kind, unit, name } = lens;
+  // Its result is the table of its axioms.
   if (kind === "theory") return [];
-  return ["--model", unit, ...(kind === "model" ? [] : [kind === "check" ? "--config" : "--scenario", name])];
+  const part = kind === "model" ? [] : [kind === "check" ? "--config" : "--scenario", name];
+  return ["--html", page, "--model", unit, ...part];
 }
 
 interface Running {
@@ -91,7 +96,7 @@ export class Checks {
     const progress = await connection.window.createWorkDoneProgress();
     progress.token.onCancellationRequested(() => stop.abort());
     progress.begin(title, undefined, undefined, true);
-    const args = [...(lens ? optionsOf(lens) : []), "--html", `${stem}.html`, "--", shortest(file.path)];
+    const args = [...optionsOf(lens, `${stem}.html`), "--", shortest(file.path)];
     this.#process = runApart(args, host, {
       texts,
       signal: stop.signal,
@@ -113,16 +118,19 @@ export class Checks {
     publisher.show(file.path, { diagnostics, texts: read });
     if (results.length > 0 && this.#session.client.initializationOptions?.showsPages)
       return connection.sendNotification("lockstep/page", { title, html });
+    await this.#showAsText(results, output + errors, code === exitCodes.holds, `${stem}.txt`);
+  }
 
-    const printed = errors + output;
+  /** The verdict as a message; where there is more to see, what the command has printed as a document. */
+  async #showAsText(results: readonly ResultData[], printed: string, isFine: boolean, path: string): Promise<void> {
     const verdicts = results.map(({ tone, verdict, figures, notes }) =>
       [`${signs[tone]} ${verdict}`, ...figures.slice(0, 1), ...notes.map(({ text }) => text)].join(" · "),
     );
     const summary = verdicts.join("; ") || printed.split("\n", 1).join();
-    const type = code === exitCodes.holds ? MessageType.Info : MessageType.Warning;
+    const type = isFine ? MessageType.Info : MessageType.Warning;
     const hasCard = results.length === 0 || results.some(({ runs }) => runs.some(({ kind }) => kind !== "scenario"));
-    const isShown = (code === exitCodes.holds && !hasCard) || (await this.#showCard(`${stem}.txt`, printed));
-    this.#say(type, isShown ? summary : `${summary}: see ${stem}.txt`);
+    const isShown = (isFine && !hasCard) || (await this.#showCard(path, printed));
+    this.#say(type, isShown ? summary : `${summary}: see ${path}`);
   }
 
   /** Whether the editor has opened it. */

@@ -6,14 +6,14 @@ import { endable } from "../host/endable.ts";
 import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 
 const pauseMilliseconds = 30;
-/** Constants are computed while a text is analysed, and one digit too many can make that endless. */
+/** For each slice. A short text can take for ever: one whose types double from line to line, say. */
 export const secondsForAnalysis = 5;
 
 const tooSlow: Diagnostic = {
   range: Range.create(0, 0, 1, 0),
   severity: DiagnosticSeverity.Warning,
   source: "lockstep",
-  message: `the search for mistakes was given up after ${secondsForAnalysis} s: is a size or a constant very large?`,
+  message: `the search for mistakes was given up after ${secondsForAnalysis} s: is a type very large?`,
 };
 
 /** What a check has found. It is shown as long as the files that it has read have these texts. */
