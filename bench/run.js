@@ -3,7 +3,7 @@
 // system, the whole process with its start) and of the wall clock. A row of another tool counts only if it stores as many
 // states as we do. `-- --large` adds what needs minutes and gigabytes; `-- WORD …` runs the rows whose names contain one;
 // `-- --liveness` measures properties of behaviours against the invariant alone; `-- --models [FOLDER]` the models that people
-// write, against another build of this package in FOLDER. The last row is the language server's: `-- server`.
+// write, against another build of this package in FOLDER. The last row is the language server's: `-- language`.
 import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";

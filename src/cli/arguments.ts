@@ -186,7 +186,8 @@ function parseWith(
       if (options.dot) work = async (context) => (await import("./check/dot.ts")).writeDot(request, given, context);
       if (!options.watch) return;
       const once = args.filter((arg) => arg !== "--watch");
-      work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, paths, context);
+      const named = paths.concat(request.replay ?? []);
+      work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, named, context);
     });
   for (const [name, subcommand] of declared)
     subcommand?.declare(configure(program.command(name)), (called) => (work = called));

@@ -1,4 +1,6 @@
 /** `--watch`: the same check again whenever something is saved that the last one has read, or has looked for in vain. */
+import { once } from "node:events";
+import { resolve } from "node:path";
 import { eraseLine } from "../../report/index.ts";
 import { runApart } from "../host/apart.ts";
 import { expandPaths } from "../host/files.ts";
@@ -15,20 +17,24 @@ export async function checkOnSave(
   const mistyped = expandPaths(context.host, paths).diagnostics.filter(({ rule }) => rule === "missing-file");
   context.tell(mistyped);
   let code: ExitCode | undefined = mistyped.length > 0 ? exitCodes.usage : undefined;
-  while (code === undefined) code = await checkUntilSaved(args, context);
+  while (code === undefined) code = await checkUntilSaved(args, paths, context);
   return code;
 }
 
 /** An exit code when there is to be no other check. */
-async function checkUntilSaved(args: readonly string[], { host }: CommandContext): Promise<ExitCode | undefined> {
+async function checkUntilSaved(
+  args: readonly string[],
+  paths: readonly string[],
+  { host }: CommandContext,
+): Promise<ExitCode | undefined> {
   const note = (text: string) => host.errors.write(`${host.errors.isTerminal ? eraseLine : ""}${text}\n`);
   const stop = new AbortController();
-  const stopped = new Promise((resolve) => stop.signal.addEventListener("abort", resolve));
+  const stopped = once(stop.signal, "abort");
   let saved: readonly string[] = [];
   let isInterrupted = false;
   let hasInputs = false;
-  const watcher = watchSaves((paths) => {
-    saved = paths;
+  const watcher = watchSaves((changed) => {
+    saved = changed;
     stop.abort();
   });
   const forget = host.onInterrupt(() => {
@@ -36,7 +42,7 @@ async function checkUntilSaved(args: readonly string[], { host }: CommandContext
     stop.abort();
   });
   const onInput = (path: string, stamp: string) => {
-    hasInputs = true;
+    hasInputs ||= paths.some((given) => resolve(given) === resolve(path));
     watcher.add(path, stamp);
   };
   const { code, errors } = await runApart(args, host, { sharesOutput: true, signal: stop.signal, onInput });
@@ -49,7 +55,7 @@ async function checkUntilSaved(args: readonly string[], { host }: CommandContext
   watcher.close();
   forget();
   if (isInterrupted) return exitCodes.interrupted;
-  // It came to no file, so no save can mend it.
+  // It was refused before it came to its files, so no save can mend it.
   if (!hasInputs) return code === exitCodes.usage ? code : exitCodes.internal;
   const others = saved.length > 1 ? ` and ${saved.length - 1} more` : "";
   const title = `── ${new Date().toTimeString().slice(0, 8)}  ${saved.at(-1)}${others} changed `;
