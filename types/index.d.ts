@@ -118,6 +118,11 @@ export interface Mistake {
   readonly expected?: string;
   readonly found?: string;
   readonly hint?: string;
+  /** Where the replacement is known. */
+  readonly fix?: {
+    readonly title: string;
+    readonly edits: readonly Readonly<Record<"file" | "oldText" | "newText", string> & Record<"line" | "column" | "endLine" | "endColumn", number>>[];
+  };
 }
 /** A model that lies in no file. `use` in it is relative to `file`, which messages call it by. */
 export interface ModelText {

@@ -10,7 +10,7 @@ export function launch(): Promise<Browser> {
     .flatMap((folder) => ["chromium", "chromium-browser", "google-chrome"].map((name) => join(folder, name)));
   const executablePath = process.env.CHROMIUM ?? installed.find((path) => existsSync(path));
   if (!executablePath) throw new Error("The page is tested in Chromium: install it, or set CHROMIUM to its path.");
-  return chromium.launch({ executablePath, args: ["--disable-gpu", "--disable-quic", "--disable-lcd-text"] });
+  return chromium.launch({ executablePath, args: ["--disable-gpu", "--disable-quic"] });
 }
 
 /** What axe-core finds on the page as it is now, in the light and in the dark theme. */

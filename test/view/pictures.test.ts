@@ -142,6 +142,18 @@ test.runIf(isFull)("a diagram and JSON can't share the output", async () => {
   expect((await call(["m.spec", "--json", "--mermaid"], new Map())).errors).toContain("cannot be used with");
 });
 
+test("no page or report is written over a model", async () => {
+  const text = "model M\nstate lit: Bool = False\nterminal when True";
+  const files = new Map(["a.spec", "b.spec"].map((path) => [path, text]));
+  for (const flag of ["--html", "--junit"]) {
+    expect(await call([flag, ...files.keys()], files)).toMatchObject({
+      code: 151,
+      errors: expect.stringContaining("is a model"),
+    });
+    expect(files.get("a.spec")).toBe(text);
+  }
+});
+
 test("Mermaid gets no sign that it would obey, and no more text than it takes", async () => {
   const { data } = await resultOf("model M\nprocess P as end { durable n: 0..1 = 0\naction go when n = 0 { n := 1 } }");
   const run = data.runs[0]!;

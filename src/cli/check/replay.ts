@@ -71,7 +71,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
       watch.end();
     }
   })();
-  if (result.kind !== "stale") context.pictures?.add((view) => view.liveReplay(result.finding, machine, job.name));
+  if (result.kind !== "stale") context.listener?.({ kind: "replay", job, machine, finding: result.finding });
   const check: Checked = {
     suite: job.name,
     name: "the saved counterexample still is one",

@@ -5,6 +5,7 @@ import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
+import type { ModelNews } from "../invocation/listener.ts";
 import { wantsReports } from "../invocation/reports.ts";
 import { checksOfResult } from "./checks-of-result.ts";
 import { checkAgain, codeOfResult, jsonOfResult, present } from "./present.ts";
@@ -23,8 +24,8 @@ export class Results {
   readonly #context: CommandContext;
   #traceOut: string | undefined;
   #lcov = "";
-  /** The member that is drawn for the family at hand: the worst, or else the first with a counterexample. */
-  #member: JobResult | undefined;
+  /** The one that stands for the family at hand. */
+  #member: ModelNews | undefined;
 
   constructor(request: CheckRequest, context: CommandContext) {
     this.#request = request;
@@ -40,12 +41,13 @@ export class Results {
     if (wantsReports(request)) this.checks.push(...checksOfResult(result, request));
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
     this.#saveFirstTrace(result);
-    if (result.job.member.length === 0)
-      this.#context.pictures?.add((view) => view.liveResult(result, this.#drawing(result)));
-    else if (isShown || (!this.#member && result.verdict.findings.length > 0)) this.#member = result;
-    this.#context.listener?.({ kind: "model", result, code: codeOfResult(result) });
+    const asked = { ...request, again: checkAgain(result.job, request, this.#context.host.command, false) };
+    const news: ModelNews = { kind: "model", result, code: codeOfResult(result), asked };
+    if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
+      this.#member = news;
+    this.#context.listener?.(news);
     const warns = request.strict && result.warnings.length > 0;
-    return worst([codeOfResult(result), warns ? exitCodes.warning : exitCodes.holds]);
+    return worst([news.code, warns ? exitCodes.warning : exitCodes.holds]);
   }
 
   /** After its members. */
@@ -54,13 +56,7 @@ export class Results {
     this.#member = undefined;
     this.families.push(summary.json());
     this.checks.push(...summary.checks(this.#request.strict));
-    this.#context.pictures?.add((view) =>
-      view.liveFamily(summary, member && view.liveResult(member, this.#drawing(member))),
-    );
-  }
-
-  #drawing({ job }: JobResult) {
-    return { ...this.#request, again: checkAgain(job, this.#request, this.#context.host.command, false) };
+    this.#context.listener?.({ kind: "family", summary, member });
   }
 
   saveCoverage(): void {

@@ -56,11 +56,11 @@ function tryNamed(
   });
 }
 
-function tryOne(job: Job, run: Run, { print, paint, width, pictures }: CommandContext): ExitCode {
+function tryOne(job: Job, run: Run, { print, paint, width, listener }: CommandContext): ExitCode {
   const { failure } = runScenario(createMachine(job.model), run);
   const verdict = `${job.name}: run ${run.name} ${failure ? "failed" : "passed"}`;
   if (failure) print(diagnosticText(failure, paint, width));
   print(`${failure ? paint.bad("✗") : paint.good("✓")} ${verdict}`);
-  pictures?.add((view) => view.playScenario(job, run.name).live);
+  listener?.({ kind: "scenario", job, name: run.name });
   return failure ? exitCodes.missed : exitCodes.holds;
 }

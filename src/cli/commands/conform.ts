@@ -88,7 +88,7 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
   const limited: ConformanceRequest = {
     ...prepared,
     stop: stopping(request, context, started),
-    remembered: context.pictures?.moves,
+    remembered: context.shownMoves,
   };
   const outcome = conform(limited);
   if (outcome.kind === "refused") return refuse(outcome.diagnostics, exitCodes.usage);
@@ -102,7 +102,6 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
   context.listener?.({ kind: "log", ...account });
   const exit = exitOf(conformance);
   const seconds = (host.now() - started) / 1000;
-  context.pictures?.add((view) => view.logData(account));
   if (request.json) host.output.write(jsonDocument([{ ...conformanceJson(account), seconds }], damage, exit));
   else {
     context.tell(damage);

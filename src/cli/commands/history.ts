@@ -141,7 +141,6 @@ function close(
   if (!told) tell(diagnostics);
   const codes: ExitCode[] = diagnostics.length > 0 ? [exitCodes.usage] : [];
   if (account) {
-    context.pictures?.add((view) => view.historyData(account));
     context.listener?.({ kind: "history", account });
     codes.push(account.limit === limits.interrupted ? exitCodes.interrupted : verdictCode(account.result.verdict));
     if (!request.json && (!request.quiet || account.result.verdict !== "linearizable"))

@@ -57,7 +57,6 @@ export async function compareDefinition(
     file: request.run.length === 0 ? found.file : undefined,
   });
   if (!request.json && (!request.quiet || result.kind !== "holds")) print(comparisonText(result, paint, width));
-  context.pictures?.add((view) => view.comparisonData(result));
   const verdict = watch.isInterrupted() ? exitCodes.interrupted : codeOf(result);
   const saved = result.account
     ? saveTest({ wanted, definition: found, result, way: compared.way }, request, context)

@@ -155,7 +155,6 @@ function close(
   context: CommandContext,
 ): ExitCode {
   const { host, paint, width, print } = context;
-  context.pictures?.add((view) => view.simulatedData(runs));
   context.listener?.({ kind: "runs", runs });
   const verdict = codeOf(runs.result);
   if (!request.json && (!request.quiet || verdict !== exitCodes.holds)) print(simulatedRunsText(runs, paint, width));

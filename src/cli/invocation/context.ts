@@ -12,7 +12,6 @@ import {
 import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import { whereabouts } from "../host/whereabouts.ts";
-import type { Gallery } from "./gallery.ts";
 import type { CommandListener } from "./listener.ts";
 
 export interface CommandContext {
@@ -20,8 +19,8 @@ export interface CommandContext {
   readonly host: Host;
   readonly paint: Paint;
   readonly width: number;
-  /** Takes the results, where they are to be drawn. */
-  readonly pictures?: Gallery;
+  /** How much of a log has to be remembered for a picture. */
+  readonly shownMoves?: number;
   readonly listener?: CommandListener;
   /** Writes lines to the standard output. */
   print(text: string): void;

@@ -1,6 +1,6 @@
 /** The results of one command, kept to be drawn at its end. */
 import { classify } from "../../language/index.ts";
-import * as ofCode from "../../view/conform/index.ts";
+import { comparisonData, historyData, logData, shownMoves, simulatedData } from "../../view/conform/index.ts";
 import {
   type Coloured,
   type LiveResult,
@@ -14,8 +14,31 @@ import {
 } from "../../view/run/index.ts";
 import type { Host } from "../host/host.ts";
 import { pageAlone } from "../host/page-files.ts";
+import type { CommandNews } from "./listener.ts";
 
-const view = { ...ofCode, liveFamily, liveReplay, liveResult, playScenario };
+function resultOf(news: CommandNews): LiveResult | ResultData | undefined {
+  switch (news.kind) {
+    case "model":
+      return news.result.job.member.length > 0 ? undefined : liveResult(news.result, news.asked);
+    case "family":
+      return liveFamily(news.summary, news.member && liveResult(news.member.result, news.member.asked));
+    case "replay":
+      return liveReplay(news.finding, news.machine, news.job.name);
+    case "scenario":
+      return playScenario(news.job, news.name).live;
+    case "code":
+      return comparisonData(news.result);
+    case "runs":
+      return simulatedData(news.runs);
+    case "log":
+      return logData(news);
+    case "history":
+      return historyData(news.account);
+    case "diagnostics":
+      return undefined;
+  }
+}
+
 const ranks = { bad: 0, open: 1, good: 2 } as const;
 
 /** The page has no parser. */
@@ -26,8 +49,7 @@ const coloursOf = (text: string): Coloured[] =>
   });
 
 export class Gallery {
-  /** How much of a log has to be remembered. */
-  readonly moves = ofCode.shownMoves;
+  readonly moves = shownMoves;
   /** What is wrong comes first. */
   readonly #results: LiveResult[] = [];
 
@@ -35,12 +57,12 @@ export class Gallery {
     return this.#results.length === 0;
   }
 
-  /** `make` is given the functions that it needs, so that no command has to load them. */
-  add(make: (makers: typeof view) => LiveResult | ResultData): void {
-    const made = make(view);
+  readonly add = (news: CommandNews): void => {
+    const made = resultOf(news);
+    if (!made) return;
     this.#results.push("data" in made ? made : { data: made, runs: [], files: {} });
     this.#results.sort((a, b) => ranks[a.data.tone] - ranks[b.data.tone]);
-  }
+  };
 
   /** Of the first result. */
   diagram(): string {

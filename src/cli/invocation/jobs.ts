@@ -6,7 +6,7 @@ import { link } from "../../ir/index.ts";
 import { type Diagnostic, worthTelling } from "../../source/index.ts";
 import { namesIn } from "../../syntax/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
-import { parseSettings } from "./settings.ts";
+import { parseSettings, settingTexts } from "./settings.ts";
 
 export interface ModelOptions {
   /** Which model of the file, where it has several. */
@@ -33,11 +33,8 @@ export function jobsOf(
   { model, config, set = {}, only = [], settings = [], faults = [], largeSets, isSearched }: ModelChoice,
   from: Files,
 ): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
-  const given = Object.entries(set).map(([name, value]) => `${name}=${textOf(value)}`);
-  const parsed = parseSettings(
-    [...given.filter((text) => !isFault(text)), ...settings],
-    [...given.filter(isFault), ...faults],
-  );
+  const given = settingTexts(set);
+  const parsed = parseSettings([...given.set, ...settings], [...given.fault, ...faults]);
   if (!parsed.value) return { diagnostics: parsed.diagnostics };
   const library = createLibrary(from);
   const choice = { config, all: false, only, settings: parsed.value, model, largeSets, continue: !isSearched };
@@ -49,9 +46,6 @@ export function jobsOf(
     diagnostics: diagnostics.length > 0 ? diagnostics : [{ rule: "usage", message: `\`${path}\` has no model` }],
   };
 }
-
-const isFault = (text: string): boolean => /^\w+\./.test(text);
-const textOf = (value: unknown): string => (typeof value === "boolean" ? (value ? "True" : "False") : String(value));
 
 /** The model with more room in everything that only bounds its exploration; as it is, where that is not possible. */
 export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): Job["model"] {

@@ -1,11 +1,21 @@
-/** What a command finds, as data, for a program that runs it and wants more than it prints. */
-import type { JobResult } from "../../checker/index.ts";
-import type { Conformance } from "../../conform/index.ts";
-import type { HistoryAccount, SimulatedRuns } from "../../report/conform/index.ts";
-import type { Severity } from "../../report/index.ts";
+/** What a command finds, as data, for those who want more than it prints: pictures, and answers to agents. */
+import type { Job, JobResult } from "../../checker/index.ts";
+import type { Machine } from "../../interpreter/index.ts";
+import type { ConformanceAccount, HistoryAccount, SimulatedRuns } from "../../report/conform/index.ts";
+import type { FamilySummary, Severity } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
+import type { Finding } from "../../trace/index.ts";
+import type { liveResult } from "../../view/index.ts";
 import type { ComparedFile, ComparisonQuestion } from "./comparison.ts";
 import type { ExitCode } from "./exit.ts";
+
+export interface ModelNews {
+  readonly kind: "model";
+  readonly result: JobResult;
+  readonly code: ExitCode;
+  /** How it was asked for, and the command that asks again. */
+  readonly asked: Parameters<typeof liveResult>[1];
+}
 
 export interface CodeNews extends ComparedFile {
   readonly kind: "code";
@@ -16,10 +26,14 @@ export interface CodeNews extends ComparedFile {
 
 export type CommandNews =
   | { readonly kind: "diagnostics"; readonly diagnostics: readonly Diagnostic[]; readonly severity: Severity }
-  | { readonly kind: "model"; readonly result: JobResult; readonly code: ExitCode }
+  | ModelNews
+  /** After its members. `member` stands for them: the worst, or else the first with a counterexample. */
+  | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelNews }
+  | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
+  | { readonly kind: "scenario"; readonly job: Job; readonly name: string }
   | CodeNews
   | { readonly kind: "runs"; readonly runs: SimulatedRuns }
-  | { readonly kind: "log"; readonly path: string; readonly conformance: Conformance }
+  | ({ readonly kind: "log" } & ConformanceAccount)
   | { readonly kind: "history"; readonly account: HistoryAccount };
 
 export type CommandListener = (news: CommandNews) => void;

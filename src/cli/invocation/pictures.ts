@@ -1,6 +1,6 @@
 /**
  * `--html FILE` and `--mermaid`: what every command that finds runs offers. It adds the options to its own, does its work
- * within `withPictures`, and hands each result to `context.pictures`. The code that draws is loaded only when it is wanted.
+ * within `withPictures`, and hands each result to `context.listener`. The code that draws is loaded only when it is wanted.
  */
 import { type Command, Option } from "commander";
 import { printable } from "../../report/index.ts";
@@ -32,7 +32,13 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     const { host, tell, paint } = given;
     const pictures = new (await import("./gallery.ts")).Gallery();
     const print = mermaid ? (text: string) => host.errors.write(`${text}\n`) : given.print;
-    const code = await work({ ...given, pictures, print, say: (line) => print(printable(line)) });
+    const code = await work({
+      ...given,
+      listener: pictures.add,
+      shownMoves: pictures.moves,
+      print,
+      say: (line) => print(printable(line)),
+    });
     if (pictures.isEmpty) {
       host.errors.write("There is no result to draw.\n");
       return code;

@@ -7,6 +7,15 @@
 import { commandLinePath, type Diagnostic, type Phase, type Source, type Span } from "../../source/index.ts";
 import { type CheckDeclaration, parse, type Setting } from "../../syntax/index.ts";
 
+/** Values that a program gives, as they would stand behind `--set` and `--fault`. */
+export function settingTexts(values: Readonly<Record<string, number | boolean | string>>) {
+  const texts = Object.entries(values).map(
+    ([name, value]) => `${name}=${value === true ? "True" : value === false ? "False" : value}`,
+  );
+  const isFault = (text: string) => /^\w+\./.test(text);
+  return { set: texts.filter((text) => !isFault(text)), fault: texts.filter(isFault) };
+}
+
 /** All settings of the command line, in order. */
 export function parseSettings(set: readonly string[], fault: readonly string[]): Phase<readonly Setting[]> {
   const settings: Setting[] = [];

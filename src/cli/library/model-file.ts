@@ -32,6 +32,13 @@ export interface Mistake {
   readonly expected?: string;
   readonly found?: string;
   readonly hint?: string;
+  /** Where the replacement is known. */
+  readonly fix?: {
+    readonly title: string;
+    readonly edits: readonly Readonly<
+      Record<"file" | "oldText" | "newText", string> & Record<"line" | "column" | "endLine" | "endColumn", number>
+    >[];
+  };
 }
 
 /** The width of texts that are messages of errors, and parts of results. */

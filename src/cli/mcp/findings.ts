@@ -30,6 +30,10 @@ const differencesOf = (account: PartingAccount | undefined) =>
 
 export function answerPartOf(news: CommandNews): AnswerPart {
   switch (news.kind) {
+    case "family":
+    case "replay":
+    case "scenario":
+      return {};
     case "diagnostics":
       return { [news.severity === "error" ? "diagnostics" : "warnings"]: news.diagnostics.map(jsonDiagnostic) };
     case "model": {

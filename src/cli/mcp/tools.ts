@@ -1,6 +1,7 @@
 /** The tools that stand for commands: what an agent reads about each, its arguments, and the command line that they mean. */
 import { isAbsolute } from "node:path";
 import * as z from "zod/v4";
+import { settingTexts } from "../invocation/settings.ts";
 import type { ToolCall } from "./call.ts";
 
 export interface AgentTool<Result> {
@@ -56,13 +57,9 @@ interface Common {
 
 function callOf(command: readonly string[], options: object, operands: readonly string[], given: Common): ToolCall {
   const { seconds, suggestSeconds = 0, config } = given;
-  const settings = Object.entries(given.set ?? {}).map(
-    ([name, value]) => `${name}=${value === true ? "True" : value === false ? "False" : value}`,
-  );
-  const isFault = (setting: string) => /^\w+\./.test(setting);
-  const chosen = { config, set: settings.filter((one) => !isFault(one)), fault: settings.filter(isFault) };
+  const chosen = { config, ...settingTexts(given.set ?? {}) };
   const args = [...command, ...flags({ ...options, ...chosen, "max-time": seconds }), "--", ...operands];
-  return { args, seconds, suggestSeconds, settings };
+  return { args, seconds, suggestSeconds, settings: [...chosen.set, ...chosen.fault] };
 }
 
 function callOfModel(options: object, given: Common & { readonly path?: string; readonly text?: string }): ToolCall {
