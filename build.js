@@ -1,7 +1,7 @@
 /**
- * Bundles the command line into dist/cli.js, and the library into dist/index.js: a bundle starts in a fraction of the time that
- * separate modules take, and the package needs no other one. A file that would be the same is left alone: nobody who runs it
- * notices a build. With `--names`, functions keep theirs: for profiles and stack traces.
+ * Bundles the command line into dist/cli.js, the library into dist/index.js, and the page into dist/page: a bundle starts in a
+ * fraction of the time that separate modules take, and the package needs no other one. A file that would be the same is left
+ * alone: nobody who runs it notices a build. With `--names`, functions keep theirs: for profiles and stack traces.
  */
 import { createHash } from "node:crypto";
 import {
@@ -76,7 +76,7 @@ const files = new Map();
 function addCompressed(name, text) {
   const path = join(folder, `${name}.br`);
   const last = existsSync(path) && readFileSync(path);
-  const params = { [constants.BROTLI_PARAM_QUALITY]: process.env.SMALL ? 9 : 2, [constants.BROTLI_PARAM_LGWIN]: 22 };
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 22 };
   const isSame = last && brotliDecompressSync(last).equals(Buffer.from(text));
   files.set(`${name}.br`, isSame ? last : brotliCompressSync(text, { params }));
 }
@@ -116,7 +116,7 @@ ${last}`;
 
 for (const { path, text } of outputFiles) {
   const name = relative(folder, path).replaceAll("\\", "/");
-  const isLarge = name.startsWith("part-") && text.length > 24_000 && !keepsNames;
+  const isLarge = name.startsWith("part-") && text.length > 16_000 && !keepsNames;
   files.set(
     name,
     Buffer.from(preamble + (isLarge ? shellOf(name, text, metafile.outputs[`${folder}/${name}`].imports) : text)),
@@ -125,9 +125,9 @@ for (const { path, text } of outputFiles) {
 files.delete("stdin.js");
 
 const page = await build({
-  entryPoints: ["main.tsx", "alone.tsx", "worker.ts", "thread.ts", "isolation.ts", "style.css", "index.html"]
-    .map((name) => `src/page/${name}`)
-    .filter(existsSync),
+  entryPoints: ["main.tsx", "alone.tsx", "worker.ts", "thread.ts", "isolation.ts", "style.css", "index.html"].map(
+    (name) => `src/page/${name}`,
+  ),
   outdir: "page",
   bundle: true,
   format: "esm",
@@ -138,7 +138,7 @@ const page = await build({
   metafile: true,
   write: false,
 });
-const { "alone.js": script = "", ...pageFiles } = Object.fromEntries(
+const { "alone.js": script, ...pageFiles } = Object.fromEntries(
   page.outputFiles.map(({ path, text }) => [relative("page", path), text]),
 );
 const hash = createHash("sha256").update(script).digest("base64");
@@ -185,16 +185,19 @@ export default protocol;
 `),
 );
 
-// The licences of what is bundled ask to come along; many packages have the same.
+// The licences of what is bundled ask to come along; many packages have the same terms.
 const packages = new Map();
 for (const path of Object.keys({ ...metafile.inputs, ...page.metafile.inputs })) {
-  const [home, name] = /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path) ?? [];
+  const [home, name] = /^.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path) ?? [];
   const licence = home && readdirSync(home).find((file) => /^licen[cs]e/i.test(file));
   if (!licence) continue;
   const text = readFileSync(join(home, licence), "utf8").trim();
-  packages.set(text, (packages.get(text) ?? new Set()).add(name));
+  const start = Math.max(0, text.indexOf("Permission is hereby granted"));
+  const key = text.slice(start).replace(/\W+/g, " ");
+  if (!packages.has(key)) packages.set(key, { terms: text.slice(start), holders: new Set() });
+  packages.get(key).holders.add(`${name}\n${text.slice(0, start)}`.replace(/\s*\n\s*/g, "\n"));
 }
-const licences = [...packages].map(([text, names]) => `${[...names].sort().join(", ")}\n\n${text}\n`);
+const licences = [...packages.values()].map(({ terms, holders }) => `${[...holders].sort().join("\n")}\n${terms}\n`);
 files.set("licences.txt", Buffer.from(licences.sort().join(`\n${"=".repeat(80)}\n\n`)));
 
 mkdirSync(folder, { recursive: true });

@@ -2,9 +2,10 @@
  * `npm run page`: how large the playground is, and how long a browser that has never seen it takes to the first verdict.
  * With `-- --picture`, it takes the picture of the README instead.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import png from "upng-js";
 import { launch } from "../test/page/browser.ts";
 import { hostSite } from "../test/page/site.ts";
 
@@ -15,7 +16,10 @@ async function takePicture(): Promise<void> {
   await page.goto(site.address);
   await page.getByRole("heading", { name: "violated" }).waitFor();
   await page.locator(".cm-line span").first().waitFor(); // colours
-  await page.screenshot({ path: "docs/page.png" });
+  await page.getByRole("button", { name: "Check", exact: true }).waitFor();
+  // With a palette it has a third of the size, and it comes along in the package.
+  const picture = png.decode(new Uint8Array(await page.screenshot()).buffer);
+  writeFileSync("docs/page.png", Buffer.from(png.encode(png.toRGBA8(picture), picture.width, picture.height, 128)));
 }
 
 /** Milliseconds from the start of the navigation. */
