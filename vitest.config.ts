@@ -32,7 +32,8 @@ export default defineConfig({
     // Packages are imported as Node does it, and not through a proxy.
     deps: { interopDefault: false },
     // Searches and simulated runs make much garbage: with more room, less of it is still alive when it is collected.
-    execArgv: ["--max-semi-space-size=64"],
+    // Tests end before much inlining has paid for the time that the optimiser spends on it.
+    execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=100"],
     setupFiles: ["./test/seed.ts"],
     reporters: process.env.CI ? ["default", "./test/dearest-files.ts"] : ["default"],
     // What was transformed once is read from `node_modules` by the next run.

@@ -50,7 +50,7 @@ export function partsOfStep(step: unknown, node: string): readonly StepPart[] {
 
 /** The disk after a write. */
 export function diskAfter(disk: Fields, { fields, items }: StepPart & { readonly kind: "store" }): Fields {
-  const after: { [field: string]: unknown } = { ...disk, ...fields };
+  const after: { [field: string]: unknown } = Object.assign({}, disk, fields);
   for (const [field, added] of Object.entries(items)) {
     const before = after[field] ?? [];
     if (!Array.isArray(before) || !Array.isArray(added))

@@ -114,13 +114,12 @@ export class WorkloadClient {
     if (done) return { told: this.end(running, value) };
     const { to, request, within } = this.asked(value);
     if (!request) return { told: [], within };
+    const ask = { to, message: Object.assign({}, request, { from: client }) };
+    if (running.hasBegun) return { told: [], ask, within };
+    running.hasBegun = true;
     const { type: kind, ...fields } = request;
     const call = running.operation ?? { kind, ...fields };
-    const told: readonly OperationLine[] = running.hasBegun
-      ? []
-      : [{ operation: "invoke", client, id, call: traceValue(call) }];
-    running.hasBegun = true;
-    return { told, ask: { to, message: { ...request, from: client } }, within };
+    return { told: [{ operation: "invoke", client, id, call: traceValue(call) }], ask, within };
   }
 
   private end({ operation, hasBegun }: Running, result: unknown): readonly OperationLine[] {
@@ -144,7 +143,7 @@ export class WorkloadClient {
     if (request !== undefined && (!isRecord(request) || typeof request.type !== "string"))
       throw problem("whose `request` has no `type`");
     // A node that is several processes has a name for each of them.
-    if (typeof to !== "string" || ![...everybody, ...Object.values(nodes).flat()].includes(to))
+    if (typeof to !== "string" || !(everybody.includes(to) || Object.values(nodes).flat().includes(to)))
       throw problem(`and there are ${everybody.join(", ")}`);
     return { to, request: request as TypedData | undefined, within };
   }

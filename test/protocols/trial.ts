@@ -57,14 +57,7 @@ export async function trial(name: string): Promise<void> {
   const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
 
   describe(name, { timeout: 300_000 }, () => {
-    it("does in lock-step only what its model can, and all of that", async () => {
-      const reports = [];
-      for (const one of sample(searches)) reports.push(await search(protocol, one));
-      expect(reports.map(({ pairs }) => pairs)).toEqual(sample(searches).map(([, pairs]) => pairs));
-      const never = reports.map(({ never }) => never).reduce((all, some) => all.filter((one) => some.includes(one)));
-      if (isFull) expect(never).toEqual([]);
-    });
-
+    // First: lock-step gives the code its data in other orders of fields, after which V8 runs it more slowly.
     it("keeps its rules in simulated runs", async () => {
       expect(seeds).toBeGreaterThanOrEqual(100);
       for (const [at, runs] of sample(clusters).entries()) {
@@ -73,6 +66,14 @@ export async function trial(name: string): Promise<void> {
         const { operations } = await simulate({ ...protocol, runs }, { seeds: share });
         if (protocol.object) expect(operations).toBeGreaterThan(share);
       }
+    });
+
+    it("does in lock-step only what its model can, and all of that", async () => {
+      const reports = [];
+      for (const one of sample(searches)) reports.push(await search(protocol, one));
+      expect(reports.map(({ pairs }) => pairs)).toEqual(sample(searches).map(([, pairs]) => pairs));
+      const never = reports.map(({ never }) => never).reduce((all, some) => all.filter((one) => some.includes(one)));
+      if (isFull) expect(never).toEqual([]);
     });
 
     it.runIf(isFull)("leaves traces that are behaviours of its model", () => {

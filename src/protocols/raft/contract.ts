@@ -49,7 +49,7 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
     if (!before) return undefined;
     let disk: PersistentState = before;
     for (const { store, append } of steps) {
-      if (store) disk = { ...disk, ...store };
+      if (store) disk = Object.assign({}, disk, store);
       if (append?.log) disk = { ...disk, log: [...disk.log, ...append.log] };
     }
     const isWritten =

@@ -38,6 +38,8 @@ export const properties = () => {
   const stored = new Map<string, ServerState>();
   /** So many committed entries were found in a majority, and no server has lost any since. */
   let safe = 0;
+  /** By leader: what was looked at last. */
+  const complete = new Map<string, Pick<ServerState, "log" | "currentTerm"> & { readonly count: number }>();
   /** By server and term. */
   const votes = new Map<string, string>();
 
@@ -96,6 +98,10 @@ export const properties = () => {
       first(states, (name, state) => {
         const { role, currentTerm } = state;
         if (role !== "Leader") return undefined;
+        const seen = complete.get(name);
+        if (seen?.log === state.log && seen.currentTerm === currentTerm && seen.count === committed.length)
+          return undefined;
+        complete.set(name, { log: state.log, currentTerm, count: committed.length });
         const at = committed.findIndex(({ entry, term }, at) => term < currentTerm && !keeps(state, at + 1, entry));
         return at < 0 ? undefined : `${name} leads in term ${currentTerm} without the committed entry ${at + 1}`;
       }),

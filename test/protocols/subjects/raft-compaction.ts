@@ -34,7 +34,7 @@ export const raftCompaction: Subject = {
     ],
   ],
   seeds: 100,
-  bounds: { 2: { MaxTerm: 4, MaxLog: 64 }, 3: { MaxLog: 32 } },
+  bounds: { 1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16 }, 2: { MaxTerm: 4, MaxLog: 64 }, 3: { MaxLog: 32 } },
   cluster: {
     // s3 has missed everything, and is needed for a majority.
     script: "kill s3; put kept 4711; load 10 1; kill s1; kill s2; start s2; start s3; get kept",

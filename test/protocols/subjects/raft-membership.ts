@@ -4,6 +4,13 @@ import type { Subject } from "../subject.ts";
 import { overwritten, parts } from "./raft-bounds.ts";
 
 const joint = { method: "JointConsensus" };
+const room = (MaxTerm: number, MaxLog: number) => ({
+  MaxTerm,
+  MaxLog,
+  Values: MaxLog,
+  MaxElections: 99,
+  MaxChanges: 99,
+});
 
 export const raftMembership: Subject = {
   code: ["changes.ts", "server.ts"],
@@ -23,11 +30,7 @@ export const raftMembership: Subject = {
   ],
   seeds: 100,
   runs: [{ ...joint, Servers: 5 }],
-  bounds: {
-    1: { MaxTerm: 4, MaxLog: 16, Values: 16 },
-    2: { MaxTerm: 8, MaxLog: 64, Values: 64 },
-    3: { MaxTerm: 4, MaxLog: 32, Values: 32 },
-  },
+  bounds: { 1: room(16, 16), 2: room(32, 64), 3: room(16, 32) },
   cluster: {
     // The only founder leads, so it is the one to ask. After the next two writes it has handed over, and never comes back.
     options: ["--nodes", "3", "--set", "Founders=1", "--set", "method=JointConsensus"],

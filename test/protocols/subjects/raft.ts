@@ -27,7 +27,11 @@ export const raft: Subject = {
   seeds: 100,
   // Of three servers, one that votes makes a leader: no candidate collects votes.
   runs: [{ Servers: 5 }],
-  bounds: { 2: { MaxTerm: 4, MaxLog: 64, Values: 64 }, 3: { MaxLog: 32, Values: 32 } },
+  bounds: {
+    1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16, Values: 16 },
+    2: { MaxTerm: 4, MaxElections: 4, MaxLog: 64, Values: 64 },
+    3: { MaxLog: 32, Values: 32 },
+  },
   cluster: {
     script: "load 20 2; put x 4711; kill s1; kill s2; kill s3; start s1; start s2; get x",
     answers: /^4711$/m,
