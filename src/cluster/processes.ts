@@ -2,7 +2,7 @@
  * A cluster on this machine: a process of the operating system for each node, which this one starts and watches, but
  * talks to through the network only. The nodes end when this process does, however it ends: their standard input closes.
  */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { type Address, findFreeAddresses, showAddress } from "./network/addresses.ts";
@@ -19,6 +19,8 @@ export interface ClusterSettings {
   readonly key: string;
   /** Where traces go, if they are written. */
   readonly traceFolder?: string;
+  /** What the nodes would each make of the model's file, which is half of their start. It is sent to them. */
+  readonly model?: object | undefined;
   /** More options for a node. */
   readonly optionsOf?: (node: string) => readonly string[];
   /** Where `from` finds `to`, if that is not where it listens: a proxy stands between them. */
@@ -91,9 +93,12 @@ export class Cluster {
   start(node: string, options = this.settings.optionsOf?.(node) ?? []): Promise<Failure | undefined> {
     const member = this.members.get(node);
     if (!member || member.process) return Promise.resolve(undefined);
+    const { model } = this.settings;
     const child = spawn(process.execPath, [this.settings.program, ...this.argumentsOf(node), ...options], {
-      stdio: ["pipe", "pipe", "pipe"],
-    });
+      stdio: ["pipe", "pipe", "pipe", model ? "ipc" : "ignore"],
+      serialization: "advanced",
+    }) as ChildProcessWithoutNullStreams;
+    if (model) child.send(model, () => {});
     member.process = child;
     member.dismissed = false;
     member.errors = [];
@@ -164,7 +169,7 @@ export class Cluster {
   }
 
   private argumentsOf(node: string): readonly string[] {
-    const { protocol, folder, key, nodes, route } = this.settings;
+    const { protocol, folder, key, nodes, route, model } = this.settings;
     const peers = nodes.map((peer) => {
       const way = peer === node ? undefined : route?.(node, peer);
       const address = way ?? this.addresses.get(peer);
@@ -175,6 +180,7 @@ export class Cluster {
       ...["node", protocol, "--node", node, "--peers", peers.join(","), "--data", join(folder, node)],
       ...["--key", key],
       ...(trace === undefined ? [] : ["--trace-file", trace]),
+      ...(model ? ["--model-is-sent"] : []),
       "--until-input-ends",
     ];
   }

@@ -113,6 +113,7 @@ async function startNodes(run: Run): Promise<ExitCode> {
       folder,
       key: keyFile,
       traceFolder: request.traceDir,
+      model: system.modelToSend(),
       optionsOf: () => [...system.options, ...request.wait.flatMap((wait) => ["--wait", wait])],
       hear: (node, line) => context.say(context.paint.faint(`${node} ${line}`)),
     };

@@ -1,4 +1,5 @@
 /** `node PROTOCOL`: one node of a protocol as this process, until it is told to stop. */
+import { once } from "node:events";
 import { dirname, join, relative, resolve } from "node:path";
 import { Option } from "commander";
 import { addressesOf, type Failure, isFailure, openKey, parsePeers } from "../../cluster/index.ts";
@@ -16,6 +17,7 @@ interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"
   readonly traceFile?: string;
   readonly wait: readonly string[];
   readonly untilInputEnds?: boolean;
+  readonly modelIsSent?: boolean;
   readonly loseUnsynced?: boolean;
   readonly dieAfter?: number;
 }
@@ -36,6 +38,7 @@ export const node: Subcommand = {
         .option("--trace-file <file>", "write its transitions into this file, as JSON Lines"),
     )
       .addOption(new Option("--until-input-ends", "stop when the standard input is closed"))
+      .addOption(new Option("--model-is-sent", "by `cluster`, which has read it").hideHelp())
       .addOption(
         new Option("--lose-unsynced", "for tests: a crash loses what was not synced, as a power failure would"),
       )
@@ -50,7 +53,8 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
   const fail = (failure: Failure): ExitCode => exitWith(failure, context);
   const peers = parsePeers(request.peers);
   if (isFailure(peers)) return fail(peers);
-  const system = await systemNamed(name, { ...request, addresses: peers.length }, context);
+  const [sent] = request.modelIsSent && process.connected ? await once(process, "message") : [];
+  const system = await systemNamed(name, { ...request, sent, addresses: peers.length }, context);
   if ("diagnostics" in system) return refuse(system, context);
   const addresses = addressesOf(peers, system.nodes);
   if (isFailure(addresses)) return fail(addresses);

@@ -31,7 +31,11 @@ export interface SystemRequest {
   readonly nodes?: number | undefined;
   /** So many nodes in all: there are so many addresses. */
   readonly addresses?: number | undefined;
+  /** Then the model's file is not read. */
+  readonly sent?: SystemModel | undefined;
 }
+
+type SystemModel = Parameters<typeof systemOf>[1] & { readonly usual: Pick<Model, "parameters"> };
 
 export interface RunnableSystem {
   readonly name: string;
@@ -43,6 +47,8 @@ export interface RunnableSystem {
   readonly waits: { readonly [timer: string]: Range };
   /** With these, `check node` runs a node of the same system. */
   readonly options: readonly string[];
+  /** Spares such a node reading the model. */
+  modelToSend(): SystemModel | undefined;
   start(settings: StartSettings): Promise<ProcessNode | Failure>;
   /** The first line of a trace; `about`: whose it is. */
   header(about: string): HeaderLine;
@@ -63,7 +69,7 @@ export async function systemNamed(
   const definition = await loadDefinition(host, wanted);
   if ("diagnostic" in definition) return { diagnostics: [definition.diagnostic] };
   const { protocol } = definition;
-  const found = modelOf(definition, request, host);
+  const found = request.sent ?? modelOf(definition, request, host);
   if ("diagnostics" in found) return found;
   const { byzantine = [] } = request;
   const refusal = refusalOfLiars(byzantine, found.model, protocol);
@@ -85,6 +91,7 @@ export async function systemNamed(
       ...(request.config === undefined ? [] : ["--config", request.config]),
       ...[...request.set, ...sizes.map(({ name, shown }) => `${name}=${shown}`)].flatMap((one) => ["--set", one]),
     ],
+    modelToSend: () => sendable(found),
     async start(settings) {
       const node = await startNode(system, settings);
       const end = () => {
@@ -97,6 +104,17 @@ export async function systemNamed(
     header: system.header,
     createShell: (settings) => createSystemShell(protocol, system, settings),
   };
+}
+
+/** Without what no node looks at. Nothing where an action asks what is `enabled`: that is a function, which can't be copied. */
+function sendable({ model, usual: { parameters }, bounding, sizes }: SystemModel): SystemModel | undefined {
+  const behaviours = { properties: [], atoms: [], events: [], goals: [], fairness: [] };
+  const bare = { ...model, properties: [], behaviours, runs: [], query: undefined };
+  try {
+    return structuredClone({ model: bare, usual: { parameters }, bounding, sizes });
+  } catch {
+    return undefined;
+  }
 }
 
 function refusalOfLiars(wanted: readonly string[], model: Model, protocol: Protocol): Diagnostic | undefined {
