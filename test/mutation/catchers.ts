@@ -122,7 +122,11 @@ export async function isCaught(load: () => Promise<Protocol>, name: string): Pro
   try {
     const protocol = await load();
     // Nobody asks who has found it: all watch the same runs, and the dearest looks last.
-    for (const { examine } of [inRuns("", "properties", "goal", "contract", "timing"), lockStep, traces])
+    const runs = inRuns("", "properties", "goal", "contract", "timing");
+    if ((await runs.examine(protocol, name, glanceOf(usualEffort))) !== undefined) return true;
+    // The smallest search costs less than the other seeds. It throws what it finds.
+    await lockstep(searchesOf(protocol, name)[0]!, {}, { pairs: usualEffort.pairs, partial: true });
+    for (const { examine } of [runs, lockStep, traces])
       if ((await examine(protocol, name, usualEffort)) !== undefined) return true;
     return false;
   } catch {
