@@ -70,7 +70,7 @@ async function checkConfiguration(job: Job, request: JobRequest, world: World): 
   if (diagnostics.length > 0) return { diagnostics };
   const subject = await checkJob(job, request, world);
   const { machine, verdict } = subject;
-  const options = { again: commandFor(job) };
+  const options = { again: commandFor(job), failedScenariosOnly: true };
   async function count() {
     const counted = await profile(machine, verdict, { ...request, ...counting.limits, deadlock: false }, world);
     return counted.limit ? undefined : liveResult({ ...subject, profile: counted }, options);

@@ -21,6 +21,8 @@ import { filesIn, lineRange, mistakeData } from "./places.ts";
 interface Options extends NoteRequest {
   /** The command that shows it again. */
   readonly again?: string;
+  /** Where scenarios can be asked for one by one, the verdict need not wait for pictures of those that pass. */
+  readonly failedScenariosOnly?: boolean;
 }
 
 const toneOf = (met: boolean | "unchecked"): Tone => (met === true ? "good" : met ? "open" : "bad");
@@ -66,7 +68,9 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
     },
     [
       ...[...verdict.findings, ...witnessesOf(result)].map((one) => liveFinding(one, machine, shortest, options.again)),
-      ...result.runs.map((one) => liveScenario(one, machine)),
+      ...result.runs
+        .filter((one) => one.failure || !options.failedScenariosOnly)
+        .map((one) => liveScenario(one, machine)),
     ],
     filesIn(lineRange(job.configuration.span)),
   );
