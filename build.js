@@ -24,10 +24,10 @@ const keepsNames = process.argv.includes("--names");
 const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));
 /** jiti, which loads programs of users, and the Babel that it looks for beside itself: half of all code, and seldom needed. */
 const compressed = ["jiti.cjs", "babel.cjs"];
-const jitiBeside = {
-  name: "jiti is a file of its own",
-  setup: ({ onResolve }) => onResolve({ filter: /\/dist\/jiti\.cjs$/ }, () => ({ path: "./jiti.cjs", external: true })),
-};
+const beside = (filter, path) => ({
+  name: `${path} is a file of its own`,
+  setup: ({ onResolve }) => onResolve({ filter }, ({ importer }) => (importer ? { path, external: true } : undefined)),
+});
 /** Nearly half of the MCP SDK validates forms that a server has its user fill in. Ours has none. */
 const withoutAjv = {
   name: "no validator of forms",
@@ -61,7 +61,7 @@ const { outputFiles, metafile } = await build({
   chunkNames: "part-[hash]",
   // Only `check code` needs it, and it is several times as large as all the rest: it is the project's.
   external: ["ts-morph"],
-  plugins: [jitiBeside, withoutAjv],
+  plugins: [beside(/\/dist\/jiti\.cjs$/, "./jiti.cjs"), withoutAjv],
   minifyIdentifiers: !keepsNames,
   minifyWhitespace: true,
   minifySyntax: true,
@@ -125,13 +125,21 @@ for (const { path, text } of outputFiles) {
 files.delete("stdin.js");
 
 const page = await build({
-  entryPoints: ["main.tsx", "alone.tsx", "worker.ts", "thread.ts", "isolation.ts", "style.css", "index.html"].map(
-    (name) => `src/page/${name}`,
-  ),
+  entryPoints: [
+    "start.ts",
+    "main.tsx",
+    "alone.tsx",
+    "worker.ts",
+    "thread.ts",
+    "isolation.ts",
+    "style.css",
+    "index.html",
+  ].map((name) => `src/page/${name}`),
   outdir: "page",
   bundle: true,
   format: "esm",
   target: "es2022",
+  plugins: [beside(/\/main\.tsx$/, "./main.js")],
   loader: { ".html": "copy" },
   minify: !keepsNames,
   legalComments: "none",

@@ -123,7 +123,7 @@ const entries = new Set([
   "cli.ts",
   "cli/child.ts",
   "cli/host/worker.ts",
-  "page/main.tsx",
+  "page/start.ts",
   "page/alone.tsx",
   "page/worker.ts",
   "page/thread.ts",

@@ -1,4 +1,4 @@
-/** The playground. The worker starts before all else, and has its first check before anything is drawn. */
+/** The playground. The worker has its first check before anything is drawn. */
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
 import type { Site } from "../view/index.ts";
@@ -14,9 +14,8 @@ import { createCheckClient } from "./checking/check-client.ts";
 import { moveBetweenAreas } from "./controls/areas.ts";
 import { PaneSwitch } from "./controls/buttons.tsx";
 import { isolate } from "./host/isolate.ts";
-import { fetchSite, onSaved } from "./host/site.ts";
-
-const client = createCheckClient();
+import { onSaved } from "./host/site.ts";
+import type { StartedWorker } from "./host/workers.ts";
 
 function checkOrStop(event: KeyboardEvent): void {
   if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
@@ -24,9 +23,9 @@ function checkOrStop(event: KeyboardEvent): void {
   document.getElementById("check")?.click();
 }
 
-async function start(site: Site): Promise<void> {
+async function start(worker: StartedWorker, site: Site): Promise<void> {
   const workspace = createWorkspace(site);
-  const live = createLiveCheck(workspace, client);
+  const live = createLiveCheck(workspace, createCheckClient(worker));
   const address = createAddress(workspace, live);
   await address.begin(guardAgainstCrashes(live.isWorking));
 
@@ -68,4 +67,5 @@ function fail({ message }: Error): void {
   );
 }
 
-fetchSite().then(start).catch(fail);
+export const openPlayground = (worker: StartedWorker, site: Promise<Site>): Promise<void> =>
+  site.then((fetched) => start(worker, fetched)).catch(fail);

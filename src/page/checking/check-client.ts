@@ -1,6 +1,7 @@
 /** The window's side of checking. A worker is asked to stop, and ended if it does not; a spare one starts meanwhile. */
 import { signal } from "@preact/signals";
 import { proxy, type Remote } from "comlink";
+import { type StartedWorker, startService } from "../host/workers.ts";
 import type { CheckService } from "./check-service.ts";
 import { Connection } from "./connection.ts";
 import type { CheckNews, CheckOrder } from "./protocol.ts";
@@ -17,15 +18,15 @@ type Question<T> = (service: Remote<CheckService>, id: number) => Promise<T>;
 export type CheckClient = ReturnType<typeof createCheckClient>;
 export type StartedCheck = ReturnType<CheckClient["start"]>;
 
-export function createCheckClient() {
-  let current = new Connection<CheckService>("checker");
+export function createCheckClient(first: StartedWorker) {
+  let current = new Connection<CheckService>(first);
   let spare: typeof current | undefined;
   let checks = 0;
 
   function start(order: CheckOrder, shown: number, listener: (news: CheckNews) => void) {
     if (current.isBusy || current.isEnded) {
       current.end();
-      current = spare && !spare.isEnded ? spare : new Connection("checker");
+      current = spare && !spare.isEnded ? spare : new Connection(startService("checker"));
       spare = undefined;
     }
     const connection = current;
@@ -73,7 +74,7 @@ export function createCheckClient() {
 
   function stop(): void {
     if (!current.isBusy) return;
-    spare ??= new Connection("checker");
+    spare ??= new Connection(startService("checker"));
     current.endUnlessAnsweredIn(grace);
     current.call((service) => service.interrupt()).catch(() => {});
   }

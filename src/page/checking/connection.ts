@@ -1,5 +1,6 @@
 /** The window's end of a worker, which may have to be ended in the middle of any call. */
 import { type Remote, wrap } from "comlink";
+import type { StartedWorker } from "../host/workers.ts";
 
 /** A call has no answer, because its worker was ended. The message says why. */
 export class Terminated extends Error {}
@@ -11,9 +12,9 @@ export class Connection<Service> {
   readonly #rejections = new Set<(error: Error) => void>();
   #ended: Terminated | undefined;
 
-  constructor(name: "checker" | "language") {
-    this.#worker = new Worker("./worker.js", { type: "module", name });
-    this.#worker.onerror = ({ message }) => this.end(message ?? "worker.js could not be loaded.");
+  constructor({ worker, failure }: StartedWorker) {
+    this.#worker = worker;
+    failure.then((why) => this.end(why));
     this.#service = wrap(this.#worker);
   }
 

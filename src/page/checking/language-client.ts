@@ -1,6 +1,7 @@
 /** The editor's questions go to a worker of their own, which no search blocks. */
 import type { ReadonlySignal } from "@preact/signals";
 import type { Remote } from "comlink";
+import { startService } from "../host/workers.ts";
 import { Connection, Terminated } from "./connection.ts";
 import type { LanguageService } from "./language-service.ts";
 import type { Sources } from "./protocol.ts";
@@ -23,7 +24,7 @@ export function createLanguageClient(
 
   async function answer<T>(question: Question<T>, asked: Sources, evaluates: boolean): Promise<T | undefined> {
     if (asked !== sources.peek() || (evaluates && (asked === endless || !mayEvaluate.peek()))) return undefined;
-    if (!connection || connection.isEnded) connection = new Connection("language");
+    if (!connection || connection.isEnded) connection = new Connection(startService("language"));
     try {
       const call = connection.call((service) => question(service, asked));
       if (evaluates) connection.endUnlessAnsweredIn(patience);
