@@ -2,7 +2,7 @@
 import { type Call, effectsOf } from "lockstep";
 import { outcomeSince } from "./service.ts";
 import { isSigned } from "./signatures.ts";
-import type { State } from "./types.ts";
+import type { State, Vote } from "./types.ts";
 
 interface ReplicaCall extends Call {
   readonly before: State;
@@ -45,6 +45,18 @@ export const contract = {
     const isKept = change === 0 ? after.believed === before.believed : change === 1 && effectsOf(call).sent.length > 0;
     return isKept ? undefined : `${me.name} lets a request lie`;
   },
+
+  "§4.1: the client waits for what it asks": (call: Call) =>
+    call.input?.type === "invoke" &&
+    effectsOf(call).sent.some(({ request }) => request && !(request in call.after.open))
+      ? `${call.me.name} does not listen to the replies`
+      : undefined,
+
+  "§4.2: a vote takes no other's place": owed("forgets votes", ({ input: { type }, before, after, steps }) => {
+    // Votes go when they have led to something, and that is written.
+    if (before === after || !(type in before.votes) || steps[0]?.store) return true;
+    return Object.keys(before.votes[type as Vote]).every((sequence) => sequence in after.votes[type as Vote]);
+  }),
 
   "§4.2: what it needs is logged": owed("ignores a message", (call) => {
     const { input, before, after, steps } = call;

@@ -3,6 +3,10 @@ import { equivalent, type Subject } from "../subject.ts";
 
 const liar = (who: string, forges: string) => ({ "byzantine.who": `{${who}}`, "byzantine.forges": `{${forges}}` });
 
+const waitedAtFirst = equivalent(
+  "`waited` is read only while it waits; it recovers waiting for nothing, and each wait begins by setting it",
+);
+
 export const pbft: Subject = {
   code: ["checkpoints.ts", "client.ts", "log.ts", "ordering.ts", "replica.ts", "service.ts", "view-change.ts"],
   searches: [
@@ -26,9 +30,8 @@ export const pbft: Subject = {
     "checkpoints.ts checkpoints.StateTransfer: shift boundary 3": equivalent(
       "who has executed just as far takes the state that it has: correct replicas have signed it",
     ),
-    "replica.ts replica.recover: drop field 12": equivalent(
-      "`waited` is read only while it waits; it recovers waiting for nothing, and each wait begins by setting it",
-    ),
+    "replica.ts replica.recover: drop field 12": waitedAtFirst,
+    "replica.ts replica.recover: off by one 2": waitedAtFirst,
     "view-change.ts startView: drop operand 2": equivalent(
       "who is active keeps no changes of others to its view, so that there is no quorum",
     ),
