@@ -115,9 +115,12 @@ export async function trial(name: string): Promise<void> {
     });
 
     it.runIf(isFull)("has five of its mutants caught", async () => {
-      const hundred = sampleOf(mutantsOf(root, name), 100, 1).filter((mutant) => !(mutant.name in explained));
-      for (const mutant of sampleOf(hundred, 5, 1))
-        expect(await isCaught(() => load(root, name, mutant), name), mutant.name).toBe(true);
+      const hundred = sampleOf(mutantsOf(root, name), 100, 1);
+      // Explaining another mutant leaves these five as they are.
+      const five = Range(5, 101)
+        .map((count) => sampleOf(hundred, count, 1).filter((mutant) => !(mutant.name in explained)))
+        .find(({ length }) => length === 5);
+      for (const mutant of five!) expect(await isCaught(() => load(root, name, mutant), name), mutant.name).toBe(true);
     });
   });
 }
