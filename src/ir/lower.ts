@@ -3,7 +3,7 @@
  * every piece of code its action. The passes are listed in `lowerUnit`, in the order in which they depend on each other.
  */
 
-import { closest, type Diagnostic, didYouMean, type Phase, spanText } from "../source/index.ts";
+import { closest, type Diagnostic, didYouMean, type Phase, spanText, wordsOfText } from "../source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
 import { elaborateProcedure } from "./code/procedures.ts";
@@ -135,7 +135,7 @@ const ofAbsence =
 function tellable({ diagnostics }: Context, { unread }: Program): readonly Diagnostic[] {
   if (unread.size === 0) return diagnostics;
   return diagnostics.filter(({ rule, span, message }) => {
-    const words = `${message} ${span ? spanText(span) : ""}`.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu) ?? [];
+    const words = wordsOfText(`${message} ${span ? spanText(span) : ""}`);
     return !ofAbsence.test(rule) || !words.some((word) => unread.has(word));
   });
 }

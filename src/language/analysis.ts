@@ -9,9 +9,9 @@ import {
   type Program,
   standardOf,
 } from "../ir/index.ts";
-import { type Diagnostic, type Phase, type Source, worthTelling } from "../source/index.ts";
+import { type Diagnostic, encloses, type Phase, type Source, worthTelling } from "../source/index.ts";
 import { type Declaration, type Expression, type File, parse, type Unit } from "../syntax/index.ts";
-import { encloses, TypeFacts } from "./facts.ts";
+import { TypeFacts } from "./facts.ts";
 import type { Namesake } from "./resolve-claims.ts";
 import type { NameOccurrence } from "./resolve-expressions.ts";
 import { UnitResolver } from "./resolve-unit.ts";

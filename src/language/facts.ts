@@ -1,6 +1,6 @@
 /** What the elaborator has said about one unit. Where it says something twice, as under other settings, the first counts. */
 import type { Field, LoweringListener, Type } from "../ir/index.ts";
-import { type Span, spanText } from "../source/index.ts";
+import { encloses, type Span, spanText } from "../source/index.ts";
 import type { Expression, HistoryDeclaration, MappingDeclaration, Name } from "../syntax/index.ts";
 import { placeKey, Ties } from "./ties.ts";
 
@@ -76,9 +76,6 @@ export class TypeFacts implements LoweringListener {
 function keepFirst(types: Map<Span, Type>, span: Span, type: Type): void {
   if (type.kind !== "never" && !types.has(span)) types.set(span, type);
 }
-
-export const encloses = (outer: Span, inner: Span): boolean =>
-  outer.source === inner.source && outer.start <= inner.start && inner.end <= outer.end;
 
 export function fieldsOfType(type: Type | undefined): readonly Field[] {
   if (type?.kind === "variant") return type.cases.flatMap(({ fields }) => fields);

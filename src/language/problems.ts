@@ -6,6 +6,9 @@ import type { FileRange, Problem } from "./answers.ts";
 
 export const fileRange = ({ source, start, end }: Span): FileRange => ({ path: source.path, start, end });
 
+export const fileAndLine = ({ source, start }: Span): string =>
+  `${source.path.replace(/.*[\\/]/, "")}:${positionAt(source, start).line}`;
+
 export function problemsOf(analysis: FileAnalysis, library: Library): readonly Problem[] {
   const { source, file, program, used, mistakes } = analysis;
   const leadsTo = (from: string, path: string): boolean => {
@@ -24,7 +27,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
     const here = far
       ? (related.find((one) => one.span.source.path === source.path)?.span ?? useOf(far.source.path))
       : span;
-    const where = far ? `${far.source.path.replace(/.*[\\/]/, "")}:${positionAt(far.source, far.start).line}: ` : "";
+    const where = far ? `${fileAndLine(far)}: ` : "";
     return {
       start: here?.start ?? 0,
       end: here?.end ?? 0,

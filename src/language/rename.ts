@@ -1,9 +1,9 @@
 /** Renaming is tried before it is offered: the edited files must have no new mistake, and the name no other places than before. */
-import { applyEdits, positionAt, type SourceEdit, type Span, spanText } from "../source/index.ts";
+import { applyEdits, type SourceEdit, type Span, spanText } from "../source/index.ts";
 import { lexemesOf } from "../syntax/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
 import type { Declined, SpecDocument } from "./answers.ts";
-import { fileRange } from "./problems.ts";
+import { fileAndLine, fileRange } from "./problems.ts";
 import { distinctNamesakes, entryFor, renamingEdits } from "./rename-edits.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
 import type { SpecSymbol } from "./symbols.ts";
@@ -14,7 +14,6 @@ type Renamable = NameOccurrence & { readonly symbol: SpecSymbol };
 const isSpecialCheck = ({ role }: SpecSymbol, name: string) =>
   role === "check" && (name === "default" || name === "deep");
 const special = (name: string): Declined => ({ refused: `The name \`${name}\` decides when a check is run.` });
-const lineOf = ({ source, start }: Span) => `${source.path.replace(/.*[\\/]/, "")}:${positionAt(source, start).line}`;
 
 export function asRenamable(occurrence: NameOccurrence | undefined): Renamable | Declined {
   if (!occurrence) return { refused: "There is no name here, or its declaration has a mistake." };
@@ -39,13 +38,14 @@ export function renameIn(
   const places = workspace.tiedTo(key);
   const analyses = [...workspace.analyses.values()];
   const doubt = analyses.map((analysis) => doubtfulPlace(analysis, symbol, name)).find(Boolean);
-  if (doubt) return { refused: `A mistake hides what is meant at ${lineOf(doubt)}: mend it first.` };
+  if (doubt) return { refused: `A mistake hides what is meant at ${fileAndLine(doubt)}: mend it first.` };
 
   const newName = (other: string) => (workspace.ties.root(other) === workspace.ties.root(key) ? name : undefined);
   const namesakes = distinctNamesakes(analyses);
   const edits = analyses.flatMap((analysis) => renamingEdits(analysis, namesakes, newName));
   const foreign = edits.find(({ span }) => !mayChange(span.source.path));
-  if (foreign) return { refused: `\`${symbol.name}\` also stands at ${lineOf(foreign.span)}, outside the workspace.` };
+  if (foreign)
+    return { refused: `\`${symbol.name}\` also stands at ${fileAndLine(foreign.span)}, outside the workspace.` };
 
   const editsOf = (path: string) => edits.filter(({ span }) => span.source.path === path);
   const sources = [...workspace.sources.values()].map(({ path, text }) => ({
@@ -59,7 +59,7 @@ export function renameIn(
     const added = now.find(({ rule }) => count(now, rule) > count(mistakes, rule));
     if (added)
       return {
-        refused: `\`${name}\` would be a mistake${added.span ? ` at ${lineOf(added.span)}` : ""}: ${(added.rule === "syntax" && added.hint) || added.message}.`,
+        refused: `\`${name}\` would be a mistake${added.span ? ` at ${fileAndLine(added.span)}` : ""}: ${(added.rule === "syntax" && added.hint) || added.message}.`,
       };
   }
   const spelledOut = namesakes.filter((one) => entryFor(one, newName)).length;

@@ -1,11 +1,9 @@
 /** A unit without most of its code and claims: enough to give some part of it its types, in a fraction of the time. */
-import { type Span, spanText } from "../source/index.ts";
+import { type Span, spanText, wordsOfText } from "../source/index.ts";
 import type { Declaration, Unit } from "../syntax/index.ts";
 
 const always = new Set<Declaration["kind"]>(["param", "assume", "type", "message", "network", "field", "fault"]);
 const ifMentioned = new Set<Declaration["kind"]>(["define", "procedure", "history", "object"]);
-
-const wordPattern = /[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu;
 
 export function skeletonOf(unit: Unit, isWanted: (node: Declaration) => boolean): Unit {
   const all = unit.declarations.flatMap((node): Declaration[] =>
@@ -24,4 +22,4 @@ export function skeletonOf(unit: Unit, isWanted: (node: Declaration) => boolean)
   return { ...unit, declarations };
 }
 
-const wordsIn = (span: Span | undefined) => new Set(span && spanText(span).match(wordPattern));
+const wordsIn = (span: Span | undefined) => new Set(span && wordsOfText(spanText(span)));

@@ -13,7 +13,6 @@ export { repairModel } from "./model/repair-model.ts";
 export { repairSlip } from "./model/slips.ts";
 export { type Suspect, suspectsOf } from "./model/suspects.ts";
 export type { Workshop } from "./model/trial.ts";
-export { wordsOfText } from "./search/layout.ts";
 export {
   type CandidateFix,
   type RepairState,

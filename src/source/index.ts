@@ -12,11 +12,13 @@ export {
   codePoint,
   commandLinePath,
   cover,
+  encloses,
   lineStarts,
   lineText,
   positionAt,
   type Source,
   type Span,
   spanText,
+  wordsOfText,
 } from "./text.ts";
 export { worthTelling } from "./worth-telling.ts";

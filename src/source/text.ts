@@ -72,3 +72,10 @@ export function cover(first: Span, last: Span): Span {
 export function codePoint(character: string): string {
   return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 }
+
+/** By path: a file may have been read twice. */
+export const encloses = (outer: Span, inner: Span): boolean =>
+  outer.source.path === inner.source.path && outer.start <= inner.start && inner.end <= outer.end;
+
+/** What is spelt like a name, also in comments and strings. */
+export const wordsOfText = (text: string): readonly string[] => text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu) ?? [];

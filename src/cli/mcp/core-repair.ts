@@ -12,11 +12,10 @@ import {
   type Suspect,
   searchFixes,
   type Validation,
-  wordsOfText,
 } from "../../repair/index.ts";
 import { plural, within } from "../../report/index.ts";
 import { dataText } from "../../runtime/index.ts";
-import { spanText } from "../../source/index.ts";
+import { spanText, wordsOfText } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import { isOwn } from "../host/own-modules.ts";
 import { createLoader } from "../host/user-module.ts";

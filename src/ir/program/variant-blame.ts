@@ -2,7 +2,7 @@
  * Mistakes in a base's text that its variant makes: the place is in a file which is right by itself, so the change that it
  * does not fit any more is named with it.
  */
-import { type Diagnostic, type Span, spanText } from "../../source/index.ts";
+import { type Diagnostic, type Span, spanText, wordsOfText } from "../../source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
 import { type Derivation, type ModelPart, nameSpan, type Passage, partName } from "./variant-parts.ts";
 
@@ -17,8 +17,6 @@ interface Change {
 
 const within = (inner: Span, outer: Span): boolean =>
   inner.source === outer.source && inner.start >= outer.start && inner.end <= outer.end;
-
-const wordsOf = (text: string): readonly string[] => text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu) ?? [];
 
 /**
  * The mistakes found in `unit`, those in its base's text with the change that this text does not fit. What is wrong in the
@@ -42,8 +40,8 @@ function blameChange(diagnostic: Diagnostic, unit: Unit, derivation: Derivation)
   const inherited = span && partAround(span, derivation.passages);
   if (!inherited || within(span, unit.span)) return diagnostic;
   const changes = changesOf(derivation.passages, unit.span);
-  const near = new Set(wordsOf(`${spanText(span)} ${message}`));
-  const around = new Set(wordsOf(spanText(inherited.span)));
+  const near = new Set(wordsOfText(`${spanText(span)} ${message}`));
+  const around = new Set(wordsOfText(spanText(inherited.span)));
   const guesses: readonly ((change: Change) => boolean)[] = [
     ({ name }) => near.has(name),
     ({ words }) => [...near].some((word) => words.has(word)),
@@ -72,8 +70,10 @@ function changesOf(passages: readonly Passage[], variant: Span): readonly Change
     const changed = own.map(({ parts, span, because }): Change => {
       const name = bareName(parts[0]);
       // Words that the old text had and the new one lacks: the cases of a type, say.
-      const kept = new Set(passage.now.flatMap((part) => wordsOf(spanText(part.span))));
-      const words = new Set(parts.flatMap((part) => wordsOf(spanText(part.span))).filter((word) => !kept.has(word)));
+      const kept = new Set(passage.now.flatMap((part) => wordsOfText(spanText(part.span))));
+      const words = new Set(
+        parts.flatMap((part) => wordsOfText(spanText(part.span))).filter((word) => !kept.has(word)),
+      );
       const verb = because === undefined ? "replaced" : "removed";
       return { name, words, span: nameIn(span, name), message: `\`${name}\` is ${verb} here` };
     });
@@ -87,7 +87,7 @@ function changesOf(passages: readonly Passage[], variant: Span): readonly Change
 }
 
 /** `Vote` for `on Vote`. */
-const bareName = (part: ModelPart | undefined): string => wordsOf((part && partName(part)) ?? "").at(-1) ?? "";
+const bareName = (part: ModelPart | undefined): string => wordsOfText((part && partName(part)) ?? "").at(-1) ?? "";
 
 /** The name in the text of an edit. */
 function nameIn(span: Span, name: string): Span {

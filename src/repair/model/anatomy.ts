@@ -3,7 +3,7 @@
  * Those are properties with all that they use, assertions, histories, ghosts, bounds, faults and checks.
  */
 import type { Model, Type } from "../../ir/index.ts";
-import { type Source, type Span, spanText } from "../../source/index.ts";
+import { encloses, type Source, type Span, spanText } from "../../source/index.ts";
 import {
   type Block,
   type Declaration,
@@ -13,7 +13,6 @@ import {
   type Statement,
   type Unit,
 } from "../../syntax/index.ts";
-import { surrounds } from "../search/layout.ts";
 import type { Suspect } from "./suspects.ts";
 
 /** An action, a handler, a step of a task, a procedure or a define. */
@@ -93,7 +92,7 @@ export class Anatomy {
   }
 
   /** Other files have other users, who are not checked here. */
-  isOwn = (span: Span): boolean => surrounds(this.unit.span, span);
+  isOwn = (span: Span): boolean => encloses(this.unit.span, span);
 
   isGhost = (name: string): boolean => this.#ghosts.has(name);
 
@@ -134,7 +133,7 @@ export class Anatomy {
       const expressions = expressionsIn([own.guard, more, inStatements]).filter(({ span }) => span);
       const name = node.kind === "define" ? node.name.text : undefined;
       const at = this.suspects.findIndex(({ span }) =>
-        name ? spanText(span).includes(name) : surrounds(own.span, span),
+        name ? spanText(span).includes(name) : encloses(own.span, span),
       );
       return { ...own, process: node.process, expressions, remoteness: at < 0 ? 1.5 : at / this.suspects.length / 2 };
     };

@@ -1,7 +1,7 @@
 /** Small edits of a model's guards and statements: the usual operators of mutation testing, and their inverses. */
-import { before, behind, cover, type Span, spanText } from "../../source/index.ts";
+import { before, behind, cover, encloses, type Span, spanText, wordsOfText } from "../../source/index.ts";
 import type { Block, Expression, Statement } from "../../syntax/index.ts";
-import { breakBefore, exchange, pastComment, removal, signBetween, surrounds, wordsOfText } from "../search/layout.ts";
+import { breakBefore, exchange, pastComment, removal, signBetween } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
 import { type Anatomy, type CodePart, expressionsIn, wordsIn } from "./anatomy.ts";
 import { blockingRole, failingRole } from "./suspects.ts";
@@ -193,7 +193,7 @@ class PartEdits {
   }
 
   #failsIn = (place: Span): boolean =>
-    this.anatomy.suspects.some(({ span, role }) => role === failingRole && surrounds(place, span));
+    this.anatomy.suspects.some(({ span, role }) => role === failingRole && encloses(place, span));
 
   *#ofStatement(node: Statement): Edits {
     const edit = this.#edit;

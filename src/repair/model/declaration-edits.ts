@@ -1,5 +1,5 @@
 /** Edits of a model's declarations: what survives a crash, first values, sizes, and what is assumed of scheduler and network. */
-import { before, behind, spanText } from "../../source/index.ts";
+import { before, behind, encloses, spanText, wordsOfText } from "../../source/index.ts";
 import {
   type Declaration,
   type Expression,
@@ -8,7 +8,7 @@ import {
   nodesIn,
 } from "../../syntax/index.ts";
 import type { Finding } from "../../trace/index.ts";
-import { exchange, pastComment, signBetween, surrounds, wordsOfText } from "../search/layout.ts";
+import { exchange, pastComment, signBetween } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
 import type { Anatomy } from "./anatomy.ts";
 import { isWritten } from "./suspects.ts";
@@ -70,11 +70,11 @@ function isTunable(name: string, { claimed, declarations, parts }: Anatomy): boo
 function* ofField(node: FieldDeclaration, { model, suspects, isGhost }: Anatomy): Edits {
   if (isGhost(node.name.text)) return;
   if (model.faults.some(({ kind, total }) => (kind === "crash" || kind === "restart") && total !== 0)) {
-    const isLost = suspects.some(({ span }) => surrounds(node.span, span));
+    const isLost = suspects.some(({ span }) => encloses(node.span, span));
     if (node.storage === "volatile") yield candidateFix(keyword(node, "volatile"), "durable", isLost ? 0.5 : 2);
     if (node.storage === "durable") yield candidateFix(keyword(node, "durable"), "volatile", 2.5);
   }
-  const variable = model.variables.find(({ span }) => surrounds(node.span, span));
+  const variable = model.variables.find(({ span }) => encloses(node.span, span));
   if (!variable || node.initial?.mode !== "=") return;
   const { value } = node.initial;
   for (const other of constantsOf(variable.type)) yield candidateFix(value.span, other, 2.6);

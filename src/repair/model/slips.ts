@@ -8,9 +8,9 @@ import {
   positionAt,
   type Span,
   spanText,
+  wordsOfText,
 } from "../../source/index.ts";
 import { verdictKind } from "../../trace/index.ts";
-import { wordsOfText } from "../search/layout.ts";
 import { type CandidateFix, candidateFix, searchFixes, type Validation } from "../search/search.ts";
 import { checkCandidate, holdsText, type Workshop } from "./trial.ts";
 

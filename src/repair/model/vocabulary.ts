@@ -3,9 +3,8 @@
  * or taken from elsewhere in the model: what one action forgets, another one often says.
  */
 import { compatible, type Type } from "../../ir/index.ts";
-import { spanText } from "../../source/index.ts";
+import { encloses, spanText, wordsOfText } from "../../source/index.ts";
 import { type Expression, namesIn } from "../../syntax/index.ts";
-import { surrounds, wordsOfText } from "../search/layout.ts";
 import { type Anatomy, type CodePart, expressionsIn } from "./anatomy.ts";
 
 interface Term {
@@ -75,7 +74,7 @@ export class PartVocabulary {
       if (type && isPlain && text !== "msg" && text.length < longest) yield { text, type };
     }
     for (const { name, shown } of parameters) if (/^\d+$/.test(shown)) yield { text: name, type: integer };
-    const action = actions.find(({ span }) => surrounds(part.span, span));
+    const action = actions.find(({ span }) => encloses(part.span, span));
     const locals = [...(action?.parameters.map(({ local }) => local) ?? []), action?.receives?.sender];
     const named = locals.flatMap((local) =>
       local && this.#words.has(local.name) ? [{ text: local.name, type: local.type }] : [],
@@ -119,7 +118,7 @@ export class PartVocabulary {
     const { anatomy, part } = this;
     yield* this.limits().map((text): Phrase => [text, -0.5]);
     for (const node of this.#borrowed((one) => anatomy.typeOf(one)?.kind === "bool")) {
-      if (node.kind === "junction" || node.kind === "boolean" || surrounds(part.span, node.span)) continue;
+      if (node.kind === "junction" || node.kind === "boolean" || encloses(part.span, node.span)) continue;
       yield [operandText(node), 0.1];
       if (node.kind === "call" || node.kind === "sent") yield [`not ${spanText(node.span)}`, 0.3];
     }

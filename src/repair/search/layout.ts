@@ -2,11 +2,6 @@
 import { type Span, spanText } from "../../source/index.ts";
 import { type CandidateFix, candidateFix } from "./search.ts";
 
-export const surrounds = (outer: Span, inner: Span): boolean =>
-  outer.source.path === inner.source.path && outer.start <= inner.start && inner.end <= outer.end;
-
-export const wordsOfText = (text: string): readonly string[] => text.match(/[\p{L}_][\p{L}\p{N}_]*/gu) ?? [];
-
 /** A line break and the indentation, where `span` begins its line. */
 export function breakBefore({ source: { text }, start }: Span): string | undefined {
   return /\r?\n[ \t]*$/.exec(text.slice(Math.max(0, text.lastIndexOf("\n", start - 1) - 1), start))?.[0];
