@@ -26,6 +26,7 @@ export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instanc
 export { isAboutHistory } from "./histories/unread.ts";
 export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
+export { endsFault } from "./model/declarations.ts";
 export { canFail } from "./model/failing.ts";
 export { isHandshake, type Takers, takersOf } from "./model/handshakes.ts";
 export { isFixed, isTemporal, mentions } from "./model/mentions.ts";

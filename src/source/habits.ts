@@ -39,6 +39,7 @@ const declarationsOfOthers: Readonly<Record<string, string>> = {
   proctype: process,
   role: process,
   node: process,
+  ordered: "it follows the members: `process Node as n[1..3] ordered { … }`",
   event: "a message is written `message Name { field: T }`",
   mtype: "write `type Kind = A | B`, or `message Name { … }`",
   chan: "channels are a network: `network fifo capacity 2 each`, and `send M to p`",

@@ -4,7 +4,7 @@
  */
 
 import type { Machine } from "../interpreter/index.ts";
-import type { Citation, Property, TemporalProperty } from "../ir/index.ts";
+import { type Citation, endsFault, type Property, type TemporalProperty } from "../ir/index.ts";
 import { type Span, spanText, unreachable } from "../source/index.ts";
 import { type OwedAccount, owedOn } from "./abstract-fairness.ts";
 import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
@@ -113,9 +113,7 @@ export function account(finding: Finding, machine: Machine): Account {
         cites: [],
         ...told(finding.trace, machine),
         blocked: blockedActions(lastState(finding.trace), machine),
-        ...(machine.model.terminal.length === 0 && {
-          advice: "where the model may stop, say so: `terminal when …`",
-        }),
+        advice: deadlockAdvice(finding.trace, machine),
       };
     case "error": {
       const { trace } = finding;
@@ -197,4 +195,16 @@ function about(property: Property | TemporalProperty, what: string): Pick<Accoun
 
 function told(trace: Trace, machine: Machine): Pick<Account, "story" | "steps"> {
   return { story: tell(trace, machine), steps: trace.steps.length };
+}
+
+function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {
+  const end = machine
+    .expand(lastState(trace))
+    .steps.map(({ label }) => label.action)
+    .find(endsFault);
+  const hints = [
+    end && !end.fair && `the fault may last for ever without \`fair weak ${end.kind}\``,
+    machine.model.terminal.length === 0 && "where the model may stop, say so: `terminal when …`",
+  ];
+  return hints.filter(Boolean).join("; ") || undefined;
 }

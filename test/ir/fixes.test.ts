@@ -9,7 +9,7 @@ param Most = 2
 message Ping { level: 0..Most } from Node to Node
 process Node as n[1..2] {
   durable count: 0..Most = 0
-  durable peer: Option<Node> = None
+  volatile peer: Option<Node> = None
   durable busy: Bool = False
   action work when ¬busy ∧ count != len(Node) {
     let rest = count mod 2
@@ -38,6 +38,7 @@ it.each([
   ["to Node", "to Nod"],
   ["> = None", ">= null"],
   ["Bool = False", "boolean := false"],
+  ["volatile peer", "var peer"],
   ["action", "acton"],
   ["¬busy ∧ count != len", "!busy && cuont <> size"],
   ["let rest = count mod 2", "var rest := count%2"],
@@ -61,4 +62,12 @@ it.each([
 
 it("offers none that would change the meaning", () => {
   expect(mistakesOf(right.replace("mod", "^")).map(({ fix }) => fix)).toEqual([undefined]);
+});
+
+it.each([
+  ["Some(other)", "Some(n[1])", "`Node[i]`"],
+  ["process", "ordered process", "n[1..3] ordered"],
+  ["count += 1", "count.add(1)", "no methods"],
+])("says what to write where %j has become %j", (meant, written, hint) => {
+  expect(mistakesOf(right.replace(meant, written))[0]?.hint).toContain(hint);
 });

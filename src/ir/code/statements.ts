@@ -161,6 +161,9 @@ function call(context: Context, code: CodeKind, scope: Scope, node: Extract<Stat
   if (target.kind !== "call" || target.callee.kind !== "name") {
     context.report("statement-expected", span, "this is an expression, not a statement", {
       expected: "`x := e`, `send`, a procedure's call, …",
+      ...(target.kind === "call" && {
+        hint: "there are no methods: write `insert x into s`, `remove x from s` or `append x to q`",
+      }),
     });
     return [];
   }

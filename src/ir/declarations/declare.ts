@@ -2,7 +2,9 @@
  * First pass over a unit: parameters get values, types are resolved, and every declared name enters the tables of
  * `Names`. Expressions wait for the second pass, because they may use any of these names.
  */
+
 import type { Span } from "../../source/index.ts";
+import { replace } from "../../source/index.ts";
 import type {
   CodeDeclaration,
   DefineDeclaration,
@@ -260,6 +262,8 @@ export function declareField(
   if (kind && node.storage === "state") {
     context.report("field-storage", node.span, "`state` belongs to the model, not to a process", {
       expected: "`durable`, `volatile`, `shared` or `ghost`",
+      // It assumes the least, so it hides no bug.
+      fix: replace({ ...node.span, end: node.span.start + "state".length }, "volatile"),
     });
   }
   const declared = resolveType(context, names, node.type, text);

@@ -2,7 +2,7 @@
  * What a bare name means, in this order: a local; a field or define of the process whose code it is; state, parameters
  * and defines of the model; a member; a constructor; a type as the set of its values.
  */
-import { closest, didYouMean, habitAdvice, type Span } from "../../source/index.ts";
+import { closest, didYouMean, type Guidance, habitAdvice, replace, type Span } from "../../source/index.ts";
 import { literalOf, localOf } from "../model/builders.ts";
 import type { Expr, Variable } from "../model/model.ts";
 import { bool, never, type ProcessKind, type Type, type VariantType } from "../model/types.ts";
@@ -66,8 +66,19 @@ function unknown(context: Context, scope: Scope, name: string, span: Span): void
   const elsewhere = [...scope.names.fields].find(([, fields]) => fields.has(name))?.[0];
   const advice = elsewhere
     ? { hint: `\`${name}\` is a field of ${elsewhere.name}: write \`p.${name}\` for some p of it` }
-    : (didYouMean(near, span) ?? habitAdvice(span, "value"));
+    : (numberedMember(scope, name, span) ?? didYouMean(near, span) ?? habitAdvice(span, "value"));
   context.report("unknown-name", span, `\`${name}\` is not declared`, advice);
+}
+
+/** `as n[1..3]` looks as if there were an `n[i]`. */
+function numberedMember({ names }: Scope, prefix: string, span: Span): Guidance | undefined {
+  const type = names.members.get(`${prefix}1`);
+  if (!type || span.source.text[span.end] !== "[") return undefined;
+  const { name } = type.kind === "process" ? type.kinds[0]! : type;
+  return {
+    hint: `the member with a number is \`${name}[i]\`, the number of a member \`index(p)\``,
+    fix: replace(span, name),
+  };
 }
 
 const selfOf = (kind: ProcessKind, span: Span): Expr => ({

@@ -143,3 +143,5 @@ export interface Procedure {
 export interface Citation {
   readonly texts: readonly string[];
 }
+
+export const endsFault = ({ kind, repairs }: Action): boolean => repairs || kind === "heal" || kind === "resume";

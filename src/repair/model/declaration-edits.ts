@@ -1,4 +1,6 @@
 /** Edits of a model's declarations: what survives a crash, first values, sizes, and what is assumed of scheduler and network. */
+
+import { endsFault } from "../../ir/index.ts";
 import { before, behind, encloses, spanText, wordsOfText } from "../../source/index.ts";
 import {
   type Declaration,
@@ -98,9 +100,7 @@ const fairness = {
 /** The least that is enough comes first. Against a deadlock, only the end of a fault helps. */
 function* ofFairness(anatomy: Anatomy, isLiveness: boolean): Edits {
   const { actions } = anatomy.model;
-  const ends = new Set(
-    actions.filter(({ kind, repairs }) => repairs || kind === "heal" || kind === "resume").map(({ kind }) => kind),
-  );
+  const ends = new Set(actions.filter(endsFault).map(({ kind }) => kind));
   for (const end of ends) yield newDeclaration(anatomy, `fair weak ${end}`, 0.6, "such a fault ends at last");
   if (!isLiveness) return;
   const written = actions.filter(isWritten);
