@@ -3,7 +3,7 @@
  * which knows the names in whatever the parser had to leave out since. Places are carried between their texts and the present one.
  */
 import type { Library } from "../ir/index.ts";
-import { type Phase, type Source, type Span, spanText } from "../source/index.ts";
+import { type Phase, type Source, type Span, spanText, withLineEndsOf } from "../source/index.ts";
 import { type File, fragmentAt, type Lexeme, lexemesOf, operatorSpelt, parse, print } from "../syntax/index.ts";
 import { Alignment } from "./alignment.ts";
 import { FileAnalysis, type Sliced, withoutPause } from "./analysis.ts";
@@ -100,7 +100,7 @@ export class EditedFile implements SpecDocument {
 
   format() {
     const { value, diagnostics } = this.parsed();
-    return value && diagnostics.length === 0 ? print(value) : undefined;
+    return value && diagnostics.length === 0 ? withLineEndsOf(this.source, print(value)) : undefined;
   }
 
   references(offset: number, others: readonly Source[] = []) {

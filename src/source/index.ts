@@ -2,7 +2,7 @@
 export { codesOf, lookingAlike, mixesAlike } from "./alike.ts";
 export { assert, InternalError, isLackOfMemory, unreachable } from "./assert.ts";
 export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
-export { applyEdits, before, behind, type Fix, replace, type SourceEdit } from "./fix.ts";
+export { applyEdits, before, behind, type Fix, replace, type SourceEdit, withLineEndsOf } from "./fix.ts";
 export { formerHint } from "./former-words.ts";
 export { habitAdvice, habitHint } from "./habits.ts";
 export type { Rule } from "./rule.ts";

@@ -1,5 +1,6 @@
 /** `check lsp` as an editor meets it. What the answers say is tested in `test/language`; here, that they arrive, and where. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type {
@@ -13,7 +14,7 @@ import type {
 import { tokenLegend } from "../../src/cli/lsp/kinds.ts";
 import { isFull } from "../sample.ts";
 import { edited, startEditor } from "./client.ts";
-import { counter, large, project, variant } from "./project.ts";
+import { counter, large, program, project, variant } from "./project.ts";
 
 const files = { "counter.spec": counter, "variant.spec": variant };
 const context = { diagnostics: [] };
@@ -40,7 +41,7 @@ it("answers about a text while it is typed, and ends when it is told to", async 
   expect(await file.ask("formatting")).toEqual([]);
 
   file.replace("(Mo", "   1");
-  expect(edited(file.text(), await file.ask("formatting"))).toContain("count += 1");
+  expect(edited(file.text(), await file.ask("formatting"))).toContain("count += 1 }\r\n");
   expect(await file.ask("documentSymbol")).toMatchObject([{ name: "Counter", selectionRange: file.range("Counter") }]);
   const { data } = await file.ask<SemanticTokens>("semanticTokens/full");
   expect(data.slice(0, 5)).toEqual([0, 0, 5, tokenLegend.tokenTypes.indexOf("keyword"), 0]);
@@ -124,6 +125,32 @@ describe.runIf(isFull)("the server", () => {
     expect(found?.range).toEqual(file.range("Variant"));
     expect(found?.relatedInformation?.[0]?.location.uri).toBe(editor.uri("counter.spec"));
     expect(await file.ask("documentSymbol")).toMatchObject([{ name: "Variant" }, { containerName: "Variant" }]);
+  });
+
+  it("answers what was piped in before it ends, and refuses what comes too early or too late", () => {
+    const params = { capabilities: {}, textDocument: { uri: "untitled:1", version: 1, text: counter } };
+    const outline = "textDocument/documentSymbol";
+    const input = [outline, "initialize", "textDocument/didOpen", outline, "shutdown", outline]
+      .map((method, id) => JSON.stringify({ jsonrpc: "2.0", id: id === 2 ? undefined : id, method, params }))
+      .map((json) => `Content-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`)
+      .join("");
+    const { stdout, status } = spawnSync(process.execPath, [program, "lsp"], { input, encoding: "utf8" });
+    for (const part of ['0,"error":{"code":-32002', '3,"result":[{"name":"Counter"', '5,"error":{"code":-32600'])
+      expect(stdout).toContain(`"id":${part}`);
+    expect(status).toBe(0);
+  });
+
+  it("tells texts with similar addresses apart, and edits a file with two paths once", async () => {
+    const folder = project(files);
+    symlinkSync("variant.spec", join(folder, "link.spec"));
+    const editor = await startEditor(folder);
+    const [right, wrong] = [editor.open("untitled:甲", counter), editor.open("untitled:乙", "")];
+    await Promise.all([right.shows(), wrong.shows("must contain")]);
+    editor.open("variant.spec");
+    const { changes = {} } = await editor
+      .open("counter.spec")
+      .askAt<WorkspaceEdit>("rename", "count", { newName: "n" });
+    expect(Object.keys(changes)).toEqual(Object.keys(files).map(editor.uri));
   });
 
   it("outlives texts that are cut off, too deep or too large", async () => {

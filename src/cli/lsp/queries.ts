@@ -57,7 +57,11 @@ export function offerQueries(session: EditorSession): ServerCapabilities {
       return "refused" in found ? failRequest(found.refused) : workspace.edit(found.edits);
     }, secondsForWorkspace),
   );
-  connection.onCompletion(atOnce((file, { position }) => completions(file, position)));
+  connection.onCompletion(
+    atOnce((file, { position }) =>
+      completions(file, position, understood?.completion?.completionItem?.documentationFormat !== undefined),
+    ),
+  );
   connection.onDocumentFormatting(
     atOnce(({ spec, text }) => {
       const [before, newText = before] = [text.getText(), spec.format()];
@@ -91,14 +95,15 @@ function markdown({ code, doc }: Hover): MarkupContent {
   return { kind: "markdown", value: ["```lockstep", code.replace(/`{3,}/g, "``"), "```", prose].join("\n").trim() };
 }
 
-function completions({ spec, text }: OpenFile, position: Position): CompletionItem[] {
+/** `knowsMarkup`: such an editor may take a bare string for Markdown. */
+function completions({ spec, text }: OpenFile, position: Position, knowsMarkup: boolean): CompletionItem[] {
   const found = spec.completions(text.offsetAt(position));
   const range = rangeIn(text, found);
   return found.items.map(({ label, kind, detail, doc }, rank) => ({
     label,
     kind: kind === "keyword" ? CompletionItemKind.Keyword : protocolKinds[kind].item,
     detail: detail || undefined,
-    documentation: doc ? { kind: "plaintext", value: doc } : undefined,
+    documentation: doc && knowsMarkup ? { kind: "plaintext", value: doc } : doc || undefined,
     sortText: String(rank).padStart(5, "0"),
     textEdit: { range, newText: label },
   }));

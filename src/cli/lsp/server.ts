@@ -1,24 +1,20 @@
 /** The life of the language server, from `initialize` to `exit` or the end of its input. */
-import { createConnection, TextDocumentSyncKind } from "vscode-languageserver";
-import { createProtocolConnection } from "vscode-languageserver/node";
+import { TextDocumentSyncKind } from "vscode-languageserver";
 import type { Host } from "../host/host.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { offerActions } from "./actions.ts";
 import { Checks } from "./checks.ts";
+import { connectEditor } from "./connection.ts";
 import { Publisher } from "./publisher.ts";
 import { offerQueries } from "./queries.ts";
 import { Workspace } from "./workspace.ts";
 
 export async function serveEditor(host: Host): Promise<ExitCode> {
   if (process.stdin.isTTY) host.errors.write("This is for an editor to start, and waits for one. Ctrl-C ends.\n");
-  const life = { shutdownReceived: false, initialize() {}, exit() {} };
-  const ended = new Promise<void>((resolve) => (life.exit = resolve));
-  process.stdin.once("end", life.exit).once("close", life.exit);
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, life.exit);
   // Whatever is sent to an editor that has gone is rejected.
   process.on("unhandledRejection", (error) => host.errors.write(`${error}\n`));
 
-  const connection = createConnection((log) => createProtocolConnection(process.stdin, process.stdout, log), life);
+  const { connection, ended } = connectEditor();
   const workspace = new Workspace(connection, host, (path) => publisher.schedule(path));
   const publisher: Publisher = new Publisher(connection, workspace);
   let checks: Checks | undefined;
@@ -45,11 +41,11 @@ export async function serveEditor(host: Host): Promise<ExitCode> {
   connection.onShutdown(() => checks?.close());
   connection.listen();
 
-  await ended;
+  const wasShutDown = await ended;
   await checks?.close();
   workspace.close();
   publisher.close();
   connection.dispose();
   process.stdin.destroy();
-  return life.shutdownReceived ? exitCodes.holds : exitCodes.missed;
+  return wasShutDown ? exitCodes.holds : exitCodes.missed;
 }

@@ -1,5 +1,6 @@
 /** The files as an editor sees them: open ones as they are typed, the others as they are on disk. All paths are absolute. */
-import { statSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
@@ -41,7 +42,9 @@ function pathOf(uri: string): string {
     return resolve(fileURLToPath(uri));
   } catch {
     // A text that is no file yet, such as `untitled:1`, finds what it uses from the working folder.
-    return resolve(uri.replace(/[^\w.]/g, "-"));
+    const name = uri.replace(/[^\w.]/g, "-").slice(-40);
+    const isTelling = uri === name.replace("-", ":");
+    return resolve(isTelling ? name : `${createHash("sha256").update(uri).digest("hex").slice(0, 8)}-${name}`);
   }
 }
 
@@ -132,7 +135,13 @@ export class Workspace {
 
   edit(edits: readonly FileEdit[]): WorkspaceEdit {
     const changes: Record<string, TextEdit[]> = {};
-    for (const edit of edits) {
+    // Links give a file several paths. It is edited once, and where it is open if it is.
+    const real = (path: string) => (existsSync(path) ? realpathSync(path) : path);
+    const chosen = new Map<string, string>();
+    for (const path of new Set(edits.map((edit) => edit.path)))
+      if (!chosen.has(real(path)) || this.open.has(path)) chosen.set(real(path), path);
+    const paths = new Set(chosen.values());
+    for (const edit of edits.filter(({ path }) => paths.has(path))) {
       const { uri, range } = this.locate(edit);
       changes[uri] ??= [];
       changes[uri].push({ range, newText: edit.text });
@@ -148,7 +157,8 @@ export class Workspace {
   /** The user's other files. A file outside of the workspace brings its folder; the package's are not the user's by being open. */
   othersThan(file: OpenFile): readonly Source[] {
     const isInside = [...this.#folders].some((folder) => file.path.startsWith(folder + sep));
-    const { files } = expandPaths(this.#host, [...this.#folders, ...(isInside ? [] : [dirname(file.path)])]);
+    const own = isInside || !file.text.uri.startsWith("file:") ? [] : [dirname(file.path)];
+    const { files } = expandPaths(this.#host, [...this.#folders, ...own]);
     const opened = [...this.open.keys()].filter((path) => !path.startsWith(this.#host.packageFolder + sep));
     return [...new Set([...files, ...opened])]
       .filter((path) => path !== file.path)
