@@ -217,3 +217,13 @@ export const keywordEntries = new Map<string, { readonly usage?: string; readonl
     words.split(" ").map((word) => [word, { usage, doc }] as const),
   ),
 ]);
+
+/** How a keyword or a built-in name is written and what it does, a line for each meaning. */
+export function meaningsOf(word: string): readonly string[] {
+  const symbols = Object.values(builtIn)
+    .flat()
+    .filter(({ name }) => name === word);
+  return [...new Set([keywordEntries.get(word), ...symbols])].flatMap((one) =>
+    one ? `${one.usage}  // ${one.doc}` : [],
+  );
+}

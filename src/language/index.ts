@@ -2,3 +2,4 @@
 export type * from "./answers.ts";
 export { classify } from "./colours.ts";
 export { openDocument } from "./document.ts";
+export { meaningsOf } from "./glossary.ts";

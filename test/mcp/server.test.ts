@@ -1,4 +1,5 @@
 /** `check mcp` as it is built, asked by the SDK's client. */
+import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -32,7 +33,18 @@ it("offers its tools, and the skill in one piece", async () => {
   const text = readFileSync("skills/lockstep/SKILL.md", "utf8");
   expect(await agent.client.readResource({ uri: "lockstep://skill" })).toMatchObject({ contents: [{ text }] });
   expect((await agent.ask("explain", {})).report).toEqual(text.split(/\n+/).slice(0, -1));
-  for (const topic of ["time", "faults", "fairness", "refinement", "histories", "unknown-name", "orbits"])
+  for (const topic of [
+    "time",
+    "faults",
+    "fairness",
+    "refinement",
+    "histories",
+    "unknown-name",
+    "orbits",
+    "timers",
+    "deadlock",
+    "isQuorum",
+  ])
     expect(await agent.ask("explain", { topic })).not.toHaveProperty("verdict");
   expect(await agent.ask("check", {})).toMatchObject({ diagnostics: [{ message: "give `path` or `text`" }] });
 });
@@ -82,6 +94,14 @@ describe.runIf(isFull)("with the edits of the answers alone", () => {
     expect(titles?.join()).not.toContain("terminal");
   });
 
+  it("ordered members are compared by their order", async () => {
+    const text = `model M
+process P as p[1..3] ordered { durable boss: Option<P> = None action obey(q in P) when q != self { boss := Some(q) } }
+invariant Above: forall a in P: a.boss = None or a.boss.value > a
+terminal when True`;
+    expect((await agent.ask("check", { text, ...patient })).suggestions?.[0]?.title).toBe("replace `!=` with `>`");
+  });
+
   it("a core comes to recover what it has stored", async () => {
     write("index.mjs", core.replace("disk.holder", "null"));
     const [wrong, right] = await agent.mend("lockstep", { protocol: ".", ...patient });
@@ -117,6 +137,19 @@ describe.runIf(isFull)("the other tools", () => {
       });
   });
 
+  it("say that a deadlock is a fault which need not end, and keep the file's line ends", async () => {
+    const text =
+      "model M\r\nprocess P as p { durable x: Bool = False action flip { x := not x } }\r\nfault crash { total: 1 }\r\n";
+    const { report, suggestions } = await agent.ask("check", { text, ...patient });
+    expect(report?.join()).toContain("`fair weak restart`");
+    expect(suggestions?.[0]?.edits[0]?.newText).toContain("}\r\nfair weak restart");
+  });
+
+  it("name the input that a core did not expect", async () => {
+    write("index.mjs", core.replace('if (input.type !== "Request") return undefined;', ""));
+    expect((await agent.ask("lockstep", { protocol: ".", seconds, suggestSeconds: 0 })).next).toContain('"start"');
+  });
+
   it("name the line of a log", async () => {
     const lines = readFileSync("examples/raft-names-only.jsonl", "utf8").split("\n");
     write(
@@ -149,6 +182,16 @@ describe.runIf(isFull)("the server outlives", () => {
       patient,
     );
     expect(answer).toMatchObject({ verdict: "holds", printed: ["{ hello"] });
+  });
+
+  it("its input, until more calls than run at a time are answered", () => {
+    const params = { name: "check", arguments: { text: "", ...patient } };
+    const input = [1, 2, 3, 4, 5]
+      .map((id) => `${JSON.stringify({ jsonrpc: "2.0", id, method: "tools/call", params })}\n`)
+      .join("");
+    const { stdout } = spawnSync(process.execPath, ["dist/cli.js", "mcp"], { input, encoding: "utf8" });
+    expect(stdout.match(/"rule":"empty-file"/g)).toHaveLength(5);
+    expect(stdout).not.toContain("None of 0");
   });
 
   it("code that exits, or loops", async () => {

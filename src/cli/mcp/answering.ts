@@ -80,7 +80,8 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
   );
   const verdict = parts[0]?.verdict ?? verdicts[code] ?? "violated";
   const text = written.output + (verdict === "failed" ? written.errors : "");
-  const report = reportLines(text.replace(/ {3,}/g, "  "));
+  // Without its padding, an underline would point at something else.
+  const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
   const answer: ToolAnswer = { verdict, next: parts[0]?.next ?? nextAfter(verdict, lists), ...lists, report };
   return { answer, wrong };
 }
@@ -105,7 +106,7 @@ function nextAfter(verdict: ToolAnswer["verdict"], { warnings = [], diagnostics 
         : "Nothing to mend. This says nothing beyond `within` and the notes in `report`: pass those on with the verdict.";
     case "rejected":
       return diagnostics.some((one) => "fix" in one)
-        ? "Apply the edits of each `fix` in `diagnostics`, from the last to the first, and call again."
+        ? "Apply the edits of each `fix` in `diagnostics`, from the last to the first, mend those without one, and call again."
         : "Mend what `diagnostics` says, and call again; `explain` says more about a rule.";
     case "inconclusive":
       return "A limit came first, so nothing is proved. Choose smaller sizes (`set`), raise the limit that `report` names (time: `seconds`), or `simulate`.";
@@ -119,6 +120,7 @@ function nextAfter(verdict: ToolAnswer["verdict"], { warnings = [], diagnostics 
 }
 
 function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }: RepairState): ToolAnswer {
+  if (candidates === 0) return answer;
   if (suggestions.length === 0) {
     const rest = tried < candidates ? `; more \`suggestSeconds\` would try up to ${candidates}` : "";
     return { ...answer, next: `${answer.next} None of ${tried} small edits was enough${rest}.` };

@@ -22,12 +22,41 @@ export interface AnswerDraft {
 /** Seconds for starting, and for ending by itself when time is up. */
 const grace = 6;
 
-export async function answerApart(
+/** A search takes all cores: among many more, each would run out of time. */
+const mostAtOnce = 4;
+
+/** The time of a call begins when it has its turn. */
+export class CallQueue {
+  readonly #running = new Set<Promise<unknown>>();
+  readonly #unanswered = new Set<Promise<unknown>>();
+
+  answer(...call: Parameters<typeof answerApart>): Promise<ToolAnswer> {
+    const inTurn = async () => {
+      while (this.#running.size >= mostAtOnce) await Promise.race(this.#running);
+      return whilePending(this.#running, answerApart(...call));
+    };
+    return whilePending(this.#unanswered, inTurn());
+  }
+
+  async drained(): Promise<void> {
+    await Promise.all(this.#unanswered);
+  }
+}
+
+/** Keeps a promise in `pending` that resolves when `work` is over, however it ends. */
+function whilePending<T>(pending: Set<Promise<unknown>>, work: Promise<T>): Promise<T> {
+  const over: Promise<unknown> = Promise.allSettled([work]).then(() => pending.delete(over));
+  pending.add(over);
+  return work;
+}
+
+async function answerApart(
   call: ToolCall,
   host: Host,
   cancelled: AbortSignal,
   onProgress: (line: string) => void,
 ): Promise<ToolAnswer> {
+  cancelled.throwIfAborted();
   const stop = new AbortController();
   const stopAfter = (seconds: number) => setTimeout(() => stop.abort(), (seconds + grace) * 1000);
   let timer = stopAfter(call.seconds);

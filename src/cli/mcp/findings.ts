@@ -82,7 +82,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         places: news.scene?.places.map(answerPlace),
         next: repairs
           ? `If the model is right, ${repairs.code}. If the code is, ${repairs.model}.`
-          : account && "Mend the code at the last step of `report`.",
+          : account && (account.rows.length > 0 ? "Mend the code at the last step of `report`." : atStart),
       };
     }
     case "runs": {
@@ -181,3 +181,6 @@ export function answerPartOf(news: CommandNews): AnswerPart {
 
 const nothingFound =
   "Nothing bad was found, which proves nothing. Try another `seed` or more `runs`, and call `check` or `lockstep` with small sizes.";
+
+const atStart =
+  'It goes wrong at the start: mend `recover`, or what `step` does with the input { type: "start" } (undefined ignores it).';

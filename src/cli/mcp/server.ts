@@ -13,7 +13,7 @@ import * as z from "zod/v4";
 import type { Host } from "../host/host.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { compacted, listFields, type ToolAnswer, withinBound } from "./answer.ts";
-import { answerApart, type ToolCall } from "./call.ts";
+import { CallQueue, type ToolCall } from "./call.ts";
 import { explainTopic, skillText } from "./explain.ts";
 import { type AgentTool, agentTool, commandTools } from "./tools.ts";
 
@@ -63,13 +63,14 @@ class Answers {
   );
 }
 
-/** Until the client closes the standard input. */
+/** Until the client closes the standard input, and has the answers to what it asked before. */
 export async function serveAgent(host: Host): Promise<ExitCode> {
   const server = new Server(
     { name: "lockstep", version: host.version },
     { capabilities: { tools: {}, resources: {} }, instructions },
   );
-  offerTools(server, host);
+  const calls = new CallQueue();
+  offerTools(server, calls, host);
   server.setRequestHandler(ListResourcesRequestSchema, () => ({ resources: [skill] }));
   server.setRequestHandler(ReadResourceRequestSchema, ({ params: { uri } }) => {
     if (uri !== skill.uri) throw new McpError(ErrorCode.InvalidParams, `the only resource is ${skill.uri}`);
@@ -78,7 +79,9 @@ export async function serveAgent(host: Host): Promise<ExitCode> {
   if (process.stdin.isTTY)
     host.errors.write("Waiting for an MCP client on standard input: see docs/agents.md. Ctrl-D ends.\n");
   const closed = new Promise<void>((resolve) => {
-    process.stdin.once("end", resolve);
+    // The SDK gets a turn to hand over the last request, and one to send the last answer.
+    process.stdin.once("end", () => setImmediate(() => calls.drained().then(() => setImmediate(resolve))));
+    process.stdout.once("error", () => resolve());
     server.onclose = resolve;
   });
   await server.connect(new StdioServerTransport());
@@ -87,12 +90,12 @@ export async function serveAgent(host: Host): Promise<ExitCode> {
   return exitCodes.holds;
 }
 
-function offerTools(server: Server, host: Host): void {
+function offerTools(server: Server, calls: CallQueue, host: Host): void {
   const answers = new Answers();
   const explain = agentTool(
     {
       description:
-        'Explains "language" (all of it, in two pages), a part of it ("networks", "faults", "fairness"), the rule of a diagnostic, a word of a verdict ("orbits"), or gives a page ("docs/your-code.md").',
+        'Explains "language" (all of it, in two pages), a part of it ("networks", "faults", "fairness"), a keyword, the rule of a diagnostic, a word of a verdict ("orbits"), or gives a page ("docs/your-code.md").',
       input: z.strictObject({ topic: z.string().default("language") }),
     },
     ({ topic }) => explainTopic(topic, host),
@@ -126,7 +129,7 @@ function offerTools(server: Server, host: Host): void {
     };
     const given = tool.input.safeParse(params.arguments ?? {});
     const meant = given.success ? tool.use(given.data) : misuse(given.error);
-    const answer = answers.short("args" in meant ? await answerApart(meant, host, signal, onProgress) : meant);
+    const answer = answers.short("args" in meant ? await calls.answer(meant, host, signal, onProgress) : meant);
     return {
       content: [{ type: "text", text: JSON.stringify(answer) }],
       structuredContent: { ...answer },

@@ -98,8 +98,10 @@ class PartEdits {
     const { span } = node;
     if (node.kind === "binary") {
       const { left, right, operator } = node;
-      const isNumeric = this.anatomy.typeOf(left)?.kind === "int";
-      const signs = confused(operator).slice(0, /^!?=/.test(operator) && !isNumeric ? 1 : undefined);
+      const type = this.anatomy.typeOf(left);
+      const isNumeric = type?.kind === "int";
+      const isOrdered = type?.kind === "process" ? type.kinds.every(({ ordered }) => ordered) : isNumeric;
+      const signs = confused(operator).slice(0, /^!?=/.test(operator) && !isOrdered ? 1 : undefined);
       for (const [at, sign] of signs.entries()) yield edit(signBetween(left.span, node.symbol), sign, 1 + at / 4);
       if (/^(?:[-+*]|div|union|minus|intersect)$/.test(operator)) yield edit(span, spanText(left.span), 1.5);
       if (/^(?:-|subset|minus|implies)$/.test(operator)) yield exchange(left.span, right.span, 2);
