@@ -33,6 +33,7 @@ export interface Disagreement {
 
 interface Expected {
   readonly messages: readonly string[];
+  readonly sent: Deed["sent"];
   readonly before: State;
   readonly asked: Deed["asked"];
   readonly writes: Writes;
@@ -128,7 +129,7 @@ export class ModelSide {
     this.explore(states, actor, opening, whole, (explained) => {
       const lost = [...this.mail.inFlight(explained.state)];
       if (!this.memory.differences(states[0]!, part.writes, explained.state).next().done) return [];
-      const settled = this.mail.settled(expected.messages, explained.steps, isInner(actor));
+      const settled = this.mail.settled(expected, explained.steps, isInner(actor));
       for (const text of settled) {
         const at = lost.indexOf(text);
         if (at < 0) return [];
@@ -253,7 +254,7 @@ export class ModelSide {
     for (const { name, variable, ...values } of this.memory.differences(expected.before, expected.writes, state))
       yield { what: name, code: show(values.code), model: show(values.model), variable };
     const found = this.mail.inFlight(state);
-    const wanted = this.mail.settled(expected.messages, steps, isInner(actor));
+    const wanted = this.mail.settled(expected, steps, isInner(actor));
     if (found.length !== wanted.length || found.some((text, at) => text !== wanted[at]))
       yield { what: "messages in flight", code: onlyIn(wanted, found), model: onlyIn(found, wanted) };
     if (expected.asked)
@@ -266,7 +267,7 @@ export class ModelSide {
   expected(before: State, opening: Opening, { sent, writes, started, asked, after }: Deed): Expected {
     const messages = this.mail.after(before, typeof opening === "object" ? [opening.envelope] : [], sent);
     const running = new Set((after.timers as readonly Input[]).map(({ type }) => type));
-    return { messages, before, writes, started, asked, running };
+    return { messages, sent, before, writes, started, asked, running };
   }
 
   /** Whether the network is the same after the message was received. */

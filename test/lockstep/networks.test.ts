@@ -45,6 +45,16 @@ it("goes every way in which a network drops what has no room, beside another one
     expect(await lockstep("bell.spec", processes)).toMatchObject({ pairs: states, cut: 0, never: [] });
 });
 
+it("keeps an older message when the code crashes before sending its like, which the model drops", async () => {
+  const Wall: Process = {
+    recover: ({ odd = false }) => ({ odd }),
+    step: ({ odd }, { type, from }) =>
+      type === "Ask" ? { state: { odd: !odd }, store: { odd: !odd }, send: { type: "Answer", to: from } } : undefined,
+  };
+  const { states } = await check(new URL("echo.spec", import.meta.url));
+  expect((await lockstep("echo.spec", { Wall })).pairs).toBe(states);
+});
+
 it("lets code leave out a message that a set has already, and no other", async () => {
   const greeting = (only: number) =>
     lockstep("greeter.spec", {

@@ -84,16 +84,23 @@ export class Mail {
    * The same when the model has come there by these steps: without what its network had no room for, and with what the node has
    * told itself and answered at once, which the code need not send, where a network keeps it.
    */
-  settled(expected: readonly string[], steps: readonly Step[], isInner: (envelope: Envelope) => boolean) {
+  settled(
+    { messages: expected, sent: byCode }: { readonly messages: readonly string[]; readonly sent: readonly Envelope[] },
+    steps: readonly Step[],
+    isInner: (envelope: Envelope) => boolean,
+  ) {
     const sent = steps.flatMap((step) => step.sent);
     if (!sent.some(({ dropped, envelope }) => dropped || isInner(envelope))) return expected;
     const received = steps.flatMap(({ label }) => (label.envelope ? [this.textOf(label.envelope)] : []));
     const texts = [...expected];
+    // What was in flight before stays, also where the model drops its like and the code has failed before sending that.
+    const droppable = byCode.map(this.textOf);
     for (const { envelope, dropped } of sent) {
       const text = this.textOf(envelope);
       // Of equal messages in a queue, the last one is the one that did not fit.
-      if (dropped) texts.splice(texts.lastIndexOf(text), texts.includes(text) ? 1 : 0);
-      else if (isInner(envelope) && this.keeps(envelope) && !texts.includes(text) && received.includes(text))
+      if (dropped) {
+        if (removeLast(droppable, text)) removeLast(texts, text);
+      } else if (isInner(envelope) && this.keeps(envelope) && !texts.includes(text) && received.includes(text))
         texts.push(text);
     }
     return this.arranged(texts);
@@ -212,4 +219,11 @@ export function onlyIn(these: readonly string[], those: readonly string[]): stri
     return at < 0;
   });
   return only.length === 0 ? "no others" : only.map((text) => text.replace(/^#\d+ /, "")).join(", ");
+}
+
+/** Whether there was one. */
+function removeLast(texts: string[], text: string): boolean {
+  const at = texts.lastIndexOf(text);
+  if (at >= 0) texts.splice(at, 1);
+  return at >= 0;
 }
