@@ -102,6 +102,12 @@ terminal when True`;
     expect((await agent.ask("check", { text, ...patient })).suggestions?.[0]?.title).toBe("replace `!=` with `>`");
   });
 
+  it("a core comes to spell a field as the model does", async () => {
+    write("index.mjs", core.replace("if (state.holder)", "if (state.holdr?.length)"));
+    await agent.mend("lockstep", { protocol: ".", ...patient });
+    expect(read("index.mjs")).toContain("if (state.holder?.length)");
+  });
+
   it("a core comes to recover what it has stored", async () => {
     write("index.mjs", core.replace("disk.holder", "null"));
     const [wrong, right] = await agent.mend("lockstep", { protocol: ".", ...patient });

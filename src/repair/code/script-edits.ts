@@ -1,6 +1,6 @@
 /** Small edits of a core, in the branches that it executed on its way to the step that the model can't take. */
 import type { Model } from "../../ir/index.ts";
-import { before, behind, spanText } from "../../source/index.ts";
+import { before, behind, closest, spanText } from "../../source/index.ts";
 import { breakBefore, exchange, removal, signBetween } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
 import { childOf, descendants, isBranch, type ScriptNode } from "./script.ts";
@@ -94,6 +94,7 @@ class BranchEdits {
     for (const node of ownNodes(branch)) {
       yield* this.#ofOperator(node);
       yield* this.#ofValue(node);
+      if (node.key === "property") yield* this.#ofSpelling(node);
       if (node.type === "ObjectExpression") yield* this.#ofObject(node);
       if (node.key === "test" && node.parent?.type !== "SwitchCase") {
         yield candidateFix(node.span, isPath(node) ? `!${textOf(node)}` : `!(${textOf(node)})`, 1.6);
@@ -177,6 +178,13 @@ class BranchEdits {
       for (const value of ["null", "0", "true", "false"]) yield put(value, cost + 2.3);
     if (isPath(node))
       for (const value of [`${text} + 1`, `${text} - 1`, `!${text}`, `${text} ?? 0`]) yield put(value, cost + 2);
+  }
+
+  *#ofSpelling(node: ScriptNode): Edits {
+    const { variables, messages } = this.clues.model;
+    const names = [...variables, ...messages.flatMap(({ fields }) => fields)].map(({ name }) => name);
+    const meant = names.includes(textOf(node)) ? undefined : closest(textOf(node), names);
+    if (meant) yield candidateFix(node.span, meant, 0.8);
   }
 
   *#ofObject(node: ScriptNode): Edits {
