@@ -7,8 +7,8 @@ process Caller as caller {
   on Answer { }
 }
 process Wall as wall {
-  durable odd: Bool = False
-  on Ask { odd := not odd; reply Answer }
+  durable asked: Bool = False
+  on Ask { asked := True; reply Answer }
 }
 fault loss { total: 1 }
 fault duplication { total: 1 }

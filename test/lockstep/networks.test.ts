@@ -47,9 +47,11 @@ it("goes every way in which a network drops what has no room, beside another one
 
 it("keeps an older message when the code crashes before sending its like, which the model drops", async () => {
   const Wall: Process = {
-    recover: ({ odd = false }) => ({ odd }),
-    step: ({ odd }, { type, from }) =>
-      type === "Ask" ? { state: { odd: !odd }, store: { odd: !odd }, send: { type: "Answer", to: from } } : undefined,
+    recover: ({ asked = false }) => ({ asked }),
+    step: (_state, { type, from }) =>
+      type === "Ask"
+        ? { state: { asked: true }, store: { asked: true }, send: { type: "Answer", to: from } }
+        : undefined,
   };
   const { states } = await check(new URL("echo.spec", import.meta.url));
   expect((await lockstep("echo.spec", { Wall })).pairs).toBe(states);

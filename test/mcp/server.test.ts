@@ -120,7 +120,7 @@ terminal when True`;
   });
 
   it.each([
-    ["do nothing", "action go { done := True } invariant Never: not done"],
+    ["do nothing", "action go when not done { done := True } invariant Never: not done"],
     ["hide an assertion", 'action go { done := True; if done { assert False, "no" } }'],
     ["change what a property uses", "define ok = False action go when ok or True { done := True } invariant Ok: ok"],
   ])("no model is made to %s", async (_, rest) => {
