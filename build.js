@@ -48,8 +48,10 @@ const { outputFiles, metafile } = await build({
   },
   // What cores import gets a small part of its own this way, which the bundler of a user can take without the checker.
   stdin: {
-    contents: 'export * from "./rules.ts"; export * from "./effects.ts";',
-    resolveDir: "src/lockstep/definition",
+    contents: ["lockstep/definition/rules", "lockstep/definition/effects", "runtime/same-data"]
+      .map((name) => `export * from "./${name}.ts";`)
+      .join(""),
+    resolveDir: "src",
   },
   outdir: folder,
   bundle: true,

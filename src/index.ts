@@ -16,7 +16,6 @@ export {
   type Effects,
   effectsOf,
   type Goal,
-  isSame,
   type Kind,
   type Me,
   type Model,
@@ -33,3 +32,4 @@ export {
   type Turn,
   type Workload,
 } from "./lockstep/index.ts";
+export { isSame } from "./runtime/index.ts";

@@ -267,8 +267,6 @@ export interface Goal {
   /** What the nodes still lack. `shared`: the memory that they share, if there is any. */
   missing(states: ReadonlyMap<string, Anything>, shared?: Anything): string | undefined;
 }
-/** Whether two pieces of data are equal. The order of fields does not count, nor does a field that is undefined. */
-export declare function isSame(one: unknown, other: unknown): boolean;
 /** The names of a kind of process in its model. */
 export interface Kind {
   readonly name: string;
@@ -469,6 +467,8 @@ export interface Turn<K extends Kind = Untyped, O extends Own = object> {
  * operation, which is all that a client does. Who returns before it has asked anything passes the operation over.
  */
 export type Workload = (operation: Anything, client: Client) => Generator<Ask, unknown, Anything>;
+/** Whether two pieces of data are equal. The order of fields does not count, nor does a field that is undefined. */
+export declare function isSame(one: unknown, other: unknown): boolean;
 /** Kinds of processes that nobody has written down. */
 interface Loose {
   readonly [kind: string]: Kind;

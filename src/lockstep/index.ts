@@ -17,7 +17,6 @@ export { problemWithDefinition } from "./definition/parts.ts";
 export type * from "./definition/process.ts";
 export type * from "./definition/protocol.ts";
 export { type Rules, rules, type Turn } from "./definition/rules.ts";
-export { isSame } from "./definition/same-data.ts";
 export type { Loose, Model, ProcessesOf } from "./definition/typed-model.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { ModelSide } from "./model-side.ts";

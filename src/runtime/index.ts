@@ -3,6 +3,7 @@ export * from "./live-node.ts";
 export * from "./operations.ts";
 export * from "./plain-data.ts";
 export { fieldsSeen, type Projections } from "./projections.ts";
+export { isSame } from "./same-data.ts";
 export * from "./step-parts.ts";
 export * from "./trace-note.ts";
 export * from "./trace-values.ts";

@@ -47,7 +47,8 @@ it("is one folder of less than 4 MB", () => {
 
 it("lets a bundler take what cores import, without the checker", () => {
   const folder = folderWith({
-    "core.js": 'import { effectsOf, rules } from "lockstep"; console.log(typeof effectsOf, typeof rules);',
+    "core.js":
+      'import { effectsOf, isSame, rules } from "lockstep"; console.log(typeof effectsOf, typeof rules, isSame([1], [1]));',
   });
   const [bundle] = buildSync({
     entryPoints: [path.join(folder, "core.js")],
@@ -58,7 +59,7 @@ it("lets a bundler take what cores import, without the checker", () => {
   }).outputFiles;
   expect(bundle?.text.length).toBeLessThan(10_000);
   const ran = spawnSync(process.execPath, ["--input-type=module"], { input: bundle?.text, encoding: "utf8" });
-  expect(ran.stdout).toBe("function function\n");
+  expect(ran.stdout).toBe("function function true\n");
 });
 
 it("has the pages and files that its pages link to", () => {

@@ -1,5 +1,5 @@
 /** Equality of states, messages and their parts, as contracts and properties ask for it. */
-import { dataText, isPlain } from "../../runtime/index.ts";
+import { dataText, isPlain } from "./plain-data.ts";
 
 /** Whether two pieces of data are equal. The order of fields does not count, nor does a field that is undefined. */
 export function isSame(one: unknown, other: unknown): boolean {
