@@ -13,6 +13,9 @@ export interface Picture {
   readonly texts?: Readonly<Record<string, string>>;
 }
 
+/** Characters are those of the widest of the usual mono fonts: a picture is seen on other computers. */
+export const pictureScale = { width: 900, character: 7.25 };
+
 const inLightColours = (css: string): string =>
   css.replace(/var\((--[\w-]+)\)/g, (_, name) => styleVariable(name).replace(/^\s*light-dark\(([^,]+),.*/, "$1"));
 

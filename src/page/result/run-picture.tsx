@@ -1,31 +1,26 @@
 /** A run as a picture for a document: without a focus, and always with the line that says within what it was found. */
-import { mermaid, type ResultData, type RunData } from "../../view/run/index.ts";
-import type { Picture } from "../controls/picture.tsx";
+import { blockedLine, mermaid, type ResultData, type RunData, signs } from "../../view/run/index.ts";
+import { type Picture, pictureScale } from "../controls/picture.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { marks } from "./diagram/marks.ts";
 import { ellipsized, folded, lineHeight, measure } from "./diagram/sheet.ts";
 import type { Reader } from "./reader.ts";
-import { placeText, signs } from "./terms.tsx";
+import { placeText } from "./terms.tsx";
 import { furtherRemarks, lastReads } from "./why.tsx";
-
-/** The widest of the usual mono fonts: the picture is seen on other computers. */
-const ch = 7.25;
 
 /** What stands below the steps, each part with its label. */
 function explanation(run: RunData): RunData["remarks"] {
   return [
     { label: "formula", lines: run.formula ? [run.formula.text] : [] },
     { label: "end", lines: lastReads(run) },
-    {
-      label: "blocked",
-      lines: run.blocked.map(({ processes, action, reason }) => `${processes.join(", ")} ${action}: ${reason}`),
-    },
+    { label: "blocked", lines: run.blocked.map(blockedLine) },
     ...furtherRemarks(run).filter(({ label }) => label !== "again" && label !== "cites"),
   ];
 }
 
 function drawing(run: RunData, result: ResultData) {
-  const sheet = measure(run, { width: 900, ch });
+  const ch = pictureScale.character;
+  const sheet = measure(run, { width: pictureScale.width, ch });
   const { width, columns, rows, lanes, forever, bottom } = sheet;
   const wrapped = (lines: readonly string[]) =>
     lines.flatMap((line) => folded(line.split(" "), (width - 96) / ch, " "));

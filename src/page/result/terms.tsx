@@ -1,9 +1,7 @@
 /** The small things of which the panels are made. */
 import { type ComponentChildren, createContext } from "preact";
 import { useContext } from "preact/hooks";
-import type { BlockedData, LineRange, Tone } from "../../view/run/index.ts";
-
-export const signs: Readonly<Record<Tone, string>> = { good: "✓", bad: "✗", open: "?" };
+import { type BlockedData, type LineRange, signs, type Tone } from "../../view/run/index.ts";
 
 export const Sign = ({ tone }: { readonly tone: Tone }) => (
   <span class={tone === "open" ? "by-fault" : tone}>{signs[tone]} </span>

@@ -1,9 +1,9 @@
 /** What was found and within what, and the choice among results and runs. */
 import type { ComponentChildren } from "preact";
-import type { ResultData, Tone } from "../../view/run/index.ts";
+import { type ResultData, signs, type Tone } from "../../view/run/index.ts";
 import type { Reader } from "./reader.ts";
 import { Notes } from "./summary.tsx";
-import { PlaceLink, Sign, signs } from "./terms.tsx";
+import { PlaceLink, Sign } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;

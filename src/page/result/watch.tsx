@@ -1,7 +1,15 @@
 /** Watched expressions: the field that takes them, and their values along the run. */
+
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import type { MistakeData, NamedValue, StepData, WatchedData } from "../../view/run/index.ts";
+import {
+  type MistakeData,
+  type NamedValue,
+  qualifiedValues,
+  type StepData,
+  type WatchedData,
+} from "../../view/run/index.ts";
+import { ExpressionField } from "../controls/expression-field.tsx";
 import { useAnswer } from "./answer.ts";
 import type { Reader } from "./reader.ts";
 
@@ -13,12 +21,7 @@ export interface WatchedColumn {
 }
 
 const recordedIn = ({ state, formula }: StepData): NamedValue[] =>
-  [
-    ...state.groups.flatMap(({ owner, values }) =>
-      values.map(({ name, value }) => ({ name: owner ? `${owner}.${name}` : name, value })),
-    ),
-    ...(formula?.values ?? []),
-  ].filter(({ value }) => value !== undefined);
+  [...qualifiedValues(state), ...(formula?.values ?? [])].filter(({ value }) => value !== undefined);
 
 /** What all steps have recorded needs no model. */
 async function valuesOf(expression: string, { run, oracle }: Reader): Promise<WatchedData> {
@@ -59,7 +62,6 @@ export function WatchField({ reader }: { readonly reader: Reader }) {
       field.value = "";
     }
   }
-  const forget = () => (mistake.value = undefined);
   if (names.length === 0) return null;
   return (
     <form
@@ -69,28 +71,7 @@ export function WatchField({ reader }: { readonly reader: Reader }) {
         add(event.currentTarget.querySelector("input")!);
       }}
     >
-      <input
-        class="expression"
-        list="recorded"
-        placeholder="watch an expression"
-        aria-label="Watch an expression"
-        aria-invalid={Boolean(mistake.value)}
-        spellcheck={false}
-        autocomplete="off"
-        onInput={forget}
-        onBlur={forget}
-      />
-      <datalist id="recorded">
-        {names.map((name) => (
-          <option key={name} value={name} />
-        ))}
-      </datalist>
-      {mistake.value && (
-        <div role="alert">
-          <p class="bad">{mistake.value.message}</p>
-          <p class="soft">{mistake.value.hint}</p>
-        </div>
-      )}
+      <ExpressionField label="Watch an expression" placeholder="watch an expression" names={names} mistake={mistake} />
     </form>
   );
 }

@@ -1,16 +1,19 @@
 /** The lines above and below a chart: by what it is grouped, how much of the space it shows, and where one is in it. */
+
 import type { Chart, Extent } from "../../view/space/index.ts";
+import { ExpressionField } from "../controls/expression-field.tsx";
+import { sum } from "../result/diagram/lists.ts";
 import { drawsAllSteps, leafThrough, placesSoFar } from "./chart.tsx";
 import { diamond, disc, distanceText } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
-import { addUp, counted } from "./layout.ts";
+import { counted } from "./layout.ts";
 import type { Surveyor } from "./surveyor.ts";
 
 /** Seconds for which a search goes on that somebody has asked for. */
 const searchOnFor = 60;
 
 export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
-  const [by, mistake] = [surveyor.by.value, surveyor.mistake.value];
+  const by = surveyor.by.value;
   const typed = typeof by === "string" ? "" : by.expression;
   return (
     <form
@@ -29,28 +32,13 @@ export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
           </button>
         ))}
       </div>
-      <input
-        class="expression"
-        list="variables"
+      <ExpressionField
+        label="Group by an expression"
         placeholder="an expression"
-        aria-label="Group by an expression"
-        aria-invalid={Boolean(mistake)}
         defaultValue={typed}
-        spellcheck={false}
-        autocomplete="off"
-        onInput={() => (surveyor.mistake.value = undefined)}
+        names={surveyor.chart.value?.variables ?? []}
+        mistake={surveyor.mistake}
       />
-      <datalist id="variables">
-        {surveyor.chart.value?.variables.map((name) => (
-          <option key={name} value={name} />
-        ))}
-      </datalist>
-      {mistake && (
-        <div role="alert">
-          <p class="bad">{mistake.message}</p>
-          <p class="soft">{mistake.hint}</p>
-        </div>
-      )}
     </form>
   );
 }
@@ -141,7 +129,7 @@ function Pager({ explorer: { walker }, chart }: Props) {
 export function Legend({ explorer, chart }: Props) {
   const { walker, allSteps, isZoomed, shown } = explorer;
   const graph = shown.value === "graph" ? chart.graph : undefined;
-  const wrong = addUp(chart.bands.flatMap(({ flawed }) => flawed));
+  const wrong = sum(chart.bands.flatMap(({ flawed }) => flawed));
   return (
     <div class="legend">
       <Pager explorer={explorer} chart={chart} />

@@ -1,26 +1,19 @@
 /** The graph or the folds in their pane, for pointer and keyboard. */
+
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Chart, Fold, GraphNode } from "../../view/space/index.ts";
 import { characterWidth, keepInView, useExtent, useWidth } from "../controls/screen.ts";
+import { sum } from "../result/diagram/lists.ts";
 import { BandNames, Bars, boxOf, Graph, LevelAxis, Trail } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
-import {
-  addUp,
-  axisHeight,
-  foldBeside,
-  type GraphLayout,
-  layOutBars,
-  layOutGraph,
-  stateBelow,
-  stateNear,
-} from "./layout.ts";
+import { axisHeight, foldBeside, type GraphLayout, layOutBars, layOutGraph, stateBelow, stateNear } from "./layout.ts";
 import type { HandWalker } from "./walker.ts";
 
 /** More steps than these hide each other. */
 const fewSteps = 600;
 
 export const drawsAllSteps = ({ allSteps }: SpaceExplorer, graph: readonly GraphNode[]): boolean =>
-  allSteps.value ?? addUp(graph.map(({ successors }) => successors.length)) <= fewSteps;
+  allSteps.value ?? sum(graph.map(({ successors }) => successors.length)) <= fewSteps;
 
 export const placesSoFar = ({ walk, reader }: HandWalker) => walk.value?.places.slice(0, reader.step.value + 1) ?? [];
 

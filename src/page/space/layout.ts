@@ -1,5 +1,7 @@
 /** Where states and folds stand: levels from left to right, bands below each other. Pure, in pixels. */
+
 import type { Band, Fold, GraphNode } from "../../view/space/index.ts";
+import { sum } from "../result/diagram/lists.ts";
 
 export interface Viewport {
   readonly width: number;
@@ -44,7 +46,6 @@ const tight = 7;
 const loose = 12;
 
 const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
-export const addUp = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
 export const counted = (number: number, noun: string): string =>
   `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
 
@@ -101,7 +102,7 @@ export function layOutGraph(
   let leastGap = 0;
   const grid = gridOf(bands, levels, viewport, [isZoomed ? 96 : 16, 160], (free, pitch) => {
     const mostAbreast = Math.floor((0.75 * pitch) / tight);
-    leastGap = clamp((free - 2 * padding * bands.length) / addUp(rows), isZoomed ? loose : tight / mostAbreast, 32);
+    leastGap = clamp((free - 2 * padding * bands.length) / sum(rows), isZoomed ? loose : tight / mostAbreast, 32);
     return rows.map((count) => count * leastGap + 2 * padding);
   });
   const spots = new Array<GraphLayout["spots"][number]>(graph.length);

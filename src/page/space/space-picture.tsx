@@ -1,5 +1,5 @@
 /** The view of states as a picture for a document, with the lines that say what it shows, and within what. */
-import type { Picture } from "../controls/picture.tsx";
+import { type Picture, pictureScale } from "../controls/picture.tsx";
 import { folded, lineHeight } from "../result/diagram/sheet.ts";
 import { pictureOf } from "../result/run-picture.tsx";
 import { extentCaption } from "./captions.tsx";
@@ -8,7 +8,7 @@ import { BandNames, Bars, Graph, LevelAxis, Trail } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import { layOutBars, layOutGraph, margin } from "./layout.ts";
 
-const viewport = { width: 900, height: 480, character: 7.25 };
+const viewport = { ...pictureScale, height: 480 };
 
 /** For `PictureButton`. */
 export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promise<Picture>) | undefined {

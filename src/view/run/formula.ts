@@ -1,4 +1,5 @@
 /** A property along its trace: whether it holds after each step, and the values that decide it in the end. */
+
 import type { Machine } from "../../interpreter/index.ts";
 import { isAboutHistory, type Property, type TemporalProperty } from "../../ir/index.ts";
 import {
@@ -13,6 +14,7 @@ import {
 import type { StepData } from "./data.ts";
 import { showClosure } from "./expression.ts";
 import { stateData } from "./state.ts";
+import { qualifiedValues } from "./words.ts";
 
 type FormulaAt = (step: number) => StepData["formula"];
 
@@ -29,13 +31,7 @@ export function formulaOn(trace: Trace, property: Property | TemporalProperty, m
     // What a refinement reads is the state of the abstract model.
     const image = machine.image(property);
     const mapped = image.of(state);
-    const groups = "value" in mapped ? stateData(mapped.value, image.machine).groups : [];
-    return {
-      holds,
-      values: groups.flatMap(({ owner, values }) =>
-        values.map(({ name, value }) => ({ name: owner ? `${owner}.${name}` : name, value })),
-      ),
-    };
+    return { holds, values: "value" in mapped ? qualifiedValues(stateData(mapped.value, image.machine)) : [] };
   };
 }
 

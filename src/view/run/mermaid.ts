@@ -2,11 +2,12 @@
  * A run as a sequence diagram in Mermaid's language. That has no late messages, so each stands where it ends, and says where
  * it came from. Lanes get names of our own: `end` or `loop` would be read as keywords.
  */
+
 import type { MessageData, ResultData, RunData } from "./data.ts";
+import { blockedLine, signs } from "./words.ts";
 
 /** Mermaid refuses a text of more than 50,000 characters, and does not break lines. */
 const most = { characters: 45_000, line: 56, lines: 16 };
-const signs = { good: "✓", bad: "✗", open: "?" } as const;
 
 /** Signs that end a statement, or begin a comment, a directive, markup, a formula or a fence, become entities. */
 const escaped = (text: string): string =>
@@ -66,7 +67,7 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
   });
 
   const remarks = run.remarks.filter(({ label }) => !["again", "cites", "fair"].includes(label));
-  const blocked = run.blocked.map(({ processes, action, reason }) => `${processes.join(", ")} ${action}: ${reason}`);
+  const blocked = run.blocked.map(blockedLine);
   const foot = [
     ...run.operations.filter(({ end }) => end === undefined).map(({ client }) => `  deactivate ${id(client)}`),
     ...(blocked.length > 0 ? [note(["blocked:", ...blocked])] : []),

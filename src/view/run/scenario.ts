@@ -1,8 +1,10 @@
 /** One scenario as a result of its own: it needs no search. */
+
 import type { Job } from "../../checker/index.ts";
 import { createMachine, type Machine } from "../../interpreter/index.ts";
 import { within } from "../../report/index.ts";
 import { runScenario } from "../../trace/index.ts";
+import { emptyResult } from "./blank.ts";
 import { liveScenario } from "./cards.ts";
 import type { LiveResult } from "./data.ts";
 import { withRuns } from "./result.ts";
@@ -12,8 +14,6 @@ export function playScenario({ name, path, model }: Job, scenario: string): { li
   const run = liveScenario(runScenario(machine, model.runs.find((one) => one.name === scenario)!), machine);
   const verdict = [`One run of ${name}`, within(model, { cut: 0 })].filter(Boolean).join(" for ");
   const figures = ["no search"];
-  const live = withRuns({ name, path, tone: run.data.tone, verdict, figures, notes: [], warnings: [], asked: [] }, [
-    run,
-  ]);
+  const live = withRuns({ ...emptyResult, name, path, tone: run.data.tone, verdict, figures }, [run]);
   return { live, machine };
 }
