@@ -2,3 +2,4 @@
 export * from "./histories/index.ts";
 export * from "./objects/index.ts";
 export * from "./traces/index.ts";
+export { variablesOf } from "./traces/model/reads.ts";

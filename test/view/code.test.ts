@@ -46,6 +46,7 @@ describe.runIf(isFull)("code", { timeout: 300_000 }, () => {
         [...rows, ...(calm ? [{ what: "then" }, ...calm.rows] : [])].map(({ what }) => what),
       );
       expect(run.messages.filter(({ begin }) => begin === 0)).toEqual([]);
+      if (!compared.result.model.byzantine) expect(run.steps[rows.length]!.alternatives).toBeDefined();
       if (calm) expect(new Set(run.messages.map(({ fate }) => fate))).toEqual(new Set(["lost"]));
     },
   );

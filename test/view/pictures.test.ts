@@ -163,3 +163,19 @@ test("Mermaid gets no sign that it would obey, and no more text than it takes", 
   expect(text.length).toBeLessThan(50_000);
   expect(text).toMatch(/steps not shown.*Note over p1: 2000 /s);
 });
+
+test("a log says why not another step, and has the values of a property that it breaks", async () => {
+  const files = filesOf("test/golden/conformance.story");
+  const lastOf = async (log: string) =>
+    (await drawn(`conform lock.spec ${log}`, files)).results[0]!.runs[0]!.steps.at(-1)!;
+  expect((await lastOf("wrong.jsonl")).alternatives?.instead).toEqual(["c1 ask", "c2 ask"]);
+  const model = files.get("lock.spec")!;
+  files.set("lock.spec", `${model}invariant Free: server.holder = None`);
+  expect((await lastOf("good.jsonl")).formula).toEqual({
+    holds: false,
+    values: [{ name: "server.holder", value: "Some(c2)" }],
+  });
+  // No step depends on it, so the states along the log do not have it.
+  files.set("lock.spec", `${model}state spare: Bool = False\ninvariant Free: spare or server.holder = None`);
+  expect((await lastOf("good.jsonl")).formula).toBeUndefined();
+});

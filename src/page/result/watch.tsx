@@ -29,7 +29,7 @@ async function valuesOf(expression: string, { run, oracle }: Reader): Promise<Wa
   if (oracle.value && found.includes(undefined))
     return oracle.value
       .watch(expression)
-      .catch(() => ({ mistake: { message: "the check was stopped", hint: "check again" } }));
+      .catch(({ message }: Error) => ({ mistake: { message, hint: "Check again to go on." } }));
   if (found.some(Boolean)) return { values: found.map((value) => value ?? "–") };
   return {
     mistake: {

@@ -12,14 +12,15 @@ interface Props {
 
 function Alternatives({ reader, run }: Props) {
   const [step, oracle] = [reader.step.value, reader.oracle.value];
-  const asked = useAnswer(() => oracle?.alternatives(step), [oracle, step]);
+  const asked = useAnswer(() => oracle?.alternatives(step).catch((error: Error) => error), [oracle, step]);
   const found = run.steps[step]?.alternatives ?? asked;
+  if (found instanceof Error) return <p class="soft">{found.message} Check again to go on.</p>;
   if (!found) return <p class="soft">{oracle ? "…" : "This file does not say it for this step."}</p>;
   return (
     <>
       <dl>
         <Listed
-          name={step < lastStep(run) ? "instead" : "next"}
+          name={run.steps[step]?.fails ? "possible" : step < lastStep(run) ? "instead" : "next"}
           lines={found.instead.length > 0 ? found.instead : ["nothing else is possible"]}
         />
       </dl>

@@ -2,17 +2,27 @@
  * A log beside its model: the last steps of the model that explain it, each with its line, and then the events that nothing
  * explains.
  */
-import type { BlockedEvent, Conformance, LogPosition, Prefix } from "../../conform/index.ts";
+
+import {
+  type BlockedEvent,
+  type Conformance,
+  type LogPosition,
+  type Prefix,
+  variablesOf,
+} from "../../conform/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
+import type { Property } from "../../ir/index.ts";
 import { type ConformanceAccount, conformanceWords, itemName, reasonLines } from "../../report/conform/index.ts";
 import { count, plural } from "../../report/index.ts";
-import { messageText, shower } from "../../trace/index.ts";
+import { messageText, shower, stateAt } from "../../trace/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/cards.ts";
 import type { RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
+import { withFormula } from "../run/formula.ts";
 import { lineRange, mistakeData } from "../run/places.ts";
 import { liveTrace } from "../run/trace-run.ts";
 import { markLate } from "../run/traffic.ts";
+import { affordableAlternatives, askedSteps, ifAffordable } from "./asking.ts";
 
 export const shownMoves = 100;
 /** A network that is a set has all that was ever sent. */
@@ -37,7 +47,7 @@ export function logData(account: ConformanceAccount): ResultData {
     });
   }
   if (recent.length > 0 && wrong) {
-    const run = runAlong(recent, conformance, `${wrong.what} ${wrong.how}`);
+    const run = runAlong(recent, conformance, `${wrong.what} ${wrong.how}`, conformance.path.broken?.property);
     runs.push({ ...run, tone: "bad", place: lineRange(wrong.span) });
   } else if (recent.length > 0 && !prefix)
     runs.push({ ...runAlong(recent, conformance, verdict), kind: "witness", tone: own });
@@ -67,13 +77,13 @@ function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): R
   const way = [...wayTo(prefix.from, conformance.recent), ...prefix.onward];
   const run = runAlong(way, conformance, title);
   const [steps, messages] = [[...run.steps], [...run.messages]];
-  const { state } = steps.at(-1)!;
+  const { state, alternatives } = steps.at(-1)!;
   const skipped = prefix.explained - way.at(-1)!.explained;
   if (skipped > 0)
     steps.push({ ...emptyStep, label: "…", process: "–", action: `${plural(skipped, "event")} not shown`, state });
   for (const blocked of prefix.blocked) {
     const { item, mismatches, refusals, nearest } = blocked;
-    const end = steps.push({ ...refusedStep(blocked, conformance), state }) - 1;
+    const end = steps.push({ ...refusedStep(blocked, conformance), state, ...(skipped === 0 && { alternatives }) }) - 1;
     const envelope = (mismatches[0]?.steps[0] ?? refusals[0])?.label.envelope;
     if (!envelope || nearest || item.kind !== "event" || !item.event.msg?.received) continue;
     const text = messageText(envelope, shower(machine));
@@ -108,10 +118,17 @@ function runAlong(
   [first, ...rest]: readonly LogPosition[],
   { attempt: { machine } }: Conformance,
   title: string,
+  broken?: Property,
 ): RunData {
   const { state: initial, depth, explained } = first!;
   const taken = rest.flatMap(({ via }) => (via?.steps ?? []).map((step) => ({ step, line: via?.item?.line })));
-  const { data } = liveTrace({ model: machine.model, initial, steps: taken.map(({ step }) => step) }, machine, title);
+  const trace = { model: machine.model, initial, steps: taken.map(({ step }) => step) };
+  const plain = liveTrace(trace, machine, title).data;
+  const data =
+    (broken &&
+      canEvaluate(broken, machine) &&
+      ifAffordable(machine, () => withFormula(plain, trace, broken, machine))) ||
+    plain;
   return {
     ...data,
     kind: "finding",
@@ -120,9 +137,16 @@ function runAlong(
       ...step,
       ...(at > 0 ? { label: String(taken[at - 1]!.line ?? "–") } : depth > 0 && { changes: [] }),
       state: abridged(step.state),
+      ...(taken.length - at < askedSteps && {
+        alternatives: affordableAlternatives(stateAt(trace, at), machine, trace.steps[at]?.label),
+      }),
     })),
   };
 }
+
+/** The states along a log lack what no step depends on, such as ghosts. */
+const canEvaluate = ({ formula, abstraction }: Property, { model }: Machine): boolean =>
+  !abstraction && [...variablesOf(formula)].every((variable) => model.variables.includes(variable));
 
 function abridged({ groups, inFlight }: StateData): StateData {
   const more = inFlight.length - mostInFlight;

@@ -2,6 +2,7 @@
  * Where code and its model part, as a run. Messages are the code's. States are the model's as long as the two agree, and in
  * the last step have the values of the code.
  */
+
 import type { Envelope, ImmutableSet, Machine, State, Step } from "../../interpreter/index.ts";
 import { calmStory, comparedFields, type Happening, type Parting, type PartingAccount } from "../../lockstep/index.ts";
 import { type ComparisonResult, comparisonWords, partingExtent, repairWords } from "../../report/conform/index.ts";
@@ -14,6 +15,7 @@ import { ModelTraffic } from "../run/envelopes.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
 import { laneMark, lanesOf } from "../run/trace-run.ts";
+import { affordableAlternatives, askedSteps } from "./asking.ts";
 
 const tones = { holds: "good", violated: "bad", inconclusive: "open" } as const;
 
@@ -48,6 +50,11 @@ export function partingRun(account: PartingAccount, again?: string, way?: string
   for (let at = parting.pair; at.from; at = at.from.pair)
     moves.unshift({ ...at.from, before: at.from.pair.states[0]!, after: at.states[0] });
   const traffic = new ModelTraffic(machine);
+  function alternativesAfter(step: number) {
+    if (moves.length - step >= askedSteps) return undefined;
+    const next = moves[step];
+    return affordableAlternatives(next?.before ?? last, machine, next?.after && next.steps[0]?.label);
+  }
   const steps = rows.map((row, at): StepData => {
     const move = moves[at]!;
     followMessages(move, at + 1, traffic, machine);
@@ -57,6 +64,7 @@ export function partingRun(account: PartingAccount, again?: string, way?: string
       fails: !move.after || undefined,
       places: linesOfSteps({ model, initial: move.before, steps: move.steps }, model).flat(),
       state: stateData(move.after ?? asInCode(move, machine), machine),
+      alternatives: alternativesAfter(at + 1),
     };
   });
   const run: RunData = {
@@ -65,7 +73,10 @@ export function partingRun(account: PartingAccount, again?: string, way?: string
     extent: partingExtent(account, way),
     place: steps.find(({ fails }) => fails)?.places[0],
     lanes: lanesOf(model),
-    steps: [{ ...startStep, state: stateData(moves[0]?.before ?? last, machine) }, ...steps],
+    steps: [
+      { ...startStep, state: stateData(moves[0]?.before ?? last, machine), alternatives: alternativesAfter(0) },
+      ...steps,
+    ],
     messages: traffic.messages(),
     remarks: [
       ...notes.map(({ label, text }) => ({ label, lines: [text] })),

@@ -2,10 +2,10 @@
 import type { Machine } from "../../interpreter/index.ts";
 import { extentText, type Remark, remarksOf } from "../../report/index.ts";
 import { spanText } from "../../source/index.ts";
-import { account, type Finding, formulaText, type RunResult } from "../../trace/index.ts";
+import { account, type Finding, type RunResult } from "../../trace/index.ts";
 import { emptyRun } from "./blank.ts";
 import type { LiveRun, RemarkData, RunData } from "./data.ts";
-import { formulaOn } from "./formula.ts";
+import { withFormula } from "./formula.ts";
 import { lineRange } from "./places.ts";
 import { blockedData } from "./state.ts";
 import { liveTrace } from "./trace-run.ts";
@@ -17,15 +17,12 @@ export function liveFinding(finding: Finding, machine: Machine, shortest: boolea
   const failing = finding.kind === "error" ? finding.label : undefined;
   const run = trace ? liveTrace(trace, machine, told.title, { ...told, failing }) : withoutSteps(told.title);
   const property = finding.kind === "violated" || finding.kind === "liveness" ? finding.property : undefined;
-  const formulaAt = trace && property && formulaOn(trace, property, machine);
   const data: RunData = {
-    ...run.data,
+    ...(trace && property ? withFormula(run.data, trace, property, machine) : run.data),
     kind: told.isGood ? "witness" : "finding",
     tone: told.isGood ? "good" : "bad",
     extent: trace && extentText(told, shortest),
     place: told.span && lineRange(told.span),
-    steps: run.data.steps.map((step, at) => ({ ...step, formula: formulaAt?.(at) })),
-    formula: property && { name: property.name, text: formulaText(property), place: lineRange(property.span) },
     remarks: [
       ...remarksData(remarksOf(told, machine.model.path)),
       ...labelledLines({ cites: told.cites.map(({ texts }) => texts.join(" · ")), again }),

@@ -5,20 +5,37 @@ import { isAboutHistory, type Property, type TemporalProperty } from "../../ir/i
 import {
   type Closure,
   culprits,
+  formulaText,
   lastState,
   stateAt,
   stateBeforeLast,
   stateReads,
   type Trace,
 } from "../../trace/index.ts";
-import type { StepData } from "./data.ts";
+import type { RunData, StepData } from "./data.ts";
 import { showClosure } from "./expression.ts";
+import { lineRange } from "./places.ts";
 import { stateData } from "./state.ts";
 import { qualifiedValues } from "./words.ts";
 
 type FormulaAt = (step: number) => StepData["formula"];
 
-export function formulaOn(trace: Trace, property: Property | TemporalProperty, machine: Machine): FormulaAt {
+/** `run` is that of `trace`. */
+export function withFormula(
+  run: RunData,
+  trace: Trace,
+  property: Property | TemporalProperty,
+  machine: Machine,
+): RunData {
+  const formulaAt = formulaOn(trace, property, machine);
+  return {
+    ...run,
+    steps: run.steps.map((step, at) => ({ ...step, formula: formulaAt(at) })),
+    formula: { name: property.name, text: formulaText(property), place: lineRange(property.span) },
+  };
+}
+
+function formulaOn(trace: Trace, property: Property | TemporalProperty, machine: Machine): FormulaAt {
   const reads = stateReads(decisive(trace, property, machine), machine, lastState(trace), stateBeforeLast(trace));
   const shown = [...reads].map(([name, closure]) => ({ name, show: showClosure(closure, machine) }));
   return (step) => {
