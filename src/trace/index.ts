@@ -32,6 +32,7 @@ export { extendedTrace, retraceOn } from "./retrace.ts";
 export { type RunResult, runScenario } from "./scenario.ts";
 export { inFlightTexts, type Row, type Snapshot, type Story, tell, valuesByOwner } from "./story.ts";
 export { differences } from "./text/changes.ts";
+export { oneLine } from "./text/expressions.ts";
 export { actionText, actor, arrow, messageText } from "./text/label.ts";
 export { shower, writer } from "./text/show.ts";
 export { couldFail } from "./trivial.ts";

@@ -155,6 +155,7 @@ describe.runIf(isFull)("the playground", () => {
 check default { } expect holds\ncheck tight { Most = 1 } expect violates Low\ncheck every for Most in 3..5 { } expect holds\nrun Once { up }
 model Other\nstate b: Bool = True\n`);
     await verdict("Small holds");
+    await sees(".note", "not checked: Other");
     const verdicts = {
       "Small.tight": "Low violated",
       "Small.every": "holds for all 3 members",
@@ -235,6 +236,10 @@ model Other\nstate b: Bool = True\n`);
     await writeOwn(endlessStep);
     await button("Stop").click();
     await verdict(/No verdict|inconclusive/);
+    // The controls that a notice covers do not hold F6 up.
+    await page.locator(".cm-content").focus();
+    await press("F6");
+    await sees(".result :focus");
   });
 
   it("ends a stranger's elaboration by itself, and goes on", async () => {

@@ -63,6 +63,15 @@ describe.runIf(isFull)("the view of states", () => {
     expect(await barriers(page)).toEqual([]);
   });
 
+  it("has the walk in its address, and follows a wrong one as far as it leads", async () => {
+    await open("examples/replica.spec&at=states/walk-9-0.0.777.0");
+    await standsAt("1 of 1");
+    await push("b2 crash");
+    await page.waitForURL(/walk-2-/);
+    await open(page.url().split("#file=")[1]!);
+    await sees("#step-2[aria-selected=true]", /b2\s*crash/);
+  });
+
   it("folds all of Raft, and leads from a fold to its states", async () => {
     await open("models/raft.spec&at=states");
     // A busy computer does not get through by itself.

@@ -202,3 +202,16 @@ test("what holds says how often each action was taken; what is not decided never
   expect([cut, ...cut.asked].map(({ tone }) => tone)).toEqual(Array(4).fill("open"));
   expect((await resultOf(text.replace("9", "8"))).data.tone).toBe("bad");
 });
+
+test("where steps are cut, the bounds are named", async () => {
+  const { data } = await resultOf("model M\nstate x: 0..5 = 0\naction up bound x < 2 { x += 1 }\nconstraint x < 4");
+  expect(data.bounds?.map(({ text, place }) => `${place.first} ${text}`)).toEqual([
+    "3 up: x < 2",
+    "4 constraint x < 4",
+  ]);
+});
+
+test("a step that would fail is among the other steps", async () => {
+  const { runs } = await resultOf("model M\nstate x: 0..1 = 1\naction up { x += 1 }\ninvariant Zero: x = 0");
+  expect(runs[0]!.alternatives(0).instead).toEqual(["up"]);
+});

@@ -5,7 +5,7 @@ export interface Permalink {
   readonly file?: string;
   /** The key of a `Target`. */
   readonly check?: string;
-  /** The reader's address. */
+  /** The reader's address; among states, the explorer's after a slash. */
   readonly at?: string;
   /** The file and all that it uses, packed. Without it, the file is one of the site's. */
   readonly text?: string;

@@ -91,13 +91,15 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     });
     shown.value = { check, model: workspace.model.value, files, hasSpace };
     reader.show([result], oracleOf);
-    reader.goTo(wantedPlace.value ?? "");
+    const [inResult = "", inSpace = ""] = wantedPlace.value?.split("/") ?? [];
+    reader.goTo(inResult);
     wantedPlace.value = undefined;
     explorer.connect(
       hasSpace
         ? { ask: (method, ...args) => ask((service, id) => service.space(id, method, args) as Promise<never>), abandon }
         : undefined,
     );
+    explorer.goTo(inSpace);
     if (isUncounted)
       askAtLength((service, id) => service.count(id)).then(
         (actions) => actions && shown.value?.check === check && reader.show([{ ...result, actions }], oracleOf),
@@ -203,8 +205,12 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     isSlow,
     /** In place of the verdict's second line. */
     status: computed(() => (isSlow.value && (running.value || isTyping.value) ? progress.value : undefined)),
-    /** The reader's address, also while there is no result to be at. */
-    place: computed(() => (shown.value?.model === workspace.model.value ? reader.address.value : wantedPlace.value)),
+    /** The reader's address and the explorer's, also while there is no result to be at. */
+    place: computed(() =>
+      shown.value?.model === workspace.model.value
+        ? [reader.address.value, explorer.address.value].filter(Boolean).join("/")
+        : wantedPlace.value,
+    ),
     open,
     run,
     stop,

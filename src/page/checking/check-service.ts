@@ -7,7 +7,7 @@ import { type LiveSpace, liveSpace } from "../../view/space/index.ts";
 import { createWorld } from "../host/world.ts";
 import { type CheckedTarget, checkTarget } from "./check-target.ts";
 import type { CheckAnswer, CheckNews, CheckOrder, NoVerdict } from "./protocol.ts";
-import { surveyFile } from "./targets.ts";
+import { notesOnOthers, surveyFile } from "./targets.ts";
 
 export type CheckService = ReturnType<typeof createCheckService>;
 
@@ -63,7 +63,8 @@ export function createCheckService() {
     const { live, subject, count } = value;
     const traces = live.runs.map(({ trace }) => trace);
     results.set(id, { ...value, space: subject && liveSpace(subject.job, subject.machine, world.now, traces) });
-    return { result: live.data, hasSpace: subject !== undefined, isUncounted: count !== undefined };
+    const result = { ...live.data, notes: [...live.data.notes, ...notesOnOthers(survey)] };
+    return { result, hasSpace: subject !== undefined, isUncounted: count !== undefined };
   }
 
   const runOf = (id: number, run: number) => results.get(id)!.live.runs[run]!;

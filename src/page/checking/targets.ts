@@ -1,7 +1,7 @@
 /** What a file offers to be checked: the configurations, families and scenarios of its models. */
 import { configurations, link, standardOf } from "../../ir/index.ts";
 import type { Unit } from "../../syntax/index.ts";
-import type { TextLibrary } from "../../view/index.ts";
+import type { ResultData, TextLibrary } from "../../view/index.ts";
 import type { CheckOrder, FileSurvey, Target } from "./protocol.ts";
 
 /** The standard configuration comes first. */
@@ -14,6 +14,13 @@ function targetsOf(unit: Unit): readonly Target[] {
     ...[...checks].map((name): Target => ({ key: `${model}.${name}`, model, kind: "check", name })),
     ...[...runs].map((name): Target => ({ key: `${model}.run.${name}`, model, kind: "run", name })),
   ];
+}
+
+/** The terminal checks all models of a file: a verdict on one must not pass for that. */
+export function notesOnOthers({ targets, chosen }: FileSurvey): ResultData["notes"] {
+  const others = [...new Set(targets.map(({ model }) => model))].filter((model) => model !== chosen?.model);
+  const text = `not checked: ${others.join(", ")}, also in this file and in the menu of checks`;
+  return others.length > 0 ? [{ text, tone: "open" }] : [];
 }
 
 export function surveyFile({ path, target }: CheckOrder, library: TextLibrary): FileSurvey {

@@ -8,7 +8,9 @@ export function moveBetweenAreas(event: KeyboardEvent): void {
   event.preventDefault();
   const areas = [...document.querySelectorAll<HTMLElement>("[data-area]")].flatMap((area) => {
     const candidates = [area, ...area.querySelectorAll<HTMLElement>(focusable)];
-    const entrance = candidates.find((element) => element.matches(focusable) && element.checkVisibility());
+    const entrance = candidates.find(
+      (element) => element.matches(focusable) && element.checkVisibility({ visibilityProperty: true }),
+    );
     return entrance ? [{ area, entrance }] : [];
   });
   const here = areas.findLastIndex(({ area }) => area.contains(document.activeElement));

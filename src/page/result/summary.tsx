@@ -57,7 +57,7 @@ interface Props {
 }
 
 export function Summary({ reader, result, levels }: Props) {
-  const { asked, warnings, actions, coverage, runs } = result;
+  const { asked, bounds, warnings, actions, coverage, runs } = result;
   function open(run: number) {
     reader.open(reader.results.value.indexOf(result), run);
     // The button that had the focus is gone.
@@ -99,11 +99,18 @@ export function Summary({ reader, result, levels }: Props) {
               </div>
             </div>
           ))}
-          <p class="note soft">
-            {/steps? cut/.test(result.verdict) && "A step is cut where a bound ends the exploration. "}Nothing is known
-            beyond that.
-          </p>
+          <p class="note soft">Nothing is known beyond that.</p>
         </Section>
+        {bounds && (
+          <Section title="Bounds that can cut a step">
+            {bounds.map(({ text, place }) => (
+              <div class="entry">
+                <p class="mono">{text}</p>
+                <PlaceLink place={place} />
+              </div>
+            ))}
+          </Section>
+        )}
         {warnings.length > 0 && <Section title="Warnings">{warnings.map(Warning)}</Section>}
         {runs.length > 0 && (
           <Section title="Runs to step through">

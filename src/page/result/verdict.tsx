@@ -60,15 +60,19 @@ interface Choice<Item> {
   onChoose(index: number): void;
 }
 
+/** Closed, it has only the number: the name stands beside it, as the verdict. */
 const Choose = <Item extends { readonly tone: Tone }>({ label, items, chosen, nameOf, onChoose }: Choice<Item>) =>
   items.length > 1 && (
-    <select class="outlined" aria-label={label} onChange={(event) => onChoose(event.currentTarget.selectedIndex)}>
-      {items.map((item, index) => (
-        <option
-          selected={item === chosen}
-        >{`${label} ${index + 1} of ${items.length}: ${signs[item.tone]} ${nameOf(item)}`}</option>
-      ))}
-    </select>
+    <div class="choice">
+      <span aria-hidden="true">{`${label} ${items.indexOf(chosen!) + 1} of ${items.length}`}</span>
+      <select aria-label={label} onChange={(event) => onChoose(event.currentTarget.selectedIndex)}>
+        {items.map((item, index) => (
+          <option
+            selected={item === chosen}
+          >{`${label} ${index + 1} of ${items.length}: ${signs[item.tone]} ${nameOf(item)}`}</option>
+        ))}
+      </select>
+    </div>
   );
 
 export const Selectors = ({ reader: { results, run, view, open }, result }: Props) => (

@@ -7,6 +7,9 @@ import { HandWalker } from "./walker.ts";
 
 export type SpaceExplorer = ReturnType<typeof createExplorer>;
 
+/** Legs of a route. An address may be a stranger's, and each leg costs an expansion. */
+const longestInAddress = 2000;
+
 /** `results`: the reader of the checker's results. */
 export function createExplorer(results: Reader) {
   const remote = new RemoteSpace();
@@ -55,6 +58,28 @@ export function createExplorer(results: Reader) {
         walker.reader.show([]);
       });
       model = next;
+    },
+
+    /** `walk-2-0.3.1.1`: the tab, the step in focus, and the ordinals of the route. */
+    address: computed(() => {
+      const route = results.view.value === "states" && walker.walk.value?.route;
+      return route
+        ? `${wanted.value}-${walker.reader.step.value}-${route
+            .slice(0, longestInAddress)
+            .map(({ ordinal }) => ordinal)
+            .join(".")}`
+        : undefined;
+    }),
+
+    /** After `connect`. It goes as far as the address leads. */
+    goTo(address: string): void {
+      const [, tab, step, ordinals] = /^(graph|folds|walk)-(\d+)-([\d.]+)$/.exec(address) ?? [];
+      if (!ordinals) return;
+      const route = ordinals.split(".", longestInAddress).map((ordinal) => ({ ordinal: Number(ordinal) }));
+      isWalking = true;
+      wanted.value = tab as typeof wanted.value;
+      walker.history.value = [{ route: [], step: 0 }];
+      walker.put(() => ({ route, step: Number(step) }));
     },
 
     /** Sees to it that the search has had so much time. */

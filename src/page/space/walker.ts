@@ -1,12 +1,17 @@
 /** A walk by hand: its route, where on it one stands, and the walks before it. Moves are made one after the other. */
 import { batch, computed, signal } from "@preact/signals";
-import type { Leg, LiveSpace, Route, Situation, WalkData } from "../../view/space/index.ts";
+import type { Leg, LiveSpace, Route, Situation, WalkData, WantedRoute } from "../../view/space/index.ts";
 import { createReader, type Reader } from "../result/reader.ts";
 import type { RemoteSpace } from "./remote.ts";
 
-/** Without a `step`: at the end. */
-export interface Position {
+interface Position {
   readonly route: Route;
+  readonly step: number;
+}
+
+/** Without a `step`: at the end. */
+interface WantedPosition {
+  readonly route: WantedRoute;
   readonly step?: number;
 }
 
@@ -38,12 +43,12 @@ export class HandWalker {
     });
   }
 
-  get position(): Required<Position> {
+  get position(): Position {
     return { route: this.walk.peek()?.route ?? [], step: this.reader.step.peek() };
   }
 
   /** Not to be undone. `where` is asked when the moves before it are made, and may decline. */
-  put(where: () => Position | undefined | Promise<Position | undefined>): void {
+  put(where: () => WantedPosition | undefined | Promise<WantedPosition | undefined>): void {
     this.#enqueue(async () => {
       const position = await where();
       if (position) await this.#arrive(position);
@@ -106,18 +111,18 @@ export class HandWalker {
     this.#queue = this.#queue.then(work).catch(this.#remote.report);
   }
 
-  #after(choose: Parameters<HandWalker["take"]>[0]): Position | undefined {
+  #after(choose: Parameters<HandWalker["take"]>[0]): WantedPosition | undefined {
     const here = this.here.value;
     const leg = here && choose(here.offers);
     return here && leg && { route: [...here.route, leg] };
   }
 
-  async #look(position: Required<Position>, { most, words, starts }: typeof firstListing) {
+  async #look(position: Position, { most, words, starts }: typeof firstListing) {
     const route = starts ? [] : position.route.slice(0, position.step + 1);
     return { ...(await this.#remote.ask("situation", route, most, words)), route };
   }
 
-  async #arrive(wanted: Position): Promise<void> {
+  async #arrive(wanted: WantedPosition): Promise<void> {
     const { ask } = this.#remote;
     const walk = await ask("walk", wanted.route);
     const { route, run } = walk;

@@ -44,6 +44,8 @@ export interface ResultData {
   readonly runs: readonly RunData[];
   /** What was asked: each property, and what is always looked for; of a family, each member. */
   readonly asked: readonly AskedData[];
+  /** Where steps were cut: all that can cut one. */
+  readonly bounds?: readonly { readonly text: string; readonly place: LineRange }[];
   /** Where the search was profiled. */
   readonly actions?: readonly ActionCounts[];
   /** Where coverage was measured: `31 of 32 lines, …`, and what never happened. */
@@ -129,7 +131,7 @@ export interface StepData {
   readonly state: StateData;
   /** The run's formula here. Without `holds` one state does not decide it. */
   readonly formula?: { readonly holds?: boolean; readonly values: readonly NamedValue[] };
-  /** Of the state after the step. Only in a file: elsewhere `LiveRun` is asked. */
+  /** Of the state after the step, or before it if it fails. Only in a file: elsewhere `LiveRun` is asked. */
   readonly alternatives?: Alternatives;
 }
 

@@ -1,6 +1,8 @@
 /** What a configuration or a family came to: the verdict with all that limits it, what was asked, and the runs. */
+
 import { type JobResult, looksFor, witnessesOf } from "../../checker/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
+import type { Model } from "../../ir/index.ts";
 import {
   coverageWords,
   expectationOf,
@@ -12,7 +14,8 @@ import {
   verdictParts,
   within,
 } from "../../report/index.ts";
-import { type Finding, formulaText } from "../../trace/index.ts";
+import { type Span, spanText } from "../../source/index.ts";
+import { type Finding, formulaText, oneLine } from "../../trace/index.ts";
 import { emptyResult } from "./blank.ts";
 import { liveFinding, liveScenario } from "./cards.ts";
 import type { AskedData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
@@ -53,6 +56,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       notes,
       warnings: result.warnings.map(mistakeData),
       asked: askedOf(result),
+      bounds: verdict.statistics.cut > 0 ? boundsOf(job.model) : undefined,
       actions: profile?.actions.flatMap(({ fired, fresh, cut }, at) => {
         const action = job.model.actions[at];
         if (!action) return [];
@@ -74,6 +78,20 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
     ],
     filesIn(lineRange(job.configuration.span)),
   );
+}
+
+function boundsOf(model: Model): ResultData["bounds"] {
+  const quoted = (before: string, { span }: { readonly span: Span }) => ({
+    text: before + oneLine(spanText(span)),
+    place: lineRange(span),
+  });
+  return [
+    ...model.actions.flatMap((action) =>
+      action.bound ? quoted(`${qualifiedName(action, model)}: `, action.bound) : [],
+    ),
+    ...model.networks.filter(({ overflow }) => overflow === "bound").map((network) => quoted("", network)),
+    ...model.constraints.map((constraint) => quoted("constraint ", constraint)),
+  ];
 }
 
 /** A saved counterexample that still is one. */

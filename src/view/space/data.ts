@@ -66,6 +66,9 @@ export interface Leg {
 /** An initial state, then steps. */
 export type Route = readonly Leg[];
 
+/** A leg without a name goes by its ordinal alone. */
+export type WantedRoute = readonly (Pick<Leg, "ordinal"> & Partial<Leg>)[];
+
 export interface WalkData {
   /** As far as it can be taken: the first initial state at least. */
   readonly route: Route;
@@ -118,7 +121,7 @@ export interface LiveSpace {
   routeTo(goal: number | (Fold & { readonly rank: number }) | { readonly flawedAfter: number }): Route;
   /** Of one of the result's runs. */
   routeOfRun(run: number): Route;
-  walk(route: Route): WalkData;
+  walk(route: WantedRoute): WalkData;
   /** Lists the first `most` offers that have all of the `words`. */
   situation(route: Route, most: number, words: string): Situation;
   watch(route: Route, expression: string): WatchedData;

@@ -5,7 +5,7 @@ import type { Property } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
 import { lastState, stateBeforeLast, type Trace, tell } from "../../trace/index.ts";
 import { alternativesIn, lineRange, stepText } from "../run/index.ts";
-import type { Flaw, Offer, Route, Situation } from "./data.ts";
+import type { Flaw, Offer, Route, Situation, WantedRoute } from "./data.ts";
 
 /** An initial state or a step. Its words are made on demand: there may be very many. */
 interface Option {
@@ -36,8 +36,8 @@ export class Stepper {
     this.#searchable = asSearchable(machine);
   }
 
-  /** Takes as much of a route as it can. A leg without a name goes by its ordinal alone. */
-  follow(legs: readonly { ordinal: number; name?: string }[]): { readonly route: Route; readonly trace?: Trace } {
+  /** Takes as much of a route as it can. */
+  follow(legs: WantedRoute): { readonly route: Route; readonly trace?: Trace } {
     const taken: Taken[] = [];
     for (const [at, { ordinal, name }] of legs.entries()) {
       const known = this.#known[at];
