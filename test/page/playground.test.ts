@@ -251,6 +251,13 @@ model Other\nstate b: Bool = True\n`);
     await sees(".cm-lintRange-error", "wrong");
   });
 
+  it("says that a stranger's model nests too deeply", async () => {
+    const chain = Array.from({ length: 5000 }, (_, at) => `define d${at + 1} = d${at}\n`).join("");
+    await visit(await linkTo(`${small}define d0 = total\n${chain}invariant Low: d5000 < 2`));
+    await button("Run this model").click();
+    await sees(".said", "nests too deeply");
+  });
+
   it("says that a link is damaged", async () => {
     await visit((await linkTo(small)).slice(0, -9));
     await sees(".said", "cut it short");

@@ -20,8 +20,10 @@ export function itemsOf(domain: Expr, scope: Scope): readonly Value[] {
   return scope.universe.order.items(evaluate(domain, scope));
 }
 
-/** The integers of a range, unless they are too many to go through one by one. */
-export function integersOf(expr: Extract<Expr, { kind: "range" }>, scope: Scope): readonly number[] {
+type RangeExpr = Extract<Expr, { kind: "range" }>;
+
+/** Of a range, unless its integers are too many to go through one by one. */
+function extentOf(expr: RangeExpr, scope: Scope): { readonly low: number; readonly count: number } {
   const low = evaluateNumber(expr.low, scope);
   const count = evaluateNumber(expr.high, scope) - low + 1;
   if (count > mostValues)
@@ -29,6 +31,11 @@ export function integersOf(expr: Extract<Expr, { kind: "range" }>, scope: Scope)
       ...contributions(expr.low, scope),
       ...contributions(expr.high, scope),
     ]);
+  return { low, count };
+}
+
+export function integersOf(expr: RangeExpr, scope: Scope): readonly number[] {
+  const { low, count } = extentOf(expr, scope);
   const integers: number[] = [];
   for (let offset = 0; offset < count; offset++) integers.push(low + offset);
   return integers;
@@ -44,6 +51,15 @@ export function someAssignment(
 ): boolean {
   const binder = binders[from];
   if (!binder) return (!where || holds(where, scope)) && visit();
+  if (binder.domain.kind === "range") {
+    // Not as a list: each of many nested binders would hold megabytes.
+    const { low, count } = extentOf(binder.domain, scope);
+    for (let offset = 0; offset < count; offset++) {
+      scope.locals.set(binder.local.id, low + offset);
+      if (someAssignment(binders, where, scope, visit, from + 1)) return true;
+    }
+    return false;
+  }
   for (const item of itemsOf(binder.domain, scope)) {
     scope.locals.set(binder.local.id, item);
     if (someAssignment(binders, where, scope, visit, from + 1)) return true;

@@ -25,6 +25,14 @@ function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
   };
 }
 
+/** Each browser has its own words for it. */
+const isStackOverflow = (error: unknown): boolean => /call stack size|too much recursion/.test(String(error));
+const tooDeep: NoVerdict = {
+  title: "No verdict",
+  detail:
+    "The model nests too deeply for this browser: shorten its longest chain of definitions or of quantified names.",
+};
+
 function progressText(phase: string, progress: ProgressFigures | string): string {
   const figures = typeof progress === "string" ? progress : plural(progress.states, "state");
   return ["checking", phase !== "searching" && phase, figures].filter(Boolean).join(" · ");
@@ -74,6 +82,7 @@ export function createCheckService() {
       tell = listener;
       for (const old of results.keys()) if (old !== shown) results.delete(old);
       return answer(id, order).catch((error) => {
+        if (isStackOverflow(error)) return { notice: tooDeep };
         const limit = limitOf(error);
         if (!limit) throw error;
         return { notice: { title: "No verdict", detail: stopped(limit).message } };
