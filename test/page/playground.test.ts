@@ -173,6 +173,13 @@ model Other\nstate b: Bool = True\n`);
     await verdict("✗ run TooOften failed");
   });
 
+  it("lets F6 pass the controls that a notice covers", async () => {
+    await type("theory Only\n");
+    await verdict("Nothing to check");
+    await press("F6");
+    await sees(".steps :focus");
+  });
+
   it("follows a variant into its base, and hands on both with the step", async () => {
     await choose("Model", "models/known-bugs/lost-update.spec");
     await sees(".within", "LostUpdate");
@@ -236,10 +243,6 @@ model Other\nstate b: Bool = True\n`);
     await writeOwn(endlessStep);
     await button("Stop").click();
     await verdict(/No verdict|inconclusive/);
-    // The controls that a notice covers do not hold F6 up.
-    await page.locator(".cm-content").focus();
-    await press("F6");
-    await sees(".result :focus");
   });
 
   it("ends a stranger's elaboration by itself, and goes on", async () => {

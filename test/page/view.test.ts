@@ -42,15 +42,22 @@ it("writes a page of less than a megabyte, with the model, what that uses, and n
 });
 
 inFull("says what is wrong with its arguments, and overwrites nobody's page", () => {
-  const folder = projectWith({ "cart.spec": "model Cart\n", "index.html": "mine" });
+  const folder = projectWith({ "cart.spec": "model Cart\n", "index.html": "mine", "run.jsonl": "" });
   for (const [shows = "", ...args] of [
     ["did you mean `cart.spec`?", "card.spec"],
     ["such as `cart.spec`", "."],
     ["unknown-configuration", "cart.spec", "--config", "large"],
+    ["`check conform`", "run.jsonl"],
     ["port 70000", "--port", "70000"],
     ["`index.html` would be overwritten", "--out", "."],
   ])
     expect(view(folder, ...args)).toMatchObject({ status: 151, stderr: expect.stringContaining(shows) });
+});
+
+inFull("opens a model of the package from any folder", () => {
+  const folder = projectWith({ "cart.spec": "" });
+  expect(view(folder, "models/raft.spec", "--out", ".").status).toBe(0);
+  expect(JSON.parse(readFileSync(join(folder, "site.json"), "utf8")).opened).toEqual({ path: "models/raft.spec" });
 });
 
 inFull("serves this computer only, tells of saves, and ends when it is interrupted", async () => {

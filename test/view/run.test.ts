@@ -211,11 +211,6 @@ test("where steps are cut, the bounds are named", async () => {
   ]);
 });
 
-test("a step that would fail is among the other steps", async () => {
-  const { runs } = await resultOf("model M\nstate x: 0..1 = 1\naction up { x += 1 }\ninvariant Zero: x = 0");
-  expect(runs[0]!.alternatives(0).instead).toEqual(["up"]);
-});
-
 test("a watched expression over many wide ranges does not list them, which would take gigabytes", async () => {
   const { runs } = await resultOf("model M\nstate x: 0..1 = 1\ninvariant Zero: x = 0");
   const names = Array.from({ length: 600 }, (_, at) => `n${at}`).join(", ");

@@ -37,8 +37,9 @@ export const view: Subcommand = {
   },
 };
 
-async function show(path: string | undefined, options: ViewOptions, context: CommandContext): Promise<ExitCode> {
+async function show(file: string | undefined, options: ViewOptions, context: CommandContext): Promise<ExitCode> {
   const { host } = context;
+  const path = file && ownOrPackaged(file, host);
   let mistakes = path === undefined ? [] : refusals(path, options.config, host);
   if (mistakes.length === 0) {
     const read = siteReader(host, path, options.config);
@@ -49,12 +50,30 @@ async function show(path: string | undefined, options: ViewOptions, context: Com
   return mistakes.length > 0 ? mistakesCode(mistakes) : exitCodes.holds;
 }
 
+/** The page has the package's models under these names anyway. */
+function ownOrPackaged(path: string, host: Host): string {
+  const packaged = join(host.packageFolder, path);
+  return !host.kind(path) && host.kind(packaged) === "file" ? packaged : path;
+}
+
+/** By the ending of a file that is no model: the command that makes a page of it. */
+const otherCommands = [
+  [/\.itf\.json$/, "`check --replay`"],
+  [/\.(?:jsonl?|ndjson|edn|log)$/, "`check conform` or `check history`"],
+  [/\.[cm]?[jt]s$/, "`check lockstep`"],
+] as const;
+
 /** Mistakes in the model are no reason: the page shows them. */
 function refusals(path: string, config: string | undefined, host: Host): readonly Diagnostic[] {
   const { files, diagnostics } = expandPaths(host, [path]);
   if (diagnostics.length > 0) return diagnostics;
   if (host.kind(path) === "folder")
     return [{ rule: "usage", message: `\`${path}\` is a folder`, hint: `name one model, such as \`${files[0]}\`` }];
+  const other = otherCommands.find(([ending]) => ending.test(path))?.[1];
+  if (other)
+    return [
+      { rule: "usage", message: `\`${path}\` is no model`, hint: `give it to ${other}, with \`--html run.html\`` },
+    ];
   const read = readSource(host, path);
   if ("diagnostic" in read) return [read.diagnostic];
   const found = config === undefined ? undefined : jobsOf(path, { config }, host);

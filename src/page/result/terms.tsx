@@ -46,7 +46,7 @@ export const Listed = ({ name, lines, place }: Entry) =>
       <dd>
         {lines.map(withAside).map(([text, ...aside]) => (
           <p class="hanging">
-            {text} <span class="aside soft">{aside}</span>
+            {text} {aside.length > 0 && <span class="aside soft">{aside}</span>}
           </p>
         ))}
       </dd>

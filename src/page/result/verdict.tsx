@@ -16,6 +16,8 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
     view === "steps" || (view === "states" && reader.run.value?.kind === "finding") ? reader.run.value : undefined;
   // Beside a failure, what only limits a success is left to the summary.
   const notes = result.notes.filter(({ tone }) => tone || result.tone !== "bad");
+  // Beside a log or code, a line without its file would be taken for one of theirs.
+  const isOfModel = result.asked.length > 0;
   const counts = { warning: result.warnings.length, note: view === "summary" ? 0 : result.notes.length - notes.length };
   return (
     <>
@@ -26,7 +28,7 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
         </h1>
         {run?.extent && <span class="soft">{run.extent}</span>}
         <PlaceLink place={run?.place}>
-          {run?.place && run.place.path === result.path ? `line ${run.place.first}` : undefined}
+          {isOfModel && run?.place && run.place.path === result.path ? `line ${run.place.first}` : undefined}
         </PlaceLink>
       </div>
       <div class="within soft">
@@ -47,7 +49,7 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
         </p>
         {status && <div class="instead">{status}</div>}
       </div>
-      {view !== "summary" && <Notes notes={notes} />}
+      {view !== "summary" && <Notes notes={notes.filter(({ text }) => text !== run?.title)} />}
     </>
   );
 }

@@ -44,9 +44,7 @@ export const blockedData = ({ span, ...blocked }: BlockedAction): BlockedData =>
 const mostInstead = 60;
 
 export function alternativesIn(state: State, machine: Machine, taken?: Label): Alternatives {
-  const { steps, failures } = machine.expand(state);
-  // A step that fails in the middle is enabled all the same.
-  const others = new Set([...steps, ...failures].map(({ label }) => stepText(label, machine)));
+  const others = new Set(machine.expand(state).steps.map(({ label }) => stepText(label, machine)));
   if (taken) others.delete(stepText(taken, machine));
   const more = others.size > mostInstead ? [`… and ${count(others.size - mostInstead)} more`] : [];
   return {
