@@ -168,9 +168,11 @@ model Other\nstate b: Bool = True\n`);
     }
   });
 
-  it("is no greener than the terminal: a scenario that fails is the verdict", async () => {
+  it("is no greener than the terminal: a scenario that fails is the verdict, and so is a wrong theory", async () => {
     await writeOwn(`${small}terminal when True\nrun TooOften { up; up; up; up }`);
     await verdict("✗ run TooOften failed");
+    await type(`${small}terminal when True\ntheory Beside\ndefine a = missing`);
+    await verdict("`missing` is not declared");
   });
 
   it("lets F6 pass the controls that a notice covers", async () => {

@@ -1,4 +1,5 @@
 /** From texts to a result, as the command line would find it. */
+
 import {
   checkJob,
   checkMembers,
@@ -13,8 +14,9 @@ import {
   Watch,
   type World,
 } from "../../checker/index.ts";
+import { link, lower } from "../../ir/index.ts";
 import { FamilySummary } from "../../report/index.ts";
-import { type Phase, worthTelling } from "../../source/index.ts";
+import { type Diagnostic, type Phase, worthTelling } from "../../source/index.ts";
 import { type LiveResult, liveFamily, liveResult, playScenario, type TextLibrary } from "../../view/index.ts";
 import type { CheckOrder, Target } from "./protocol.ts";
 
@@ -49,7 +51,10 @@ export async function checkTarget(
   const config = target?.kind === "check" ? target.name : undefined;
   const choice = { model: target?.model, config, all: false, only: [], settings: [], families: true };
   const selected = selectJobs(path, library, choice);
-  const diagnostics = worthTelling(library.diagnostics, selected.diagnostics);
+  const diagnostics = worthTelling(
+    library.diagnostics,
+    selected.diagnostics.length > 0 ? selected.diagnostics : mistakesOfTheories(path, library),
+  );
   const job = selected.value?.checks[0];
   if (!job || diagnostics.length > 0) return { diagnostics };
   const request = { ...plainSearch, ...limits };
@@ -57,6 +62,12 @@ export async function checkTarget(
   if (target?.kind !== "run") return checkConfiguration(job, request, world);
   const { live, machine } = playScenario(job, target.name);
   return { value: { live, subject: { job, machine } }, diagnostics };
+}
+
+/** Choosing a model passes over the theories beside it, for whose mistakes the terminal refuses the file. */
+function mistakesOfTheories(path: string, library: TextLibrary): readonly Diagnostic[] {
+  const program = link(path, library).value;
+  return program?.units.flatMap((unit) => (unit.kind === "theory" ? lower(program, unit, []).diagnostics : [])) ?? [];
 }
 
 /** Nothing is offered for a terminal that its shell would read as more than a name. */

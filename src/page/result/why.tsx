@@ -1,6 +1,6 @@
 /** The right panel: the formula with the values that it reads, what the card says at its end, and why not another step. */
 import { useSignal } from "@preact/signals";
-import type { RunData } from "../../view/run/index.ts";
+import { type RunData, valueLine } from "../../view/run/index.ts";
 import { useAnswer } from "./answer.ts";
 import { lastStep, type Reader } from "./reader.ts";
 import { BlockedTable, Listed, Marked, PlaceLink, withAside } from "./terms.tsx";
@@ -49,8 +49,7 @@ function Reads({ run, step }: { readonly run: RunData; readonly step: number }) 
 }
 
 /** The values that the formula reads in the end, as the card writes them. */
-export const lastReads = ({ steps }: RunData): string[] =>
-  steps.at(-1)?.formula?.values.map(({ name, value }) => (value === undefined ? name : `${name} = ${value}`)) ?? [];
+export const lastReads = ({ steps }: RunData): string[] => steps.at(-1)?.formula?.values.map(valueLine) ?? [];
 
 /** The card's remarks, without what the formula and its values have said already. */
 export function furtherRemarks(run: RunData): RunData["remarks"] {

@@ -9,4 +9,4 @@ export { liveFamily, liveReplay, liveResult, standalone } from "./result.ts";
 export { playScenario } from "./scenario.ts";
 export { alternativesIn, stateData, stepText } from "./state.ts";
 export { liveTrace } from "./trace-run.ts";
-export { blockedLine, qualifiedValues, signs } from "./words.ts";
+export { blockedLine, qualifiedValues, signs, valueLine } from "./words.ts";

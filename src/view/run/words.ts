@@ -6,6 +6,8 @@ export const signs: Readonly<Record<Tone, string>> = { good: "✓", bad: "✗", 
 export const blockedLine = ({ processes, action, reason }: BlockedData): string =>
   `${processes.join(", ")} ${action}: ${reason}`;
 
+export const valueLine = ({ name, value }: NamedValue): string => (value === undefined ? name : `${name} = ${value}`);
+
 /** By the names that a formula has for them: `s1.term`. */
 export const qualifiedValues = ({ groups }: StateData): readonly NamedValue[] =>
   groups.flatMap(({ owner, values }) =>

@@ -1,7 +1,7 @@
 /** The visited states of an atlas and their steps, in the language of Graphviz. */
 import type { State } from "../../interpreter/index.ts";
 import { plural, printable, wrap } from "../../report/index.ts";
-import { stateData, stepText } from "../run/index.ts";
+import { stateData, stepText, valueLine } from "../run/index.ts";
 import type { Atlas } from "./atlas.ts";
 import type { Flaw } from "./data.ts";
 
@@ -76,7 +76,7 @@ function statementsOf(atlas: Atlas, number: number): readonly string[] {
 function valuesOf({ stepper }: Atlas, state: State): readonly string[] {
   const { groups, inFlight } = stateData(state, stepper.machine);
   const lines = groups.flatMap(({ owner, values }) => {
-    const texts = values.map(({ name, value }) => (value === undefined ? name : `${name} = ${value}`));
+    const texts = values.map(valueLine);
     return owner ? `${owner}: ${texts.join(", ")}` : texts;
   });
   return [...lines, ...inFlight];
