@@ -36,7 +36,7 @@ for (const name of ["language-configuration.json", "lockstep.tmLanguage.json"])
   files[`extension/${name}`] = readFileSync(`editors/${name}`);
 const below = (path) =>
   statSync(path).isDirectory() ? readdirSync(path).flatMap((name) => below(`${path}/${name}`)) : [path];
-for (const path of ["package.json", "dist", "spec"].flatMap(below))
+for (const path of ["package.json", "dist", "spec", "models"].flatMap(below))
   files[`extension/lockstep/${path}`] = readFileSync(path);
 
 files["extension.vsixmanifest"] = `<?xml version="1.0" encoding="utf-8"?>

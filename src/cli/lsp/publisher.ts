@@ -1,5 +1,5 @@
 /** Publishes the diagnostics of open files when the keys pause: their mistakes, and what their last check has found. */
-import { setImmediate } from "node:timers/promises";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { type Connection, type Diagnostic, DiagnosticSeverity, Range } from "vscode-languageserver";
 import type { Problem } from "../../language/index.ts";
 import { endable } from "../host/endable.ts";
@@ -36,6 +36,8 @@ async function letRequestsIn(): Promise<void> {
 }
 
 export class Publisher {
+  /** Since the last slice. One question often follows another: that is waited for, briefly. */
+  hasAnswered = false;
   readonly #connection: Connection;
   readonly #workspace: Workspace;
   readonly #findings = new Map<string, CheckFindings>();
@@ -109,8 +111,13 @@ export class Publisher {
   async #analyse(file: OpenFile, isWanted: () => boolean): Promise<readonly Problem[] | undefined> {
     if (this.hasGivenUp(file)) return undefined;
     const slices = file.spec.analyseInSlices();
-    while (isWanted()) {
-      const done = endable(() => slices.next().done && file.spec.diagnostics(), secondsForAnalysis * 1000);
+    for (;;) {
+      for (let waits = 0; waits < 3 && this.hasAnswered; waits++) {
+        this.hasAnswered = false;
+        await sleep(3).then(letRequestsIn);
+      }
+      if (!isWanted()) break;
+      const done = endable(() => slices.next().done && file.spec.diagnostics(), secondsForAnalysis * 1000, false);
       if ("ended" in done) break;
       if (done.value) return done.value;
       await letRequestsIn();

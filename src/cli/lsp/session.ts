@@ -6,6 +6,7 @@ import {
   ResponseError,
   type TextDocumentIdentifier,
 } from "vscode-languageserver";
+import { endable } from "../host/endable.ts";
 import type { Host } from "../host/host.ts";
 import { type Publisher, secondsForAnalysis } from "./publisher.ts";
 import type { OpenFile, Workspace } from "./workspace.ts";
@@ -26,13 +27,14 @@ export function failRequest(reason: string): never {
   throw new ResponseError(LSPErrorCodes.RequestFailed, reason);
 }
 
-export function answering({ host, workspace, publisher }: EditorSession) {
+export function answering({ workspace, publisher }: EditorSession) {
   const atOnce =
     <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R, seconds = secondsForAnalysis) =>
     (asked: P): R | null => {
       const file = workspace.fileAt(asked.textDocument.uri);
       if (!file || publisher.hasGivenUp(file)) return null;
-      const done = host.endable(() => answer(file, asked), seconds * 1000);
+      const done = endable(() => answer(file, asked), seconds * 1000, false);
+      publisher.hasAnswered = true;
       return "value" in done ? done.value : failRequest(`there is no answer after ${seconds} s`);
     };
   /** For what editors ask by themselves after every key: it must not hold up what the user waits for. */
