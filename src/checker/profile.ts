@@ -22,7 +22,7 @@ function extentOf(verdict: Verdict, continues: boolean): { readonly maxDepth?: n
 export async function profile(
   machine: Machine,
   verdict: Verdict,
-  request: SearchRequest,
+  request: SearchRequest & { readonly stepsOnly?: boolean },
   world: World,
 ): Promise<Profile> {
   const { model } = machine;
@@ -38,6 +38,7 @@ export async function profile(
     ...extentOf(verdict, request.continue),
     properties: [...kinds.keys()],
     stepProperties: [...kinds.keys()].filter((at) => kinds[at] === "step invariant" || kinds[at] === "refinement"),
+    stepsOnly: request.stepsOnly,
     memoryBytes: memoryFor(request, world),
     now: () => world.now(),
     endable: watch.endable,

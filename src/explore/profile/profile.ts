@@ -63,6 +63,8 @@ export interface ProfileOptions {
   /** The search went no further. */
   readonly maxStates?: number;
   readonly memoryBytes: number;
+  /** Steps are counted, and nothing is timed or looked at: reading a clock takes longer than a step. */
+  readonly stepsOnly?: boolean;
   readonly now: () => number;
   /** Ends a stretch of the work from outside. */
   readonly endable?: Endable;
@@ -77,6 +79,7 @@ export async function profileStates(options: ProfileOptions, progress: Progress)
 
 class Profiling {
   readonly #options: ProfileOptions;
+  readonly #stopwatch: () => number;
   readonly #probe: Probe;
   readonly #known: NumberedRows;
   readonly #actions: { enabled: number; fired: number; fresh: number; cut: number; milliseconds: number }[];
@@ -94,7 +97,9 @@ class Profiling {
 
   constructor(options: ProfileOptions) {
     this.#options = options;
-    const { layout, properties, stepProperties } = options;
+    const { layout, stepProperties, stepsOnly } = options;
+    const properties = stepsOnly ? [] : options.properties;
+    this.#stopwatch = stepsOnly ? () => 0 : options.now;
     this.#probe = openProbe(assembleProbe(layout, properties), {
       emit: () => this.#emit(),
       reached: (property) => void this.#reached.add(property),
@@ -107,7 +112,7 @@ class Profiling {
     for (const position of properties) this.#evaluated.set(position, { evaluations: 0, milliseconds: 0 });
     this.#ofStates = properties.filter((position) => !stepProperties.includes(position));
     this.#ofSteps = properties.filter((position) => stepProperties.includes(position));
-    const { variables, networks } = occupancyOf(layout);
+    const { variables, networks } = stepsOnly ? { variables: [], networks: [] } : occupancyOf(layout);
     const counted = (part: Counted["part"]): Counted => ({ part, values: new DistinctValues() });
     this.#parts = { variables: variables.map(counted), networks: networks.map(counted) };
   }
@@ -170,7 +175,7 @@ class Profiling {
   }
 
   #evaluate(positions: readonly number[]): void {
-    const { now } = this.#options;
+    const now = this.#stopwatch;
     for (const position of positions) {
       // Nobody looks for what has been reached.
       if (this.#reached.has(position)) continue;
@@ -185,7 +190,7 @@ class Profiling {
 
   #expand(): void {
     const { actions, cut } = this.#probe;
-    const { now } = this.#options;
+    const now = this.#stopwatch;
     for (const [position, act] of actions.entries()) {
       const entry = this.#actions[position];
       if (!entry) continue;
@@ -203,7 +208,7 @@ class Profiling {
   }
 
   #emit(): void {
-    const { now } = this.#options;
+    const now = this.#stopwatch;
     const start = now();
     const entry = this.#actions[this.#action];
     this.#evaluate(this.#ofSteps);

@@ -83,7 +83,8 @@ async function checkConfiguration(job: Job, request: JobRequest, world: World): 
   const { machine, verdict } = subject;
   const options = { again: commandFor(job), failedScenariosOnly: true };
   async function count() {
-    const counted = await profile(machine, verdict, { ...request, ...counting.limits, deadlock: false }, world);
+    const asked = { ...request, ...counting.limits, deadlock: false, stepsOnly: true };
+    const counted = await profile(machine, verdict, asked, world);
     return counted.limit ? undefined : liveResult({ ...subject, profile: counted }, options);
   }
   const { states } = verdict.statistics;
