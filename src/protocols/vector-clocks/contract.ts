@@ -16,6 +16,9 @@ function orderOf({ me, before, input }: Call): string | null {
 }
 
 export const contract = {
+  "the journal has every event": ({ me, after: { journal, clock } }: Call) =>
+    journal.length < clock[me.name] ? `${me.name} can't say when its latest event was` : undefined,
+
   "a change is made if its base is current, and the client is told what is held": (call: Call) => {
     const { me, before, input, after, steps } = call;
     if (!["read", "update", "reconcile"].includes(input?.type)) return undefined;
