@@ -2,8 +2,9 @@
 import { type Call, effectsOf, isSame } from "lockstep";
 
 /** Why a session does not begin an operation, if it does not. */
-function replyTo({ before, input: { type, from, number, value } }: Call) {
-  if (type === "put" && value === undefined) return { type: "malformed", number };
+function replyTo({ me, before, input: { type, from, number, key, value, replica } }: Call) {
+  if (key === undefined || !me.nodes.Replica.includes(replica) || (type === "put" && value === undefined))
+    return { type: "malformed", number };
   if (number <= before.clients[from]?.number) return { type: "done", ...before.clients[from] };
   return before.request && { type: "busy", number };
 }

@@ -22,13 +22,13 @@ const get = (replica: string) => ({ type: "get", replica });
 function operationsOf({ name, peers, nodes }: Me) {
   if (peers.length > 0) return [name === "s1" ? put("r1") : get("r1")];
   const other = nodes.Replica.at(-1);
-  const malformed = { type: "put", replica: "r1" };
-  return [put("r1"), get(other), put(other), get("r1"), put("r1"), malformed];
+  const malformed = [{ type: "put", replica: "r1" }, get("nobody"), { ...get("r1"), key: undefined }];
+  return [put("r1"), get(other), put(other), get("r1"), put("r1"), ...malformed];
 }
 
 /** Each may come late, twice or never. */
 const sessionInputs = (me: Me) => [
-  ...operationsOf(me).map((operation, at) => ({ ...operation, from: "client", number: at + 1, key: "k1" })),
+  ...operationsOf(me).map((operation, at) => ({ key: "k1", ...operation, from: "client", number: at + 1 })),
   { type: "timeout", from: me.name },
 ];
 
