@@ -121,7 +121,7 @@ $ check explain
 | temporal-size           A formula about behaviours would have to be repeated too often
 | timelock                Model error: time stands still for ever
 | too-deep                The text nests too deeply
-| too-many-members        A process kind has too many members
+| too-many-members        A process kind or a type has too many members
 | trace-arguments         A trace point's arguments are not the action's
 | trace-header            A log's header is missing, or is not about this model
 | trace-line              A line of a log can't be read

@@ -7,7 +7,7 @@ import { Checks } from "./checks.ts";
 import { connectEditor } from "./connection.ts";
 import { Publisher } from "./publisher.ts";
 import { offerQueries } from "./queries.ts";
-import { warmUp } from "./warm-up.ts";
+import { warmUpServer } from "./warm-up.ts";
 import { Workspace } from "./workspace.ts";
 
 export async function serveEditor(host: Host): Promise<ExitCode> {
@@ -40,7 +40,7 @@ export async function serveEditor(host: Host): Promise<ExitCode> {
   });
   // Some editors do not wait for `exit` to be done.
   connection.onShutdown(() => checks?.close());
-  warmUp(host);
+  warmUpServer(host);
   connection.listen();
 
   const wasShutDown = await ended;

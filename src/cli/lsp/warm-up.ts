@@ -5,7 +5,7 @@ import { openDocument } from "../../language/index.ts";
 import { createLibrary, type Files, readSource } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
 
-export function warmUp(host: Host): void {
+export function warmUpServer(host: Host): void {
   lowerOtherThreads(host);
   rehearse(host);
 }
