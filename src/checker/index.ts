@@ -6,7 +6,7 @@ export { checkMembers } from "./check-members.ts";
 export type { Expectation } from "./expectation.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
-export { type JobRequest, symmetries } from "./request.ts";
+export { type JobRequest, plainSearch, symmetries } from "./request.ts";
 export { type Family, isJob, type Job, type Lack, looksFor, onceEach, selectJobs } from "./selection.ts";
 export type { Simulation } from "./simulate.ts";
 export { limitOf, stopped } from "./stopped.ts";

@@ -52,6 +52,17 @@ export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming">
   readonly compares: boolean;
 }
 
+/** All states, up to the first violation, and nothing else. */
+export const plainSearch: JobRequest = {
+  engine: "compiled",
+  continue: false,
+  exact: false,
+  simulate: false,
+  profile: false,
+  coverage: false,
+  compares: false,
+};
+
 /** Part of the free memory that a search may use, and what it may where nobody knows what is free. */
 const partOfFree = 0.7;
 const someMemory = 2 ** 30;

@@ -9,6 +9,7 @@ import {
   type JobRequest,
   type JobResult,
   limitsOfJobs,
+  plainSearch,
   profile,
   selectJobs,
   Watch,
@@ -27,16 +28,6 @@ export interface CheckedTarget {
   /** The same result with the steps of each action counted, unless that is stopped. */
   readonly count?: () => Promise<LiveResult | undefined>;
 }
-
-const plainSearch: JobRequest = {
-  engine: "compiled",
-  continue: false,
-  exact: false,
-  simulate: false,
-  profile: false,
-  coverage: false,
-  compares: false,
-};
 
 /** Counting visits all states again, without symmetry: for how many it is done before the verdict and after it, and its limits. */
 const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15, memory: 256 * 2 ** 20 } };

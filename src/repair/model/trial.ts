@@ -1,5 +1,13 @@
 /** Whether an edited model is right. What is cheap comes first: its types, the counterexamples so far, its scenarios. */
-import { checkJob, type Job, type JobResult, limitOf, limitsOfJobs, type World } from "../../checker/index.ts";
+import {
+  checkJob,
+  type Job,
+  type JobResult,
+  limitOf,
+  limitsOfJobs,
+  plainSearch,
+  type World,
+} from "../../checker/index.ts";
 import { createMachine, type Machine, type State } from "../../interpreter/index.ts";
 import { violationsOf } from "../../ir/index.ts";
 import { plural, within } from "../../report/index.ts";
@@ -34,20 +42,12 @@ const unexpected = "not as expected";
 /** Undefined without an answer. One candidate may have far more states than the rest, and does not get all the time. */
 export async function checkCandidate(job: Job, workshop: Workshop, isOther = false): Promise<JobResult | undefined> {
   if (limitsOfJobs([job]).length > 0) return undefined;
-  const plain = {
-    engine: "compiled",
-    continue: false,
-    exact: false,
-    simulate: false,
-    profile: false,
-    coverage: false,
-  } as const;
   const limits = {
     maxTime: Math.max(0.1, workshop.secondsLeft() / 2),
     maxStates: isOther ? mostStatesElsewhere : undefined,
   };
   try {
-    return await checkJob(job, { ...plain, ...limits, compares: isOther, workers: 1 }, workshop.world);
+    return await checkJob(job, { ...plainSearch, ...limits, compares: isOther, workers: 1 }, workshop.world);
   } catch (error) {
     if (limitOf(error) === undefined) throw error;
     return undefined;
