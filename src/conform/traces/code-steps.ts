@@ -7,7 +7,7 @@ import type { Action, Message, Model, ProcessKind } from "../../ir/index.ts";
 import type { EventLine } from "../../log/index.ts";
 import { type AskedAction, beyondTheirTypes, isAsked } from "./asked-action.ts";
 import type { LoggedMessage } from "./message-views.ts";
-import { guessesOf, isWorthGuessing, manyValues, tooManyValues } from "./model/guesses.ts";
+import { guessesOf, isLikely, isWorthGuessing, manyValues, tooManyValues } from "./model/guesses.ts";
 
 /** The steps that explain an event, one after the other, and where they lead. */
 export interface Explanation {
@@ -101,7 +101,8 @@ export function followCode(
   if (isIdle && !isCut && opened.opened.length === 0 && !opened.refusals.some(({ failure }) => failure))
     return [{ steps: [], target: opened.start }];
   if (!isCut && !hidesSome && further.actions.some(isWorthGuessing)) {
-    const guessed = follow(machine, further, { ...opened, refusals: [] }, agreeing, manyValues);
+    const actions = further.actions.filter((action) => !opened.sent || isLikely(action, opened.sent));
+    const guessed = follow(machine, { ...further, actions }, { ...opened, refusals: [] }, agreeing, manyValues);
     if (guessed.length > 0) return guessed;
   }
   // With all values of all parameters, and whatever they change, there may be many thousands of ways.

@@ -20,6 +20,10 @@ const openIn = ({ parameters }: Action, most: number) =>
 
 export const isWorthGuessing = (action: Action): boolean => openIn(action, manyValues).length > 0;
 
+/** Whether all that it sends in any case is told. If not, it may have sent it to nobody, or to a network that had it already. */
+export const isLikely = ({ body }: Action, sent: readonly ToldMessage[]): boolean =>
+  body.every((one) => one.kind !== "send" || sent.some(({ message }) => message.id === one.message.id));
+
 export function guessesOf(action: Action, known: Row, messages: readonly ToldMessage[], most: number): readonly Row[] {
   let rows = [known];
   for (const { local } of openIn(action, most).filter(({ local }) => !known.has(local.name))) {
