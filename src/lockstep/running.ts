@@ -4,6 +4,7 @@
  * moment there; whoever asks what the code does on its own must.
  */
 import { dataText } from "../runtime/index.ts";
+import { cached } from "../source/index.ts";
 import type { CodeNode, Deed, Input } from "./code/node.ts";
 import { type RunningTimer, timersOf } from "./code/timers.ts";
 import type { StatePair } from "./pairs.ts";
@@ -31,9 +32,7 @@ export class RunningTimers {
   }
 
   private timersOf(node: CodeNode, deed: Deed): readonly RunningTimer[] {
-    const timers = this.timers.get(deed) ?? timersOf(node, deed.steps);
-    this.timers.set(deed, timers);
-    return timers;
+    return cached(this.timers, deed, () => timersOf(node, deed.steps));
   }
 
   private after({ from }: StatePair): Running {

@@ -5,6 +5,7 @@
  */
 import type { Envelope } from "../interpreter/index.ts";
 import { Complaint } from "../runtime/index.ts";
+import { cached } from "../source/index.ts";
 import { ArrivingInputs } from "./code/cargo.ts";
 import type { Input } from "./code/node.ts";
 import { timersOf } from "./code/timers.ts";
@@ -60,7 +61,8 @@ export class Standstills {
   private start(pair: StatePair, silence: number): CalmStart {
     const { nodes, model } = this.sides;
     const [state] = pair.states;
-    const envelopes = model.machine.model.networks.flatMap(({ id }) =>
+    // What is in flight does not outlast a silence.
+    const envelopes = (silence > 0 ? [] : model.machine.model.networks).flatMap(({ id }) =>
       state!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
     );
     return {
@@ -81,9 +83,7 @@ export class Standstills {
     const { nodes } = this.sides;
     const at = nodes.findIndex((node) => node.isCalled(envelope.to));
     const input = this.arrivals.at(nodes[at]!, envelope, cargo);
-    const letter = this.letters.get(input) ?? this.calls.letter(at, input);
-    this.letters.set(input, letter);
-    return letter;
+    return cached(this.letters, input, () => this.calls.letter(at, input));
   }
 
   private follow(start: CalmStart): Standstill | undefined {

@@ -4,6 +4,7 @@
  */
 import type { State } from "../interpreter/index.ts";
 import { Complaint } from "../runtime/index.ts";
+import { cached } from "../source/index.ts";
 import type { Taken } from "./code/calls.ts";
 import { ArrivingInputs } from "./code/cargo.ts";
 import { inputsInAny } from "./code/inputs.ts";
@@ -104,6 +105,7 @@ export class Successors {
     for (const found of groups) yield reachedBy(model, pair, { kind: "model" }, found, pair.nodes);
     yield* roundsOf(this.sides, pair);
     const active = new Set<CodeNode>();
+    const liars = new Set(model.mail.byzantine(state!));
     for (const [at, node] of nodes.entries()) {
       const own = pair.nodes[at]!;
       if (model.isByzantine(state!, node)) continue;
@@ -124,7 +126,7 @@ export class Successors {
       for (const envelope of model.deliverable(state!, node)) {
         // What the model has it tell itself, and the code has not sent.
         if (node.isCalled(envelope.from) && model.isUnmoved(state!, envelope) && !hasTold(own, envelope)) continue;
-        const isMadeUp = model.mail.byzantine(state!).has(envelope.from) && envelope.message.name in values.views;
+        const isMadeUp = liars.has(envelope.from) && envelope.message.name in values.views;
         const source = (isMadeUp && this.sides.forgeries) || this.arrivals;
         yield* this.take(pair, at, source.at(node, envelope, pair.cargo), { envelope });
       }
@@ -136,7 +138,7 @@ export class Successors {
         const states = due.includes(input) ? model.clocks.due(pair.states, node, input.type) : pair.states;
         if (states.length === 0) continue;
         const isForced = due.includes(input) && model.clocks.has(node, input.type);
-        for (const successor of this.take({ ...pair, states }, at, input, undefined)) {
+        for (const successor of this.take(states === pair.states ? pair : { ...pair, states }, at, input, undefined)) {
           if (isActive(successor, at, own, isForced)) active.add(node);
           yield successor;
         }
@@ -150,7 +152,7 @@ export class Successors {
     const { nodes, model } = this.sides;
     const after = startedIn(pair, at);
     const node = nodes[at]!;
-    const found = model.isByzantine(pair.states[0]!, node) ? [] : [...this.take(after, at, startOf(node), undefined)];
+    const found = model.isByzantine(pair.states[0]!, node) ? [] : this.take(after, at, startOf(node), undefined);
     for (const successor of found)
       yield successor.kind === "nothing"
         ? reachedBy(model, after, successor.happening, pair.states.map(still), pair.nodes)
@@ -197,29 +199,30 @@ export class Successors {
 
   /** As inputs, which are the same objects whenever the node is in this state. */
   private timersOf(state: NodeState, { name }: CodeNode): readonly Input[] {
-    const inputs = this.timers.get(state) ?? state.timers.map((timer) => ({ ...timer, from: name }) as Input);
-    this.timers.set(state, inputs);
-    return inputs;
+    return cached(this.timers, state, () => state.timers.map((timer) => ({ ...timer, from: name }) as Input));
   }
 
-  private *take(pair: StatePair, at: number, input: Input, opening: Opening): Generator<Successor> {
+  private take(pair: StatePair, at: number, input: Input, opening: Opening): readonly Successor[] {
     const node = this.sides.nodes[at]!;
     const received = typeof opening === "object" ? opening.envelope : undefined;
     const happening: CodeHappening = { kind: "code", node, input, opening, received };
+    const found: Successor[] = [];
     try {
       const taken = this.sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.sides, pair));
       const whole = this.whole(pair, at, happening, taken);
-      yield* whole;
-      if (whole.some(({ kind }) => kind === "parting")) return;
+      // An input without effect has no middle.
+      const isNothing = whole.every(({ kind }) => kind === "nothing");
+      if (isNothing ? !taken.breach : whole.some(({ kind }) => kind === "parting")) return whole;
+      found.push(...whole);
       if (taken.breach) {
         const parting = { pair, happening: { ...happening, deed: taken.whole }, breach: taken.breach };
-        yield { kind: "parting", parting };
+        found.push({ kind: "parting", parting });
       }
-      // An input without effect has no middle.
-      if (whole.some(({ kind }) => kind !== "nothing")) yield* this.interrupted(pair, at, happening, taken);
+      if (!isNothing) for (const successor of this.interrupted(pair, at, happening, taken)) found.push(successor);
     } catch (problem) {
-      yield { kind: "parting", parting: { pair, happening, complaint: complaintIn(problem) } };
+      found.push({ kind: "parting", parting: { pair, happening, complaint: complaintIn(problem) } });
     }
+    return found;
   }
 
   /** The step, carried out to its end. */
@@ -230,8 +233,9 @@ export class Successors {
     { whole, isIdle: isSame }: Taken,
   ): readonly Successor[] {
     const { model } = this.sides;
-    const { node, opening, received } = plain;
-    const happening = { deed: whole, ...plain };
+    const { kind, node, input, opening, received } = plain;
+    // Spelled out, because it is made for each message in each pair, and spreading is slow.
+    const happening = { deed: whole, kind, node, input, opening, received };
     const isIdle = isSame && opening !== "restart";
     if (isIdle && (!received || model.isUnmoved(pair.states[0]!, received))) return [{ kind: "nothing", happening }];
     const standing = standingOf(this.sides, pair, at, whole.after);

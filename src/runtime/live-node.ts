@@ -119,6 +119,7 @@ export class LiveNode {
     const { me, memory: before } = this;
     const answer = this.guarded("step", input, () => this.code.step(before as never, input as never, me as never));
     const steps = stepsOf(answer) as readonly object[];
+    if (steps.length === 0) return { me, before, input, steps, after: before };
     // Nothing of a call is done when something in it is no step.
     this.asked = { steps, parts: this.partsOf(steps) };
     const last = steps.findLast((step) => isRecord(step) && step.state !== undefined);

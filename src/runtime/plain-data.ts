@@ -2,6 +2,7 @@
  * States, inputs and what is on a disk are plain data. Their text is the same however they are written: in whatever order the
  * fields stand, and whether one that is undefined is there or not. So code that goes round for ever has finitely many states.
  */
+import type { Map as ImmutableMap } from "immutable";
 
 /** What the code does wrong before anybody asks the model; `details` show the call, a line for each. */
 export class Complaint extends Error {
@@ -64,7 +65,7 @@ function objectText(data: object, place: Place, depth: number, isSorted: boolean
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
   if (isPlain(data)) return fieldsText(data, place, depth, isSorted);
   if (data instanceof Set) return `Set {${listed([...data].map(text))}}`;
-  if (data instanceof Map)
+  if (data instanceof Map || isPersistentMap(data))
     return `Map {${listed([...data].map(([key, item]) => `${text(key, "key")}: ${text(item, key)}`))}}`;
   if (data instanceof Promise)
     throw new Complaint(`${placeText(place)} is a promise: a step says at once what it does`);
@@ -99,6 +100,13 @@ export function isPlain(data: object): boolean {
   const prototype = Object.getPrototypeOf(data) as object | null;
   return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
 }
+
+/**
+ * Ours, or one of anybody's copy of `immutable`. Its `toJSON` does not tell all that it holds: it makes texts of the keys, and
+ * leaves some out.
+ */
+export const isPersistentMap = (data: object): data is ImmutableMap<unknown, unknown> =>
+  "@@__IMMUTABLE_MAP__@@" in data;
 
 /** What private fields hold, nobody sees: two instances that differ in them must not be taken for equal. */
 function instanceText(data: object, place: Place, depth: number, isSorted: boolean): string {

@@ -21,8 +21,8 @@ export interface Occurrence {
   lost?: Outgoing[];
   /** What sent the message, or started the timer. */
   readonly cause?: number;
-  /** Earlier happenings without which this one would not have been. */
-  readonly causes: readonly number[];
+  /** What happened to the same node or client before. */
+  readonly previous?: number;
   /** Of a step: after so many of the things that it does, the node has crashed. */
   isInterrupted?: boolean;
 }
@@ -49,9 +49,19 @@ export class Chronicle {
   /** `cause`: what sent the message, or started the timer. */
   tell(at: number, who: string, what: Occurrence["what"], cause?: number): Occurrence {
     const number = ++this.count;
-    const before = this.latest.get(who);
-    const causes = [before, cause].filter((one) => one !== undefined && one > 0) as readonly number[];
-    const occurrence: Occurrence = { number, at, who, what, sent: [], cause, causes };
+    const previous = this.latest.get(who);
+    // With all fields from the start, so that V8 sees one shape.
+    const occurrence: Occurrence = {
+      number,
+      at,
+      who,
+      what,
+      sent: [],
+      lost: undefined,
+      cause,
+      previous,
+      isInterrupted: false,
+    };
     this.latest.set(who, number);
     this.kept.push(occurrence);
     if (this.kept.length > 2 * mostKept) this.kept.splice(0, mostKept);
@@ -80,7 +90,7 @@ export class Chronicle {
       const occurrence = this.numbered(number);
       if (!occurrence || !wanted.delete(number)) continue;
       if (ends.includes(number) || !isIdle(occurrence)) found.unshift(occurrence);
-      for (const cause of occurrence.causes) wanted.add(cause);
+      for (const cause of [occurrence.previous, occurrence.cause]) if (cause) wanted.add(cause);
     }
     return found;
   }

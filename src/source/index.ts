@@ -1,6 +1,7 @@
 /** The room that everything may import: text, places in it, what is wrong with it. */
 export { codesOf, lookingAlike, mixesAlike } from "./alike.ts";
 export { assert, InternalError, isLackOfMemory, unreachable } from "./assert.ts";
+export { cached } from "./cached.ts";
 export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
 export { applyEdits, before, behind, type Fix, replace, type SourceEdit, withLineEndsOf } from "./fix.ts";
 export { formerHint } from "./former-words.ts";

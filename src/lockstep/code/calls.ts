@@ -4,6 +4,7 @@
  */
 
 import { Complaint, dataText } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Call, Protocol } from "../definition/protocol.ts";
 import type { CodeNode, Deed, Input, NodeState } from "./node.ts";
 
@@ -34,14 +35,10 @@ export class Calls {
 
   /** A node that is down recovers first. `shared`: what comes with the input, because others may have changed it. */
   take(node: CodeNode, state: NodeState, input: Input, shared?: object): Taken {
-    const known = this.known.get(state) ?? new Map<string, Taken>();
-    this.known.set(state, known);
-    const ownText = this.texts.get(input) ?? dataText(input, "an input");
-    this.texts.set(input, ownText);
+    const ownText = cached(this.texts, input, () => dataText(input, "an input"));
     const text = shared ? `${ownText} ${dataText(shared, "shared memory")}` : ownText;
-    const taken = known.get(text) ?? this.call(node, state, input, shared);
-    known.set(text, taken);
-    return taken;
+    const known = cached(this.known, state, () => new Map<string, Taken>());
+    return cached(known, text, () => this.call(node, state, input, shared));
   }
 
   /** The first rule that a call does not keep. */
@@ -85,9 +82,10 @@ function checked(rule: string, check: () => unknown): string | undefined {
 }
 
 /** The node as the input finds it: up again, or without the timer that has fired. */
-function ready(node: CodeNode, state: NodeState, { from, ...timer }: Input): NodeState {
+function ready(node: CodeNode, state: NodeState, input: Input): NodeState {
   if (!state.up) return node.recovered(state);
-  if (from !== node.name) return state;
+  if (input.from !== node.name) return state;
+  const { from: _itself, ...timer } = input;
   const text = dataText(timer, "a timer");
   const timers = state.timers.filter((other) => dataText(other, "a timer") !== text);
   return timers.length === state.timers.length ? state : node.without(state, timers);

@@ -1,6 +1,7 @@
 /** What messages in flight hold in the code, where that is more than the model's network carries: a part of each pair. */
 import type { Envelope, State } from "../../interpreter/index.ts";
 import { Complaint } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Mail } from "../model/mail.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content, SentEnvelope } from "./sender.ts";
@@ -34,23 +35,22 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
 /** Equal for equal cargo. Its texts are long, and most steps leave it as it is. */
 export class CargoKeys {
   private readonly keys = new WeakMap<object, string>();
-  private readonly numbers = new Map<string, number>();
+  private readonly numbers = new Map<Content | string, number>();
 
   of(cargo: Cargo): string {
     if (!cargo) return "";
-    const key =
-      this.keys.get(cargo) ??
+    return cached(this.keys, cargo, () =>
       [...cargo]
-        .map(([message, { text }]) => `${this.numberOf(message)}:${this.numberOf(text)}`)
-        .sort()
-        .join();
-    this.keys.set(cargo, key);
-    return key;
+        .map(([message, content]) => this.numberOf(message, content))
+        .sort((one, other) => one - other)
+        .join(),
+    );
   }
 
-  private numberOf(text: string): number {
-    if (!this.numbers.has(text)) this.numbers.set(text, this.numbers.size);
-    return this.numbers.get(text)!;
+  /** A content belongs to one message. */
+  private numberOf(message: string, content: Content): number {
+    const { numbers } = this;
+    return cached(numbers, content, () => cached(numbers, `${message}\n${content.text}`, () => numbers.size));
   }
 }
 
@@ -65,8 +65,6 @@ export class ArrivingInputs {
 
   at(node: CodeNode, envelope: Envelope, cargo: Cargo): Input {
     const content = cargo?.get(this.mail.textOf(envelope));
-    const input = this.inputs.get(content ?? envelope) ?? node.inputOf(envelope, content?.fields);
-    this.inputs.set(content ?? envelope, input);
-    return input;
+    return cached(this.inputs, content ?? envelope, () => node.inputOf(envelope, content?.fields));
   }
 }

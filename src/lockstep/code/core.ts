@@ -12,6 +12,7 @@ import {
   stepsOf,
   writtenText,
 } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Me, Processes, Step } from "../definition/process.ts";
 import { Imprint } from "./imprint.ts";
 import { endProgram } from "./program.ts";
@@ -25,6 +26,12 @@ const mostRounds = 8;
 /** What answers the same call differently, or changes its arguments. */
 export class NoFunction extends Complaint {}
 
+interface Repeatable {
+  /** `intact`: arguments that have just been looked at, as those of other calls. */
+  refuseChanges(intact: Set<Imprint>): void;
+  again(turn: number): void;
+}
+
 export class Core {
   readonly process: Processes[string];
   readonly me: Me;
@@ -37,8 +44,8 @@ export class Core {
   private readonly known = new Map<string, Map<string, unknown>>();
   private readonly imprints = new WeakMap<object, Imprint>();
   /** A state is given with many inputs, and has most of its parts in common with others. */
-  private readonly rearrangements = new WeakMap<object, object>();
-  private readonly calls: ((turn: number) => void)[] = [];
+  private readonly rearrangements = new Map<object, object>();
+  private readonly calls: Repeatable[] = [];
 
   constructor(process: Processes[string], me: Me) {
     this.process = process;
@@ -67,7 +74,12 @@ export class Core {
   /** All calls again, in several orders: whoever keeps something elsewhere answers otherwise by now. */
   repeat(): void {
     const rounds = Math.min(mostRounds, Math.ceil(mostRepeated / (this.calls.length + 1)));
-    for (let round = 1; round <= rounds; round++) for (const call of shuffled(this.calls, round)) call(round);
+    for (let round = 1; round <= rounds; round++) {
+      for (const call of shuffled(this.calls, round)) call.again(round);
+      // Another call may have changed what one was given.
+      const intact = new Set<Imprint>();
+      for (const call of this.calls) call.refuseChanges(intact);
+    }
   }
 
   /** Equal for data that are the same to the code. */
@@ -79,19 +91,13 @@ export class Core {
   /** The same objects come again and again. Each call makes sure that they have not been changed since. */
   private imprintOf(data: unknown, what: string): Imprint {
     if (typeof data !== "object" || data === null) return new Imprint(data, what);
-    let imprint = this.imprints.get(data);
-    if (!imprint) {
-      imprint = new Imprint(data, what);
-      this.imprints.set(data, imprint);
-    }
-    return imprint;
+    return cached(this.imprints, data, () => new Imprint(data, what));
   }
 
   private call(name: "recover" | "step", given: readonly unknown[]): unknown {
     const [first = "", second = ""] = given.map((argument) => this.textOf(argument, `an argument of \`${name}\``));
     // Texts are long, and the same ones come again and again: together they would be another one each time.
-    const known = this.known.get(first) ?? new Map<string, unknown>();
-    this.known.set(first, known);
+    const known = cached(this.known, first, () => new Map<string, unknown>());
     if (known.has(second)) return known.get(second);
     const { process, me } = this;
     const imprints = given.map((one) => this.imprintOf(one, "an argument"));
@@ -105,31 +111,31 @@ export class Core {
       }
     };
     const answer = ask(given);
-    const refuseChanges = () => {
-      if (!imprints.every((imprint, at) => imprint.fits(given[at])))
+    const refuseChanges = (intact?: Set<Imprint>) => {
+      if (!imprints.every((imprint, at) => intact?.has(imprint) || imprint.fits(given[at])))
         throw new NoFunction(`${me.name} changes its arguments, where it has to return something new`, [
           `call   ${textOf(texts)}`,
           `after  ${textOf(given.map((one) => dataText(one, "an argument")))}`,
         ]);
+      for (const imprint of imprints) intact?.add(imprint);
     };
     refuseChanges();
     const what = `what \`${name}\` returns`;
     const answered = new Imprint(answer, what);
     const again = (turn: number) => {
-      // Another call may have changed what this one was given.
-      if (turn > 0) refuseChanges();
       const other = elsewhere(turn, () => ask(given));
-      if (!answered.fits(other))
-        throw new NoFunction(`${me.name} is no function: it answers the same call differently`, [
-          `call   ${textOf(texts)}`,
-          `first  ${answered.text}`,
-          `then   ${dataText(other, what)}`,
-          "why    it reads a clock or a random number, or keeps something outside of its state",
-        ]);
+      if (answered.fits(other)) return;
+      refuseChanges();
+      throw new NoFunction(`${me.name} is no function: it answers the same call differently`, [
+        `call   ${textOf(texts)}`,
+        `first  ${answered.text}`,
+        `then   ${dataText(other, what)}`,
+        "why    it reads a clock or a random number, or keeps something outside of its state",
+      ]);
     };
     again(0);
     this.tellsOrder ||= !answered.fits(ask(given.map((one) => rearranged(one, this.rearrangements))));
-    if (this.calls.length < mostRepeated) this.calls.push(again);
+    if (this.calls.length < mostRepeated) this.calls.push({ refuseChanges, again });
     known.set(second, answer);
     return answer;
   }

@@ -1,6 +1,7 @@
 /** Forged messages as code gets them, where its messages hold more than the model's: the `forgery` of the definition makes up the rest. */
 import type { Envelope } from "../../interpreter/index.ts";
 import { complaintOf, dataText } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Protocol } from "../definition/protocol.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content } from "./sender.ts";
@@ -32,8 +33,7 @@ export class Forgeries {
   }
 
   at(node: CodeNode, envelope: Envelope, cargo: InFlight): Input {
-    const all = this.made.get(envelope) ?? [];
-    this.made.set(envelope, all);
+    const all = cached(this.made, envelope, () => []);
     const found = all.findLast(({ from }) => from.every(([type, then]) => this.overheard(type, cargo) === then));
     if (!found) all.push(this.make(node, envelope, cargo));
     return (found ?? all.at(-1)!).input;
@@ -56,10 +56,12 @@ export class Forgeries {
     let overheard = this.last.byType.get(type);
     if (!overheard) {
       const contents = [...(cargo?.values() ?? [])].filter((content) => content.type === type);
-      const byText = new Map(contents.map(({ from, fields, text }) => [`${from} ${text}`, { ...fields, from }]));
+      const byText = new Map(contents.map((content) => [`${content.from} ${content.text}`, content]));
       const texts = [...byText.keys()].sort();
       const key = texts.join("\n");
-      overheard = this.known.get(key) ?? { messages: texts.map((text) => byText.get(text)!) };
+      overheard = this.known.get(key) ?? {
+        messages: texts.map((text) => byText.get(text)!).map(({ fields, from }) => ({ ...fields, from })),
+      };
       this.known.set(key, overheard);
       this.last.byType.set(type, overheard);
     }

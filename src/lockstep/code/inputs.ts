@@ -3,6 +3,7 @@ import { type AskedAction, Misread } from "../../conform/index.ts";
 import type { Machine, State, Value } from "../../interpreter/index.ts";
 import { type Action, conjunctsOf, type Expr, isFixed, partsOf, type Type, type Variable } from "../../ir/index.ts";
 import { dataText, type TypedData } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";
 
@@ -51,11 +52,8 @@ export function inputsInAny(
 }
 
 /** The action of the model that an input asks for, if it is called like one that has parameters. */
-export function askedBy(
-  { type, ...given }: TypedData,
-  actions: readonly Action[],
-  values: Values,
-): AskedAction | undefined {
+export function askedBy(given: TypedData, actions: readonly Action[], values: Values): AskedAction | undefined {
+  const { type } = given;
   const action = actions.find(
     ({ name, kind, parameters }) => name === type && kind === "action" && parameters.length > 0,
   );
@@ -98,9 +96,7 @@ const known = new WeakMap<Action, readonly Expr[]>();
  * when the input comes. Everything else is for the code to find out.
  */
 function outsideOf(action: Action): readonly Expr[] {
-  const found = known.get(action) ?? conjunctsOf(action.guard).filter((part) => isFixed(part) || isOutside(part));
-  known.set(action, found);
-  return found;
+  return cached(known, action, () => conjunctsOf(action.guard).filter((part) => isFixed(part) || isOutside(part)));
 }
 
 const outside: ReadonlySet<Variable["role"]> = new Set(["up", "paused", "side", "byzantine"]);

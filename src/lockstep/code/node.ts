@@ -7,6 +7,7 @@ import { type Envelope, equal, is, type Value } from "../../interpreter/index.ts
 import type { Action, Message, Model, ProcessKind } from "../../ir/index.ts";
 
 import { Complaint, dataText, diskAfter, type StepPart, shownBy, type TypedData } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Me, Processes, Step } from "../definition/process.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import { type ComparedFields, comparedFields } from "./compared-fields.ts";
@@ -276,9 +277,7 @@ export class CodeNode {
   }
 
   private once(text: string, create: () => Omit<NodeState, "id">): NodeState {
-    const state = this.known.get(text) ?? Object.assign(create(), { id: this.known.size });
-    this.known.set(text, state);
-    return state;
+    return cached(this.known, text, () => Object.assign(create(), { id: this.known.size }));
   }
 
   private toldAfter(told: readonly Envelope[], sent: readonly Envelope[]): readonly Envelope[] {

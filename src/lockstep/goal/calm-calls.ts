@@ -3,6 +3,7 @@
  * with the model here, so that calls may lead beyond its bounds; the contract has none.
  */
 import { dataText, isRecord, type Wait, waitOf } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Breach, Calls } from "../code/calls.ts";
 import type { CodeNode, Input, NodeState } from "../code/node.ts";
 import { type RunningTimer, timersOf } from "../code/timers.ts";
@@ -51,23 +52,17 @@ export class CalmCalls {
 
   /** A node as the search has it; one that is down has recovered. */
   nodeOf(node: CodeNode, state: NodeState): CalmNode {
-    const known = this.ofSearch.get(state) ?? this.node(node, (state.up ? state : node.recovered(state)).memory);
-    this.ofSearch.set(state, known);
-    return known;
+    return cached(this.ofSearch, state, () => this.node(node, (state.up ? state : node.recovered(state)).memory));
   }
 
   letter(to: number, input: Input): Letter {
     const text = `${to} ${dataText(input, "a message")}`;
-    const letter = this.letters.get(text) ?? { id: this.letters.size, to, receiver: this.nodes[to]!.name, input };
-    this.letters.set(text, letter);
-    return letter;
+    return cached(this.letters, text, () => ({ id: this.letters.size, to, receiver: this.nodes[to]!.name, input }));
   }
 
   /** Of the text of a timer. */
   numberOf(text: string): number {
-    const number = this.timers.get(text) ?? this.timers.size;
-    this.timers.set(text, number);
-    return number;
+    return cached(this.timers, text, () => this.timers.size);
   }
 
   /** The later a node comes in the list, the longer it waits, so that they don't all do the same at once. */
@@ -79,9 +74,7 @@ export class CalmCalls {
   /** `name`: equal for equal inputs. */
   take({ id, node, memory }: CalmNode, input: Input, name: string): CalmCall {
     const key = `${node.name} ${id} ${name}`;
-    const call = this.known.get(key) ?? this.call(node, memory, input);
-    this.known.set(key, call);
-    return call;
+    return cached(this.known, key, () => this.call(node, memory, input));
   }
 
   private call(node: CodeNode, before: unknown, input: Input): CalmCall {
@@ -121,10 +114,7 @@ export class CalmCalls {
 
   private node(node: CodeNode, memory: unknown): CalmNode {
     const text = node.textOf(memory);
-    const states = this.states.get(node) ?? new Map<string, CalmNode>();
-    this.states.set(node, states);
-    const known = states.get(text) ?? { id: states.size, node, memory };
-    states.set(text, known);
-    return known;
+    const states = cached(this.states, node, () => new Map<string, CalmNode>());
+    return cached(states, text, () => ({ id: states.size, node, memory }));
   }
 }

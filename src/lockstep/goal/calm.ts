@@ -76,7 +76,7 @@ export class Calm {
     this.goal = goal;
     this.nodes = [...nodes];
     this.first = first.filter(([at]) => !silent.includes(at));
-    this.letters = silence > 0 ? [] : letters;
+    this.letters = letters;
     this.timers = timers.map((list, at) =>
       silent.includes(at) ? [] : list.map((timer) => this.countdown(at, timer)).sort(byText),
     );

@@ -3,6 +3,7 @@
  * code are followed through the same actions, and one that the model can't follow is looked for through all of them.
  */
 import type { Changes, Machine, State, Step } from "../../interpreter/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import { isOfCode, NodeView } from "./view.ts";
 
@@ -43,8 +44,7 @@ export class KnownSteps {
     isMeant: (step: Step) => boolean,
     find: () => readonly Step[],
   ): readonly Step[] {
-    const view = this.views.get(actor.name) ?? new NodeView(this.machine, actor, isOfCode);
-    this.views.set(actor.name, view);
+    const view = cached(this.views, actor.name, () => new NodeView(this.machine, actor, isOfCode));
     const text = view.wholeTextOf(state);
     if (text === undefined) return find().filter(isMeant);
     const key = `${actor.name} ${which}\n${text}`;

@@ -3,6 +3,7 @@
  * far more pairs than there are steps with different views, so most of them are never looked for twice.
  */
 import type { Changes, Machine, State } from "../../interpreter/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Actor, Explained } from "../model/adversary.ts";
 import { isOfCode, NodeView } from "./view.ts";
 
@@ -62,8 +63,7 @@ export class Precedents {
     const key = this.keyOf(query, states);
     if (key === undefined) return find();
     const [state] = states;
-    const known = this.known.get(about) ?? new Map<string, Precedent>();
-    this.known.set(about, known);
+    const known = cached(this.known, about, () => new Map<string, Precedent>());
     const precedent = known.get(key);
     if (precedent) {
       const { ruling, changes } = precedent;
@@ -80,8 +80,7 @@ export class Precedents {
   once<Answer>(about: object, query: Query, states: readonly State[], find: () => Answer): Answer {
     const key = this.keyOf(query, states);
     if (key === undefined) return find();
-    const known = this.answers.get(about) ?? new Map<string, unknown>();
-    this.answers.set(about, known);
+    const known = cached(this.answers, about, () => new Map<string, unknown>());
     if (!known.has(key)) known.set(key, find());
     return known.get(key) as Answer;
   }

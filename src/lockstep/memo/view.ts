@@ -6,6 +6,7 @@
 import { eachRead, eachStatement } from "../../conform/index.ts";
 import type { Envelope, Machine, State } from "../../interpreter/index.ts";
 import type { Action, Message, Network, Variable } from "../../ir/index.ts";
+import { cached } from "../../source/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { Actor } from "../model/adversary.ts";
 
@@ -21,6 +22,8 @@ export class NodeView {
   /** Networks of which a node's own messages count, and those of which the number of messages does. */
   private readonly own: ReadonlySet<Network>;
   private readonly counted: readonly Network[];
+  private readonly lists = new WeakMap<object, number>();
+  private readonly numbers = new Map<string, number>();
 
   /** `isMeant`: which actions may be taken. */
   constructor(machine: Machine, actor: Actor, isMeant: (action: Action) => boolean = () => true) {
@@ -58,12 +61,7 @@ export class NodeView {
     if (!this.places) return undefined;
     let text = this.valuesOf(state, this.places.others);
     for (const { id } of this.counted) text += `${state.envelopes(id).reduce((sum, { count }) => sum + count, 0)};`;
-    for (const network of this.machine.model.networks)
-      for (const { envelope, count } of state.envelopes(network.id)) {
-        const { message, from, to, fields } = envelope;
-        if (this.counts(envelope, network))
-          text += `${count}*${message.id} ${from}>${to} ${this.machine.show(fields)};`;
-      }
+    for (const network of this.machine.model.networks) text += `${this.numberOf(network, state)};`;
     return text;
   }
 
@@ -71,6 +69,20 @@ export class NodeView {
   wholeTextOf(state: State): string | undefined {
     const text = this.textOf(state);
     return text === undefined ? undefined : `${text}${this.valuesOf(state, this.places!.shown)}`;
+  }
+
+  /** For the messages that count. Their text is long, and many states share one list of them. */
+  private numberOf(network: Network, state: State): number {
+    const parcels = state.envelopes(network.id);
+    return cached(this.lists, parcels, () => {
+      let text = "";
+      for (const { envelope, count } of parcels) {
+        const { message, from, to, fields } = envelope;
+        if (this.counts(envelope, network))
+          text += `${count}*${message.id} ${from}>${to} ${this.machine.show(fields)};`;
+      }
+      return cached(this.numbers, text, () => this.numbers.size);
+    });
   }
 
   private valuesOf(state: State, places: readonly Place[]): string {

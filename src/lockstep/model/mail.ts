@@ -38,8 +38,9 @@ export class Mail {
   sentTo(state: State, receivers: readonly string[]): readonly Envelope[] {
     return this.machine.model.networks.flatMap(({ id, discipline }) => {
       const mine = state.envelopes(id).filter(({ envelope }) => receivers.includes(envelope.to));
+      if (discipline !== "fifo") return mine.map(({ envelope }) => envelope);
       const channels = mine.map(({ envelope: { from, to } }) => `${from}>${to}`);
-      const first = (_one: unknown, at: number) => discipline !== "fifo" || channels.indexOf(channels[at]!) === at;
+      const first = (_one: unknown, at: number) => channels.indexOf(channels[at]!) === at;
       return mine.filter(first).map(({ envelope }) => envelope);
     });
   }

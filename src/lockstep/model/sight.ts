@@ -4,6 +4,7 @@
  */
 import type { Machine, State } from "../../interpreter/index.ts";
 import type { Variable } from "../../ir/index.ts";
+import { cached } from "../../source/index.ts";
 import type { Explained } from "./adversary.ts";
 import type { Mail } from "./mail.ts";
 import type { SharedVariables } from "./shared-variables.ts";
@@ -89,8 +90,7 @@ function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): 
   const groups = new Map<string, Item[]>();
   for (const item of items) {
     const key = keyOf(item);
-    const group = groups.get(key) ?? [];
-    groups.set(key, group);
+    const group = cached(groups, key, () => []);
     group.push(item);
   }
   return [...groups.values()];
