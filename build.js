@@ -44,6 +44,8 @@ const { outputFiles, metafile } = await build({
     worker: "src/cli/host/worker.ts",
     // A command in a process of its own.
     child: "src/cli/child.ts",
+    // As `stdin` below, and apart from it: it brings `immutable` along.
+    map: "src/runtime/persistent-map.ts",
     ...Object.fromEntries(protocols.map((name) => [`protocols/${name}/index`, `src/protocols/${name}/index.ts`])),
   },
   // What cores import gets a small part of its own this way, which the bundler of a user can take without the checker.
@@ -75,10 +77,10 @@ const { outputFiles, metafile } = await build({
 const files = new Map();
 
 /** Compressing takes longer than all the rest: what the last build has compressed is taken again. */
-function addCompressed(name, text) {
+function addCompressed(name, text, quality = 9) {
   const path = join(folder, `${name}.br`);
   const last = existsSync(path) && readFileSync(path);
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 22 };
+  const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_LGWIN]: 22 };
   const isSame = last && brotliDecompressSync(last).equals(Buffer.from(text));
   files.set(`${name}.br`, isSame ? last : brotliCompressSync(text, { params }));
 }
@@ -118,13 +120,14 @@ ${last}`;
 
 for (const { path, text } of outputFiles) {
   const name = relative(folder, path).replaceAll("\\", "/");
-  const isLarge = name.startsWith("part-") && text.length > 16_000 && !keepsNames;
+  const isForCores = metafile.outputs[`${folder}/map.js`].imports.some((part) => basename(part.path) === name);
+  const isLarge = name.startsWith("part-") && text.length > 16_000 && !keepsNames && !isForCores;
   files.set(
     name,
     Buffer.from(preamble + (isLarge ? shellOf(name, text, metafile.outputs[`${folder}/${name}`].imports) : text)),
   );
 }
-files.delete("stdin.js");
+for (const name of ["stdin.js", "map.js"]) files.delete(name);
 
 const page = await build({
   entryPoints: [
@@ -167,7 +170,8 @@ pageFiles["alone.html"] = `<!doctype html>
 for (const [name, text] of Object.entries(pageFiles)) addCompressed(`page/${name}`, text);
 
 for (const name of compressed) {
-  addCompressed(name, readFileSync(`node_modules/jiti/dist/${name}`));
+  // These seldom change, so they may take longer.
+  addCompressed(name, readFileSync(`node_modules/jiti/dist/${name}`), 11);
   files.set(
     name,
     Buffer.from(`const text = require("node:fs").readFileSync(\`\${__filename}.br\`);

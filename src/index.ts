@@ -32,4 +32,4 @@ export {
   type Turn,
   type Workload,
 } from "./lockstep/index.ts";
-export { isSame } from "./runtime/index.ts";
+export { isSame, type PersistentMap, persistentMap } from "./runtime/index.ts";

@@ -20,7 +20,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   // What a step of code does, whoever runs it.
   runtime: ["log", "immutable"],
   // Written like anybody's: `package` is this one, as users import it.
-  protocols: ["immutable", "package"],
+  protocols: ["package"],
   // Nodes as processes.
   cluster: ["ir", "log", "runtime", "lockstep", "node"],
   trace: ["source", "ir", "interpreter", "explore", "log"],
@@ -170,7 +170,7 @@ describe("the rooms of src", () => {
       .filter(({ from, to, external }) => {
         // `NAME-more` may build on `NAME`, as its model does.
         if (!external) return !`${folderOf(from)}-`.startsWith(`${folderOf(to)}-`);
-        return !["lockstep", "immutable", ...(from.endsWith(".test.ts") ? ["vitest"] : [])].includes(to);
+        return !["lockstep", ...(from.endsWith(".test.ts") ? ["vitest"] : [])].includes(to);
       });
     expect(wrong).toEqual([]);
   });

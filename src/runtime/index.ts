@@ -1,6 +1,7 @@
 /** What everybody shares who runs code: what a step does, a node that carries it out and tells of it. */
 export * from "./live-node.ts";
 export * from "./operations.ts";
+export { type PersistentMap, persistentMap } from "./persistent-map.ts";
 export * from "./plain-data.ts";
 export { fieldsSeen, type Projections } from "./projections.ts";
 export { isSame } from "./same-data.ts";

@@ -35,7 +35,7 @@ console.log(Object.keys(imported).join(), check === imported.check, check === re
 `,
   );
   const shown = execFileSync(process.execPath, [file], { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
-  expect(shown).toBe("check,effectsOf,isSame,load,lockstep,program,rules,simulate true true holds\n");
+  expect(shown).toBe("check,effectsOf,isSame,load,lockstep,persistentMap,program,rules,simulate true true holds\n");
 });
 
 it("has protocols, which can be held against their models", () => {

@@ -3,11 +3,22 @@
  * that was left behind nor what bundling breaks.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import path from "node:path";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readPage } from "../docs/page.ts";
+import { isFull } from "../sample.ts";
 import { installedProject } from "./package.ts";
 import { type InstalledProgram, installedProgram } from "./program.ts";
 
@@ -45,11 +56,11 @@ it("is one folder of less than 4 MB", () => {
   expect(size).toBeLessThan(4_000_000);
 });
 
-it("lets a bundler take what cores import, without the checker", () => {
-  const folder = folderWith({
-    "core.js":
-      'import { effectsOf, isSame, rules } from "lockstep"; console.log(typeof effectsOf, typeof rules, isSame([1], [1]));',
-  });
+it.each([
+  ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 10_000],
+  ["persistentMap", "persistentMap().set(1, true).get(1)", 200_000],
+])("lets a bundler take what cores import, without the checker: %s", (names, truth, most) => {
+  const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });
   const [bundle] = buildSync({
     entryPoints: [path.join(folder, "core.js")],
     bundle: true,
@@ -57,9 +68,9 @@ it("lets a bundler take what cores import, without the checker", () => {
     format: "esm",
     write: false,
   }).outputFiles;
-  expect(bundle?.text.length).toBeLessThan(10_000);
+  expect(bundle?.text.length).toBeLessThan(most);
   const ran = spawnSync(process.execPath, ["--input-type=module"], { input: bundle?.text, encoding: "utf8" });
-  expect(ran.stdout).toBe("function function true\n");
+  expect(ran.stdout).toBe("true\n");
 });
 
 it("has the pages and files that its pages link to", () => {
@@ -167,4 +178,16 @@ it("writes tests that find the protocols in the package", async () => {
   expect((await program.run(folder, [...args, ...out])).code).toBe(12);
   const ran = spawnSync(process.execPath, ["--test", "tests/again.test.mjs"], { cwd: folder, encoding: "utf8" });
   expect(ran.stdout).toContain("✗ the code does what the model can't");
+});
+
+const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));
+
+it.each(isFull ? protocols : ["zab"])("runs a copy of the folder %s", { timeout: 60_000 }, async (name) => {
+  const folder = folderWith({});
+  for (const one of ["models", "spec"]) symlinkSync(path.join(project, home, one), path.join(folder, one));
+  // `NAME-more` builds on `NAME`.
+  for (const one of protocols.filter((other) => `${name}-`.startsWith(`${other}-`)))
+    cpSync(path.join("src/protocols", one), path.join(folder, one), { recursive: true });
+  const { code, text } = await program.run(folder, ["simulate", `./${name}`, "--seeds", "1"]);
+  expect(code, text).toBe(0);
 });

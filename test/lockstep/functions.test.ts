@@ -1,6 +1,7 @@
 /** Code has to be a function of plain data, or the search would be about nothing: it is told so before anything is explored. */
+import { Set as ImmutableSet } from "immutable";
 import { expect, it } from "vitest";
-import { lockstep, type Process } from "../../src/index.ts";
+import { lockstep, type Process, persistentMap } from "../../src/index.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
@@ -49,19 +50,23 @@ it.each(Object.entries(impure))("finds code that %s", async (_what, [step, shows
   expect(card).toMatch(/\n {2}[01] pairs? · 0 steps/);
 });
 
-/** Whoever waits is in a set, and the first member has waited for the longest time. */
-const line: Process = {
-  recover: () => ({ holder: null, line: new Set() }),
+/** Whoever waits is in a set or a map, and the first member has waited for the longest time. */
+const lineIn = (collect: (names: readonly string[]) => object): Process => ({
+  recover: () => ({ holder: null, line: collect([]) }),
   step({ holder, line }, { type, from }) {
     if (type === "Request" && holder === null)
       return { state: { holder: from, line }, send: { type: "Grant", to: from } };
-    if (type === "Request") return { state: { holder, line: new Set([...line, from]) } };
-    const [next = null, ...others] = line;
-    const state = { holder: next, line: new Set(others) };
+    if (type === "Request") return { state: { holder, line: collect([...line.keys(), from]) } };
+    const [next = null, ...others] = line.keys();
+    const state = { holder: next, line: collect(others) };
     return next === null ? { state } : { state, send: { type: "Grant", to: next } };
   },
-};
+});
 
-it("tells equal sets apart when the code does", async () => {
+it.each([
+  ["sets", lineIn((names) => new Set(names))],
+  ["persistent maps", lineIn((names) => persistentMap(names.map((name) => [name, name])))],
+  ["sets of `immutable`", lineIn((names) => ImmutableSet(names))],
+])("tells equal %s apart when the code does", async (_what, line) => {
   expect(await lockstep("line.spec", { Server: line })).toMatchObject({ pairs: 182, never: [] });
 });

@@ -1,5 +1,5 @@
 import { Map as ImmutableMap } from "immutable";
-import { isSame } from "lockstep";
+import { isSame, persistentMap } from "lockstep";
 import { expect, it } from "vitest";
 
 it.each([
@@ -9,6 +9,9 @@ it.each([
   [{ a: 1 }, { a: 1, b: null }, false],
   [[1, 2], [2, 1], false],
   [[], {}, false],
+  [persistentMap([["constructor", 1]]), persistentMap([["constructor", 2]]), false],
+  [persistentMap([[1, true]]), persistentMap([["1", true]]), false],
+  [ImmutableMap([[{ a: 1 }, true]]), ImmutableMap([[{ a: 2 }, true]]), false],
   [new Map([[1, 2]]), new Map([[1, 3]]), false],
 ])("%o and %o are the same data: %s", (one, other, answer) => {
   expect([isSame(one, other), isSame(other, one)]).toEqual([answer, answer]);

@@ -1,5 +1,5 @@
 /** What a history makes of the objects (§2). Updates need not be idempotent, so each client's last one is remembered. */
-import { Map as ImmutableMap } from "immutable";
+import { type PersistentMap, persistentMap } from "lockstep";
 
 /** A client numbers its requests 1, 2, …, and waits for each before the next. */
 export interface Update {
@@ -19,8 +19,8 @@ interface Session {
 }
 
 export interface Objects {
-  readonly values: ImmutableMap<string, unknown>;
-  readonly sessions: ImmutableMap<string, Session>;
+  readonly values: PersistentMap<string, unknown>;
+  readonly sessions: PersistentMap<string, Session>;
 }
 
 /** `before`: how many updates precede it. */
@@ -34,4 +34,4 @@ export function apply({ values, sessions }: Objects, update: Update, before: num
 }
 
 export const replay = (hist: readonly Update[]): Objects =>
-  hist.reduce<Objects>(apply, { values: ImmutableMap(), sessions: ImmutableMap() });
+  hist.reduce<Objects>(apply, { values: persistentMap(), sessions: persistentMap() });

@@ -1,5 +1,5 @@
 /** What a replica makes of its log: the writes by origin, for anti-entropy, and the one that counts for each key. */
-import { Map as ImmutableMap } from "immutable";
+import { type PersistentMap, persistentMap } from "lockstep";
 import type { Replica } from "./model.ts";
 
 export type Write = Replica["state"]["log"][number];
@@ -10,7 +10,7 @@ export type Vector = { readonly [replica: string]: number | undefined };
 export interface Database {
   readonly writes: { readonly [origin: string]: readonly Write[] };
   readonly clock: Vector;
-  readonly latest: ImmutableMap<unknown, Write>;
+  readonly latest: PersistentMap<unknown, Write>;
   /** Lamport's: the greatest of all writes. */
   readonly time: number;
 }
@@ -37,7 +37,7 @@ export const compare = (one: Write, other: Write): number => one.time - other.ti
 export const empty = (replicas: readonly string[]): Database => ({
   writes: tableOf(replicas, []),
   clock: tableOf(replicas, 0),
-  latest: ImmutableMap(),
+  latest: persistentMap(),
   time: 0,
 });
 

@@ -6,7 +6,7 @@ export const acceptor: Rules = {
   Prepare(turn, { from, number, first }) {
     if (number <= turn.state.promised) return;
     promise(turn, number);
-    const accepted = turn.state.accepted.filter((_proposal, slot) => slot >= first).toObject();
+    const accepted = Object.fromEntries(turn.state.accepted.filter((_proposal, slot) => slot >= first));
     turn.send({ type: "Promise", to: from, number, accepted });
     awaitLeader(turn);
   },

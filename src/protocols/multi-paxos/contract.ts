@@ -56,6 +56,17 @@ export const contract = {
       ? `${me.name} has executed ${executed} slots`
       : undefined,
 
+  "§3: a leader repeats the proposals that hold up the log, the oldest first": (call: NodeCall) => {
+    if (call.input?.type !== "heartbeat") return undefined;
+    const repeated = new Set<number>();
+    for (const { type, slot } of effectsOf(call).sent) {
+      if (type === "Accept" && call.after.pending.some((_value, other) => other < slot && !repeated.has(other)))
+        return `${call.me.name} repeats slot ${slot} before an older one`;
+      repeated.add(slot);
+    }
+    return undefined;
+  },
+
   "a command is executed once": ({ me, before, after: { store } }: NodeCall) => {
     if (!before || before.store === store) return undefined;
     const isRepeated = before.store.sessions.some((old, client) => {

@@ -1,6 +1,5 @@
 /** §3: a node plays all three roles. When it comes back it is no leader, and its store is what its log makes. */
-import { Map as ImmutableMap } from "immutable";
-import { rules } from "lockstep";
+import { persistentMap, rules } from "lockstep";
 import { acceptor } from "./acceptor.ts";
 import { executeLog, learner } from "./learner.ts";
 import { noBallot, proposer } from "./proposer.ts";
@@ -11,10 +10,10 @@ export const node: Node = {
   also: ["Acceptor"],
   recover({ round = 0, promised = 0, ...records }, { nodes }) {
     const quorum = Math.floor(nodes.Acceptor.length / 2) + 1;
-    const accepted = ImmutableMap(records.accepted);
-    const log = ImmutableMap(records.log);
+    const accepted = persistentMap(records.accepted);
+    const log = persistentMap(records.log);
     const { executed, store } = executeLog({ log, executed: 0, store: emptyStore });
-    return { ...noBallot, quorum, round, promised, accepted, log, tallies: ImmutableMap(), executed, store };
+    return { ...noBallot, quorum, round, promised, accepted, log, tallies: persistentMap(), executed, store };
   },
   step: rules({ ...proposer, ...acceptor, ...learner }),
 };

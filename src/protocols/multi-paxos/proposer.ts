@@ -1,5 +1,5 @@
 /** §3, the proposer: it becomes leader by one phase 1 for all slots, and from then on needs only phase 2 for each command. */
-import { Map as ImmutableMap, Range } from "immutable";
+import { persistentMap } from "lockstep";
 import { answer } from "./learner.ts";
 import { awaitLeader, type Ballot, including, leads, ownNumber, type Rules, type Turn, type Value } from "./state.ts";
 import { isExecuted } from "./store.ts";
@@ -7,9 +7,9 @@ import { isExecuted } from "./store.ts";
 export const noBallot: Ballot = {
   phase: "Idle",
   promises: [],
-  highest: ImmutableMap(),
+  highest: persistentMap(),
   next: 1,
-  pending: ImmutableMap(),
+  pending: persistentMap(),
 };
 
 export const proposer: Rules = {
@@ -55,7 +55,7 @@ export const proposer: Rules = {
   heartbeat(turn) {
     if (!leads(turn)) return;
     // One that took over from far behind has hundreds: repeating all of them would drown the answers.
-    const oldest = turn.state.pending.sortBy((_value, slot) => slot).take(turn.me.parameters.Window);
+    const oldest = [...turn.state.pending].sort(([one], [other]) => one - other).slice(0, turn.me.parameters.Window);
     for (const [slot, value] of oldest) issue(turn, slot, value);
     announce(turn);
   },
@@ -73,9 +73,9 @@ export const proposer: Rules = {
 /** It completes what earlier leaders have begun, and fills the gaps between with no-ops, so that all of it can be executed. */
 function takeOver(turn: Turn): void {
   const { highest, log, executed } = turn.state;
-  const last = highest.reduce((most, _proposal, slot) => Math.max(most, slot), executed);
+  const last = [...highest.keys()].reduce((most, slot) => Math.max(most, slot), executed);
   turn.update({ phase: "Leading", next: last + 1 });
-  for (const slot of Range(executed + 1, last + 1))
+  for (let slot = executed + 1; slot <= last; slot++)
     if (!log.has(slot)) issue(turn, slot, highest.get(slot)?.value ?? "NoOp");
   announce(turn);
 }

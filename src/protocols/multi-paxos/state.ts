@@ -1,6 +1,7 @@
 /** What a node keeps, in its memory and on its disk, and what its roles read off that. */
-import type { Map as ImmutableMap } from "immutable";
+
 import type * as lockstep from "lockstep";
+import type { PersistentMap } from "lockstep";
 import type { Acceptor, Server } from "./model.ts";
 import type { Command, Result, Store } from "./store.ts";
 
@@ -12,7 +13,7 @@ export interface Proposal {
   readonly value: Value;
 }
 
-type BySlot<Item> = ImmutableMap<number, Item>;
+type BySlot<Item> = PersistentMap<number, Item>;
 
 /** Its lists only grow, so that a write costs the same however long the log is. Of two records of a slot, the later one counts. */
 interface Disk {

@@ -2,7 +2,7 @@
  * The state machine: a key–value store, and a session for each client. A client that hears nothing asks again, so a command may be
  * chosen for several slots; its session sees to it that it is executed once.
  */
-import { Map as ImmutableMap } from "immutable";
+import { type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation =
   | { readonly kind: "get"; readonly key: string }
@@ -20,12 +20,12 @@ export interface Command {
 export type Result = string | null | boolean;
 
 export interface Store {
-  readonly values: ImmutableMap<string, string>;
+  readonly values: PersistentMap<string, string>;
   /** By client: its last command. */
-  readonly sessions: ImmutableMap<string, { readonly sequence: number; readonly result: Result }>;
+  readonly sessions: PersistentMap<string, { readonly sequence: number; readonly result: Result }>;
 }
 
-export const emptyStore: Store = { values: ImmutableMap(), sessions: ImmutableMap() };
+export const emptyStore: Store = { values: persistentMap(), sessions: persistentMap() };
 
 export const isExecuted = ({ sessions }: Store, { client, sequence }: Command): boolean =>
   sequence <= (sessions.get(client)?.sequence ?? 0);

@@ -1,5 +1,5 @@
 /** What writes are executed on. It is persistent, so an earlier database is all that a rollback needs. */
-import { Map as ImmutableMap } from "immutable";
+import { type PersistentMap, persistentMap } from "lockstep";
 
 export interface Request {
   readonly client: string;
@@ -12,12 +12,12 @@ export interface Request {
 }
 
 export interface Database {
-  readonly values: ImmutableMap<string, unknown>;
+  readonly values: PersistentMap<string, unknown>;
   /** Of all requests, not only a client's last: those that it makes at different primaries may be executed in any order. */
-  readonly results: ImmutableMap<string, unknown>;
+  readonly results: PersistentMap<string, unknown>;
 }
 
-export const empty: Database = { values: ImmutableMap(), results: ImmutableMap() };
+export const empty: Database = { values: persistentMap(), results: persistentMap() };
 
 export const idOf = ({ client, sequence }: Request): string => `${client} ${sequence}`;
 

@@ -1,4 +1,5 @@
 /** What Terry et al. promise of all primaries together (§5, §6): one order of stable writes, and in the end one database. */
+import { isSame } from "lockstep";
 import type { State } from "./primary.ts";
 import type { Write } from "./write-log.ts";
 
@@ -34,7 +35,7 @@ export function missing(states: States): string | undefined {
   for (const [name, { log }] of states) {
     if (log.tentative.length > 0) return `${name} has writes that are not stable`;
     const { values, results } = first!.log.full;
-    if (!log.full.values.equals(values) || !log.full.results.equals(results)) return `${name} has not converged`;
+    if (!isSame(log.full.values, values) || !isSame(log.full.results, results)) return `${name} has not converged`;
   }
   return undefined;
 }

@@ -21,7 +21,24 @@ const starts = (call: Call, type: string, after: string | number) =>
 const commits = ({ before, after }: CoordinatorCall) => !isSame(before.committed, after.committed);
 const aborts = (call: CoordinatorCall) => call.before.phase !== "Idle" && call.after.phase === "Idle" && !commits(call);
 
+/** Said again, as a polynomial: it is a part of the format of the disks, and with another hash no old key would be found. */
+const hashOf = (key: string): bigint =>
+  [...key].reverse().reduce((sum, letter, at) => sum + BigInt(letter.codePointAt(0)!) * 31n ** BigInt(at), 0n) %
+  2n ** 32n;
+
 export const contract = {
+  "a copy has the keys of its page, and no others": of("Store", (call) => {
+    const [copy] = sends(call, "Copy");
+    const belongs = ([key]: [string]) => copy!.page === `p${(hashOf(key) % BigInt(call.me.parameters.Pages)) + 1n}`;
+    return copy !== undefined && !copy.entries?.every(belongs) && `has other keys in ${copy.page}`;
+  }),
+
+  "a late vote is answered if its store is in doubt": of("Coordinator", (call: CoordinatorCall) => {
+    const { before, input } = call;
+    const isLate = input.type === "Vote" && (before.phase === "Idle" || input.attempt !== before.attempt);
+    return isLate && sends(call, "Decision").length !== Number(input.valid) && "answers the wrong votes";
+  }),
+
   "a request is answered from its session, or waits its turn, once": of("Coordinator", (call: CoordinatorCall) => {
     const { before, input, after } = call;
     if (input.type !== "transact") return false;

@@ -1,6 +1,7 @@
 /** What a client wants done as a whole, and what that makes of copies of the pages (§2: all writes go to local copies). */
-import { fromJS, is } from "immutable";
+
 import type { Me } from "lockstep";
+import { isSame } from "lockstep";
 import { type Pages, pageOf } from "./pages.ts";
 
 /** By key. `null` stands for a key that is not there: to put it is to delete. */
@@ -29,7 +30,7 @@ export const readSetOf = ({ get = [], expect, put, add }: Transaction, me: Me): 
 export function execute(transaction: Transaction, copies: Pages, me: Me): { result: Result; writes: Pages } {
   const { get = [], expect = {}, put, add = {} } = transaction;
   const read = (key: string) => new Map(copies[pageOf(key, me)]!.entries).get(key) ?? null;
-  const met = Object.entries(expect).every(([key, value]) => is(fromJS(read(key)), fromJS(value)));
+  const met = Object.entries(expect).every(([key, value]) => isSame(read(key), value));
   const sums = Object.entries(add).map(([key, amount]) => [key, (Number(read(key)) || 0) + amount]);
   const changes: Values = met ? { ...put, ...Object.fromEntries(sums) } : {};
   let writes: Pages = {};

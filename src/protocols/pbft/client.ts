@@ -2,15 +2,14 @@
  * §4.1, the client: a node that applications trust. It signs what they invoke, sends it to all replicas
  * again and again, and believes what f + 1 of them reply.
  */
-import { Map as ImmutableMap } from "immutable";
-import { type Process, rules, type Turn } from "lockstep";
+import { type PersistentMap, type Process, persistentMap, rules, type Turn } from "lockstep";
 import { type Invocation, invocationOf, type Outcome, type Request, requestOf } from "./service.ts";
 import { sign } from "./signatures.ts";
 import type { Named, Node, Reply, RequestMessage } from "./types.ts";
 
 export interface Client extends Node {
   readonly state: {
-    readonly believed: ImmutableMap<Request, Outcome>;
+    readonly believed: PersistentMap<Request, Outcome>;
     /** By request, what each replica has replied. */
     readonly open: Named<Named<string>>;
   };
@@ -22,7 +21,7 @@ export interface Client extends Node {
 }
 
 export const client: Process<Client> = {
-  recover: ({ outcomes = [] }) => ({ believed: ImmutableMap(outcomes.map((one) => [one[0], one])), open: {} }),
+  recover: ({ outcomes = [] }) => ({ believed: persistentMap(outcomes.map((one) => [one[0], one])), open: {} }),
 
   step: rules<Client>({
     start: resend,

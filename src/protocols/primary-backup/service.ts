@@ -1,5 +1,5 @@
 /** What committed requests are applied to: a key–value store that remembers what it has last answered each client. */
-import { Map as ImmutableMap } from "immutable";
+import { type PersistentMap, persistentMap } from "lockstep";
 
 /** A client numbers its requests 1, 2, …, and waits for each before the next. */
 export interface Request {
@@ -12,11 +12,11 @@ export interface Request {
 }
 
 export interface Service {
-  readonly values: ImmutableMap<string, unknown>;
-  readonly sessions: ImmutableMap<string, { readonly sequence: number; readonly result: unknown }>;
+  readonly values: PersistentMap<string, unknown>;
+  readonly sessions: PersistentMap<string, { readonly sequence: number; readonly result: unknown }>;
 }
 
-export const emptyService: Service = { values: ImmutableMap(), sessions: ImmutableMap() };
+export const emptyService: Service = { values: persistentMap(), sessions: persistentMap() };
 
 export function apply(
   { values, sessions }: Service,

@@ -1,5 +1,5 @@
 /** §5.1 of the thesis and its figure 5.3: snapshots take the place of what is applied, and go to followers that lag behind. */
-import { Map as ImmutableMap } from "immutable";
+import { persistentMap } from "lockstep";
 import { configurationAt, discarded, entriesAfter, entriesUpTo, hasEntry, termAt } from "../raft/log.ts";
 import { leads } from "../raft/replication.ts";
 import { follows } from "../raft/state.ts";
@@ -94,7 +94,7 @@ function snapshotOf(state: ServerState): Snapshot {
 
 const machineOf = ({ lastIndex, values, sessions }: Snapshot) => ({
   lastApplied: lastIndex,
-  store: { values: ImmutableMap(Object.entries(values)), sessions: ImmutableMap(Object.entries(sessions)) },
+  store: { values: persistentMap(Object.entries(values)), sessions: persistentMap(Object.entries(sessions)) },
 });
 
 /** In items, each about as large as an entry. */

@@ -1,5 +1,6 @@
 /** Mistakes to plant in Raft, by the rules of the paper. With a link, an implementation had it. */
 
+import { persistentMap } from "lockstep";
 import { termAt } from "./log.ts";
 import { server } from "./server.ts";
 import type { Input, ServerInput, ServerMe, ServerProcess, ServerState, ServerStep } from "./types.ts";
@@ -213,7 +214,7 @@ export const mistakes = {
     rule: "§8",
     processes: {
       Server: wrong("apply", (right, state, input) =>
-        right({ ...state, store: { ...state.store, sessions: state.store.sessions.clear() } }, input),
+        right({ ...state, store: { ...state.store, sessions: persistentMap() } }, input),
       ),
     },
     shows: "the store of s1 is not what 2 entries make it",

@@ -3,7 +3,7 @@
  * because its client heard nothing, finds its answer there and changes nothing (Ongaro's dissertation, §6.3). A client numbers
  * its commands 1, 2, … and waits for each before the next.
  */
-import { Map as ImmutableMap } from "immutable";
+import { type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation =
   | { readonly kind: "get"; readonly key: string }
@@ -28,12 +28,12 @@ export interface Session {
 }
 
 export interface Store {
-  readonly values: ImmutableMap<string, string>;
+  readonly values: PersistentMap<string, string>;
   /** By client. */
-  readonly sessions: ImmutableMap<string, Session>;
+  readonly sessions: PersistentMap<string, Session>;
 }
 
-export const emptyStore: Store = { values: ImmutableMap(), sessions: ImmutableMap() };
+export const emptyStore: Store = { values: persistentMap(), sessions: persistentMap() };
 
 /** The store after a command: unchanged if the command, or a later one of its client, was applied before. */
 export function applyCommand(store: Store, { client, sequence, operation }: Command): Store {

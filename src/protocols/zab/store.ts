@@ -2,7 +2,7 @@
  * What transactions are delivered to: keys with values, and a session for each client. A client numbers its commands and waits for
  * each; one that it repeats may be in the history twice, and is executed once.
  */
-import { Map as ImmutableMap } from "immutable";
+import { type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation = { readonly key: string } & (
   | { readonly kind: "get" }
@@ -22,12 +22,12 @@ export type Result =
   | { readonly kind: "swapped"; readonly swapped: boolean };
 
 export interface Store {
-  readonly values: ImmutableMap<string, string>;
+  readonly values: PersistentMap<string, string>;
   /** By client: its last command. */
-  readonly sessions: ImmutableMap<string, { readonly sequence: number; readonly result: Result }>;
+  readonly sessions: PersistentMap<string, { readonly sequence: number; readonly result: Result }>;
 }
 
-export const emptyStore: Store = { values: ImmutableMap(), sessions: ImmutableMap() };
+export const emptyStore: Store = { values: persistentMap(), sessions: persistentMap() };
 
 export function execute(store: Store, { client, sequence, operation }: Command): Store {
   const session = store.sessions.get(client);

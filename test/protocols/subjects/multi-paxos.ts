@@ -14,7 +14,10 @@ export const multiPaxos: Subject = {
     [{ ...calm, Slots: 2, Window: 2, Commands: 1, News: 0 }, 1583],
   ],
   seeds: 100,
-  runs: [{ Servers: 5, Acceptors: 5, Window: 2, Batch: 2 }],
+  runs: [
+    { Servers: 5, Acceptors: 5, Window: 2, Batch: 2 },
+    { Window: 1, Batch: 1 },
+  ],
   bounds: { 2: { Slots: 64, Commands: 64 }, 3: { Slots: 16, Commands: 16 } },
   cluster: {
     script: "put kept yes; load 4 2; kill p1; load 4 2; kill p2; kill p3; start p1; start p3; get kept",

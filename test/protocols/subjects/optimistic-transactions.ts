@@ -4,11 +4,6 @@ import type { Subject } from "../subject.ts";
 
 const all = (command: string) => ["c1", "s1", "s2"].map((node) => `${command} ${node}`).join("; ");
 
-const otherHash = {
-  kind: "missed",
-  why: "another hash is as good, but for data from before, which no run has",
-} as const;
-
 export const optimisticTransactions: Subject = {
   code: ["coordinator.ts", "store.ts", "transaction.ts", "pages.ts"],
   searches: [
@@ -24,9 +19,4 @@ export const optimisticTransactions: Subject = {
     answers: /^kept$/m,
   },
   mistakes,
-  explained: {
-    "pages.ts pageOf: swap plus with minus 1": otherHash,
-    "pages.ts pageOf: off by one 2": otherHash,
-    "pages.ts pageOf: off by one 3": otherHash,
-  },
 };
