@@ -37,7 +37,7 @@ it("the table of protocols is today's", async () => {
   for (const model of missing) rows.push(row("**missing**", linked(model), "", "", "", ""));
   const text = `# Protocols
 
-Each folder is written [as yours would be](../../docs/your-code.md): copy one. \`check lockstep NAME\` holds it against its model, \`check simulate NAME\` runs it with faults, \`check cluster NAME\` starts it as processes.
+Each folder is written [as yours would be](../../docs/your-code.md): copy one, with its model (\`NAME-more\` needs \`NAME\` beside it). \`check lockstep NAME\` holds it against its model, \`check simulate NAME\` runs it with faults, \`check cluster NAME\` starts it as processes.
 
 The figures are what \`npm run test:full\` demands: pairs of a state of the code and one of the model in searches that end, seeds of simulated runs, and planted mistakes, all of which have to be found.
 

@@ -10,6 +10,9 @@ import { promisify } from "node:util";
 import { Range } from "immutable";
 import { lockstep, type Protocol, simulate } from "lockstep";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { disk } from "../../src/cli/host/host.ts";
+import { main } from "../../src/cli/main.ts";
+import { createFakeHost } from "../cli/fake-host.ts";
 import { bundleProgram } from "../cluster/program.ts";
 import { hold, verdictOf } from "../conform/logs.ts";
 import { isCaught, verdictsOfTraces } from "../mutation/catchers.ts";
@@ -84,13 +87,14 @@ export async function trial(name: string): Promise<void> {
       const folder = mkdtempSync(path.join(tmpdir(), "lockstep-trial-"));
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
       const { file } = await bundleProgram();
-      const check = async (...args: readonly string[]) =>
-        (await promisify(execFile)(process.execPath, [file, ...args], { cwd: folder, env })).stdout;
       const { options = [], script, answers } = cluster;
-      expect(await check("cluster", name, ...options, "--trace-dir", "run", "--do", script)).toMatch(answers);
+      const args = [file, "cluster", name, ...options, "--trace-dir", "run", "--do", script];
+      expect((await promisify(execFile)(process.execPath, args, { cwd: folder, env })).stdout).toMatch(answers);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
       expect(verdictOf(hold(modelPathOf(protocol), trace, { limits }))).toBe("accepted");
-      if (protocol.object) await check("history", "run/clients.jsonl", "--object", String(protocol.object));
+      const history = ["history", path.join(folder, "run/clients.jsonl"), "--object", String(protocol.object)];
+      if (protocol.object)
+        expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);
     });
 
     it.each(sample(Object.entries(mistakes)))("is found out when %s", async (_what, mistake) => {

@@ -1,6 +1,6 @@
 /** §4.3, garbage collection: a state that 2f + 1 replicas have signed takes the place of all messages that led to it. */
 import type { Rules } from "lockstep";
-import { above, logVote, multicast, numbersOf, quorumOf, votesFor } from "./log.ts";
+import { above, certified, logVote, multicast, quorumOf } from "./log.ts";
 import { apply, outcomeSince, type Service } from "./service.ts";
 import { sign, verified } from "./signatures.ts";
 import type { Disk, Duty, Replica, StableCheckpoint, Turning } from "./types.ts";
@@ -31,12 +31,12 @@ export function takeCheckpoint(turn: Turning): void {
 
 export const stabilize: Duty = (turn) => {
   const { state, me } = turn;
-  for (const sequence of numbersOf(state.votes.Checkpoint).filter((sequence) => sequence <= state.executed)) {
-    const snapshot = JSON.stringify(serviceAt(sequence, state));
-    const proof = votesFor(turn, me.nodes.Replica, ["Checkpoint", sequence, snapshot]);
-    if (proof.length >= quorumOf(me)) return () => discardUpTo(turn, { sequence, snapshot, proof });
-  }
-  return undefined;
+  const snapshotAt = (sequence: number) =>
+    JSON.stringify(sequence === state.executed ? state.service : serviceAt(sequence, state));
+  const found = certified(turn, "Checkpoint", quorumOf(me), (n) => n <= state.executed && [snapshotAt(n)]);
+  if (!found) return undefined;
+  const { sequence, proof } = found;
+  return () => discardUpTo(turn, { sequence, snapshot: snapshotAt(sequence), proof });
 };
 
 /** From the stable checkpoint, and the requests since. */

@@ -1,5 +1,5 @@
 /** What nodes owe beside their model, which may always wait. A change of view would hide most of what they leave undone. */
-import { type Call, effectsOf } from "lockstep";
+import { type Call, type Effects, effectsOf } from "lockstep";
 import { outcomeSince } from "./service.ts";
 import { isSigned } from "./signatures.ts";
 import type { State, Vote } from "./types.ts";
@@ -13,12 +13,14 @@ interface ReplicaCall extends Call {
 const owed = (complaint: string, isKept: (call: ReplicaCall) => boolean) => (call: Call) =>
   !call.input || !call.me.names.Replica || isKept(call as ReplicaCall) ? undefined : `${call.me.name} ${complaint}`;
 
-const starts = ({ steps }: Call, timer: string): boolean =>
-  steps.some(
-    ({ later }) =>
-      later &&
-      (Array.isArray(later) ? later : [later]).some(({ type, after }) => type === timer && after !== undefined),
-  );
+/** The same for those that change something. Most do not: they are repetitions. */
+function owedByChanges(...rule: Parameters<typeof owed>) {
+  const check = owed(...rule);
+  return (call: Call) => (call.before === call.after ? undefined : check(call));
+}
+
+const starts = ({ steps: [step] }: Call, timer: string): boolean =>
+  (step?.later as Effects["timers"] | undefined)?.find(({ type }) => type === timer)?.after !== undefined;
 const fits = ({ me, after }: ReplicaCall, sequence: number): boolean =>
   Math.ceil((sequence - after.checkpoint.sequence) / (2 * me.parameters.Period)) === 1;
 const leads = ({ me, after }: ReplicaCall, name: string): boolean =>
@@ -42,7 +44,10 @@ export const contract = {
     const { me, before, after } = call;
     if (!before?.open || call.input.type === "resend" || before === after) return undefined;
     const change = Math.abs(Object.keys(after.open).length - Object.keys(before.open).length);
-    const isKept = change === 0 ? after.believed === before.believed : change === 1 && effectsOf(call).sent.length > 0;
+    const isKept =
+      change === 0
+        ? call.input.type === "Reply" && after.believed === before.believed
+        : change === 1 && effectsOf(call).sent.some(({ request, timestamp }) => request ?? timestamp !== undefined);
     return isKept ? undefined : `${me.name} lets a request lie`;
   },
 
@@ -52,9 +57,9 @@ export const contract = {
       ? `${call.me.name} does not listen to the replies`
       : undefined,
 
-  "§4.2: a vote takes no other's place": owed("forgets votes", ({ input: { type }, before, after, steps }) => {
+  "§4.2: a vote takes no other's place": owedByChanges("forgets votes", ({ input: { type }, before, after, steps }) => {
     // Votes go when they have led to something, and that is written.
-    if (before === after || !(type in before.votes) || steps[0]?.store) return true;
+    if (!(type in before.votes) || steps[0]?.store) return true;
     return Object.keys(before.votes[type as Vote]).every((sequence) => sequence in after.votes[type as Vote]);
   }),
 
@@ -91,26 +96,26 @@ export const contract = {
       );
       return alike.length + Number(own.type === "Prepare") >= others;
     });
-    const ordered = Object.values(preprepared);
-    const couldLead = after.active
-      ? after.pending.some(({ request }) => !ordered.includes(request)) &&
-        fits(call, checkpoint.sequence + ordered.length + 1)
-      : wanting(after, view).filter((one) => one.view === view && one.stable <= checkpoint.sequence).length >= others;
+    const couldLead = (ordered = Object.values(preprepared)) =>
+      after.active
+        ? after.pending.some(({ request }) => !ordered.includes(request)) &&
+          fits(call, checkpoint.sequence + ordered.length + 1)
+        : wanting(after, view).filter((one) => one.view === view && one.stable <= checkpoint.sequence).length >= others;
     return !(
       hasQuorum ||
       executed + 1 in committed ||
-      (leads(call, me.name) && couldLead) ||
+      (leads(call, me.name) && couldLead()) ||
       2 * wanting(after, view + 1).length > others
     );
   }),
 
-  "§4.3: old messages go, and no others": owed("has not the log that it should", (call) => {
+  "§4.3: old messages go, and no others": owedByChanges("has not the log that it should", (call) => {
     const { before, after } = call;
-    if (before === after) return true;
     const isOld = (one: object) =>
       ("sequence" in one && Number(one.sequence) <= after.checkpoint.sequence) ||
       ("view" in one && one.view !== after.view);
     return (
+      after.executed >= before.executed &&
       !after.outbox.some(isOld) &&
       (before.outbox === after.outbox ||
         before.outbox.every((one) => isOld(one) || after.outbox.some(({ type }) => type === one.type))) &&
@@ -123,9 +128,9 @@ export const contract = {
     );
   }),
 
-  "§4.2, §4.4: what can't count is not kept": owed("keeps a vote for nothing", ({ input, before, after }) => {
-    if (before === after) return true;
+  "§4.2, §4.4: what can't count is not kept": owedByChanges("keeps a vote for nothing", ({ input, before, after }) => {
     if (["Prepare", "Commit"].includes(input.type) && input.view !== before.view) return false;
+    if (input.type === "ViewChange" && input.view < before.view) return false;
     const { view, active, votes, prepared, committed, changes } = after;
     const isOpen = (type: "Prepare" | "Commit", isDecided: (sequence: number) => boolean) =>
       Object.keys(votes[type]).every((sequence) => view === before.view && !isDecided(Number(sequence)));
@@ -138,15 +143,11 @@ export const contract = {
     );
   }),
 
-  "§4.4: a view begins at min-s": owed(
-    "may give a number away again",
-    ({ before, after }) =>
-      before === after ||
-      after.outbox.every(
-        (one) =>
-          one.type !== "NewView" ||
-          Object.values(one.changes).every(({ stable }) => stable <= after.checkpoint.sequence),
-      ),
+  "§4.4: a view begins at min-s": owedByChanges("may give a number away again", ({ after }) =>
+    after.outbox.every(
+      (one) =>
+        one.type !== "NewView" || Object.values(one.changes).every(({ stable }) => stable <= after.checkpoint.sequence),
+    ),
   ),
 
   "what it has said is on its disk": owed("writes too much, or too little", ({ before, after, steps }) => {

@@ -2,7 +2,7 @@
  * A byzantine replica. It keeps up with the others by a correct core, and alters or withholds what that core says,
  * with all the signatures that it can have. Its seed decides about what it lies, and whether to all alike.
  */
-import type { Process, Step } from "lockstep";
+import type { Process, Some, Step } from "lockstep";
 import { replica } from "./replica.ts";
 import { nullRequest, requestOf } from "./service.ts";
 import { digestOf, type Statement, sign } from "./signatures.ts";
@@ -17,6 +17,8 @@ interface Liar {
 }
 
 const invented = requestOf({ client: "nobody", timestamp: 1, operation: { kind: "put", key: "x", value: -1 } });
+
+const listOf = <Item>(some: Some<Item>): readonly Item[] => (Array.isArray(some) ? some : [some as Item]);
 
 /** What it may say in place of the truth. */
 function liesAbout(truth: Message | Reply, { requests }: Liar, name: string): readonly object[] {
@@ -68,12 +70,12 @@ export const liar: Process = {
     if (!step) return { state };
     const draw = (...about: Statement) => digestOf([...about, seed]) >>> 8;
     const send = [];
-    for (const truth of [step.send ?? []].flat()) {
+    for (const truth of listOf(step.send ?? [])) {
       // Of each type of message none is false, or a quarter, half, three quarters.
       const quarters = draw(truth.type) % 4;
       const sequence = "sequence" in truth ? truth.sequence : core.executed;
       let lies: readonly object[] | undefined;
-      for (const to of [truth.to].flat()) {
+      for (const to of listOf(truth.to)) {
         const chance = draw(truth.type, seed % 2 ? to : "all", core.view, sequence);
         if (chance % 4 >= quarters) send.push({ ...truth, to });
         else {

@@ -5,7 +5,7 @@ import type { Message, Numbered, Turning, Vote } from "./types.ts";
 type Me = Turning["me"];
 
 export const primaryOf = (view: number, { nodes: { Replica } }: Me): string => Replica[view % Replica.length]!;
-export const backupsOf = (view: number, me: Me) => me.nodes.Replica.filter((name) => name !== primaryOf(view, me));
+export const backupsOf = (view: number, { nodes: { Replica } }: Me) => Replica.toSpliced(view % Replica.length, 1);
 export const isPrimary = ({ state, me }: Turning): boolean => primaryOf(state.view, me) === me.name;
 export const quorumOf = ({ parameters }: Me): number => 2 * parameters.F + 1;
 
@@ -13,9 +13,15 @@ export const quorumOf = ({ parameters }: Me): number => 2 * parameters.F + 1;
 export const isInWindow = ({ state: { checkpoint }, me }: Turning, sequence: number): boolean =>
   sequence > checkpoint.sequence && sequence <= checkpoint.sequence + 2 * me.parameters.Period;
 
-export const numbersOf = (items: Numbered<unknown>): number[] => Object.keys(items).map(Number);
+export const numbersOf = (items: Numbered<unknown>): number[] => Object.keys(items).map((key) => +key);
 export const above = <Item>(low: number, items: Numbered<Item>): Numbered<Item> =>
-  Object.fromEntries(Object.entries(items).filter(([sequence]) => Number(sequence) > low));
+  only(items, (sequence) => sequence > low);
+
+function only<Item>(items: Numbered<Item>, stays: (sequence: number) => boolean): Numbered<Item> {
+  const left: Record<number, Item> = {};
+  for (const sequence of numbersOf(items)) if (stays(sequence)) left[sequence] = items[sequence]!;
+  return left;
+}
 
 export function multicast({ state, me, update, send }: Turning, message: Message): void {
   update({ outbox: [...state.outbox, message] });
@@ -30,16 +36,24 @@ export function logVote(turn: Turning, type: Vote, sequence: number, from: strin
 }
 
 export function dropVotes({ state: { votes }, update }: Turning, type: Vote, sequence: number): void {
-  const { [sequence]: _counted, ...rest } = votes[type];
-  update({ votes: { ...votes, [type]: rest } });
+  update({ votes: { ...votes, [type]: only(votes[type], (other) => other !== sequence) } });
 }
 
-/** The signatures of these replicas under a statement with which it agrees itself. */
-export function votesFor(
+/** A number about which so many voters have signed what it says itself. Signatures are dear: it counts before it verifies. */
+export function certified(
   { state, me }: Turning,
-  names: readonly string[],
-  statement: readonly [type: Vote, sequence: number, ...Statement],
-): readonly string[] {
-  const [type, sequence] = statement;
-  return verified([sign(me.name, statement), ...Object.values(state.votes[type][sequence]!)], names, statement);
+  type: Vote,
+  needed: number,
+  says: (sequence: number) => Statement | false,
+): { readonly sequence: number; readonly proof: readonly string[] } | undefined {
+  for (const sequence of numbersOf(state.votes[type])) {
+    const heard = Object.values(state.votes[type][sequence]!);
+    const said = heard.length + 1 >= needed && says(sequence);
+    if (!said) continue;
+    const statement = [type, sequence, ...said];
+    const voters = type === "Prepare" ? backupsOf(state.view, me) : me.nodes.Replica;
+    const proof = verified([sign(me.name, statement), ...heard], voters, statement);
+    if (proof.length >= needed) return { sequence, proof };
+  }
+  return undefined;
 }

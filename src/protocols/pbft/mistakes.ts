@@ -49,12 +49,12 @@ export const mistakes = {
   },
   "f prepares are enough": {
     rule: "§4.2, prepared",
-    edits: [["ordering.ts", ">= 2 * turn.me.parameters.F", ">= turn.me.parameters.F"]],
+    edits: [["ordering.ts", "2 * turn.me.parameters.F", "turn.me.parameters.F"]],
     shows: "r0.prepared",
   },
   "2f commits are enough": {
     rule: "§4.2, committed-local",
-    edits: [["ordering.ts", ">= quorumOf(turn.me)", ">= quorumOf(turn.me) - 1"]],
+    edits: [["ordering.ts", "quorumOf(turn.me)", "quorumOf(turn.me) - 1"]],
     shows: ".committed",
   },
   "requests are executed as they commit": {
@@ -65,7 +65,7 @@ export const mistakes = {
   },
   "2f checkpoints are stable": {
     rule: "§4.3",
-    edits: [["checkpoints.ts", ">= quorumOf(me)", ">= quorumOf(me) - 1"]],
+    edits: [["checkpoints.ts", "quorumOf(me),", "quorumOf(me) - 1,"]],
     shows: ".stable",
     search: 2,
   },

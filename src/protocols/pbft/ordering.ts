@@ -2,7 +2,7 @@
 import type { Rules } from "lockstep";
 import { takeCheckpoint } from "./checkpoints.ts";
 import {
-  backupsOf,
+  certified,
   dropVotes,
   isInWindow,
   isPrimary,
@@ -11,7 +11,6 @@ import {
   numbersOf,
   primaryOf,
   quorumOf,
-  votesFor,
 } from "./log.ts";
 import { apply, type Outcome, outcomeSince, type Request } from "./service.ts";
 import { isSigned, sign } from "./signatures.ts";
@@ -65,32 +64,32 @@ export const prePrepare: Duty = (turn) => {
 
 /** prepared(m, v, n, i): the pre-prepare, and matching prepares of 2f backups. */
 export const prepare: Duty = (turn) => {
-  const { view, preprepared, prepared, votes } = turn.state;
-  for (const sequence of numbersOf(votes.Prepare).filter((sequence) => sequence in preprepared)) {
+  const { view, preprepared, prepared } = turn.state;
+  const found = certified(
+    turn,
+    "Prepare",
+    2 * turn.me.parameters.F,
+    (n) => n in preprepared && [view, preprepared[n]!],
+  );
+  if (!found) return undefined;
+  return () => {
+    const { sequence, proof } = found;
     const request = preprepared[sequence]!;
-    const proof = votesFor(turn, backupsOf(view, turn.me), ["Prepare", sequence, view, request]);
-    if (proof.length >= 2 * turn.me.parameters.F)
-      return () => {
-        turn.update({ prepared: { ...prepared, [sequence]: { view, request, proof } } });
-        dropVotes(turn, "Prepare", sequence);
-        vote(turn, "Commit", sequence, request);
-      };
-  }
-  return undefined;
+    turn.update({ prepared: { ...prepared, [sequence]: { view, request, proof } } });
+    dropVotes(turn, "Prepare", sequence);
+    vote(turn, "Commit", sequence, request);
+  };
 };
 
 /** committed-local(m, v, n, i): prepared, and 2f + 1 matching commits. */
 export const commit: Duty = (turn) => {
-  const { view, preprepared, committed, votes } = turn.state;
-  for (const sequence of numbersOf(votes.Commit).filter((sequence) => isPrepared(turn, sequence))) {
-    const request = preprepared[sequence]!;
-    if (votesFor(turn, turn.me.nodes.Replica, ["Commit", sequence, view, request]).length >= quorumOf(turn.me))
-      return () => {
-        turn.update({ committed: { ...committed, [sequence]: request } });
-        dropVotes(turn, "Commit", sequence);
-      };
-  }
-  return undefined;
+  const { view, preprepared, committed } = turn.state;
+  const found = certified(turn, "Commit", quorumOf(turn.me), (n) => isPrepared(turn, n) && [view, preprepared[n]!]);
+  if (!found) return undefined;
+  return () => {
+    turn.update({ committed: { ...committed, [found.sequence]: preprepared[found.sequence]! } });
+    dropVotes(turn, "Commit", found.sequence);
+  };
 };
 
 /** Requests commit in any order, and are executed in that of their numbers. */

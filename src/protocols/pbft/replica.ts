@@ -81,8 +81,9 @@ export const replica = {
     // No rule writes, so that there is one step, and one write.
     const step = react(before, input, me) as Step<Replica> | undefined;
     const after = step?.state ?? before;
-    const changed = after === before ? [] : durable.filter((field) => after[field] !== before[field]);
-    if (changed.length === 0) return step;
-    return { store: Object.fromEntries(changed.map((field) => [field, after[field]])), ...step };
+    if (after === before) return step;
+    const store: Record<string, unknown> = {};
+    for (const field of durable) if (after[field] !== before[field]) store[field] = after[field];
+    return Object.keys(store).length > 0 ? { store, ...step } : step;
   },
 } satisfies Process<Replica>;

@@ -11,8 +11,8 @@ export const sign = (name: string, statement: Statement): string => `${name}:${d
 
 /** Of some signatures those that these nodes have put under the statement, one of each. */
 export function verified(signatures: readonly unknown[], names: readonly string[], statement: Statement): string[] {
-  const digest = digestOf(statement);
-  return names.map((name) => `${name}:${digest}`).filter((signature) => signatures.includes(signature));
+  const digest = `:${digestOf(statement)}`;
+  return names.map((name) => name + digest).filter((signature) => signatures.includes(signature));
 }
 
 export const isSigned = (signature: unknown, name: string, statement: Statement): boolean =>

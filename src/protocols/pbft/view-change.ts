@@ -23,7 +23,7 @@ export const viewChange: Rules<Replica> = {
   ViewChange(turn, { from, view, stable, prepared, signature }) {
     const { state } = turn;
     const change = { view, stable, prepared, signature };
-    const isNews = view > (state.changes[from]?.view ?? (state.active ? state.view : state.view - 1));
+    const isNews = view > Math.max(state.changes[from]?.view ?? 0, state.active ? state.view : state.view - 1);
     if (isNews && isValid(turn, from, change)) turn.update({ changes: { ...state.changes, [from]: change } });
   },
 

@@ -1,3 +1,4 @@
+import { everyOrder } from "../../../src/protocols/pbft/bounds.ts";
 import { mistakes } from "../../../src/protocols/pbft/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
@@ -16,9 +17,14 @@ export const pbft: Subject = {
     [{ ...liar("r0", "PrePrepare"), Requests: 2 }, 242],
     [{ ...liar("r0", "PrePrepare, ViewChange, NewView"), MaxView: 1 }, 666],
     [{ ...liar("r1", "ViewChange, NewView"), MaxView: 1 }, 597],
+    [liar("r3", ""), 1305, everyOrder],
   ],
   seeds: 100,
-  bounds: { 2: { MaxView: 2, Requests: 32 }, 3: { Requests: 16 } },
+  bounds: {
+    1: { Sequences: 8, Requests: 8 },
+    2: { MaxView: 2, Sequences: 28, Requests: 28 },
+    3: { Sequences: 12, Requests: 12 },
+  },
   cluster: {
     options: ["--set", "Sequences=24", "--wait", "resend=500", "--wait", "patience=2000"],
     script:
@@ -32,6 +38,13 @@ export const pbft: Subject = {
     ),
     "replica.ts replica.recover: drop field 12": waitedAtFirst,
     "replica.ts replica.recover: off by one 2": waitedAtFirst,
+    "replica.ts replica.step: drop early return 1": equivalent(
+      "no field of a state differs from itself: nothing is written",
+    ),
+    "log.ts logVote: drop operand 1": {
+      kind: "missed",
+      why: "a vote that comes again takes its own place, and duties that were put off are done a step sooner",
+    },
     "view-change.ts startView: drop operand 2": equivalent(
       "who is active keeps no changes of others to its view, so that there is no quorum",
     ),
