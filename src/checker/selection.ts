@@ -218,9 +218,9 @@ function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
   const wanted = wantedOf(configuration, choice);
   const judged = choice.judged === undefined ? wanted : [choice.judged];
   const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || named(name, judged) };
-  const { value: model, diagnostics } = lower(program, unit, override(settings, choice.settings), options);
-  if (!model)
-    return { diagnostics: blame(diagnostics, choice.settings, () => lower(program, unit, settings).diagnostics) };
+  const lowered = (given: readonly Setting[]) => lower(program, unit, override(settings, given), options);
+  const { value: model, diagnostics } = lowered(choice.settings);
+  if (!model) return { diagnostics: blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined) };
   const unknown = choice.only.flatMap((name) => unknownProperty(name, model));
   if (unknown.length > 0) return { diagnostics: unknown };
   const isAsWritten = choice.settings.length === 0;
@@ -261,13 +261,13 @@ const causes: readonly RuleId[] = ["empty-type", "too-many-members"];
 function blame(
   diagnostics: readonly Diagnostic[],
   given: readonly Setting[],
-  withoutThem: () => readonly Diagnostic[],
+  isFineWith: (some: readonly Setting[]) => boolean,
 ): readonly Diagnostic[] {
   const found = diagnostics.filter((item) => causes.includes(item.rule));
   const told = found.length > 0 ? found : diagnostics;
   const [first] = told;
-  const [setting] = given;
-  if (!first?.span || !setting || isIn(given, first.span) || withoutThem().length > 0) return told;
+  if (!first?.span || given.length === 0 || isIn(given, first.span) || !isFineWith([])) return told;
+  const setting = given.findLast((one) => isFineWith(given.filter((other) => other !== one))) ?? given.at(-1)!;
   return [
     {
       ...first,
