@@ -13,7 +13,7 @@ model Paxos
 param Acceptors = 3
 param Proposers = 2
 param Learners = 2
-param Values = 2
+param Values = Proposers
 /// How often a proposer may begin anew with a higher number. The protocol knows no such limit.
 param Rounds = 1
 
@@ -215,7 +215,7 @@ run overtakes {
 
 check default { } expect holds, states 18816
 /// Three ballots: the third proposer hears of two proposals, and has to take the later one.
-check ballots { Proposers = 3, Values = 3, Learners = 1 }
+check ballots { Proposers = 3, Learners = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, Agreement, Validity, Integrity
   expect holds
 /// Proposers begin anew: what was promised for one number is worth nothing for the next.

@@ -19,6 +19,7 @@ param Sequences = 1
 param Requests = 2
 /// §4.3: there is a checkpoint at every so many sequence numbers.
 param Period = 4
+assume F ≥ 1  // one replica alone has nobody to agree with
 
 type View = 0..MaxView
 type Sequence = 1..Sequences
@@ -227,7 +228,7 @@ define latest(voters: Set<Replica>, v: View, n: Sequence, x: Ordered) = ∃ w �
       ∨ (∃ u ∈ 0..w-1, y ∈ Ordered: says(q, v, n, Some({ view: u, request: y })))
 
 /// Any f replicas may do anything, from the start on.
-fault byzantine { of: Replica, atOnce: 1 }
+fault byzantine { of: Replica, atOnce: F }
 
 /// §4.2: no two correct replicas prepare different requests with the same number in the same view.
 invariant OnePreparedPerView cites "Castro & Liskov, OSDI 1999", "§4.2": ∀ p, q ∈ correct(Replica), n ∈ Sequence:

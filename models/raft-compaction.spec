@@ -21,6 +21,7 @@ param MaxElections = 1
 param InFlight = 1
 /// Whether a leader sends AppendEntries also when it has nothing to say.
 param Heartbeats = False
+assume Servers > 1  // a candidate hears of the majority that it has by a reply
 
 type Term = 0..MaxTerm
 type Index = 0..MaxLog  // 0 stands before the first entry

@@ -23,6 +23,7 @@ param MaxGivingUp = 1
 /// Whether leaders send heartbeats, and how many. Without clocks, they only matter where something is lost.
 param Heartbeats = False
 param MaxHeartbeats = 1
+assume Servers > 1  // a leader hears of the quorum that it has by a message
 
 /// Each election begins one epoch at most.
 type Epoch = 0..MaxElections

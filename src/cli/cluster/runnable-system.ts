@@ -132,18 +132,18 @@ function refusalOfLiars(wanted: readonly string[], model: Model, protocol: Proto
 function modelOf(definition: Definition, { config, set, nodes, addresses }: SystemRequest, host: Host) {
   const { processes } = definition.protocol;
   const wishes = { ...(config === undefined ? {} : { config }), set, fault: [] };
-  const usual = protocolModels(definition, wishes, host);
+  const asSet = protocolModels(definition, wishes, host);
+  // What is set may be wrong only for the usual number of nodes.
+  const isOpen = "diagnostics" in asSet && (nodes ?? addresses) !== undefined;
+  const usual = isOpen ? protocolModels(definition, { ...wishes, set: [] }, host) : asSet;
   if ("diagnostics" in usual) return usual;
   const problem = problemWithCode(usual.model, processes);
   if (problem !== undefined) return { diagnostics: [{ rule: "protocol" as const, message: problem }] };
   const all = nodesOf(usual.model, processes);
-  if (addresses === undefined ? nodes === undefined : addresses === all.length) return { ...usual, usual: usual.model };
+  const isUsual = addresses === undefined ? nodes === undefined : addresses === all.length;
+  if (isUsual) return "model" in asSet ? { ...asSet, usual: asSet.model } : asSet;
   const single = usual.model.processes.filter((kind) => kind.single && all.some(({ code }) => code === kind.name));
   const wanted = addresses === undefined ? (nodes ?? 0) : addresses - single.length;
-  const found = protocolModels(definition, { ...wishes, nodes: wanted }, host);
-  const [first] = "diagnostics" in found ? found.diagnostics : [];
-  if ("model" in found) return { ...found, usual: usual.model };
-  if (!first || first.rule === "usage") return found;
-  const message = `${usual.model.name} can't have ${addresses ?? nodes} node${(addresses ?? nodes) === 1 ? "" : "s"}`;
-  return { diagnostics: [{ rule: "usage" as const, message, hint: first.message }] };
+  const found = protocolModels(definition, { ...wishes, nodes: wanted, nodesInAll: addresses }, host);
+  return "model" in found ? { ...found, usual: usual.model } : found;
 }

@@ -39,7 +39,7 @@ export const simulateCommand: Subcommand = {
       .option("--seed <n>", "the seed of the first run; without `--seeds` it is the only one", atLeast(0, true))
       .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
       .option("--trace-out <file>", "save the trace of the only run, for `conform`")
-      .option("--nodes <n>", "how many nodes", atLeast(1, true))
+      .option("--nodes <n>", "how many nodes, of the kind that the model numbers", atLeast(1, true))
       .option("-c, --config <name>", "in this configuration of the model")
       .option("-s, --set <parameter=value>", "give a parameter of the model another value (repeatable)", collect, [])
       .option("-f, --fault <fault.setting=value>", "give a fault another budget (repeatable)", collect, [])

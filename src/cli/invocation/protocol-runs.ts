@@ -8,10 +8,10 @@ import { link, type Model } from "../../ir/index.ts";
 import { problemWithLiars, problemWithMessages, problemWithPlay } from "../../lockstep/index.ts";
 import { hasRules, type Models, type Simulator, simulatorOf } from "../../simulation/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
-import { namesIn, type Unit } from "../../syntax/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";
+import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
 
 export interface RunWishes {
@@ -20,6 +20,8 @@ export interface RunWishes {
   readonly fault: readonly string[];
   /** How many nodes, whatever parameter of the model that is. */
   readonly nodes?: number;
+  /** How many that makes with those that the model does not number, where somebody has counted these, too. */
+  readonly nodesInAll?: number | undefined;
   /** Where the trace of a run is wanted. */
   readonly traceOut?: string;
 }
@@ -61,30 +63,26 @@ export function prepareRuns(
   return { simulator, model };
 }
 
-interface Sized {
-  /** By kind of process: the parameters by which the model has so many of it. */
-  readonly sizes: ReadonlyMap<string, readonly string[]>;
-}
-
 export function protocolModels(
   { model: path, protocol }: Pick<Definition, "model" | "protocol">,
-  { config = protocol.config, set, fault, nodes }: RunWishes,
+  { config = protocol.config, set, fault, nodes, nodesInAll }: RunWishes,
   files: Files,
-): (Models & Sized) | { readonly diagnostics: readonly Diagnostic[] } {
-  const lowered = (more: readonly string[]) => {
-    const wanted = { config, set: { ...protocol.set, ...protocol.runs }, settings: [...set, ...more], faults: fault };
+): (Models & { readonly sizes: Sizes }) | { readonly diagnostics: readonly Diagnostic[] } {
+  const lowered = (more: readonly string[], given = set) => {
+    const wanted = { config, set: { ...protocol.set, ...protocol.runs }, settings: [...given, ...more], faults: fault };
     // No run packs the states of its model.
     const found = jobsOf(path, { ...wanted, largeSets: true }, files);
     return "diagnostics" in found ? found : found.jobs[0].model;
   };
-  const first = lowered([]);
+  // What is set may need the nodes that are still to come, as three traitors need more than four generals.
+  const first = lowered([], nodes === undefined ? set : []);
   if ("diagnostics" in first) return first;
   const unit = link(path, createLibrary(files)).value?.units.find(({ name }) => name.text === first.name);
   const sizes = unit ? sizesIn(unit, first) : new Map<string, readonly string[]>();
-  const size = nodes === undefined ? [] : sizeOf(first, sizes, Object.keys(protocol.processes), nodes);
-  if ("message" in size) return { diagnostics: [{ rule: "usage", ...size }] };
-  const model = size.length === 0 ? first : lowered(size);
-  if ("diagnostics" in model) return model;
+  const system = { usual: first, sizes, processes: protocol.processes, given: set, lowered };
+  const wanted = nodes === undefined ? { settings: [], model: first } : resized(system, nodes, nodesInAll);
+  if ("diagnostics" in wanted) return wanted;
+  const { settings: size, model } = wanted;
   // What the definition says of runs holds of them, and bounds nothing.
   const own = Object.keys(protocol.runs ?? {});
   const bounding = new Set([...(unit ? boundingParameters(unit) : [])].filter((name) => !own.includes(name)));
@@ -110,26 +108,4 @@ export function protocolModels(
       return "diagnostics" in found ? model : found;
     },
   };
-}
-
-function sizesIn(unit: Unit, { parameters }: Model): Sized["sizes"] {
-  const names = new Set(parameters.map(({ name }) => name));
-  const sized = unit.declarations.flatMap((node) =>
-    node.kind === "process" ? [[node.name.text, namesIn(node.range).filter((name) => names.has(name))] as const] : [],
-  );
-  return new Map(sized);
-}
-
-/** The setting by which the model has so many nodes of the kinds that have code. */
-function sizeOf(
-  { name, parameters }: Model,
-  sizes: Sized["sizes"],
-  kinds: readonly string[],
-  nodes: number,
-): readonly string[] | { readonly message: string; readonly hint: string } {
-  const [size, ...others] = new Set(kinds.flatMap((kind) => sizes.get(kind) ?? []));
-  if (size !== undefined && others.length === 0) return [`${size}=${nodes}`];
-  const message = `${name} has no single parameter that says how many nodes there are`;
-  const known = parameters.map((parameter) => parameter.name).join(", ") || "none";
-  return { message, hint: `\`--set NAME=${nodes}\`; its parameters are ${known}` };
 }

@@ -44,5 +44,7 @@ export function problemWithLiars(model: Model, protocol: Protocol): string | und
   const strange = Object.keys(protocol.liars).find((kind) => !protocol.processes[kind]);
   if (strange !== undefined) return `\`liars\` has ${strange}, and \`processes\` has not`;
   if (conspiraciesOf(model, protocol).length > 0) return undefined;
+  const [failure] = createMachine(model).initialStates().failures;
+  if (failure) return `${model.name} has no first state, which would say who is byzantine: ${failure.message}`;
   return `\`liars\` has no code for those who are byzantine in ${model.name}`;
 }

@@ -50,7 +50,7 @@ const paxos: Protocol = {
   model: Paxos,
   /** One learner is enough to see what is chosen. A node that fails is three processes that do. */
   set: { Acceptors: 2, Learners: 1, "restart.total": 3 },
-  runs: { Proposers: 3, Acceptors: 3, Learners: 3, Values: 3 },
+  runs: { Proposers: 3, Acceptors: 3, Learners: 3 },
   processes: { Proposer: { ...node, inputs } },
   contract,
   goal: {
