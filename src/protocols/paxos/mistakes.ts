@@ -50,6 +50,11 @@ export const mistakes = {
     edits: [["node.ts", "!isMajority(acceptors, turn)", "false"]],
     shows: "l1.decided Some(v1) None",
   },
+  "a learner adds up the votes for different proposals": {
+    rule: "§2.3",
+    edits: [["node.ts", "tally?.number === number ? tally.acceptors : []", "tally?.acceptors ?? []"]],
+    shows: "l1.decided Some(v1) None",
+  },
   "who comes back never proposes again": {
     rule: "§2.4",
     edits: [["node.ts", "restart: wait,", ""]],
@@ -82,9 +87,10 @@ export const mistakes = {
     shows: "does not send l1 the Accepted that is due",
     search: 2,
   },
-  "a learner adds up the votes for different proposals (booth)": {
-    link: "https://github.com/jjzhang/booth/pull/47",
-    edits: [["node.ts", "tally?.number === number ? tally.acceptors : []", "tally?.acceptors ?? []"]],
-    shows: "l1.decided Some(v1) None",
+  "who has accepted a proposal may still accept earlier ones (Scylla)": {
+    link: "https://github.com/scylladb/scylladb/issues/6139",
+    edits: [["node.ts", "promised: number, accepted:", "accepted:"]],
+    shows: ".promised",
+    search: 2,
   },
 } as const;
