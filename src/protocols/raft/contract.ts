@@ -69,10 +69,13 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
       discarded(before) !== discarded(after) ||
       !isSameLog(before.log, after.log);
     if (!isChanged || another) return `${me.name} writes what is written already`;
-    const kept = write.store?.log?.length ?? before.log.length;
-    return kept < before.log.length && isSameEntry(before.log[kept], after.log[kept])
-      ? `${me.name} writes entries that are written already`
-      : undefined;
+    const kept = write.store?.log?.length;
+    if (kept === undefined) return undefined;
+    const isNeedless =
+      kept < before.log.length
+        ? isSameEntry(before.log[kept], after.log[kept])
+        : discarded(before) === discarded(after);
+    return isNeedless ? `${me.name} writes entries that are written already` : undefined;
   },
 
   "§5.1 to §5.3, §8: who asks is answered, and others are told what they should know": (call) => {

@@ -123,7 +123,9 @@ export const mistakes = {
     processes: {
       Server: wrong("AppendEntries", (right, state, input) =>
         right({ ...state, log: state.log.slice(0, input.prevLogIndex) }, input).map((step) =>
-          step.append ? { ...step, store: { ...step.store, log: state.log.slice(0, input.prevLogIndex) } } : step,
+          step.append && input.prevLogIndex < state.log.length
+            ? { ...step, store: { ...step.store, log: state.log.slice(0, input.prevLogIndex) } }
+            : step,
         ),
       ),
     },

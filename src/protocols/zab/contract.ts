@@ -61,6 +61,11 @@ export const contract = {
     answersDue(step),
   ]),
 
+  "who is done is told what came of it": owes("keeps the result from", ({ sent }) => [
+    sent.flatMap(({ type, to, result }) => (type === "done" && !result ? to : [])),
+    [],
+  ]),
+
   "l.3.1: a primary proposes a new command once": owes("lengthens its history by", ({ before, input, after }) =>
     input.type === "propose"
       ? [after.history.length - before.history.length, Number(isPrimary(before) && !isDone(before, input.value))]
