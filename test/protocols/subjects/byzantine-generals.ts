@@ -12,7 +12,7 @@ export const byzantineGenerals: Subject = {
     [{ ...four, M: 2, "byzantine.who": "{g1, g3, g4}", "byzantine.forges": "{Oral}" }, 502],
     [{ ...four, "byzantine.who": "{g4}" }, 554],
   ],
-  seeds: 100,
+  seeds: 600,
   runs: [{ Generals: 7, M: 2 }],
   cluster: {
     // No round ends, however slow the machine is; and so no traitor, who may be silent.

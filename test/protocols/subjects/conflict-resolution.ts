@@ -12,7 +12,7 @@ export const conflictResolution: Subject = {
     [{ policy: "Custom", "restart.total": 0 }, 360],
   ],
   further: [{ Replicas: 3, Writes: 1, "restart.total": 0 }],
-  seeds: 200,
+  seeds: 1500,
   runs: [{ policy: "LastWrite" }, { policy: "FirstWrite" }, { policy: "Custom" }],
   cluster: {
     options: ["--nodes", "2"],

@@ -13,7 +13,7 @@ export const multiPaxos: Subject = {
     [calm, 224],
     [{ ...calm, Slots: 2, Window: 2, Commands: 1, News: 0 }, 1583],
   ],
-  seeds: 100,
+  seeds: 150,
   runs: [
     { Servers: 5, Acceptors: 5, Window: 2, Batch: 2 },
     { Window: 1, Batch: 1 },

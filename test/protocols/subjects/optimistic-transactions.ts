@@ -12,7 +12,7 @@ export const optimisticTransactions: Subject = {
     [{ Coordinators: 1, Stores: 1, Pages: 1, Attempts: 2, "restart.total": 0 }, 677],
     [{ Coordinators: 1 }, 476],
   ],
-  seeds: 150,
+  seeds: 700,
   cluster: {
     options: ["--set", "Coordinators=1", "--set", "Stores=2", "--wait", "patience=600000"],
     script: `load 10 3; put x kept; ${all("kill")}; ${all("start")}; get x; get y`,

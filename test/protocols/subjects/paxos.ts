@@ -16,7 +16,7 @@ export const paxos: Subject = {
     { ...calm, Acceptors: 3 },
     { ...calm, Acceptors: 1 },
   ],
-  seeds: 600,
+  seeds: 2000,
   cluster: {
     script: "run; kill p1; kill p2; kill p3; start p2; start p3; run",
     answers: /^(v\d)$.*^\1$/ms,

@@ -33,7 +33,7 @@ export const raftCompaction: Subject = {
       ),
     ],
   ],
-  seeds: 100,
+  seeds: 150,
   bounds: { 1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16 }, 2: { MaxTerm: 4, MaxLog: 64 }, 3: { MaxLog: 32 } },
   cluster: {
     // s3 has missed everything, and is needed for a majority.

@@ -29,7 +29,7 @@ export const raftMembership: Subject = {
     [{ ...joint, Servers: 3, Founders: 3, MaxLog: 1, MaxElections: 2, "loss.total": 0 }, 710, overwritten(0)],
   ],
   seeds: 100,
-  runs: [{ ...joint, Servers: 5 }],
+  runs: [{ ...joint, Servers: 5 }, { "crash.total": 1 }],
   bounds: { 1: room(16, 16), 2: room(32, 64), 3: room(16, 32) },
   cluster: {
     // The only founder leads, so it is the one to ask. After the next two writes it has handed over, and never comes back.

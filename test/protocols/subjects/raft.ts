@@ -26,7 +26,7 @@ export const raft: Subject = {
   further: [{ InFlight: 2, "loss.total": 0 }, { Servers: 3 }],
   seeds: 100,
   // Of three servers, one that votes makes a leader: no candidate collects votes.
-  runs: [{ Servers: 5 }],
+  runs: [{ Servers: 5 }, { "crash.total": 1 }],
   bounds: {
     1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16, Values: 16 },
     2: { MaxTerm: 4, MaxElections: 4, MaxLog: 64, Values: 64 },

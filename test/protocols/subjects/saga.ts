@@ -9,7 +9,7 @@ export const saga: Subject = {
     [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 4595],
     [{}, 15168],
   ],
-  seeds: 400,
+  seeds: 2000,
   cluster: {
     options: ["--set", "Sagas=2", "--set", "Steps=2", "--set", "Places=1", "--wait", "deadline=600000"],
     // The coordinator is killed as it compensates. Each `run` holds the ends against the seats.

@@ -8,7 +8,7 @@ export const threePhaseCommit: Subject = {
     [{ Sites: 2 }, 502],
     [{}, 5272],
   ],
-  seeds: 400,
+  seeds: 2500,
   runs: [{ "crash.restart": false }, { Sites: 5 }],
   cluster: {
     script: "write account=ann balance=5 s2; run; kill s1; kill s3; run; kill s2; start s2; outcome s2",

@@ -38,7 +38,7 @@ export const zab: Subject = {
     { ...calm, MaxElections: 2, MaxGivingUp: 2 },
     { ...calm, Servers: 3 },
   ],
-  seeds: 100,
+  seeds: 300,
   /** Only here a quorum is more than the leader and whoever answers first; and two of four are none. */
   runs: [{ Servers: 4 }, { Servers: 5 }],
   bounds: { 2: { MaxLog: 32, Values: 32 }, 3: { MaxLog: 16, Values: 16 } },
