@@ -211,7 +211,7 @@ define proven(v: View, n: Sequence, certificate: Option<Certificate>) = match ce
 /// of numbers up to their checkpoints, so who judges them must have come as far: `low` is its own.
 define justified(v: View, low: Mark, order: Order) = ∃ voters ∈ subsets(Replica):
   len(voters) = 2 * F + 1
-  ∧ (∀ q ∈ voters: ∃ s ∈ Mark: s ≤ low ∧ sent(ViewChange { view: v, stable: s } from q))
+  ∧ (∀ q ∈ voters: byzantine(q) ∨ ∃ s ∈ Mark: s ≤ low ∧ sent(ViewChange { view: v, stable: s } from q))
   ∧ ∀ n ∈ Sequence:
       n ≤ low
       ∨ match order[n] {
