@@ -229,7 +229,6 @@ class Simulation implements NodeWorld {
   crashed(node: SimulatedNode): void {
     node.isPaused = false;
     this.referee.down(node.name);
-    node.befall("crash");
     this.chronicle.tell(this.agenda.now, node.name, { kind: "fault", fault: "crash" });
     if (this.scene.hazards.restart.has(node.name))
       this.agenda.after(this.downFor.get(node.name) ?? 0, () => {
@@ -370,6 +369,7 @@ class Simulation implements NodeWorld {
         if (node.condition === "down" || !this.mayCrash(name)) return;
         this.downFor.set(name, downFor);
         node.crash();
+        node.befall("crash");
         this.crashed(node);
       },
       crashAmidst: (name, after, downFor) => {

@@ -91,13 +91,14 @@ export class SimulatedNode implements Ground {
     if (happened) world.stepped(this, occurrence);
     if (!this.live) {
       occurrence.isInterrupted = true;
-      if (!happened && input.type === "restart" && !isMessage) this.befall("restart");
+      // For the trace it has not been back: a process tells of its restart with its first step.
+      if (happened || isMessage || input.type !== "restart") this.befall("crash");
       world.crashed(this);
     }
   }
 
   /** In the trace, it befalls each process that this node is. */
-  befall(fault: "crash" | "restart" | "pause" | "resume"): void {
+  befall(fault: "crash" | "pause" | "resume"): void {
     for (const node of this.processes) this.world.log?.fault({ fault, node });
   }
 

@@ -42,3 +42,12 @@ it("clients of a workload are processes of the model, as many as there were", ()
   expect(verdicts(lock(server), [1, 3])).toEqual(["accepted", "accepted"]);
   expect(verdicts(lock(forgetful(server)), [1])).toEqual(["rejected"]);
 });
+
+it("a node that crashes again before its first step has not been back", () => {
+  const simulator = simulatorIn(register);
+  const restarts: string[] = [];
+  for (let seed = 1; seed <= 60; seed++)
+    simulator.run(seed, (line) => line.includes('"restart"') && restarts.push(line));
+  expect(restarts.length).toBeGreaterThan(50);
+  expect(restarts.filter((line) => !line.includes('"set"'))).toEqual([]);
+});
