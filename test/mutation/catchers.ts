@@ -60,15 +60,15 @@ const histories: Catcher = {
   examine: async (protocol, ...given) => (protocol.object ? inRuns("").examine(protocol, ...given) : undefined),
 };
 
-/** What `check conform` says of the traces of the first seeds. */
+/** What `check conform` says of the traces of these seeds. */
 export function* verdictsOfTraces(
   protocol: Protocol,
-  seeds: number,
+  seeds: readonly number[],
   limits: Asked["limits"],
   bounds: Subject["bounds"] = {},
 ): Generator<string> {
   const simulator = simulatorIn(protocol);
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (const seed of seeds) {
     const lines: string[] = [];
     simulator.run(seed, (line) => lines.push(`${line}\n`));
     yield verdictOf(hold(modelPathOf(protocol), lines.join(""), { limits, mapping: { bounds: bounds[seed] } }));
@@ -78,7 +78,8 @@ export function* verdictsOfTraces(
 const traces: Catcher = {
   name: "traces",
   async examine(protocol, _name, effort) {
-    for (const verdict of verdictsOfTraces({ ...protocol, ...nobody }, effort.traces, { places: effort.places }))
+    const seeds = Array.from({ length: effort.traces }, (_, at) => at + 1);
+    for (const verdict of verdictsOfTraces({ ...protocol, ...nobody }, seeds, { places: effort.places }))
       if (verdict !== "accepted" && verdict !== "unknown") return verdict;
     return undefined;
   },

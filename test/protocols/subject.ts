@@ -18,6 +18,8 @@ export interface Subject {
   readonly seeds: number;
   /** Other simulated clusters than the protocol's own: each gets a tenth of the seeds. */
   readonly runs?: readonly Settings[];
+  /** The three seeds whose traces are held against the model, if not the first. */
+  readonly traced?: readonly number[];
   /** By seed: bounds of the model that its trace needs. Without them the search begins again whenever one has to grow. */
   readonly bounds?: { readonly [seed: number]: { readonly [parameter: string]: number } };
   /** `check cluster NAME`, installed. Its trace has to be accepted, and the history of an `object` linearizable. */
@@ -27,6 +29,8 @@ export interface Subject {
     readonly script: string;
     /** In what it prints on its standard output. */
     readonly answers: RegExp;
+    /** As those of a seed. */
+    readonly bounds?: { readonly [parameter: string]: number };
   };
   /** The first is also for `npm test`. */
   readonly mistakes: { readonly [what: string]: Mistake };

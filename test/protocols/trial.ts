@@ -55,7 +55,7 @@ function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds
 }
 
 export async function trial(name: string): Promise<void> {
-  const { searches, seeds, runs = [], bounds, cluster, mistakes } = subjects[name]!;
+  const { searches, seeds, runs = [], traced = [1, 2, 3], bounds, cluster, mistakes } = subjects[name]!;
   const { default: protocol }: { default: Protocol } = await import(`../../src/protocols/${name}/index.ts`);
   const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
 
@@ -80,7 +80,7 @@ export async function trial(name: string): Promise<void> {
     });
 
     it.runIf(isFull)("leaves traces that are behaviours of its model", () => {
-      expect([...verdictsOfTraces(protocol, 3, limits, bounds)]).toEqual(["accepted", "accepted", "accepted"]);
+      expect([...verdictsOfTraces(protocol, traced, limits, bounds)]).toEqual(["accepted", "accepted", "accepted"]);
     });
 
     it.runIf(isFull)("runs as processes", async () => {
@@ -91,7 +91,9 @@ export async function trial(name: string): Promise<void> {
       const args = [file, "cluster", name, ...options, "--trace-dir", "run", "--do", script];
       expect((await promisify(execFile)(process.execPath, args, { cwd: folder, env })).stdout).toMatch(answers);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
-      expect(verdictOf(hold(modelPathOf(protocol), trace, { limits }))).toBe("accepted");
+      expect(verdictOf(hold(modelPathOf(protocol), trace, { limits, mapping: { bounds: cluster.bounds } }))).toBe(
+        "accepted",
+      );
       const history = ["history", path.join(folder, "run/clients.jsonl"), "--object", String(protocol.object)];
       if (protocol.object)
         expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);

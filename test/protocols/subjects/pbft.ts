@@ -20,16 +20,19 @@ export const pbft: Subject = {
     [liar("r3", ""), 1305, everyOrder],
   ],
   seeds: 100,
+  // Every action; a lying primary, and later views; a crash amidst a restart.
+  traced: [3, 5, 22],
   bounds: {
-    1: { Sequences: 8, Requests: 8 },
-    2: { MaxView: 2, Sequences: 28, Requests: 28 },
     3: { Sequences: 12, Requests: 12 },
+    5: { MaxView: 4, Sequences: 12, Requests: 8 },
+    22: { Sequences: 8, Requests: 8 },
   },
   cluster: {
     options: ["--set", "Sequences=24", "--wait", "resend=500", "--wait", "patience=2000"],
     script:
       "put x 41; kill r0; load 4 2; put kept 42; kill r1; kill r2; kill r3; start r0; start r2; start r3; get kept",
     answers: /^42$/m,
+    bounds: { MaxView: 4, Requests: 8 },
   },
   mistakes,
   explained: {
