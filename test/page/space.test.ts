@@ -85,7 +85,8 @@ describe.runIf(isFull)("the view of states", () => {
     await page.focus(".chart");
     await press("ArrowDown", "ArrowDown", "PageDown");
     await sees(".pager", "after 4 steps, with the value Leader");
-    await page.waitForFunction('document.querySelector(".pager input").value === "2"');
+    // Not as a string: that is given to `eval` at each poll, which the page's content security policy forbids after the first.
+    await page.waitForFunction(() => document.querySelector<HTMLInputElement>(".pager input")?.value === "2");
     await push(/^action$/);
     await sees(".pager", "first reached by Server.on RequestVoteResponse");
     expect(await barriers(page)).toEqual([]);
