@@ -14,7 +14,7 @@ import {
   standardOf,
   violationsOf,
 } from "../ir/index.ts";
-import { closest, type Diagnostic, type Phase, type RuleId, type Span } from "../source/index.ts";
+import { closest, type Diagnostic, mistakesOfSize, type Phase, type Span } from "../source/index.ts";
 import type { Setting, Unit } from "../syntax/tree.ts";
 import { type FamilyMember, inMember, membersOfFamily, settingsOfMember } from "./families/members.ts";
 
@@ -251,9 +251,6 @@ function wantedOf(configuration: Configuration, choice: Choice): Job["wanted"] {
   return choice.settings.length > 0 ? checks : (checks ?? expected);
 }
 
-/** Mistakes of sizes, which make everything that uses the type look wrong too. */
-const causes: readonly RuleId[] = ["empty-type", "too-many-members"];
-
 /**
  * The mistakes worth telling: where a size is wrong, not its consequences; and when the file is fine with its own values,
  * the given setting that broke it.
@@ -263,7 +260,7 @@ function blame(
   given: readonly Setting[],
   isFineWith: (some: readonly Setting[]) => boolean,
 ): readonly Diagnostic[] {
-  const found = diagnostics.filter((item) => causes.includes(item.rule));
+  const found = diagnostics.filter((item) => mistakesOfSize.includes(item.rule));
   const told = found.length > 0 ? found : diagnostics;
   const [first] = told;
   if (!first?.span || given.length === 0 || isIn(given, first.span) || !isFineWith([])) return told;

@@ -7,7 +7,7 @@ export { applyEdits, before, behind, type Fix, replace, type SourceEdit, withLin
 export { formerHint } from "./former-words.ts";
 export { habitAdvice, habitHint } from "./habits.ts";
 export type { Rule } from "./rule.ts";
-export { type RuleId, rules } from "./rules.ts";
+export { mistakesOfSize, type RuleId, rules } from "./rules.ts";
 export { closest, didYouMean } from "./suggest.ts";
 export {
   codePoint,

@@ -11,6 +11,9 @@ import { rulesOfVacuity } from "./rules-of-vacuity.ts";
 
 export type RuleId = keyof typeof rules;
 
+/** Mistakes of sizes, which make everything that uses the type look wrong too. */
+export const mistakesOfSize: readonly RuleId[] = ["empty-type", "too-many-members"];
+
 export const rules = {
   ...rulesOfMeaning,
   ...rulesOfVacuity,

@@ -4,6 +4,9 @@ import type { Processes, Protocol } from "lockstep";
 /** Parameters and budgets of faults, over those of the definition. */
 export type Settings = NonNullable<Protocol["set"]>;
 
+/** Bounds of the model that a trace needs. Without them the search begins again whenever one has to grow. */
+type Bounds = { readonly [parameter: string]: number };
+
 export interface Subject {
   /** The files whose code its nodes run, and of which mutants are made: not those that watch or describe it. */
   readonly code: readonly string[];
@@ -20,8 +23,7 @@ export interface Subject {
   readonly runs?: readonly Settings[];
   /** The three seeds whose traces are held against the model, if not the first. */
   readonly traced?: readonly number[];
-  /** By seed: bounds of the model that its trace needs. Without them the search begins again whenever one has to grow. */
-  readonly bounds?: { readonly [seed: number]: { readonly [parameter: string]: number } };
+  readonly bounds?: { readonly [seed: number]: Bounds };
   /** `check cluster NAME`, installed. Its trace has to be accepted, and the history of an `object` linearizable. */
   readonly cluster: {
     readonly options?: readonly string[];
@@ -29,8 +31,7 @@ export interface Subject {
     readonly script: string;
     /** In what it prints on its standard output. */
     readonly answers: RegExp;
-    /** As those of a seed. */
-    readonly bounds?: { readonly [parameter: string]: number };
+    readonly bounds?: Bounds;
   };
   /** The first is also for `npm test`. */
   readonly mistakes: { readonly [what: string]: Mistake };

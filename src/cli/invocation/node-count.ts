@@ -2,7 +2,7 @@
 
 import type { Model } from "../../ir/index.ts";
 import type { Protocol } from "../../lockstep/index.ts";
-import type { Diagnostic, RuleId } from "../../source/index.ts";
+import { type Diagnostic, mistakesOfSize, type RuleId } from "../../source/index.ts";
 import { namesIn, type Unit } from "../../syntax/index.ts";
 
 /** By kind of process: the parameters by which the model has so many of it. */
@@ -27,7 +27,7 @@ interface Resized {
   readonly model: Model;
 }
 
-const ofSizes: readonly RuleId[] = ["assumption", "empty-type", "too-many-members"];
+const ofSizes: readonly RuleId[] = ["assumption", ...mistakesOfSize];
 /** Each value costs a lowering, and nobody runs more nodes than this gives. */
 const highestTried = 100;
 
