@@ -31,6 +31,10 @@ describe("--nodes", () => {
     );
   });
 
+  it.each(["Acceptors: 3", "Rounds=1, Acceptors=3"])("leaves a role as it is set by `%s`", async (setting) => {
+    expect(await sized("paxos", 5, setting)).toBe("5 Proposer, 3 Acceptor, 5 Learner");
+  });
+
   it("takes settings that only so many nodes allow", async () => {
     expect(await sized("byzantine-generals", 10, "M=3")).toBe("10 General");
   });

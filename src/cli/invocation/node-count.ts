@@ -1,9 +1,10 @@
 /** `--nodes N` in the words of a model: the values of its parameters with which it has so many. */
 
-import type { Model } from "../../ir/index.ts";
+import { type Model, settingName } from "../../ir/index.ts";
 import type { Protocol } from "../../lockstep/index.ts";
 import { type Diagnostic, mistakesOfSize, type RuleId } from "../../source/index.ts";
 import { namesIn, type Unit } from "../../syntax/index.ts";
+import { parseSettings } from "./settings.ts";
 
 /** By kind of process: the parameters by which the model has so many of it. */
 export type Sizes = ReadonlyMap<string, readonly string[]>;
@@ -52,7 +53,8 @@ export function resized(system: Resizable, nodes: number, told = nodes): Resized
     return refusal(message, `\`--set NAME=${nodes}\`; its parameters are ${known}`);
   }
   const all = [...new Set(kinds.flatMap((kind) => sizes.get(kind)!))];
-  const free = all.filter((name) => !given.some((setting) => setting.split("=")[0]!.trim() === name));
+  const fixed = parseSettings(given, []).value?.map(settingName) ?? [];
+  const free = all.filter((name) => !fixed.includes(name));
   const countIn = ({ processes }: Model) =>
     Math.max(...processes.flatMap(({ name, members }) => (kinds.includes(name) ? members.length : [])));
   const tried = (value: number) => {
