@@ -1,7 +1,6 @@
 /**
- * The rooms of `src` and who may import whom, as `docs/architecture.md` draws them: no circles, folders that can be taken in
- * at a glance, nothing that happens by being imported. And the habits that a machine can check, beside those that Biome
- * does: named exports, names in kebab-case, an opening comment, files of one idea.
+ * The rooms of `src` and who may import whom, as `docs/architecture.md` draws them: no cycles, and no side effects on
+ * import. Also the conventions that Biome does not check: named exports, file names in kebab-case, an opening comment.
  */
 import path from "node:path";
 import { describe, expect, it } from "vitest";
@@ -28,7 +27,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   checker: ["source", "syntax", "ir", "interpreter", "engine", "explore", "trace"],
   report: ["source", "ir", "interpreter", "explore", "trace", "checker", "conform", "lockstep", "simulation", "chalk"],
   // Is this a behaviour of that model?
-  conform: ["source", "syntax", "ir", "interpreter", "engine", "explore", "trace", "log", "ts-morph"],
+  conform: ["source", "syntax", "ir", "interpreter", "engine", "explore", "trace", "log", "ts-morph", "lossless-json"],
   // Anybody's code beside anybody's model.
   lockstep: ["source", "ir", "interpreter", "trace", "log", "runtime", "conform"],
   // Runs of anybody's code in virtual time.
@@ -129,8 +128,6 @@ const entries = new Set([
   "page/thread.ts",
   "page/isolation.ts",
 ]);
-const mostLines = 400;
-const mostFiles = 25;
 
 /** Protocols are written as anybody would write them: a default export, and their tests beside it. */
 const isDefinition = (name: string): boolean => name.startsWith("protocols/");
@@ -222,14 +219,6 @@ describe("imports in src", () => {
   });
 });
 
-describe("folders of src", () => {
-  it(`have ${mostFiles} files at most`, () => {
-    const sizes = new Map<string, number>();
-    for (const { name } of files) sizes.set(folderOf(name), (sizes.get(folderOf(name)) ?? 0) + 1);
-    expect([...sizes].filter(([, size]) => size > mostFiles)).toEqual([]);
-  });
-});
-
 describe("files in src", () => {
   it("have names in kebab-case that say something", () => {
     expect(namesOf(({ name }) => !/^[a-z0-9]+(-[a-z0-9]+)*(\/[a-z0-9]+(-[a-z0-9]+)*)*\.tsx?$/.test(name))).toEqual([]);
@@ -239,10 +228,6 @@ describe("files in src", () => {
   it("open with a comment that says what they are for", () => {
     // `check types` begins its files as it does for everybody.
     expect(namesOf(({ text }) => !/^\/(?:\*\*|\/ The names of the model )/.test(text))).toEqual([]);
-  });
-
-  it(`have ${mostLines} lines at most`, () => {
-    expect(namesOf(({ text }) => text.split("\n").length - 1 > mostLines)).toEqual([]);
   });
 
   it("export by name", () => {

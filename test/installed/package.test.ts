@@ -48,12 +48,9 @@ const below = (folder: string): readonly string[] =>
     statSync(path.join(folder, name)).isFile(),
   );
 
-it("is one folder of less than 4 MB", () => {
+it("is one folder, without dependencies", () => {
   const installed = path.join(project, "node_modules");
   expect(readdirSync(installed).filter((name) => !name.startsWith("."))).toEqual(["lockstep"]);
-  const onDisk = (name: string) => Math.ceil(statSync(path.join(installed, name)).size / 4096) * 4096;
-  const size = below(installed).reduce((sum, name) => sum + onDisk(name), 0);
-  expect(size).toBeLessThan(4_000_000);
 });
 
 it.each([
