@@ -25,8 +25,8 @@ export default defineConfig({
     ],
   },
   test: {
-    // Those of users.
-    exclude: [...configDefaults.exclude, "examples/**"],
+    // Those of users, and fixtures made with earlier releases.
+    exclude: [...configDefaults.exclude, "examples/**", "test/compat/0f38c42/**", "test/compat/7ab3765/**"],
     // A worker imports the checker once, and not again for each file: no test leaves anything behind in its modules.
     isolate: false,
     // Packages are imported as Node does it, and not through a proxy.
