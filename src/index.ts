@@ -32,4 +32,5 @@ export {
   type Turn,
   type Workload,
 } from "./lockstep/index.ts";
+export type { CheckItem } from "./report/index.ts";
 export { isSame, type PersistentMap, persistentMap } from "./runtime/index.ts";

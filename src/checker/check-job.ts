@@ -6,10 +6,18 @@ import { limitsOf } from "../engine/index.ts";
 import { Ended, type Profile } from "../explore/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import type { Diagnostic } from "../source/index.ts";
-import { type Coverage, type Finding, type RunResult, runScenario, type Verdict, warningsOf } from "../trace/index.ts";
+import {
+  type Coverage,
+  type Finding,
+  type RunResult,
+  runScenario,
+  type Verdict,
+  verdictKind,
+  warningsOf,
+} from "../trace/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
-import { checkExpectation, type Expectation, miscount, withoutCounts } from "./expectation.ts";
+import { checkExpectation, type Expectation, miscount, missingViolation, withoutCounts } from "./expectation.ts";
 import type { Counterexamples } from "./families/counterexamples.ts";
 import { profile } from "./profile.ts";
 import type { JobRequest } from "./request.ts";
@@ -30,10 +38,17 @@ export interface JobResult {
   readonly warnings: readonly Diagnostic[];
   /** Where the verdict was to be held against what the file expects, and it expects something. */
   readonly expectation?: Expectation;
-  /** Where it was not: the counts that the file expects, if others were found. */
-  readonly miscount?: Expectation;
+  /** Where it was not: what the file expects, if the result contradicts it and has no violation that says more. */
+  readonly mismatch?: Expectation;
   /** Absent when every state was visited. */
   readonly simulation?: Simulation;
+  /** What was to follow the search, and was ended by a limit. */
+  readonly unfinished: readonly UnfinishedTask[];
+}
+
+interface UnfinishedTask {
+  readonly task: "scenarios" | "warnings" | "profile" | "coverage";
+  readonly limit: "time" | "interrupted";
 }
 
 /** The behaviours that show what is `possible`. */
@@ -46,7 +61,14 @@ export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
 export async function checkJob(job: Job, request: JobRequest, world: World): Promise<JobResult> {
   const watch = new Watch(world, request);
   try {
-    return await examineJob(job, request, world, watch);
+    const result = await examineJob(job, request, world, watch);
+    if (!result.mismatch || verdictKind(result.verdict) !== "holds") return result;
+    // The search looked for the expected violation only, and there is none: the other properties have not been checked yet.
+    const whole = watch.endable(() => job.withAllProperties?.());
+    if (!whole || (request.engine === "compiled" && limitsOfJobs([whole]).length > 0)) return result;
+    const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
+    const second = await examineJob(whole, { ...request, maxTime }, world, watch);
+    return second.verdict.findings.length > 0 ? second : { ...second, mismatch: result.mismatch };
   } finally {
     watch.end();
   }
@@ -58,7 +80,7 @@ export function refuteJob(job: Job, known: Counterexamples): JobResult | undefin
   const verdict = known.tryOn(machine);
   const expectation = verdict && checkExpectation(job.configuration.outcomes, verdict);
   return verdict && expectation?.met === true
-    ? { job, machine, verdict, expectation, runs: [], warnings: job.warnings }
+    ? { job, machine, verdict, expectation, runs: [], warnings: job.warnings, unfinished: [] }
     : undefined;
 }
 
@@ -77,30 +99,39 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
   const { verdict, simulation }: Pick<JobResult, "verdict" | "simulation"> = request.simulate
     ? await simulateModel(machine, asked, world)
     : { verdict: await checkModel(machine, asked, world) };
-  const goesOn = verdict.limit !== "interrupted";
   /** What is left of the time, for what comes after the verdict. */
   const rest = () => {
     const { maxTime } = asked;
     return { ...asked, ...(maxTime === undefined ? {} : { maxTime: Math.max(0, maxTime - watch.seconds) }) };
   };
-  /** The verdict is known: when time is up, what comes after it is left out. */
-  const inTime = async <T>(work: () => T | Promise<T>): Promise<T | undefined> => {
+  const unfinished: UnfinishedTask[] = [];
+  /** Runs a task that follows the search. If a limit ends it, the search's verdict stands and the task is listed as unfinished. */
+  const inTime = async <T>(task: UnfinishedTask["task"], work: () => T | Promise<T>): Promise<T | undefined> => {
     try {
+      if (verdict.limit === "interrupted" || watch.limit === "interrupted") throw new Ended("interrupted");
       return await work();
     } catch (error) {
-      if (error instanceof Ended) return undefined;
-      throw error;
+      if (!(error instanceof Ended)) throw error;
+      unfinished.push({ task, limit: error.limit });
+      return undefined;
     }
   };
-  const profiles = request.profile && goesOn;
-  const profiled = profiles ? await inTime(() => profile(machine, verdict, rest(), world)) : undefined;
-  const measures = request.coverage && goesOn;
-  const coverage = measures ? await inTime(() => measureCoverage(job.model, rest(), world)) : undefined;
-  const tried =
-    job.withRuns && goesOn
-      ? await inTime(() => watch.endable(() => job.model.runs.map((run) => runScenario(machine, run))))
+  const profiled = request.profile
+    ? await inTime("profile", () => profile(machine, verdict, rest(), world))
+    : undefined;
+  if (profiled?.limit === "time" || profiled?.limit === "interrupted")
+    unfinished.push({ task: "profile", limit: profiled.limit });
+  const measured = request.coverage
+    ? await inTime("coverage", () => measureCoverage(job.model, rest(), world))
+    : undefined;
+  if (measured?.limit) unfinished.push({ task: "coverage", limit: measured.limit });
+  const runs =
+    job.withRuns && job.model.runs.length > 0
+      ? await inTime("scenarios", () => watch.endable(() => job.model.runs.map((run) => runScenario(machine, run))))
       : [];
+  const warnings = await inTime("warnings", () => watch.endable(() => warningsOf(machine, verdict)));
   const comparable = job.isAsWritten ? outcomes : withoutCounts(outcomes);
+  const isOwn = job.isAsWritten && !request.compares && !job.isNarrowedByUser;
   // A violation ends the search at its level, and another choice of properties at another.
   const isCounted =
     job.isAsWritten && !request.compares && (verdict.findings.length === 0 || !(request.continue || job.wanted));
@@ -108,14 +139,17 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
     job,
     machine,
     // Scenarios that there was no time for leave it open whether they can happen.
-    verdict: tried ? verdict : { ...verdict, limit: verdict.limit ?? "time" },
+    verdict: runs ? verdict : { ...verdict, limit: verdict.limit ?? "time" },
     simulation,
-    runs: tried ?? [],
+    runs: runs ?? [],
     profile: profiled,
-    coverage,
-    warnings: [...job.warnings, ...((await inTime(() => watch.endable(() => warningsOf(machine, verdict)))) ?? [])],
+    coverage: measured,
+    warnings: [...job.warnings, ...(warnings ?? [])],
+    unfinished,
     expectation: request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict) : undefined,
-    miscount: isCounted ? miscount(outcomes, verdict) : undefined,
+    mismatch:
+      (isOwn ? missingViolation(outcomes, verdict) : undefined) ??
+      (isCounted ? miscount(outcomes, verdict) : undefined),
   };
 }
 

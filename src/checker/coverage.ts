@@ -13,7 +13,12 @@ import type { World } from "./world.ts";
 /** States that are expanded, unless more are asked for. */
 const mostStates = 300_000;
 
-export async function measureCoverage(model: Model, request: SearchRequest, world: World): Promise<Coverage> {
+interface MeasuredCoverage extends Coverage {
+  /** Present if the measurement was ended early, and not by a limit on states or depth. */
+  readonly limit?: "time" | "interrupted";
+}
+
+export async function measureCoverage(model: Model, request: SearchRequest, world: World): Promise<MeasuredCoverage> {
   const counter = new CoverageCounter();
   const most = Math.max(mostStates, request.maxStates ?? 0);
   const searchable = asSearchable(createMachine(model, counter));
@@ -60,8 +65,9 @@ export async function measureCoverage(model: Model, request: SearchRequest, worl
       },
       watch.progress,
     );
-    const isLimited = outcome.kind !== "holds" && outcome.limit !== undefined;
-    return coverageOf(model, counter, expanded, isCut || isLimited);
+    const limit = outcome.kind === "holds" ? undefined : outcome.limit;
+    const coverage = coverageOf(model, counter, expanded, isCut || limit !== undefined);
+    return limit === "time" || limit === "interrupted" ? { ...coverage, limit } : coverage;
   } finally {
     watch.end();
   }

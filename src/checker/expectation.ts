@@ -9,7 +9,14 @@ export interface Expectation {
   readonly met: boolean | "unchecked";
 }
 
-export function checkExpectation(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
+/** An expectation that names only counts also expects that everything holds. */
+export function checkExpectation(stated: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
+  const [first] = stated;
+  const isImplied = first !== undefined && stated.every(isCount) && verdictKind(verdict) !== "holds";
+  return compare(isImplied ? [{ kind: "holds", span: first.span }, ...stated] : stated, verdict);
+}
+
+function compare(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
   const results = outcomes.map((outcome) => meets(outcome, verdict));
   return {
     outcomes,
@@ -31,8 +38,14 @@ export function miscount(outcomes: readonly ExpectedOutcome[], verdict: Verdict)
   const counts = outcomes.filter(isCount);
   const isWhole = verdict.limit === undefined || verdict.limit === "bounds";
   if (counts.length === 0 || !isWhole || (verdict.symmetry?.types.length ?? 0) > 0) return undefined;
-  const expectation = checkExpectation(counts, verdict);
+  const expectation = compare(counts, verdict);
   return expectation.met === true ? undefined : expectation;
+}
+
+/** The violations and deadlocks that the file expects, if everything holds. */
+export function missingViolation(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
+  const expected = outcomes.filter(({ kind }) => kind === "violates" || kind === "deadlocks");
+  return expected.length > 0 && verdictKind(verdict) === "holds" ? { outcomes: expected, met: false } : undefined;
 }
 
 function meets(outcome: ExpectedOutcome, verdict: Verdict): boolean | "unchecked" {

@@ -29,6 +29,10 @@ export interface Job {
   readonly member: FamilyMember;
   /** The properties that are looked at, `deadlock` among them; all when absent. */
   readonly wanted?: readonly string[];
+  /** Whether `wanted` is the user's choice (`--only`), to which the file's expectation does not apply. */
+  readonly isNarrowedByUser: boolean;
+  /** The same job with all properties. Present where `wanted` has only the violations that the file expects. */
+  readonly withAllProperties?: () => Job | undefined;
   /** With the values that stand in the file, and no others. */
   readonly isAsWritten: boolean;
   /** Scenarios are run with the model's first or `default` configuration as it stands in the file. */
@@ -230,6 +234,11 @@ function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
     member,
     model: restrict(model, wanted),
     wanted,
+    isNarrowedByUser: choice.only.length > 0,
+    withAllProperties:
+      wanted && choice.only.length === 0 && !configuration.checks
+        ? () => selectJob({ ...meant, choice: { ...choice, every: true } }, member).value
+        : undefined,
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
     warnings: program.variants.get(unit.name.text)?.warnings ?? [],

@@ -3,11 +3,11 @@
  * own errors into one short message: a user never sees a stack trace that was not asked for.
  */
 import { limitOf, stopped } from "../checker/index.ts";
-import { jsonDocument } from "../report/index.ts";
 import { unreachable } from "../source/index.ts";
 import { parseArguments } from "./arguments.ts";
 import type { Host } from "./host/host.ts";
 import { whereabouts } from "./host/whereabouts.ts";
+import { refuse } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
 import { codeOfLimit, type ExitCode, exitCodes } from "./invocation/exit.ts";
 import type { CommandListener } from "./invocation/listener.ts";
@@ -23,9 +23,7 @@ export async function main(args: readonly string[], given: Host, listener?: Comm
         host.output.write(whereabouts(parsed.text, host).replace(/^./, "\n$&"));
         return exitCodes.holds;
       case "mistake":
-        if (parsed.json) host.output.write(jsonDocument([], [parsed.diagnostic], exitCodes.usage));
-        context.tell([parsed.diagnostic]);
-        return exitCodes.usage;
+        return refuse(parsed, context, [parsed.diagnostic], exitCodes.usage);
       case "work":
         return await parsed.work(context);
       default:

@@ -5,7 +5,7 @@
 import type { Expectation, Family, JobResult } from "../checker/index.ts";
 import { type Diagnostic, positionAt } from "../source/index.ts";
 import { verdictKind } from "../trace/index.ts";
-import { type Checked, checkedWarning } from "./checked.ts";
+import { type Checked, checkedWarning } from "./checks/checked.ts";
 import { type Footnote, footnoteLines, modelNotes, wantedNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
@@ -162,12 +162,13 @@ export class FamilySummary {
     };
   }
 
-  /** What JUnit and SARIF do not hear from single members. */
+  /** The checks that belong to the family as a whole. */
   checks(strict: boolean): readonly Checked[] {
     const { name: suite, path: file, configuration } = this.#family;
     const warned = (strict ? this.warnings : []).map((warning) => checkedWarning(warning, { suite, file }));
     if (this.#left === 0) return warned;
-    const open = { verdict: "inconclusive", rule: "inconclusive", message: this.#leftText } as const;
-    return [{ suite, file, name: "the other members", place: configuration.span, ...open }];
+    const cause = this.limit === "interrupted" ? "interrupt" : undefined;
+    const place = configuration.span;
+    return [{ suite, file, name: "the other members", place, verdict: "undecided", reason: this.#leftText, cause }];
   }
 }

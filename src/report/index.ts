@@ -1,6 +1,25 @@
 /** What people read: diagnostics, verdicts, counterexample cards; and JSON for programs. */
 
-export { type Checked, type CheckedVerdict, type CheckRule, checkedDiagnostic, checkedWarning } from "./checked.ts";
+export {
+  type Checked,
+  type CheckOutcome,
+  type CheckRule,
+  type CheckSubject,
+  checkedDiagnostic,
+  checkedWarning,
+  exitCodeOf,
+} from "./checks/checked.ts";
+export {
+  allHold,
+  type CheckItem,
+  type Conclusion,
+  checkItems,
+  conclusionOf,
+  openCheckLines,
+  verdictMark,
+  verdictTone,
+} from "./checks/conclusion.ts";
+export { codeOfLimit, type ExitCode, exitCodes, worst } from "./checks/exit-codes.ts";
 export { coverageJson, coverageText, coverageWords } from "./coverage.ts";
 export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
@@ -19,12 +38,20 @@ export { displayWidth, pad, wrap } from "./text/width.ts";
 export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";
 export { card } from "./verdict/card.ts";
+export {
+  type CheckListOptions,
+  checkOfScenario,
+  checksAfterSearch,
+  checksOfResult,
+  checksOfVerdict,
+} from "./verdict/checks.ts";
 export { type ExpectationText, expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
 export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {
   figures,
+  limitTexts,
   verdictLine,
   verdictParts,
   within,

@@ -3,8 +3,8 @@
  * failed is a failure; what is wrong with the input, or undecided, is an error: neither is ever shown as a success.
  * The elements are those of the Ant task's schema that Jenkins, GitLab and GitHub's reporters read.
  */
-import { positionAt } from "../source/index.ts";
-import { type Checked, fileOf, type Location } from "./checked.ts";
+import { type Checked, fileOf, lineOf } from "./checks/checked.ts";
+import { isProblem, ruleOfProblem } from "./checks/conclusion.ts";
 import { escapeXml } from "./text/foreign.ts";
 
 export function junitText(checks: readonly Checked[]): string {
@@ -28,9 +28,9 @@ export function junitText(checks: readonly Checked[]): string {
 
 type Outcome = "passed" | "failure" | "error" | "skipped";
 
-function outcomeOf({ verdict }: Checked): Outcome {
-  if (verdict === "passed" || verdict === "skipped") return verdict;
-  return verdict === "failed" ? "failure" : "error";
+function outcomeOf(check: Checked): Outcome {
+  if (isProblem(check)) return check.verdict === "violated" ? "failure" : "error";
+  return check.verdict === "holds" ? "passed" : "skipped";
 }
 
 function figures(checks: readonly Checked[]): string {
@@ -46,19 +46,16 @@ function testCase(check: Checked): readonly string[] {
   const where = `${file === "" ? "" : ` file="${escapeXml(file)}"`}${line === undefined ? "" : ` line="${line}"`}`;
   const head = `    <testcase classname="${escapeXml(suite)}" name="${escapeXml(name)}"${where} time="${seconds.toFixed(3)}"`;
   const outcome = outcomeOf(check);
-  if (outcome === "passed") return [`${head}/>`];
-  const message = check.message === undefined ? "" : ` message="${escapeXml(check.message)}"`;
-  if (outcome === "skipped") return [`${head}>`, `      <skipped${message}/>`, "    </testcase>"];
-  const text = [`${file}${line === undefined ? "" : `:${line}`}`, check.message, check.details]
+  if (check.verdict === "holds") return [`${head}/>`];
+  const message = ` message="${escapeXml(check.reason)}"`;
+  if (!isProblem(check)) return [`${head}>`, `      <skipped${message}/>`, "    </testcase>"];
+  const text = [`${file}${line === undefined ? "" : `:${line}`}`, check.reason, check.details?.()]
     .filter((part) => part !== undefined && part !== "")
     .join("\n");
-  const type = escapeXml(check.rule ?? check.verdict);
+  const type = escapeXml(ruleOfProblem(check));
   return [
     `${head}>`,
     `      <${outcome} type="${type}"${message}>${escapeXml(text, true)}</${outcome}>`,
     "    </testcase>",
   ];
 }
-
-const lineOf = (place: Location): number =>
-  "source" in place ? positionAt(place.source, place.start).line : place.line;

@@ -4,21 +4,28 @@
  * without a location is refused by some hosts.
  */
 import { commandLinePath, positionAt } from "../source/index.ts";
-import { type Checked, type CheckRule, fileOf, type Location, titleOf } from "./checked.ts";
+import { type Checked, type CheckRule, fileOf, type Location, titleOf } from "./checks/checked.ts";
+import { type Conclusion, type FailedCheck, isProblem, ruleOfProblem as ruleOf } from "./checks/conclusion.ts";
+import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
 import { jsonText } from "./text/foreign.ts";
 
 /** What a run says about itself. */
 interface SarifRun {
   readonly version: string;
-  /** The exit code of the program, and what it means: `false` when it did not get to a verdict. */
-  readonly exit: number;
-  readonly successful: boolean;
   /** What was checked, in a word: hosts take two files of one category for the same analysis, and keep the later one. */
   readonly category: string;
 }
 
-export function sarifText(checks: readonly Checked[], run: SarifRun): string {
-  const told = checks.filter(({ verdict }) => verdict !== "passed" && verdict !== "skipped");
+/** The program ended without a verdict. */
+const withoutVerdict: readonly ExitCode[] = [
+  exitCodes.internal,
+  exitCodes.interrupted,
+  exitCodes.input,
+  exitCodes.usage,
+];
+
+export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
+  const told = checks.filter(isProblem);
   const located = told.filter(hasLocation);
   const ids = [...new Set(told.map(ruleOf))].sort();
   const document = {
@@ -31,8 +38,8 @@ export function sarifText(checks: readonly Checked[], run: SarifRun): string {
         columnKind: "utf16CodeUnits",
         invocations: [
           {
-            executionSuccessful: run.successful,
-            exitCode: run.exit,
+            executionSuccessful: !withoutVerdict.includes(exit),
+            exitCode: exit,
             toolExecutionNotifications: told
               .filter((check) => !hasLocation(check))
               .map((check) => ({
@@ -62,10 +69,7 @@ export function sarifText(checks: readonly Checked[], run: SarifRun): string {
   return `${jsonText(document, 2)}\n`;
 }
 
-const ruleOf = ({ rule, verdict }: Checked): CheckRule =>
-  rule ?? (verdict === "inconclusive" ? "inconclusive" : "safety");
-
-const levelOf = ({ verdict }: Checked): "error" | "warning" => (verdict === "inconclusive" ? "warning" : "error");
+const levelOf = ({ verdict }: Checked): "error" | "warning" => (verdict === "undecided" ? "warning" : "error");
 
 const hasLocation = ({ file }: Checked): boolean => file !== "" && file !== commandLinePath;
 
@@ -75,10 +79,10 @@ const descriptor = (id: CheckRule) => ({
   defaultConfiguration: { level: id === "inconclusive" ? "warning" : "error" },
 });
 
-function textOf({ suite, name, message, details }: Checked): string {
-  const head = suite === "input" ? (message ?? name) : `${suite}: ${message ?? `${name} did not pass`}`;
+function textOf({ suite, reason, details }: FailedCheck): string {
+  const head = suite === "input" ? reason : `${suite}: ${reason}`;
   // `[text](target)` would be a link (§3.11.6).
-  return (details === undefined ? head : `${head}\n\n${details}`).replaceAll("](", "] (");
+  return (details === undefined ? head : `${head}\n\n${details()}`).replaceAll("](", "] (");
 }
 
 function physical({ file, place }: Checked): object {

@@ -1,7 +1,7 @@
 /** JUnit and SARIF: whole, valid, and saying what the exit code says, for every way in which a check can end. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../src/cli/main.ts";
-import { type Checked, junitText, sarifText } from "../../src/report/index.ts";
+import { type Checked, conclusionOf, junitText, sarifText } from "../../src/report/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { readSarif } from "./sarif-essentials.ts";
 import { readXml } from "./xml.ts";
@@ -124,7 +124,10 @@ describe("a check's reports", () => {
     const { code, results } = await run("stuck.spec");
     expect(code).toBe(11);
     expect(results[0]).toMatchObject({ ruleId: "deadlock", message: { text: expect.stringContaining("finish") } });
-    expect(results[0]?.locations[0]?.physicalLocation).toEqual({ artifactLocation: { uri: "stuck.spec" } });
+    expect(results[0]?.locations[0]?.physicalLocation).toMatchObject({
+      artifactLocation: { uri: "stuck.spec" },
+      region: { startLine: 1 },
+    });
   });
 
   it("never show as passed what a limit left open", async () => {
@@ -193,15 +196,15 @@ describe("reports of any text", () => {
     suite: nasty,
     name: nasty,
     file: "/abs/dir with space/a#b?.spec",
-    verdict: "failed",
+    verdict: "violated",
     rule: "rejected-trace",
-    message: nasty,
-    details: nasty,
+    reason: nasty,
+    details: () => nasty,
     place: { file: "/abs/dir with space/a#b?.spec", line: 3, column: 4 },
   };
 
   it("are XML that says it back, with what XML can't hold replaced", () => {
-    const xml = readXml(junitText([check, { ...check, verdict: "skipped" }, { ...check, verdict: "passed" }]));
+    const xml = readXml(junitText([check, { ...check, verdict: "not requested" }, { ...check, verdict: "holds" }]));
     const kept = `a & b < c > "d" 'e' ]]> \ufffd\ufffd[31m\ufffd \ufffd tab\tnew\nline\r\n €😀`;
     const item = xml.children[0]?.children[0];
     expect(item?.attributes.name).toBe(kept);
@@ -211,9 +214,7 @@ describe("reports of any text", () => {
   });
 
   it("are SARIF with absolute paths as file URIs", () => {
-    const { document, mistakes } = readSarif(
-      sarifText([check], { version: "1", exit: 12, successful: true, category: "run" }),
-    );
+    const { document, mistakes } = readSarif(sarifText(conclusionOf([check]), { version: "1", category: "run" }));
     expect(mistakes).toEqual([]);
     expect(document.runs[0]?.results[0]?.locations[0]?.physicalLocation.artifactLocation.uri).toBe(
       "file:///abs/dir%20with%20space/a%23b%3F.spec",

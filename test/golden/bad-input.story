@@ -199,6 +199,15 @@ $ check missing.spec --json
 |       "message": "there is no file or folder `missing.spec`",
 |       "hint": "did you mean `nothing.spec`?"
 |     }
+|   ],
+|   "checks": [
+|     {
+|       "suite": "input",
+|       "name": "missing-file",
+|       "verdict": "error",
+|       "reason": "there is no file or folder `missing.spec`",
+|       "rule": "missing-file"
+|     }
 |   ]
 | }
 ! error[missing-file] there is no file or folder `missing.spec`

@@ -212,7 +212,18 @@ $ check conform lock.spec wrong.jsonl --json
 |       "seconds": 0
 |     }
 |   ],
-|   "diagnostics": []
+|   "diagnostics": [],
+|   "checks": [
+|     {
+|       "suite": "wrong.jsonl",
+|       "name": "conforms to Lock",
+|       "verdict": "violated",
+|       "reason": "✗ wrong.jsonl is no behaviour of Lock    1 event, 1 place, no choice",
+|       "rule": "rejected-trace",
+|       "file": "wrong.jsonl",
+|       "line": 2
+|     }
+|   ]
 | }
 exit 12
 

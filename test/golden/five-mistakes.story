@@ -137,6 +137,53 @@ $ check five.spec --json
 |       "expected": "an integer",
 |       "found": "Bool: `True`"
 |     }
+|   ],
+|   "checks": [
+|     {
+|       "suite": "input",
+|       "name": "angle-equals",
+|       "verdict": "error",
+|       "reason": "`>=` is read as one sign here",
+|       "rule": "angle-equals",
+|       "file": "five.spec",
+|       "line": 4
+|     },
+|     {
+|       "suite": "input",
+|       "name": "foreign-sign",
+|       "verdict": "error",
+|       "reason": "`==` is not a sign of this language",
+|       "rule": "foreign-sign",
+|       "file": "five.spec",
+|       "line": 5
+|     },
+|     {
+|       "suite": "input",
+|       "name": "unknown-name",
+|       "verdict": "error",
+|       "reason": "`y` is not declared",
+|       "rule": "unknown-name",
+|       "file": "five.spec",
+|       "line": 6
+|     },
+|     {
+|       "suite": "input",
+|       "name": "unknown-name",
+|       "verdict": "error",
+|       "reason": "`vote` is not declared",
+|       "rule": "unknown-name",
+|       "file": "five.spec",
+|       "line": 8
+|     },
+|     {
+|       "suite": "input",
+|       "name": "type-mismatch",
+|       "verdict": "error",
+|       "reason": "an operand of `+` has the wrong type",
+|       "rule": "type-mismatch",
+|       "file": "five.spec",
+|       "line": 9
+|     }
 |   ]
 | }
 ! five.spec:4:24 error[angle-equals] `>=` is read as one sign here

@@ -98,7 +98,18 @@ $ check history stale.jsonl --json
 |       ]
 |     }
 |   ],
-|   "diagnostics": []
+|   "diagnostics": [],
+|   "checks": [
+|     {
+|       "suite": "stale.jsonl",
+|       "name": "linearizable as a register",
+|       "verdict": "violated",
+|       "reason": "read → 1 by c2 fits nowhere: the history is not linearizable",
+|       "rule": "rejected-history",
+|       "file": "stale.jsonl",
+|       "line": 8
+|     }
+|   ]
 | }
 exit 12
 

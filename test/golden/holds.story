@@ -92,7 +92,51 @@ $ check counter.spec --json
 |       ]
 |     }
 |   ],
-|   "diagnostics": []
+|   "diagnostics": [],
+|   "checks": [
+|     {
+|       "suite": "Counter",
+|       "name": "invariant Small",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 12
+|     },
+|     {
+|       "suite": "Counter",
+|       "name": "reachable BothDone",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 14
+|     },
+|     {
+|       "suite": "Counter",
+|       "name": "property Done",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 13
+|     },
+|     {
+|       "suite": "Counter",
+|       "name": "no deadlock",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 19
+|     },
+|     {
+|       "suite": "Counter",
+|       "name": "no model error",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 19
+|     },
+|     {
+|       "suite": "Counter",
+|       "name": "run twice",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 17
+|     }
+|   ]
 | }
 exit 0
 

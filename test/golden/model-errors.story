@@ -163,7 +163,26 @@ $ check assert.spec --json --trace-out a.itf.json
 |       }
 |     }
 |   ],
-|   "diagnostics": []
+|   "diagnostics": [],
+|   "checks": [
+|     {
+|       "suite": "Asserts",
+|       "name": "no deadlock",
+|       "verdict": "undecided",
+|       "reason": "the search ended at the first violation",
+|       "file": "assert.spec",
+|       "line": 1
+|     },
+|     {
+|       "suite": "Asserts",
+|       "name": "no model error",
+|       "verdict": "violated",
+|       "reason": "assertion failed",
+|       "rule": "assertion",
+|       "file": "assert.spec",
+|       "line": 5
+|     }
+|   ]
 | }
 exit 14
 

@@ -151,6 +151,10 @@ exit 0
 # The file is optional, and a path behind the option is a model.
 
 $ check --coverage counter.spec --quiet --only Small --max-depth 2
+| ? Counter is inconclusive: the limit on depth was reached; nothing bad found so
+|   far for Limit=2, Resets=False
+|   3 states · 3 transitions · depth 2 · 0.0 s · P(missed) < 1e-9
+|   looked at only: Small (not at deadlock)
 |
 | coverage: 7 of 12 lines, 28 of 50 parts, 4 of 13 conditions true
 |   only 1 state looked at: there is more that may be covered
@@ -398,7 +402,23 @@ $ check counter.spec --profile --coverage --json --only Small --set Limit=1
 |       ]
 |     }
 |   ],
-|   "diagnostics": []
+|   "diagnostics": [],
+|   "checks": [
+|     {
+|       "suite": "Counter",
+|       "name": "invariant Small",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 24
+|     },
+|     {
+|       "suite": "Counter",
+|       "name": "no model error",
+|       "verdict": "holds",
+|       "file": "counter.spec",
+|       "line": 1
+|     }
+|   ]
 | }
 exit 0
 

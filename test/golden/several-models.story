@@ -128,6 +128,35 @@ $ check two.spec --set Size=4 --json --quiet
 |       "endColumn": 13,
 |       "expected": "a fault's setting, such as crash.total: the model has no parameters"
 |     }
+|   ],
+|   "checks": [
+|     {
+|       "suite": "Wide",
+|       "name": "invariant Small",
+|       "verdict": "holds",
+|       "file": "two.spec",
+|       "line": 5
+|     },
+|     {
+|       "suite": "Wide",
+|       "name": "no deadlock",
+|       "verdict": "holds",
+|       "file": "two.spec",
+|       "line": 7
+|     },
+|     {
+|       "suite": "Wide",
+|       "name": "no model error",
+|       "verdict": "holds",
+|       "file": "two.spec",
+|       "line": 7
+|     },
+|     {
+|       "suite": "Narrow",
+|       "name": "all properties",
+|       "verdict": "not requested",
+|       "reason": "there is no parameter `Size`"
+|     }
 |   ]
 | }
 ! command line warning[unknown-parameter] there is no parameter `Size`: Narrow is left out

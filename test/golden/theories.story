@@ -118,6 +118,14 @@ $ check spec/lonely.spec --json
 |         }
 |       ]
 |     }
+|   ],
+|   "checks": [
+|     {
+|       "suite": "Lonely",
+|       "name": "the theory is well-typed",
+|       "verdict": "holds",
+|       "file": "spec/lonely.spec"
+|     }
 |   ]
 | }
 exit 0

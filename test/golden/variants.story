@@ -135,7 +135,7 @@ check default { } expect holds
 --
 
 $ check models/same.spec --strict
-| ✓ Same holds for Most=2, crash ≤ 1, network ≤ 2
+| ✗ Same holds for Most=2, crash ≤ 1, network ≤ 2
 |   348 states · 801 transitions · depth 10 · 0.0 s · P(missed) < 1e-9
 | models/same.spec:3:16 warning[unchanged] this is what Counter says too; nothing is changed
 |   3 │ process Node { replace durable value: 0..Most = 0 }

@@ -3,7 +3,6 @@
  * Both evaluators decide it, and the behaviour that is shown has been judged by the interpreter before anybody sees it.
  */
 import { describe, expect, it } from "vitest";
-import { verdictCode } from "../../src/cli/check/present.ts";
 import { symmetryOf } from "../../src/ir/index.ts";
 import { account } from "../../src/trace/index.ts";
 import { modelOf } from "../ir/program.ts";
@@ -151,7 +150,7 @@ describe("of several members", () => {
   it("the card names the condition, and what could have been done", async () => {
     const { machine, verdict } = await check(text(""));
     const [finding] = verdict.findings;
-    expect(verdictCode(verdict)).toBe(13);
+    expect(verdict.findings).toMatchObject([{ kind: "liveness", property: { kind: "refinement" } }]);
     expect(finding && account(finding, machine).owed).toMatchObject({
       model: "Upper",
       condition: "n1: Node",

@@ -14,19 +14,27 @@ import {
   stopped,
   Watch,
 } from "../../checker/index.ts";
-import { jsonDiagnostic, jsonDocument, plural } from "../../report/index.ts";
+import {
+  type Checked,
+  checkedDiagnostic,
+  checksOfResult,
+  conclusionOf,
+  jsonDiagnostic,
+  jsonDocument,
+  limitTexts,
+  plural,
+} from "../../report/index.ts";
 import { type Diagnostic, worthTelling } from "../../source/index.ts";
 import { createLibrary, expandPaths } from "../host/files.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { codeOfLimit, type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
-import { mistakeCode } from "../invocation/mistakes.ts";
-import { saveReports } from "../invocation/reports.ts";
+import { codeOfLimit, type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { worldOf } from "../invocation/world.ts";
 import { checkFamily } from "./family.ts";
 import { type CheckRequest, hidesProgress, jobRequest, mixture } from "./requests.ts";
 import { Results } from "./results.ts";
-import { checkTheories, tellWellTyped, type WellTyped } from "./theories.ts";
+import { checkOfTypes, checkTheories, tellWellTyped, type WellTyped } from "./theories.ts";
 
 export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
   const watch = new Watch(context.host, request);
@@ -36,7 +44,7 @@ export async function runCheck(request: CheckRequest, context: CommandContext): 
     const limit = limitOf(error);
     if (limit === undefined) throw error;
     watch.end();
-    return refuse([stopped(limit)], request, context, codeOfLimit(limit));
+    return refuse(request, context, [stopped(limit)], codeOfLimit(limit));
   } finally {
     watch.end();
   }
@@ -44,13 +52,13 @@ export async function runCheck(request: CheckRequest, context: CommandContext): 
 
 async function checkAll(request: CheckRequest, context: CommandContext, watch: Watch): Promise<ExitCode> {
   const settings = parseSettings(request.set, request.fault);
-  if (!settings.value) return refuse(settings.diagnostics, request, context, exitCodes.usage);
+  if (!settings.value) return refuse(request, context, settings.diagnostics, exitCodes.usage);
   if (request.paths.length === 0) {
     const hint = `\`${context.host.command} models/raft.spec\` checks a model, \`${context.host.command} new NAME\` writes a first one`;
-    return refuse([{ rule: "usage", message: "no file was given", hint }], request, context, exitCodes.usage);
+    return refuse(request, context, [{ rule: "usage", message: "no file was given", hint }], exitCodes.usage);
   }
   const mixed = mixture(request);
-  if (mixed) return refuse([mixed], request, context, exitCodes.usage);
+  if (mixed) return refuse(request, context, [mixed], exitCodes.usage);
   const expanded = expandPaths(context.host, request.paths);
   const library = createLibrary(context.host);
   const jobs: (Job | Family)[] = [];
@@ -86,7 +94,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
   if (request.format !== undefined && request.format !== "text" && request.format !== "json") {
     const hint = "give a theory, or a folder of theories, that has models";
     const mistake: Diagnostic = { rule: "usage", message: "`--format` is about the table of theories", hint };
-    return refuse([...mistakes, mistake], request, context, exitCodes.usage);
+    return refuse(request, context, [...mistakes, mistake], exitCodes.usage);
   }
   // What no model has is a mistake; what some lack leaves those out.
   const skipped = jobs.length > 0 ? lacking : [];
@@ -97,30 +105,43 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
   const verdicts: ExitCode[] = [];
   const results = new Results(request, context);
   for (const job of jobs) {
-    if (isJob(job)) {
-      const world = worldOf(context.host, job.name, hidesProgress(request, context.host));
-      verdicts.push(results.add(await checkJob(job, jobRequest(request), world)));
-    } else verdicts.push(await checkFamily(job, request, context, results));
-    if (verdicts.at(-1) === exitCodes.interrupted) break;
+    const first = results.checks.length;
+    if (verdicts.includes(exitCodes.interrupted)) results.checks.push(unchecked(job, "interrupted"));
+    else {
+      await checkOne(job, request, context, results);
+      verdicts.push(conclusionOf(results.checks.slice(first)).exit);
+    }
   }
   if (!request.json && !request.quiet && !request.asRun) tellWellTyped(theories, context);
   results.saveCoverage();
   mistakes.push(...results.mistakes);
-  const found = worst([...mistakes.map(mistakeCode), results.code, ...verdicts]);
-  const code = saveReports(request, results.checks, mistakes, found, context);
-  if (request.json) {
-    const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
-    context.host.output.write(
-      jsonDocument(results.json, mistakes, code, {
+  if (!request.json && (jobs.length > 1 || deep > 0) && !request.quiet) summary(verdicts, faulty, deep, context);
+  const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
+  return conclude(request, context, {
+    errors: mistakes,
+    checks: [
+      ...results.checks,
+      ...theories.map(checkOfTypes),
+      ...skipped.map(
+        ({ model, mistake }): Checked => ({
+          suite: model,
+          name: "all properties",
+          file: "",
+          verdict: "not requested",
+          reason: mistake.message,
+        }),
+      ),
+      ...results.unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage)),
+    ],
+    json: (conclusion) =>
+      jsonDocument(results.json, [...mistakes, ...results.stops], conclusion, {
         ...(results.families.length === 0 ? {} : { families: results.families }),
         ...(listed.length === 0 ? {} : { theories: listed }),
         ...(skipped.length === 0
           ? {}
           : { skipped: skipped.map(({ model, mistake }) => ({ model, ...jsonDiagnostic(mistake) })) }),
       }),
-    );
-  } else if ((jobs.length > 1 || deep > 0) && !request.quiet) summary(verdicts, faulty, deep, context);
-  return code;
+  });
 }
 
 const leftOut = ({ model, mistake: { rule, span, message } }: Lack): Diagnostic => ({
@@ -129,16 +150,36 @@ const leftOut = ({ model, mistake: { rule, span, message } }: Lack): Diagnostic 
   message: `${message}: ${model} is left out`,
 });
 
-function refuse(
-  diagnostics: readonly Diagnostic[],
+/** Checks one configuration or family, and adds it to `results`. A limit that comes before its search leaves it undecided. */
+async function checkOne(
+  job: Job | Family,
   request: CheckRequest,
   context: CommandContext,
-  code: ExitCode,
-): ExitCode {
-  if (request.json) context.host.output.write(jsonDocument([], diagnostics, code));
-  context.tell(diagnostics);
-  return saveReports(request, [], diagnostics, code, context);
+  results: Results,
+): Promise<void> {
+  if (!isJob(job)) return checkFamily(job, request, context, results);
+  try {
+    const world = worldOf(context.host, job.name, hidesProgress(request, context.host));
+    const result = await checkJob(job, jobRequest(request), world);
+    results.add(result, checksOfResult(result, request));
+  } catch (error) {
+    const limit = limitOf(error);
+    if (limit === undefined) throw error;
+    context.tell([stopped(limit)]);
+    results.stops.push(stopped(limit));
+    results.checks.push(unchecked(job, limit));
+  }
 }
+
+const unchecked = ({ name, path, configuration }: Job | Family, limit: "time" | "memory" | "interrupted"): Checked => ({
+  suite: name,
+  name: "all properties",
+  file: path,
+  place: configuration.span,
+  verdict: "undecided",
+  reason: limitTexts[limit],
+  cause: limit === "interrupted" ? "interrupt" : undefined,
+});
 
 /** `verdicts`: the codes of what was checked; `faulty`: how many files could not be; `deep`: what `--all` left out. */
 function summary(verdicts: readonly ExitCode[], faulty: number, deep: number, { print, paint }: CommandContext): void {

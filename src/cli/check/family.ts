@@ -3,12 +3,10 @@
  * shown in full, all of them in a summary. `--max-time` is for the whole family, the other limits are for each member.
  */
 import { checkMembers, type Family, type JobRequest, limitOf, Watch } from "../../checker/index.ts";
-import { diagnosticText, FamilySummary } from "../../report/index.ts";
+import { allHold, checksOfResult, conclusionOf, diagnosticText, FamilySummary } from "../../report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { codeOfLimit, type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { worldOf } from "../invocation/world.ts";
-import { codeOfResult } from "./present.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
 
@@ -17,7 +15,7 @@ export async function checkFamily(
   request: CheckRequest,
   context: CommandContext,
   results: Results,
-): Promise<ExitCode> {
+): Promise<void> {
   const { host, paint, print, width } = context;
   const world = worldOf(host, family.name, hidesProgress(request, host));
   // What is expected says nothing about another choice of properties.
@@ -29,6 +27,7 @@ export async function checkFamily(
   // A member that has a line of its own says there what it says alone.
   const mayRetrace = !showsEach && !summary.listsEach;
 
+  const first = results.checks.length;
   let code: ExitCode = exitCodes.holds;
   try {
     for await (const { value: result, diagnostics } of checkMembers(family, asked, watch, mayRetrace)) {
@@ -36,13 +35,17 @@ export async function checkFamily(
         watch.clear();
         context.tell(diagnostics);
         results.mistakes.push(...diagnostics);
-        code = mistakesCode(diagnostics);
         break;
       }
       summary.add(result);
-      const isShown = showsEach || worst([code, codeOfResult(result)]) !== code;
+      // Only the warnings that all members share are reported, by the summary.
+      const member = { ...result, warnings: [] };
+      const checks = checksOfResult(member, request);
+      const worse = worst([code, conclusionOf(checks).exit]);
+      const isShown = showsEach || worse !== code;
       if (isShown || request.traceOut !== undefined) watch.clear();
-      code = worst([code, results.add({ ...result, warnings: [] }, isShown)]);
+      results.add(member, checks, isShown);
+      code = worse;
     }
     summary.end(watch.seconds, watch.limit);
   } catch (error) {
@@ -51,12 +54,8 @@ export async function checkFamily(
   } finally {
     watch.end();
   }
-  const { limit, warnings } = summary;
-  if (limit) code = worst([code, codeOfLimit(limit)]);
-  if (request.strict && warnings.length > 0) code = worst([code, exitCodes.warning]);
   results.addFamily(summary);
-  if (request.json || request.asRun || (request.quiet && code === exitCodes.holds)) return code;
+  if (request.json || request.asRun || (request.quiet && allHold(results.checks.slice(first)))) return;
   print(summary.text(paint, width));
-  for (const warning of warnings) print(diagnosticText(warning, paint, width, "warning"));
-  return code;
+  for (const warning of summary.warnings) print(diagnosticText(warning, paint, width, "warning"));
 }

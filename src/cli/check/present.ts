@@ -1,7 +1,10 @@
-/** What one configuration came to, as text for people or as JSON, with its exit code. */
+/** What one configuration came to, as text for people or as JSON. */
 import { type Job, type JobResult, witnessesOf } from "../../checker/index.ts";
 import {
+  allHold,
+  type Checked,
   card,
+  checksAfterSearch,
   coverageJson,
   coverageText,
   diagnosticText,
@@ -13,14 +16,15 @@ import {
   type JsonResult,
   jsonDiagnostic,
   jsonResult,
+  openCheckLines,
   profileJson,
   profileText,
   simulationJson,
   verdictLine,
+  verdictMark,
 } from "../../report/index.ts";
-import { account, asRun, type Finding, type Verdict, verdictKind } from "../../trace/index.ts";
+import { account, asRun, type Finding } from "../../trace/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { shellWord } from "../invocation/shell-word.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
@@ -55,41 +59,14 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
   });
 }
 
-export function codeOfResult({ verdict, runs, expectation, miscount }: JobResult): ExitCode {
-  if (verdict.limit === "interrupted") return exitCodes.interrupted;
-  const failed = runs.some((item) => item.failure) ? exitCodes.missed : exitCodes.holds;
-  if (expectation)
-    return expectation.met === false
-      ? exitCodes.missed
-      : expectation.met === "unchecked"
-        ? exitCodes.inconclusive
-        : failed;
-  return worst([verdictCode(verdict), failed, miscount ? exitCodes.missed : exitCodes.holds]);
-}
-
-/** Of several findings, the worst decides. */
-export function verdictCode(verdict: Verdict): ExitCode {
-  if (verdict.findings.length > 0) return worst(verdict.findings.map(findingCode));
-  return verdictKind(verdict) === "holds" ? exitCodes.holds : exitCodes.inconclusive;
-}
-
-function findingCode(finding: Finding): ExitCode {
-  switch (finding.kind) {
-    case "liveness":
-    case "impossible":
-      return finding.property.kind === "invariant" ? exitCodes.safety : exitCodes.liveness;
-    case "violated":
-    case "unreached":
-      return exitCodes.safety;
-    case "deadlock":
-      return exitCodes.deadlock;
-    case "error":
-      return finding.failure.kind === "assertion" ? exitCodes.assertion : exitCodes.modelError;
-  }
-}
-
 /** `saves`: whether the first counterexample of this result is the one that `--trace-out` keeps. */
-export function present(result: JobResult, request: CheckRequest, context: CommandContext, saves: boolean): void {
+export function present(
+  result: JobResult,
+  checks: readonly Checked[],
+  request: CheckRequest,
+  context: CommandContext,
+  saves: boolean,
+): void {
   const { job, machine, verdict, runs, expectation } = result;
   const { paint, print, width } = context;
   const asExpected = expectation?.met === true;
@@ -109,13 +86,14 @@ export function present(result: JobResult, request: CheckRequest, context: Comma
   const said = expectationOf(result);
   const missed = asExpected ? undefined : said;
   const violated = verdict.findings.length > 0;
-  if (!request.quiet || missed || (violated && !asExpected)) {
+  if (!request.quiet || !allHold(checks)) {
     if (asExpected && violated)
       print(
-        `${paint.good("✓")} ${job.name} ${said?.found}, as expected  ${paint.faint(figures(verdict.statistics, verdict.symmetry))}`,
+        `${verdictMark(checks, paint)} ${job.name} ${said?.found}, as expected  ${paint.faint(figures(verdict.statistics, verdict.symmetry))}`,
       );
-    else print(verdictLine(job.name, job.model, verdict, paint, width, missed?.met === false));
+    else print(verdictLine(job.name, job.model, verdict, checks, paint, width));
     for (const line of footnoteLines(footnotesOf(result, request), paint, width)) print(line);
+    for (const line of openCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
   }
   if (!request.quiet || request.strict)
     for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));

@@ -2,6 +2,7 @@
  * `--replay FILE`: is a saved counterexample still one? Its model is read as it is now, with the parameters of then. Exit
  * 0: it is still a behaviour and still bad, so the file says the truth. Exit 1: it went stale, and why is said.
  */
+
 import { dirname, isAbsolute, join } from "node:path";
 import { type Job, selectJobs, Watch } from "../../checker/index.ts";
 import { createMachine } from "../../interpreter/index.ts";
@@ -9,21 +10,20 @@ import { type Checked, card, jsonDocument } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { account, asRun, readDocument, replay } from "../../trace/index.ts";
 import { createLibrary, readSource } from "../host/files.ts";
+import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
-import { saveReports } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { failingStep } from "./present.ts";
 import type { CheckRequest } from "./requests.ts";
 
 export function replayTrace(request: CheckRequest, file: string, context: CommandContext): ExitCode {
-  const { host, print, say, paint, width, tell } = context;
-  const refuse = (diagnostics: readonly Diagnostic[], code: ExitCode): ExitCode => {
-    if (request.json) host.output.write(jsonDocument([], diagnostics, code, { replay: file }));
-    tell(diagnostics);
-    return saveReports(request, [], diagnostics, code, context);
-  };
+  const { host, print, say, paint, width } = context;
+  const refuse = (diagnostics: readonly Diagnostic[], code: ExitCode): ExitCode =>
+    refuseWith(request, context, diagnostics, code, (conclusion) =>
+      jsonDocument([], diagnostics, conclusion, { replay: file }),
+    );
   const read = readSource(host, file);
   if ("diagnostic" in read) return refuse([read.diagnostic], exitCodes.usage);
   const opened = readDocument(read.source.text);
@@ -78,19 +78,16 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     file,
     seconds: (host.now() - started) / 1000,
     ...(result.kind === "stale"
-      ? { verdict: "failed", rule: "stale", message: `${file} went stale: ${result.reason}` }
-      : { verdict: "passed" }),
+      ? { verdict: "violated", rule: "stale", reason: `${file} went stale: ${result.reason}` }
+      : { verdict: "holds" }),
   };
-  const code = saveReports(request, [check], [], result.kind === "stale" ? exitCodes.missed : exitCodes.holds, context);
-  if (request.json) {
-    const told = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
-    host.output.write(
-      jsonDocument([], [], code, {
-        replay: { file, model: origin.model, config: origin.configuration, property: origin.property, ...told },
-      }),
-    );
-    return code;
-  }
+  const told = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
+  const replayed = { file, model: origin.model, config: origin.configuration, property: origin.property, ...told };
+  const code = conclude(request, context, {
+    checks: [check],
+    json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed }),
+  });
+  if (request.json) return code;
   if (result.kind === "stale") {
     say(`${paint.bad("✗")} ${file} went stale: ${result.reason}`);
     return code;

@@ -4,11 +4,8 @@ import { type Checked, type FamilySummary, type JsonResult, lcovText } from "../
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import type { ModelNews } from "../invocation/listener.ts";
-import { wantsReports } from "../invocation/reports.ts";
-import { checksOfResult } from "./checks-of-result.ts";
-import { checkAgain, codeOfResult, jsonOfResult, present } from "./present.ts";
+import { checkAgain, jsonOfResult, present } from "./present.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
@@ -18,8 +15,10 @@ export class Results {
   readonly checks: Checked[] = [];
   /** Those that showed only in a later member of a family. */
   readonly mistakes: Diagnostic[] = [];
-  /** Whether files could be written. */
-  code: ExitCode = exitCodes.holds;
+  /** Limits that ended a configuration before its search began. */
+  readonly stops: Diagnostic[] = [];
+  /** Files that could not be written. */
+  readonly unwritten: Diagnostic[] = [];
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
   #traceOut: string | undefined;
@@ -33,21 +32,19 @@ export class Results {
     this.#traceOut = request.traceOut;
   }
 
-  /** Its exit code. */
-  add(result: JobResult, isShown = true): ExitCode {
+  /** `checks`: the result's list, from `checksOfResult`. */
+  add(result: JobResult, checks: readonly Checked[], isShown = true): void {
     const request = this.#request;
     if (request.json) this.json.push(jsonOfResult(result, request));
-    else if (isShown) present(result, request, this.#context, this.#traceOut !== undefined);
-    if (wantsReports(request)) this.checks.push(...checksOfResult(result, request));
+    else if (isShown) present(result, checks, request, this.#context, this.#traceOut !== undefined);
+    this.checks.push(...checks);
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
     this.#saveFirstTrace(result);
     const asked = { ...request, again: checkAgain(result.job, request, this.#context.host.command, false) };
-    const news: ModelNews = { kind: "model", result, code: codeOfResult(result), asked };
+    const news: ModelNews = { kind: "model", result, checks, asked };
     if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
       this.#member = news;
     this.#context.listener?.(news);
-    const warns = request.strict && result.warnings.length > 0;
-    return worst([news.code, warns ? exitCodes.warning : exitCodes.holds]);
   }
 
   /** After its members. */
@@ -79,7 +76,7 @@ export class Results {
     const { tell, print, paint } = this.#context;
     if (failure) {
       tell([failure]);
-      this.code = exitCodes.usage;
+      this.unwritten.push(failure);
     } else if (!this.#request.json && !this.#request.quiet) print(`  ${paint.faint(note)}`);
   }
 }

@@ -1,14 +1,15 @@
 /** `check FILE --scenario NAME`: one `run` of a model, without the search that may take minutes. */
+
 import { type Job, Watch } from "../../checker/index.ts";
 import { createMachine } from "../../interpreter/index.ts";
 import type { Run } from "../../ir/index.ts";
-import { diagnosticText } from "../../report/index.ts";
+import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../report/index.ts";
 import { closest, type Diagnostic } from "../../source/index.ts";
 import { runScenario } from "../../trace/index.ts";
+import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
+import type { ExitCode } from "../invocation/exit.ts";
 import { jobsOf } from "../invocation/jobs.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
 import type { CheckRequest } from "./requests.ts";
 
 const understood = ["scenario", "model", "max-time", "html", "mermaid"];
@@ -28,10 +29,7 @@ function tryNamed(
   flags: readonly string[],
   context: CommandContext,
 ): ExitCode {
-  const refuse = (...mistakes: readonly Diagnostic[]) => {
-    context.tell(mistakes);
-    return mistakesCode(mistakes);
-  };
+  const refuse = (...mistakes: readonly Diagnostic[]) => refuseWith({}, context, mistakes);
   const other = flags.find((flag) => !understood.includes(flag));
   if (other || paths.length !== 1) {
     const message = `\`--scenario\` ${other ? `does not go with \`--${other}\`` : "needs one file"}`;
@@ -45,7 +43,8 @@ function tryNamed(
   if ("diagnostics" in found) return refuse(...found.diagnostics);
   const all = found.jobs.flatMap((job) => job.model.runs.map((run) => ({ job, run })));
   const named = all.filter(({ run }) => run.name === scenario);
-  if (named.length > 0) return worst(named.map(({ job, run }) => tryOne(job, run, context)));
+  if (named.length > 0)
+    return conclude({}, context, { checks: named.map(({ job, run }) => tryOne(job, run, context)) });
   const names = all.map(({ run }) => run.name);
   const near = closest(scenario, names);
   return refuse({
@@ -56,11 +55,11 @@ function tryNamed(
   });
 }
 
-function tryOne(job: Job, run: Run, { print, paint, width, listener }: CommandContext): ExitCode {
-  const { failure } = runScenario(createMachine(job.model), run);
-  const verdict = `${job.name}: run ${run.name} ${failure ? "failed" : "passed"}`;
-  if (failure) print(diagnosticText(failure, paint, width));
-  print(`${failure ? paint.bad("✗") : paint.good("✓")} ${verdict}`);
+function tryOne(job: Job, run: Run, { print, paint, width, listener }: CommandContext): Checked {
+  const result = runScenario(createMachine(job.model), run);
+  const check = checkOfScenario(job, result);
+  if (result.failure) print(diagnosticText(result.failure, paint, width));
+  print(`${verdictMark([check], paint)} ${job.name}: run ${run.name} ${result.failure ? "failed" : "passed"}`);
   listener?.({ kind: "scenario", job, name: run.name });
-  return failure ? exitCodes.missed : exitCodes.holds;
+  return check;
 }

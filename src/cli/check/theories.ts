@@ -2,7 +2,10 @@
  * What `check` prints of theories: where their models are known, the table of `traceability.ts` and an exit code from its
  * verdicts; otherwise only that they are well-typed.
  */
+
 import {
+  type Checked,
+  type CheckOutcome,
   type Claim,
   jsonDocument,
   type TracedTheory,
@@ -12,8 +15,9 @@ import {
   traceabilityText,
 } from "../../report/index.ts";
 import type { SpecLibrary } from "../host/files.ts";
+import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import type { CheckRequest } from "./requests.ts";
 import { modelFolders, traceTheories } from "./traceability.ts";
 
@@ -34,44 +38,59 @@ export async function checkTheories(
   if (folders.length === 0) return undefined;
   const { value = [], diagnostics } = await traceTheories(paths, folders, library, request, context);
   context.tell(diagnostics);
-  const claims = value.flatMap(({ axioms }) => axioms.flatMap((axiom) => axiom.claims));
-  const code = worst([diagnostics.length > 0 ? exitCodes.input : exitCodes.holds, ...claims.map(codeOf)]);
-  write(value, diagnostics, code, request, context);
-  return code;
+  if (!request.json && request.format !== "json") printTable(value, request, context);
+  return conclude({ ...request, json: request.json || request.format === "json" }, context, {
+    errors: diagnostics,
+    errorCode: exitCodes.input,
+    checks: [...theories.map(checkOfTypes), ...value.flatMap(checksOfTheory)],
+    json: (conclusion) => jsonDocument([], diagnostics, conclusion, { theories: traceabilityJson(value) }),
+  });
 }
 
-function write(
+function printTable(
   theories: readonly TracedTheory[],
-  diagnostics: Parameters<typeof jsonDocument>[1],
-  code: ExitCode,
-  request: CheckRequest,
+  { format, quiet }: CheckRequest,
   { host, paint, print, width }: CommandContext,
 ): void {
-  const format = request.json ? "json" : (request.format ?? "text");
-  switch (format) {
-    case "json":
-      host.output.write(jsonDocument([], diagnostics, code, { theories: traceabilityJson(theories) }));
-      break;
-    case "md":
-      print(traceabilityMarkdown(theories));
-      break;
-    case "html":
-      host.output.write(traceabilityHtml(theories));
-      break;
-    case "text":
-      if (!request.quiet) print(traceabilityText(theories, paint, width));
-      break;
-  }
+  if (format === "md") print(traceabilityMarkdown(theories));
+  else if (format === "html") host.output.write(traceabilityHtml(theories));
+  else if (!quiet) print(traceabilityText(theories, paint, width));
 }
 
-function codeOf({ verdict }: Claim): ExitCode {
+export const checkOfTypes = ({ name, path }: WellTyped): Checked => ({
+  suite: name,
+  name: "the theory is well-typed",
+  file: path,
+  verdict: "holds",
+});
+
+/** One item for each axiom in each model that claims it. */
+const checksOfTheory = ({ name: suite, path: file, axioms }: TracedTheory): readonly Checked[] =>
+  axioms.flatMap(({ name, line, claims }) =>
+    claims.map(({ model, config, verdict }) => ({
+      suite,
+      file,
+      name: `axiom ${name} in ${model} (${config})`,
+      place: { file, line },
+      ...outcomeOf(verdict),
+    })),
+  );
+
+function outcomeOf(verdict: Claim["verdict"]): CheckOutcome {
   switch (verdict.kind) {
     case "violated":
-      return verdict.expected ? exitCodes.holds : exitCodes.safety;
+      return verdict.expected
+        ? { verdict: "holds" }
+        : { verdict: "violated", rule: "safety", reason: "the model violates the axiom" };
     case "undecided":
-      return exitCodes.inconclusive;
-    default:
-      return exitCodes.holds;
+      return { verdict: "undecided", reason: "the search ended before the axiom was decided" };
+    case "excepted":
+      return { verdict: "not requested", reason: verdict.because };
+    case "unclaimed":
+      return { verdict: "not requested", reason: "the model does not claim the axiom" };
+    case "holds":
+    case "trivial":
+      return { verdict: "holds" };
   }
 }
 

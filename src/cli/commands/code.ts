@@ -2,6 +2,7 @@
  * `code DIR --model FILE`: does the code have the model's trace points, and does it write before it sends? What reads the
  * code is loaded only here: a search must not wait for a compiler.
  */
+
 import type { Command } from "commander";
 import { selectJobs } from "../../checker/index.ts";
 import type { CodeReport } from "../../conform/code/check-code.ts";
@@ -17,10 +18,11 @@ import {
 } from "../../report/index.ts";
 import { type Diagnostic, positionAt, type Span } from "../../source/index.ts";
 import { createLibrary } from "../host/files.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
-import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
+import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";
 import { readCodeFiles } from "./code-files.ts";
@@ -70,24 +72,19 @@ export const code: Subcommand = {
 
 async function checkCodeOf(request: CodeRequest, context: CommandContext): Promise<ExitCode> {
   const { host, print, say, paint, width } = context;
-  const refuse = (diagnostics: readonly Diagnostic[], exit: ExitCode): ExitCode => {
-    if (request.json) host.output.write(jsonDocument([], diagnostics, exit));
-    context.tell(diagnostics);
-    return saveReports(request, [], diagnostics, exit, context);
-  };
   const variables = parseVariables(request.variable);
-  if (variables.diagnostics.length > 0) return refuse(variables.diagnostics, exitCodes.usage);
+  if (variables.diagnostics.length > 0) return refuse(request, context, variables.diagnostics, exitCodes.usage);
   const opened = openModel(request, context);
-  if (!opened.model) return refuse(opened.diagnostics, opened.exit);
+  if (!opened.model) return refuse(request, context, opened.diagnostics, opened.exit);
   const { model, name } = opened;
   const unknown = unknownVariables(variables.pairs, model);
-  if (unknown.length > 0) return refuse(unknown, exitCodes.usage);
+  if (unknown.length > 0) return refuse(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
-  if (diagnostics.length > 0) return refuse(diagnostics, exitCodes.usage);
+  if (diagnostics.length > 0) return refuse(request, context, diagnostics, exitCodes.usage);
 
   const started = host.now();
   const reader = await loadCodeReader(host);
-  if ("diagnostic" in reader) return refuse([reader.diagnostic], exitCodes.usage);
+  if ("diagnostic" in reader) return refuse(request, context, [reader.diagnostic], exitCodes.usage);
   const names: Vocabulary = {
     trace: request.tracePoint.length > 0 ? request.tracePoint : usualNames.trace,
     update: request.update.length > 0 ? request.update : usualNames.update,
@@ -98,12 +95,10 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
     untraced: request.untraced,
   };
   const report = reader.checkCode(files, model, names);
-  if (report.mistakes.length > 0) return refuse(report.mistakes, exitCodes.input);
+  if (report.mistakes.length > 0) return refuse(request, context, report.mistakes, exitCodes.input);
   const seconds = (host.now() - started) / 1000;
   const failed = report.findings.length > 0;
-  const exit = failed ? exitCodes.safety : exitCodes.holds;
-  if (request.json) host.output.write(jsonDocument([jsonResult(request, report, model, seconds)], [], exit));
-  else {
+  if (!request.json) {
     for (const finding of report.findings) print(`${diagnosticText(finding, paint, width)}\n`);
     if (failed || !request.quiet) {
       const title = `${request.paths.join(", ")} ${failed ? `does not conform to ${name}: ${plural(report.findings.length, "finding")}` : `conforms to ${name}, as far as can be read off`}`;
@@ -112,7 +107,10 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
       for (const line of warnings(report)) say(`  ${paint.warning(line)}`);
     }
   }
-  return saveReports(request, checksOf(request, report, name, seconds), [], exit, context);
+  return conclude(request, context, {
+    checks: checksOf(request, report, name, seconds),
+    json: (conclusion) => jsonDocument([jsonResult(request, report, model, seconds)], [], conclusion),
+  });
 }
 
 function openModel(request: CodeRequest, context: CommandContext) {
@@ -223,15 +221,15 @@ function checksOf(request: CodeRequest, report: CodeReport, model: string, secon
   ];
   return questions.flatMap(({ name, findings }, at): readonly Checked[] =>
     findings.length === 0
-      ? [{ ...about, name, verdict: "passed", seconds: at === 0 ? seconds : 0 }]
+      ? [{ ...about, name, verdict: "holds", seconds: at === 0 ? seconds : 0 }]
       : findings.map((finding) => ({
           ...about,
           name: `${name}: ${finding.message}`,
-          verdict: "failed",
+          verdict: "violated",
           rule: finding.rule,
-          message: finding.message,
+          reason: finding.message,
           file: finding.span?.source.path ?? about.file,
-          ...(finding.hint ? { details: finding.hint } : {}),
+          ...(finding.hint ? { details: () => finding.hint ?? "" } : {}),
           ...(finding.span ? { place: finding.span } : {}),
         })),
   );

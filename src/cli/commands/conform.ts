@@ -2,8 +2,8 @@
  * `conform MODEL LOG`: is what a running system has logged a behaviour of the model? The log is `docs/traces.md`'s; names
  * are the model's, or a mapping says which they are.
  */
+
 import {
-  type Conformance,
   type ConformanceRequest,
   conform,
   defaultLimits,
@@ -13,15 +13,16 @@ import {
 } from "../../conform/index.ts";
 import { link, lower, type Program } from "../../ir/index.ts";
 import { type ConformanceAccount, conformanceJson, conformanceText } from "../../report/conform/index.ts";
-import { type Checked, createPaint, jsonDocument } from "../../report/index.ts";
+import { allHold, type Checked, createPaint, jsonDocument } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Setting, Unit } from "../../syntax/index.ts";
 import { createLibrary } from "../host/files.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
+import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 import { openLog } from "./log-file.ts";
@@ -77,13 +78,8 @@ export const conformCommand: Subcommand = {
 
 async function conformLog(request: ConformRequest, context: CommandContext): Promise<ExitCode> {
   const { host, print, paint, width } = context;
-  const refuse = (diagnostics: readonly Diagnostic[], exit: ExitCode): ExitCode => {
-    if (request.json) host.output.write(jsonDocument([], diagnostics, exit));
-    context.tell(diagnostics);
-    return saveReports(request, [], diagnostics, exit, context);
-  };
   const prepared = await prepare(request, context);
-  if ("exit" in prepared) return refuse(prepared.diagnostics, prepared.exit);
+  if ("exit" in prepared) return refuse(request, context, prepared.diagnostics, prepared.exit);
   const started = host.now();
   const limited: ConformanceRequest = {
     ...prepared,
@@ -91,7 +87,7 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
     remembered: context.shownMoves,
   };
   const outcome = conform(limited);
-  if (outcome.kind === "refused") return refuse(outcome.diagnostics, exitCodes.usage);
+  if (outcome.kind === "refused") return refuse(request, context, outcome.diagnostics, exitCodes.usage);
   const { conformance } = outcome;
   const { damage } = conformance;
   const account: ConformanceAccount = {
@@ -100,14 +96,18 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
     mapping: prepared.mapping,
   };
   context.listener?.({ kind: "log", ...account });
-  const exit = exitOf(conformance);
   const seconds = (host.now() - started) / 1000;
-  if (request.json) host.output.write(jsonDocument([{ ...conformanceJson(account), seconds }], damage, exit));
-  else {
+  const checks = [checked(request, account, seconds)];
+  if (!request.json) {
     context.tell(damage);
-    if (!request.quiet || exit !== exitCodes.holds) print(conformanceText(account, paint, width));
+    if (!request.quiet || !allHold(checks) || damage.length > 0) print(conformanceText(account, paint, width));
   }
-  return saveReports(request, [checked(request, account, seconds)], damage, exit, context);
+  return conclude(request, context, {
+    checks,
+    errors: damage,
+    errorCode: conformance.isContradictory ? exitCodes.safety : exitCodes.usage,
+    json: (conclusion) => jsonDocument([{ ...conformanceJson(account), seconds }], damage, conclusion),
+  });
 }
 
 type Prepared = ConformanceRequest | { readonly diagnostics: readonly Diagnostic[]; readonly exit: ExitCode };
@@ -175,18 +175,6 @@ function stopping(
   return () => ((host.now() - started) / 1000 > maxTime ? `${maxTime} seconds were over` : undefined);
 }
 
-function exitOf(conformance: Conformance): ExitCode {
-  const { path, damageCount, isContradictory } = conformance;
-  const verdict = {
-    accepted: exitCodes.holds,
-    damaged: exitCodes.usage,
-    rejected: exitCodes.safety,
-    unknown: exitCodes.inconclusive,
-  }[verdictOf(conformance)];
-  const broken = path.broken ? exitCodes.safety : path.failed ? exitCodes.assertion : exitCodes.holds;
-  return worst([verdict, broken, damageCount > 0 && !isContradictory ? exitCodes.usage : exitCodes.holds]);
-}
-
 function checked(request: ConformRequest, account: ConformanceAccount, seconds: number): Checked {
   const { path, fitted } = account.conformance;
   const [blocked] = account.conformance.rejection?.prefixes[0]?.blocked ?? [];
@@ -194,14 +182,11 @@ function checked(request: ConformRequest, account: ConformanceAccount, seconds: 
   const base = { suite: request.log, name: `conforms to ${fitted.whole.name}`, file: request.log, seconds };
   const said = verdictOf(account.conformance);
   const isGood = said === "accepted" || said === "damaged"; // damage is told as an error of its own
-  if (isGood && !path.broken && !path.failed) return { ...base, verdict: "passed" };
-  const details = conformanceText(account, createPaint(false), 100);
-  return {
-    ...base,
-    verdict: said === "unknown" ? "inconclusive" : "failed",
-    rule: said === "unknown" ? "inconclusive" : said === "rejected" ? "rejected-trace" : "safety",
-    message: details.split("\n")[0] ?? "",
-    details,
-    ...(line === undefined ? {} : { place: { file: request.log, line } }),
-  };
+  if (isGood && !path.broken && !path.failed) return { ...base, verdict: "holds" };
+  const text = conformanceText(account, createPaint(false), 100);
+  const place = line === undefined ? undefined : { file: request.log, line };
+  const about = { ...base, place, reason: text.split("\n")[0] ?? "", details: () => text };
+  if (said === "unknown" && !path.broken && !path.failed) return { ...about, verdict: "undecided" };
+  const exit = path.failed && !path.broken ? exitCodes.assertion : exitCodes.safety;
+  return { ...about, verdict: "violated", rule: said === "rejected" ? "rejected-trace" : "safety", exit };
 }

@@ -3,7 +3,7 @@
  * The exit code is the verdict's; mistakes in the file are told, and what stands before them is checked.
  */
 
-import { firstValue, HistoryCheck, type HistoryResult, prepareHistory } from "../../conform/index.ts";
+import { firstValue, HistoryCheck, prepareHistory } from "../../conform/index.ts";
 import type { Json } from "../../log/index.ts";
 import {
   type HistoryAccount,
@@ -15,11 +15,12 @@ import {
 import { type Checked, createPaint, createProgressLine } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
+import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { guessObject, loadObject, objectFiles } from "../invocation/objects.ts";
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
+import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
 
 interface HistoryRequest extends ReportRequest, PictureRequest {
@@ -139,40 +140,39 @@ function close(
 ): ExitCode {
   const { host, paint, width, print, tell } = context;
   if (!told) tell(diagnostics);
-  const codes: ExitCode[] = diagnostics.length > 0 ? [exitCodes.usage] : [];
+  const errors = [...diagnostics];
   if (account) {
     context.listener?.({ kind: "history", account });
-    codes.push(account.limit === limits.interrupted ? exitCodes.interrupted : verdictCode(account.result.verdict));
     if (!request.json && (!request.quiet || account.result.verdict !== "linearizable"))
       print(historyText(account, paint, width));
     if (request.svg !== undefined) {
       const failure = saveText(historyTimeline(account.path, account.object, account.result), request.svg, host);
       if (failure) {
         tell([failure]);
-        codes.push(exitCodes.usage);
+        errors.push(failure);
       } else if (!request.json && !request.quiet) print(`  ${paint.faint(`timeline drawn in ${request.svg}`)}`);
     }
   }
-  const code = saveReports(request, account ? [checked(account)] : [], diagnostics, worst(codes), context);
-  if (request.json) host.output.write(historyJson(account, diagnostics, code));
-  return code;
-}
-
-function verdictCode(verdict: HistoryResult["verdict"]): ExitCode {
-  return { linearizable: exitCodes.holds, violated: exitCodes.safety, unknown: exitCodes.inconclusive }[verdict];
+  return conclude(request, context, {
+    checks: account ? [checked(account)] : [],
+    errors,
+    errorCode: exitCodes.usage,
+    json: (conclusion) => historyJson(account, diagnostics, conclusion),
+  });
 }
 
 function checked(account: HistoryAccount): Checked {
   const { path, object, result, seconds } = account;
   const violation = result.partitions.find((item) => item.violation)?.violation;
   const about = { suite: path, name: `linearizable as a ${objectTitle(object)}`, file: path, seconds };
-  const details = historyText(account, createPaint(false), 100);
-  if (result.verdict === "linearizable") return { ...about, verdict: "passed" };
-  if (!violation) return { ...about, verdict: "inconclusive", rule: "inconclusive", details };
+  const details = () => historyText(account, createPaint(false), 100);
+  if (result.verdict === "linearizable") return { ...about, verdict: "holds" };
+  const cause = account.limit === limits.interrupted ? "interrupt" : undefined;
+  if (!violation) return { ...about, verdict: "undecided", reason: account.limit ?? limits.states, cause, details };
   const { operation, text } = violation;
-  const message = `${text} by ${operation.client} fits nowhere: the history is not linearizable`;
+  const reason = `${text} by ${operation.client} fits nowhere: the history is not linearizable`;
   const place = { file: path, line: operation.lastLine ?? operation.firstLine };
-  return { ...about, verdict: "failed", rule: "rejected-history", message, details, place };
+  return { ...about, verdict: "violated", rule: "rejected-history", reason, details, place };
 }
 
 /** A value on the command line: JSON, or else a word as it is. */

@@ -1,4 +1,5 @@
 /** `check lockstep` for everything that is a definition: the user's folders, programs in any language, and protocols of the package. */
+
 import { dirname } from "node:path";
 import type { Processes, Protocol } from "../../lockstep/index.ts";
 import { type ComparisonResult, comparisonJson, comparisonText } from "../../report/conform/index.ts";
@@ -7,11 +8,10 @@ import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import { programIn } from "../host/program.ts";
 import { compareFile } from "../invocation/comparison.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type Definition, loadDefinition } from "../invocation/definition.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
-import { saveReports } from "../invocation/reports.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { again, type LockstepRequest } from "./lockstep-request.ts";
 import { testText } from "./lockstep-test.ts";
 
@@ -22,7 +22,7 @@ export async function compareDefinition(
 ): Promise<ExitCode> {
   const { host, print, paint, width } = context;
   const found = await definitionOf(wanted, request, context);
-  if ("diagnostic" in found) return refuse([found.diagnostic], exitCodes.usage, request, context);
+  if ("diagnostic" in found) return refuse(request, context, [found.diagnostic], exitCodes.usage);
   const { name, protocol, model } = found;
   const started = host.now();
   const watch = createWatch(name, request, context);
@@ -40,9 +40,8 @@ export async function compareDefinition(
   };
   const compared = await compareFile(question).finally(watch.end);
   if ("problem" in compared)
-    return refuse([{ rule: "protocol", message: compared.problem }], exitCodes.usage, request, context);
-  if ("diagnostics" in compared)
-    return refuse(compared.diagnostics, mistakesCode(compared.diagnostics), request, context);
+    return refuse(request, context, [{ rule: "protocol", message: compared.problem }], exitCodes.usage);
+  if ("diagnostics" in compared) return refuse(request, context, compared.diagnostics);
   const result: ComparisonResult = {
     ...compared.result,
     ...(compared.isComplete || compared.result.account ? {} : { limit: watch.limit() }),
@@ -57,31 +56,31 @@ export async function compareDefinition(
     file: request.run.length === 0 ? found.file : undefined,
   });
   if (!request.json && (!request.quiet || result.kind !== "holds")) print(comparisonText(result, paint, width));
-  const verdict = watch.isInterrupted() ? exitCodes.interrupted : codeOf(result);
-  const saved = result.account
-    ? saveTest({ wanted, definition: found, result, way: compared.way }, request, context)
-    : 0;
-  const code = saveReports(request, [checked(result)], [], worst([verdict, saved]), context);
-  if (request.json) host.output.write(comparisonJson(result, [], code));
-  return code;
+  return conclude(request, context, {
+    checks: [checked(result, watch.isInterrupted())],
+    errors: result.account ? saveTest({ wanted, definition: found, result, way: compared.way }, request, context) : [],
+    errorCode: exitCodes.usage,
+    json: (conclusion) => comparisonJson(result, [], conclusion),
+  });
 }
 
+/** Returns the error, if the test could not be saved. */
 function saveTest(
   { way, ...found }: Omit<Parameters<typeof testText>[1], "way"> & { readonly way?: readonly string[] | undefined },
   request: LockstepRequest,
   { host, tell, print, paint }: CommandContext,
-): ExitCode {
+): readonly Diagnostic[] {
   const { testOut, json, quiet } = request;
-  if (testOut === undefined) return exitCodes.holds;
+  if (testOut === undefined) return [];
   const failure: Diagnostic | undefined = way
     ? saveText(testText(testOut, { ...found, way }, request, host), testOut, host)
     : { rule: "usage", message: "there is no test of this: it shows only when many calls are compared" };
   if (failure) {
     tell([failure]);
-    return exitCodes.usage;
+    return [failure];
   }
   if (!json && !quiet) print(`  ${paint.faint(`test saved in ${testOut}`)}`);
-  return exitCodes.holds;
+  return [];
 }
 
 /** What is to be compared: a definition, or a model with programs. */
@@ -154,23 +153,6 @@ function createWatch(title: string, request: LockstepRequest, { host }: CommandC
 
 const limits = { time: "the limit on time was reached", interrupted: "interrupted" } as const;
 
-function codeOf({ kind, account }: ComparisonResult): ExitCode {
-  if (account) return account.kind === "goal" ? exitCodes.liveness : exitCodes.safety;
-  return kind === "holds" ? exitCodes.holds : exitCodes.inconclusive;
-}
-
-function refuse(
-  diagnostics: readonly Diagnostic[],
-  code: ExitCode,
-  request: LockstepRequest,
-  context: CommandContext,
-): ExitCode {
-  context.tell(diagnostics);
-  const exit = saveReports(request, [], diagnostics, code, context);
-  if (request.json) context.host.output.write(comparisonJson(undefined, diagnostics, exit));
-  return exit;
-}
-
 const rulesOf = {
   model: "rejected-code",
   call: "rejected-code",
@@ -178,12 +160,11 @@ const rulesOf = {
   goal: "standstill",
 } as const;
 
-function checked(result: ComparisonResult): Checked {
-  const { code, name, file, kind, seconds, account, limit } = result;
-  const about = { suite: `lockstep ${code}`, name: `does only what ${name} can`, file, seconds };
-  if (kind === "holds") return { ...about, verdict: "passed" };
-  const details = comparisonText(result, createPaint(false), 100);
-  if (kind === "inconclusive")
-    return { ...about, verdict: "inconclusive", rule: "inconclusive", message: limit, details };
-  return { ...about, verdict: "failed", rule: rulesOf[account?.kind ?? "model"], message: account?.title, details };
+function checked(result: ComparisonResult, isInterrupted: boolean): Checked {
+  const { code, name, file, kind, seconds, account, limit = "" } = result;
+  const details = () => comparisonText(result, createPaint(false), 100);
+  const about = { suite: `lockstep ${code}`, name: `does only what ${name} can`, file, seconds, details };
+  if (account) return { ...about, verdict: "violated", rule: rulesOf[account.kind], reason: account.title };
+  if (kind === "holds" && !isInterrupted) return { ...about, verdict: "holds" };
+  return { ...about, verdict: "undecided", reason: limit, cause: isInterrupted ? "interrupt" : undefined };
 }

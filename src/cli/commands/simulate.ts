@@ -4,17 +4,17 @@
  */
 
 import { failureTitle, type SimulatedRuns, simulatedRunsJson, simulatedRunsText } from "../../report/conform/index.ts";
-import { type Checked, count, createPaint, createProgressLine } from "../../report/index.ts";
+import { allHold, type Checked, type Conclusion, count, createPaint, createProgressLine } from "../../report/index.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../simulation/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { loadDefinition } from "../invocation/definition.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { prepareRuns, type RunWishes } from "../invocation/protocol-runs.ts";
-import { offerReports, type ReportRequest, saveReports } from "../invocation/reports.ts";
+import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { shellWord } from "../invocation/shell-word.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 
@@ -53,21 +53,15 @@ export const simulateCommand: Subcommand = {
 
 async function start(wanted: string, request: SimulateRequest, context: CommandContext): Promise<ExitCode> {
   const { host } = context;
-  const refuse = (diagnostics: readonly Diagnostic[], code: ExitCode = mistakesCode(diagnostics)): ExitCode => {
-    context.tell(diagnostics);
-    const exit = saveReports(request, [], diagnostics, code, context);
-    if (request.json) host.output.write(simulatedRunsJson(undefined, diagnostics, exit));
-    return exit;
-  };
   const misused = (message: string, hint?: string) =>
-    refuse([{ rule: "usage", message, ...(hint === undefined ? {} : { hint }) }], exitCodes.usage);
+    refuse(request, context, [{ rule: "usage", message, ...(hint === undefined ? {} : { hint }) }], exitCodes.usage);
   const isOne = request.seed !== undefined && (request.seeds ?? 1) === 1;
   if (request.traceOut !== undefined && !isOne)
     return misused("`--trace-out` saves the trace of one run", "say which one: `--seed 1`");
   const definition = await loadDefinition(host, wanted);
-  if ("diagnostic" in definition) return refuse([definition.diagnostic], exitCodes.usage);
+  if ("diagnostic" in definition) return refuse(request, context, [definition.diagnostic], exitCodes.usage);
   const prepared = prepareRuns(definition, request, host);
-  if ("diagnostics" in prepared) return refuse(prepared.diagnostics);
+  if ("diagnostics" in prepared) return refuse(request, context, prepared.diagnostics);
   const { simulator, model } = prepared;
   const { name, file } = definition;
   if (request.traceOut !== undefined && simulator.isPlayed)
@@ -94,7 +88,7 @@ async function start(wanted: string, request: SimulateRequest, context: CommandC
   };
   const failed = request.traceOut === undefined ? undefined : saveText(`${lines.join("\n")}\n`, request.traceOut, host);
   if (failed) context.tell([failed]);
-  return close(runs, failed ? [exitCodes.usage] : [], request, context);
+  return close(runs, failed ? [failed] : [], request, context);
 }
 
 async function runOnly(
@@ -142,35 +136,31 @@ async function runMany(
 
 const interrupted = "interrupted";
 
-function codeOf({ failure, stopped }: CampaignResult): ExitCode {
-  if (failure) return failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety;
-  if (stopped === undefined) return exitCodes.holds;
-  return stopped === interrupted ? exitCodes.interrupted : exitCodes.inconclusive;
-}
-
 function close(
   runs: SimulatedRuns,
-  found: readonly ExitCode[],
+  errors: readonly Diagnostic[],
   request: SimulateRequest,
   context: CommandContext,
 ): ExitCode {
-  const { host, paint, width, print } = context;
+  const { paint, width, print } = context;
   context.listener?.({ kind: "runs", runs });
-  const verdict = codeOf(runs.result);
-  if (!request.json && (!request.quiet || verdict !== exitCodes.holds)) print(simulatedRunsText(runs, paint, width));
-  const code = saveReports(request, [checked(runs)], [], worst([verdict, ...found]), context);
-  if (request.json) host.output.write(simulatedRunsJson(runs, [], code));
-  return code;
+  const checks = [checked(runs)];
+  if (!request.json && (!request.quiet || !allHold(checks))) print(simulatedRunsText(runs, paint, width));
+  const json = (conclusion: Conclusion) => simulatedRunsJson(runs, [], conclusion);
+  return conclude(request, context, { checks, errors, errorCode: exitCodes.usage, json });
 }
 
 function checked(runs: SimulatedRuns): Checked {
   const { code, file, seconds, result } = runs;
-  const about = { suite: `simulate ${code}`, name: "keeps its rules in simulated runs", file, seconds };
+  const details = () => simulatedRunsText(runs, createPaint(false), 100);
+  const about = { suite: `simulate ${code}`, name: "keeps its rules in simulated runs", file, seconds, details };
   const { failure, stopped } = result;
-  if (!failure && stopped === undefined) return { ...about, verdict: "passed" };
-  const details = simulatedRunsText(runs, createPaint(false), 100);
-  if (!failure) return { ...about, verdict: "inconclusive", rule: "inconclusive", message: stopped, details };
-  return { ...about, verdict: "failed", rule: "broken-rule", message: failureTitle(failure), details };
+  if (failure) {
+    const exit = failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety;
+    return { ...about, verdict: "violated", rule: "broken-rule", reason: failureTitle(failure), exit };
+  }
+  if (stopped === undefined) return { ...about, verdict: "holds" };
+  return { ...about, verdict: "undecided", reason: stopped, cause: stopped === interrupted ? "interrupt" : undefined };
 }
 
 function again(wanted: string, seed: number, request: SimulateRequest, { host }: CommandContext): string {

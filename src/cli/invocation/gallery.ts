@@ -34,6 +34,7 @@ function resultOf(news: CommandNews): LiveResult | ResultData | undefined {
       return logData(news);
     case "history":
       return historyData(news.account);
+    case "conclusion":
     case "diagnostics":
       return undefined;
   }

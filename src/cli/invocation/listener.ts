@@ -2,17 +2,16 @@
 import type { Job, JobResult } from "../../checker/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
 import type { ConformanceAccount, HistoryAccount, SimulatedRuns } from "../../report/conform/index.ts";
-import type { FamilySummary, Severity } from "../../report/index.ts";
+import type { Checked, Conclusion, FamilySummary, Severity } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Finding } from "../../trace/index.ts";
 import type { liveResult } from "../../view/index.ts";
 import type { ComparedFile, ComparisonQuestion } from "./comparison.ts";
-import type { ExitCode } from "./exit.ts";
 
 export interface ModelNews {
   readonly kind: "model";
   readonly result: JobResult;
-  readonly code: ExitCode;
+  readonly checks: readonly Checked[];
   /** How it was asked for, and the command that asks again. */
   readonly asked: Parameters<typeof liveResult>[1];
 }
@@ -26,6 +25,8 @@ export interface CodeNews extends ComparedFile {
 
 export type CommandNews =
   | { readonly kind: "diagnostics"; readonly diagnostics: readonly Diagnostic[]; readonly severity: Severity }
+  /** The last news of every checking command. */
+  | { readonly kind: "conclusion"; readonly conclusion: Conclusion }
   | ModelNews
   /** After its members. `member` stands for them: the worst, or else the first with a counterexample. */
   | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelNews }

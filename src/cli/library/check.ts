@@ -1,7 +1,12 @@
 /** `check("lock.spec")`: what the command line does with a model, for programs and tests. */
 import { checkJob, type JobRequest, type JobResult, limitOf, stopped } from "../../checker/index.ts";
 import {
+  allHold,
+  type Checked,
+  type CheckItem,
   card,
+  checkItems,
+  checksOfResult,
   diagnosticText,
   expectationText,
   jsonDiagnostic,
@@ -62,7 +67,9 @@ export interface CheckResult {
   readonly warnings: readonly Mistake[];
   /** A shortest way to what is wrong. */
   readonly trace?: ModelTrace;
-  /** What is wrong, as the command line shows it. Empty when the verdict is `holds`, and scenarios and counts are as expected. */
+  /** Everything that was to be decided, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** What is wrong, as the command line shows it. Empty exactly when the command line would exit with 0. */
   readonly card: string;
 }
 
@@ -107,6 +114,7 @@ function resultData(result: JobResult): CheckResult {
   const { model, configuration } = job;
   const { findings, limit, statistics } = verdict;
   const [first] = findings;
+  const checks = checksOfResult(result);
   const { states, transitions, depth, seconds } = statistics;
   const found = new Map(verdict.properties.map((one) => [one.name, one.verdict]));
   const failure = first?.kind === "error" ? first.failure : undefined;
@@ -143,22 +151,23 @@ function resultData(result: JobResult): CheckResult {
     })),
     warnings: warnings.map((warning) => jsonDiagnostic(warning) as unknown as Mistake),
     ...(first && "trace" in first && first.trace ? { trace: traceData(machine, first.trace) } : {}),
-    card: printableLines(cardOf(result)),
+    checks: checkItems(checks),
+    card: printableLines(cardOf(result, checks)),
   };
 }
 
 /** Empty only when everything is as it should be: tests may compare nothing else. */
-function cardOf({ job, machine, verdict, runs, miscount }: JobResult): string {
+function cardOf({ job, machine, verdict, runs, mismatch }: JobResult, checks: readonly Checked[]): string {
   const { findings } = verdict;
   const failed = runs.flatMap(({ failure }) => failure ?? []);
-  if (verdictKind(verdict) === "holds" && failed.length === 0 && !miscount) return "";
-  const missed = miscount && expectationText(miscount, verdict);
+  if (allHold(checks)) return "";
+  const missed = mismatch && expectationText(mismatch, verdict);
   return [
     ...findings.map((finding) =>
       card(account(finding, machine), { width, paint, trace: { full: false }, shortest: true, path: job.path }),
     ),
     ...failed.map((failure) => diagnosticText(failure, paint, width)),
-    verdictLine(job.name, job.model, verdict, paint, width, missed !== undefined),
+    verdictLine(job.name, job.model, verdict, checks, paint, width),
     ...(missed ? [`  expected ${missed.expected}; found ${missed.found}`] : []),
   ].join("\n");
 }

@@ -1,6 +1,6 @@
 /** In the process of one call: runs the command, makes an answer of what it finds, and then looks for edits to suggest. */
 import type { RepairState, RepairWatch } from "../../repair/index.ts";
-import { createProgressLine, guardedEraseLine, guardOutput, jsonFix } from "../../report/index.ts";
+import { createProgressLine, exitCodeOf, guardedEraseLine, guardOutput, jsonFix } from "../../report/index.ts";
 import type { Fix } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
@@ -68,7 +68,8 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
   };
   const exit = await main(args, listening, (news) => {
     const part = answerPartOf(news);
-    if (news.kind === "model" && news.code !== exitCodes.interrupted) codes.push(news.code);
+    if (news.kind === "conclusion")
+      codes.push(...news.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
     if (!wrong && (part.next || part.places?.length || part.diagnostics?.length)) {
       wrong = news;
       parts.unshift(part);

@@ -3,9 +3,8 @@ import { verdictOf } from "../../conform/index.ts";
 import type { PartingAccount } from "../../lockstep/index.ts";
 import { suspectsOf } from "../../repair/index.ts";
 import { failureTitle } from "../../report/conform/index.ts";
-import { jsonDiagnostic, plural, within } from "../../report/index.ts";
+import { allHold, jsonDiagnostic, plural, within } from "../../report/index.ts";
 import { verdictKind } from "../../trace/index.ts";
-import { exitCodes } from "../invocation/exit.ts";
 import type { CommandNews } from "../invocation/listener.ts";
 import { answerPlace, type ToolAnswer } from "./answer.ts";
 
@@ -30,6 +29,7 @@ const differencesOf = (account: PartingAccount | undefined) =>
 
 export function answerPartOf(news: CommandNews): AnswerPart {
   switch (news.kind) {
+    case "conclusion":
     case "family":
     case "replay":
     case "scenario":
@@ -43,7 +43,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         statistics,
         limit,
       } = verdict;
-      const isFine = news.code === exitCodes.holds;
+      const isFine = allHold(news.checks);
       // The report sums up the members of a family.
       if (isFine && job.member.length > 0) return {};
       const result = {

@@ -92,7 +92,7 @@ export class ModelTrial {
     if (!job || this.#isRefuted(job)) return undefined;
     const result = await checkCandidate(job, workshop);
     if (!result) return undefined;
-    const { verdict, machine, warnings, miscount } = result;
+    const { verdict, machine, warnings, mismatch } = result;
     this.#keep(result);
     if (verdictKind(verdict) !== "holds") return this.#progressOf(result);
     // A model that does less, or runs into a bound sooner, has not been repaired.
@@ -109,14 +109,14 @@ export class ModelTrial {
     const notes = [
       holdsText(result),
       ...(job.configuration.checks ? [`only ${job.configuration.checks.join(", ")}`] : []),
-      ...(miscount ? ["the file expects other counts"] : []),
+      ...(mismatch ? ["the file expects other counts"] : []),
       ...warnings.map(({ rule }) => `warning: ${rule}`),
       ...result.runs.flatMap(({ run, failure }) => (failure ? `scenario ${run.name} fails` : [])),
       ...(violationsOf(job.configuration) ? ["the file still expects the violation"] : []),
       ...others,
     ];
     const distance = jaccardDistance(this.#stepTexts, stepTextsOf(sample, machine));
-    const isOff = miscount || others.some((note) => note.startsWith(unexpected));
+    const isOff = mismatch || others.some((note) => note.startsWith(unexpected));
     return { checked: notes.join("; "), penalty: 1.5 * distance + (isOff ? 3 : 0) };
   };
 

@@ -2,9 +2,11 @@
  * What came of holding anybody's code against a model, for people and for programs: the card of the first step that the model can't
  * do, how much was compared, within which bounds, and what was left out.
  */
+
 import type { Model } from "../../ir/index.ts";
 import type { PartingAccount } from "../../lockstep/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
+import type { Conclusion } from "../checks/conclusion.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
@@ -89,9 +91,9 @@ function notesOf({ kind, figures, seconds, model }: ComparisonResult): readonly 
 export function comparisonJson(
   result: ComparisonResult | undefined,
   diagnostics: readonly Diagnostic[],
-  exit: number,
+  conclusion: Conclusion,
 ): string {
-  return jsonDocument([], diagnostics, exit, result ? { lockstep: described(result) } : {});
+  return jsonDocument([], diagnostics, conclusion, result ? { lockstep: described(result) } : {});
 }
 
 function described(result: ComparisonResult): Readonly<Record<string, unknown>> {

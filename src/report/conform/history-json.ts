@@ -1,6 +1,8 @@
 /** What came of a history, for programs: one result with its keys, and the violation in full. */
+
 import type { Operation, PartitionResult } from "../../conform/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
+import { type Conclusion, checkItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/foreign.ts";
 import { jsonDiagnostic } from "../verdict/json.ts";
 import type { HistoryAccount } from "./history.ts";
@@ -10,10 +12,16 @@ const historySchema = "lockstep/history/1";
 export function historyJson(
   account: HistoryAccount | undefined,
   diagnostics: readonly Diagnostic[],
-  exit: number,
+  conclusion: Conclusion,
 ): string {
   const results = account ? [resultOf(account)] : [];
-  const document = { schema: historySchema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic) };
+  const document = {
+    schema: historySchema,
+    exit: conclusion.exit,
+    results,
+    diagnostics: diagnostics.map(jsonDiagnostic),
+    checks: checkItems(conclusion.checks),
+  };
   return `${jsonText(document, 2)}\n`;
 }
 

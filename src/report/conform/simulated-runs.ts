@@ -1,7 +1,9 @@
 /** What came of simulated runs of code: how many there were; or what led to a broken rule, and the command that repeats it. */
+
 import type { Model } from "../../ir/index.ts";
 import type { CampaignResult, RunAccount, SimulatedFailure } from "../../simulation/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
+import type { Conclusion } from "../checks/conclusion.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";
@@ -121,13 +123,13 @@ export const failureTitle = ({ account }: SimulatedFailure): string =>
 export function simulatedRunsJson(
   runs: SimulatedRuns | undefined,
   diagnostics: readonly Diagnostic[],
-  exit: number,
+  conclusion: Conclusion,
 ): string {
-  if (!runs) return jsonDocument([], diagnostics, exit, {});
+  if (!runs) return jsonDocument([], diagnostics, conclusion, {});
   const { code, file, model, from, result, missing, seconds } = runs;
   const { failure, ...figures } = result;
   const verdict = failure ? "violated" : result.stopped === undefined ? "kept" : "inconclusive";
-  return jsonDocument([], diagnostics, exit, {
+  return jsonDocument([], diagnostics, conclusion, {
     simulated: {
       ...{
         code,

@@ -17,8 +17,8 @@ export const expectationText = ({ outcomes, met }: Expectation, verdict: Verdict
 });
 
 /** What was expected, if that was asked or not found. */
-export function expectationOf({ verdict, expectation, miscount }: JobResult): ExpectationText | undefined {
-  const said = expectation ?? miscount;
+export function expectationOf({ verdict, expectation, mismatch }: JobResult): ExpectationText | undefined {
+  const said = expectation ?? mismatch;
   return said && expectationText(said, verdict);
 }
 

@@ -1,11 +1,12 @@
 /**
- * Results for programs: `{schema, results, diagnostics}`. There is always exactly one document, also when something is
+ * Results for programs: `{schema, exit, results, diagnostics, checks}`. There is always exactly one document, also when something is
  * wrong with the input. Numbers are TLC's: `states` distinct, `transitions` with initial states counted, `depth` counting
  * the initial state as 1.
  */
 import { type Model, namedOrders } from "../../ir/index.ts";
 import { commandLinePath, type Diagnostic, type Fix, positionAt, type Span, spanText } from "../../source/index.ts";
 import { type ItfDocument, type SymmetryUse, type Verdict, verdictKind } from "../../trace/index.ts";
+import { type Conclusion, checkItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/foreign.ts";
 import type { ExpectationText } from "./expectation.ts";
 import { within } from "./verdict-line.ts";
@@ -163,8 +164,8 @@ export function jsonDiagnostic(diagnostic: Diagnostic): Readonly<Record<string, 
 export function jsonDocument(
   results: readonly JsonResult[],
   diagnostics: readonly Diagnostic[],
-  exit: number,
+  { exit, checks }: Conclusion,
   more: Readonly<Record<string, unknown>> = {},
 ): string {
-  return `${jsonText({ schema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic), ...more }, 2)}\n`;
+  return `${jsonText({ schema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic), ...more, checks: checkItems(checks) }, 2)}\n`;
 }

@@ -2,8 +2,11 @@
  * The verdict in one line: what holds, within which bounds, and how much was explored. The bounds are part of the verdict,
  * never left out.
  */
+
 import type { Model } from "../../ir/index.ts";
-import { type Statistics, type SymmetryUse, type Verdict, verdictKind } from "../../trace/index.ts";
+import type { Statistics, SymmetryUse, Verdict } from "../../trace/index.ts";
+import type { Checked } from "../checks/checked.ts";
+import { verdictMark } from "../checks/conclusion.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { displayWidth, wrap } from "../text/width.ts";
@@ -84,19 +87,17 @@ export function verdictParts(name: string, model: Model, verdict: Verdict): { te
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
 }
 
-/** One line or a few. `missed`: it is not what was expected. */
+/** One line or a few. The symbol in front is that of `checks`, which also has scenarios and expectations. */
 export function verdictLine(
   name: string,
   model: Model,
   verdict: Verdict,
+  checks: readonly Checked[],
   paint: Paint,
   width: number,
-  missed = false,
 ): string {
   const { text, size } = verdictParts(name, model, verdict);
-  const kind = verdictKind(verdict);
-  const mark =
-    kind === "inconclusive" ? paint.warning("?") : kind === "holds" && !missed ? paint.good("✓") : paint.bad("✗");
+  const mark = verdictMark(checks, paint);
   const line = `${text}  ${size}`;
   if (displayWidth(line) + 2 <= width) return `${mark} ${text}  ${paint.faint(size)}`;
   return [

@@ -1,0 +1,96 @@
+/**
+ * Derives the overall verdict and the exit code from a list of checks. Every output (text, JSON, JUnit, SARIF, the web UI, MCP and
+ * the library) takes them from here, so that none of them can report success beside an undecided item.
+ */
+
+import type { Paint } from "../text/paint.ts";
+import { wrap } from "../text/width.ts";
+import { type Checked, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
+import { type ExitCode, exitCodes, worst } from "./exit-codes.ts";
+
+export interface Conclusion {
+  readonly checks: readonly Checked[];
+  /** `holds` exactly when `exit` is 0. */
+  readonly verdict: "holds" | "violated" | "undecided" | "error";
+  readonly exit: ExitCode;
+}
+
+/** A list in which nothing was decided is undecided: a run that has checked nothing does not pass. */
+export function conclusionOf(given: readonly Checked[]): Conclusion {
+  const checks = given.some(({ verdict }) => verdict !== "not requested") ? given : [...given, nothingChecked];
+  const has = (wanted: Checked["verdict"]): boolean => checks.some(({ verdict }) => verdict === wanted);
+  const verdict = (["violated", "error", "undecided"] as const).find(has) ?? "holds";
+  return { checks, verdict, exit: worst(checks.map(exitCodeOf)) };
+}
+
+const nothingChecked: Checked = {
+  suite: "input",
+  name: "at least one check",
+  file: "",
+  verdict: "undecided",
+  reason: "nothing was checked",
+};
+
+/** Whether everything that was asked for holds. */
+export const allHold = (checks: readonly Checked[]): boolean => conclusionOf(checks).exit === exitCodes.holds;
+
+/** The symbol in front of a verdict line. */
+export function verdictMark(checks: readonly Checked[], paint: Paint): string {
+  const { verdict } = conclusionOf(checks);
+  if (verdict === "holds") return paint.good("✓");
+  return verdict === "violated" ? paint.bad("✗") : paint.warning("?");
+}
+
+/** The colour of a verdict in the web UI. */
+export const verdictTone = (checks: readonly Checked[]): "good" | "bad" | "open" =>
+  (({ holds: "good", violated: "bad", undecided: "open", error: "open" }) as const)[conclusionOf(checks).verdict];
+
+/** One indented note for each item that is undecided or was not requested, to print under a verdict line. */
+export function openCheckLines(checks: readonly Checked[], paint: Paint, width: number): readonly string[] {
+  return checks.flatMap((check) => {
+    if (check.verdict !== "not requested" && (check.verdict !== "undecided" || check.cause === "violation")) return [];
+    const style = check.verdict === "undecided" ? paint.warning : paint.faint;
+    return wrap(`${check.verdict}: ${check.name}: ${check.reason}`, width - 4, "  ").map((line) => `  ${style(line)}`);
+  });
+}
+
+/** One thing that a run was asked to decide, and its verdict. */
+export interface CheckItem {
+  /** The group that the item belongs to: a configuration of a model, a log, a protocol. */
+  readonly suite: string;
+  /** The claim: `invariant Agreement`, `no deadlock`, `conforms to Raft`. */
+  readonly name: string;
+  /** A run passes only if each item is `holds` or `not requested`. */
+  readonly verdict: "holds" | "violated" | "undecided" | "not requested" | "error";
+  /** Why the verdict is not `holds`. */
+  readonly reason?: string;
+  /** The id of the rule, for `violated` and `error`. */
+  readonly rule?: string;
+  readonly file?: string;
+  readonly line?: number;
+}
+
+/** The list as plain data, for JSON, MCP and the library. */
+export const checkItems = (checks: readonly Checked[]): readonly CheckItem[] =>
+  checks.map((check) => {
+    const { suite, name, verdict, place } = check;
+    const file = place ? fileOf(place) : check.file;
+    return {
+      suite,
+      name,
+      verdict,
+      ...("reason" in check ? { reason: check.reason } : {}),
+      ...("rule" in check && check.rule ? { rule: check.rule } : {}),
+      ...(file === "" ? {} : { file }),
+      ...(place ? { line: lineOf(place) } : {}),
+    };
+  });
+
+/** An item that does not pass, and that JUnit and SARIF report as a problem. */
+export type FailedCheck = Checked & { readonly verdict: "violated" | "undecided" | "error"; readonly reason: string };
+
+/** An item that was left undecided by another item's violation is no problem of its own. */
+export const isProblem = (check: Checked): check is FailedCheck =>
+  exitCodeOf(check) !== exitCodes.holds && !(check.verdict === "undecided" && check.cause === "violation");
+
+export const ruleOfProblem = (check: FailedCheck): CheckRule => check.rule ?? "inconclusive";
