@@ -96,8 +96,9 @@ const table: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Who may touch files, processes and the clock. */
-const touchesTheWorld = (name: string): boolean => ["cli", "cluster", "page"].includes(roomOf(name));
+/** The files that may touch files, processes and the clock. `lockstep/purity` intercepts the calls that user code makes to them. */
+const touchesTheWorld = (name: string): boolean =>
+  ["cli", "cluster", "page"].includes(roomOf(name)) || name.startsWith("lockstep/purity/");
 
 /** Files that other rooms may import beside a room's `index.ts`: the tree is all that `ir` knows of syntax. */
 const doors = new Set(["syntax/tree.ts"]);
