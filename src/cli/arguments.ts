@@ -197,8 +197,8 @@ function parseWith(
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { kind: "text", text };
-    const flags = programs.flatMap((item) => item.options.flatMap((option) => [option.long ?? "", option.short ?? ""]));
-    return { kind: "mistake", diagnostic: mistake(error, flags, helpOf(args, command)), json: args.includes("--json") };
+    const invoked = program.commands.find((one) => one.name() === args[0]) ?? program;
+    return { kind: "mistake", diagnostic: mistake(error, invoked, programs), json: args.includes("--json") };
   }
   if (!work) return { kind: "text", text: program.helpInformation() };
   return { kind: "work", work };
@@ -211,14 +211,8 @@ function withFileOfCoverage(args: readonly string[]): string[] {
   );
 }
 
-/** The command line that prints what the options of these arguments are. */
-function helpOf(args: readonly string[], command: string): string {
-  const [first = ""] = args;
-  return `${subcommands.has(first) ? `${command} ${first}` : command} --help`;
-}
-
-/** Commander's error in our words. */
-function mistake(error: CommanderError, flags: readonly string[], help: string): Diagnostic {
+/** Commander's error in our words. `commands` are all commands, the `invoked` one included. */
+function mistake(error: CommanderError, invoked: Command, commands: readonly Command[]): Diagnostic {
   const message =
     error.message
       .replace(/^error: /, "")
@@ -234,10 +228,29 @@ function mistake(error: CommanderError, flags: readonly string[], help: string):
   const lacking = /option '(?:-\w, )?(--\S+) (\S+)' argument missing/.exec(message);
   if (lacking) return { rule: "usage", message: `\`${lacking[1]}\` needs a value`, expected: lacking[2] };
   const option = /unknown option '([^'=]*)/.exec(message)?.[1];
-  const near = option === undefined ? undefined : closest(option, flags);
+  const hint = option === undefined ? undefined : unknownOptionHint(option, invoked, commands);
   return {
     rule: "usage",
     message: message.replace(/'([^']*)'/g, "`$1`"),
-    hint: near ? `did you mean \`${near}\`?` : `\`${help}\` lists what there is`,
+    hint: hint ?? `\`${fullName(invoked)} --help\` lists what there is`,
   };
+}
+
+const fullName = (command: Command): string =>
+  command.parent ? `${command.parent.name()} ${command.name()}` : command.name();
+
+const flagsOf = (command: Command): readonly string[] =>
+  command
+    .createHelp()
+    .visibleOptions(command)
+    .flatMap(({ long, short }) => [long ?? [], short ?? []].flat());
+
+/** An option of another command is not a typing error, so no similar option is suggested for it. */
+function unknownOptionHint(option: string, invoked: Command, commands: readonly Command[]): string | undefined {
+  const owners = commands.filter((one) => flagsOf(one).includes(option)).map((one) => `\`${fullName(one)}\``);
+  const name = fullName(invoked);
+  if (owners.length > 0)
+    return `it is an option of ${owners.join(", ")}, not of \`${name}\`; \`${name} --help\` lists what there is`;
+  const near = closest(option, flagsOf(invoked));
+  return near && `did you mean \`${near}\`?`;
 }

@@ -8,8 +8,9 @@ import type { Breach } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
 import type { Parting, StatePair } from "./pairs.ts";
-import { lineOf, type Repairs, repairsOf } from "./repairs.ts";
+import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
 import { nearestRound } from "./rounds.ts";
+import { oneWriteText, splitWriteIn } from "./split-write.ts";
 import {
   actionTexts,
   arrows,
@@ -46,11 +47,28 @@ export interface PartingAccount {
 }
 
 const mostRefusals = 4;
+/** The kinds of action that a process declares, as opposed to its faults. */
+const ownKinds: readonly string[] = ["action", "step", "handler"];
 
-export const accountOfParting = (parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount => ({
-  ...wordsOf(parting, nodes, model),
-  course: () => ({ parting, machine: model.machine, lastSteps: lastSteps(parting, model) }),
-});
+export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
+  const words = wordsOf(parting, nodes, model);
+  return {
+    ...words,
+    notes: [...words.notes, ...(words.kind === "call" ? [] : earlierSplitWrite(parting.pair, nodes))],
+    course: () => ({ parting, machine: model.machine, lastSteps: lastSteps(parting, model) }),
+  };
+}
+
+/** The model may not see one of two writes. Then the crash between them shows only in a later step. */
+function earlierSplitWrite(pair: StatePair, nodes: readonly CodeNode[]): readonly Note[] {
+  for (let at = pair; at.from; at = at.from.pair) {
+    const split = splitWriteIn(at.from.happening, at.from.pair, nodes);
+    if (!split) continue;
+    const text = `the crash in step ${at.depth} falls between two writes; if that is the cause, ${oneWriteText(split)}`;
+    return [{ label: "note", text }];
+  }
+  return [];
+}
 
 function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
   const { pair, happening, complaint, breach, standstill, lost, overdue } = parting;
@@ -94,6 +112,8 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
   const [difference] = differences;
   const { model: checked } = model.machine;
   const kind = difference?.variable?.process?.name ?? "the code";
+  const action = round?.steps[0]?.label.action;
+  const split = splitWriteIn(happening, pair, nodes);
   return {
     kind: "model",
     title: round
@@ -104,7 +124,9 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
     rows: [...rows, ...last],
     notes: [],
     differences: differences.map(told),
-    repairs: repairsOf({ happening, kind, difference, action: round?.steps[0]?.label.action }, checked),
+    repairs: split
+      ? splitWriteRepairs(split, differences, action, checked)
+      : repairsOf({ happening, kind, difference, action }, checked),
   };
 }
 
@@ -184,6 +206,8 @@ function partedByCode(
   const { asked, refusals } = refusalsOf(happening, pair, model);
   const [difference] = nearest?.differences ?? [];
   const action = nearest?.steps.findLast(({ label }) => label.action.kind !== "crash")?.label.action;
+  const split = splitWriteIn(happening, pair, nodes);
+  const ownAction = nearest?.steps.findLast(({ label }) => ownKinds.includes(label.action.kind))?.label.action;
   const [refusal] = asked ? refusals : [];
   const { received, deed } = happening;
   const isIgnored = received !== undefined && deed?.sent.length === 0 && deed.after === pair.nodes[nodes.indexOf(node)];
@@ -204,17 +228,19 @@ function partedByCode(
       }),
     ],
     differences: nearest?.differences.map(told) ?? [],
-    repairs: repairsOf(
-      {
-        happening,
-        kind: difference?.variable?.process?.name ?? node.parts[0]!.kind.name,
-        difference,
-        action,
-        isIgnored,
-        refusal: refusal && { action: refusal.label.action.name || input.type, span: refusal.span },
-      },
-      machine.model,
-    ),
+    repairs: split
+      ? splitWriteRepairs(split, nearest?.differences ?? [], ownAction, machine.model)
+      : repairsOf(
+          {
+            happening,
+            kind: difference?.variable?.process?.name ?? node.parts[0]!.kind.name,
+            difference,
+            action,
+            isIgnored,
+            refusal: refusal && { action: refusal.label.action.name || input.type, span: refusal.span },
+          },
+          machine.model,
+        ),
   };
 }
 

@@ -7,6 +7,7 @@ import { dataText, isRecord } from "../runtime/index.ts";
 import { positionAt, type Span } from "../source/index.ts";
 import type { Disagreement } from "./model-side.ts";
 import type { Happening } from "./pairs.ts";
+import { oneWriteText, type SplitWrite } from "./split-write.ts";
 
 export interface Repairs {
   readonly code: string;
@@ -24,6 +25,23 @@ export interface Contention {
   readonly isIgnored?: boolean;
   /** The condition of the model that is in the way. */
   readonly refusal?: { readonly action: string; readonly span: Span } | undefined;
+}
+
+/** The hints for a crash between two writes that leaves a disk which the model cannot have. */
+export function splitWriteRepairs(
+  split: SplitWrite,
+  differences: readonly Disagreement[],
+  action: Contention["action"],
+  model: Model,
+): Repairs {
+  const kind = split.node.parts[0]!.kind.name;
+  const differing = differences.flatMap(({ variable }) => variable?.name ?? []);
+  return {
+    code: `${oneWriteText(split, differing)}: \`step\` of ${kind} makes separate writes, and the crash falls between them`,
+    model: action
+      ? `${action.name} has to be split into one action for each write (${lineOf(action.span, model)})`
+      : `${kind} needs one action for each write`,
+  };
 }
 
 export function repairsOf(
