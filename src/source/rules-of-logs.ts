@@ -17,6 +17,11 @@ export const rulesOfLogs = {
     explanation:
       "Events of a node are numbered 1, 2, 3, …, each number once and in order; vector clocks never go back and know of no event that is not there; the last line is `end`, with how many events each node has logged. Where events are lost on purpose, a `gap` line says so. A log of which every line can be read, up to its `end`, and which contradicts itself is rejected: nothing can have happened as it says.",
   },
+  "input-limit": {
+    title: "A log or history exceeds a limit of the reader",
+    explanation:
+      "A line may have 256 MB, one record 32 MB and 500 levels of nesting. A pipe or a gzip file may deliver 4,096 MB, and gzip data larger than 64 MB may expand 200 times. An uncompressed file may be of any size. docs/input.md lists the limits.",
+  },
   mapping: {
     title: "A mapping does not fit the model",
     explanation:

@@ -1,23 +1,35 @@
-/** A log as chunks of bytes: in pieces where the host can read so, because logs may be longer than memory. */
-import type { OpenLog } from "../../conform/index.ts";
+/** Opens the log or history that a command names: a file, a pipe, or `-` for the standard input. */
+import { InputError, ReadingStopped, type StopCheck } from "../../conform/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
+import type { Snapshot } from "../host/spool.ts";
 
-export function openLog(host: Host, path: string): { readonly open: OpenLog } | { readonly diagnostic: Diagnostic } {
+export type OpenedInput = Snapshot | { readonly diagnostic: Diagnostic } | { readonly stopped: string };
+
+/** `stop` is polled while the input is read, also while a pipe is silent. The caller closes the snapshot. */
+export async function openInput(host: Host, path: string, stop?: StopCheck): Promise<OpenedInput> {
+  const unreadable = (failure: string) => ({ diagnostic: new InputError("unreadable-file", failure).diagnostic(path) });
+  if (path !== "-" && host.kind(path) === "folder") return unreadable("it is a folder");
+  try {
+    const read = host.snapshot ? await host.snapshot(path, stop) : host.read(path);
+    if ("failure" in read) return unreadable(read.failure);
+    return "open" in read ? read : { open: () => [read], close: () => {} };
+  } catch (error) {
+    if (error instanceof ReadingStopped) return { stopped: error.message };
+    if (error instanceof InputError) return { diagnostic: error.diagnostic(path) };
+    throw error;
+  }
+}
+
+export function openLog(
+  host: Host,
+  path: string,
+): { readonly open: Snapshot["open"] } | { readonly diagnostic: Diagnostic } {
   const fail = (failure: string) => ({
     diagnostic: { rule: "unreadable-file" as const, message: `cannot read \`${path}\`: ${failure}` },
   });
   if (host.kind(path) === "folder") return fail("it is a folder");
   if (host.kind(path) === undefined) return fail("there is no such file");
-  const pieces = host.chunks?.(path);
-  if (pieces && "failure" in pieces) return fail(pieces.failure);
-  if (pieces)
-    return {
-      open: () => {
-        const again = host.chunks?.(path) ?? [];
-        return "failure" in again ? [] : again;
-      },
-    };
   const bytes = host.read(path);
   return "failure" in bytes ? fail(bytes.failure) : { open: () => [bytes] };
 }

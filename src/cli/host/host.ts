@@ -2,7 +2,7 @@
  * The world outside: files, terminal, clock, signals. Only this file and cli.ts touch them; everything else gets a `Host`,
  * so that tests run the whole program in-process with a host of their own.
  */
-import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism, freemem } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,6 +10,7 @@ import type { World } from "../../checker/index.ts";
 import { makeFolder } from "../../cluster/disk/make-folder.ts";
 import type { Output } from "../../report/index.ts";
 import { endable } from "./endable.ts";
+import type { Snapshot } from "./spool.ts";
 import { createWorkerStarter } from "./workers.ts";
 
 /** The checker's world, and what else a command line needs. */
@@ -27,8 +28,11 @@ export interface Host extends Omit<World, "showProgress"> {
   kind(path: string): "file" | "folder" | undefined;
   /** Bytes of a file; the reason in words when it cannot be read. */
   read(path: string): Uint8Array | { readonly failure: string };
-  /** The same in pieces, for files that may be longer than memory. Absent where all files are small. */
-  chunks?(path: string): Iterable<Uint8Array> | { readonly failure: string };
+  /**
+   * A log or history, read once from a file, a pipe or `-`, and decompressed. Rejects with `InputError` or `ReadingStopped`.
+   * Absent where all files are small and plain.
+   */
+  snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
   /** Names in a folder, sorted. */
   list(path: string): readonly string[];
   /** Writes a file and the folders above it; the reason in words when it cannot. */
@@ -72,19 +76,8 @@ function output(stream: NodeJS.WriteStream): Output {
   };
 }
 
-/** A file that can't be read any further ends there. */
-function* readInPieces(path: string): Iterable<Uint8Array> {
-  const file = openSync(path, "r");
-  try {
-    const buffer = new Uint8Array(1024 * 1024);
-    for (let size = readSync(file, buffer); size > 0; size = readSync(file, buffer)) yield buffer.slice(0, size);
-  } finally {
-    closeSync(file);
-  }
-}
-
 /** The files of this computer. */
-export const disk: Pick<Host, "kind" | "read" | "chunks" | "list" | "write"> = {
+export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> = {
   kind(path) {
     try {
       return statSync(path).isDirectory() ? "folder" : "file";
@@ -99,12 +92,13 @@ export const disk: Pick<Host, "kind" | "read" | "chunks" | "list" | "write"> = {
       return { failure: reason(error) };
     }
   },
-  chunks(path) {
+  async snapshot(path, stop) {
+    const { takeSnapshot } = await import("./snapshot.ts");
     try {
-      closeSync(openSync(path, "r"));
-      return readInPieces(path);
+      return await takeSnapshot(path, stop);
     } catch (error) {
-      return { failure: reason(error) };
+      if (error instanceof Error && "syscall" in error) return { failure: reason(error) };
+      throw error;
     }
   },
   list(path) {

@@ -1,0 +1,13 @@
+/** Removes what terminals and container tools add to the lines that a program writes. */
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI sequences and the separator of RFC 7464 are control characters.
+const controlSequence = /\x1b\[[0-9;?]{0,40}[A-Za-z]|^\x1e/g;
+
+const compose = String.raw`[\w][\w.-]{0,200} {1,200}\|(?: |$)`;
+const kubectl = String.raw`\[pod/[^\]\s]{1,400}\](?: |$)`;
+/** `--timestamps`, followed in the files of a container runtime by the stream and `F` for a full line. */
+const timestamp = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)(?: std(?:out|err) F)?(?: |$)`;
+const prefix = new RegExp(`^(?:${compose}|${kubectl})?(?:${timestamp})?\ufeff?`);
+
+/** The line without ANSI colour codes, and without the prefix of `docker compose logs` or `kubectl logs`. */
+export const stripDecoration = (text: string): string => text.replace(controlSequence, "").replace(prefix, "");
