@@ -49,8 +49,8 @@ const mistakes: readonly Mistake[] = [
   {
     what: "an observation is placed whether it fits or not",
     file: "histories/search.ts",
-    replace: "if (observes[at] === 1 && this.states.next(this.state, effect[at] ?? 0) !== unfit) this.take(at);",
-    by: "if (observes[at] === 1) this.take(at);",
+    replace: " && this.states.next(this.state, effect[at] ?? 0) !== unfit)",
+    by: ")",
   },
   {
     what: "configurations are told apart without the operations that are open",
@@ -115,14 +115,14 @@ const mistakes: readonly Mistake[] = [
   {
     what: "looking ahead sees too much in what is exactly right",
     file: "objects/primitive.ts",
-    replace: "Number(state) <= whole",
-    by: "Number(state) < whole",
+    replace: " : 0) <= whole",
+    by: " : 0) < whole",
   },
   {
     what: "a queue is given up when its items leave in their order",
-    file: "objects/fifo-order.ts",
-    replace: "if (stay.to < latest) return false;",
-    by: "if (stay.from < latest) return false;",
+    file: "histories/queue-states.ts",
+    replace: "stay.to < this.latestIn(",
+    by: "stay.from < this.latestIn(",
   },
   {
     what: "a pending enqueue whose item was seen is left out",
@@ -186,7 +186,7 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: "two different states have one number",
-    file: "histories/operation.ts",
+    file: "histories/datum.ts",
     // biome-ignore lint/suspicious/noTemplateCurlyInString: it is source text
     replace: 'return `[${value.map(canonical).join(",")}]`;',
     by: 'return "[]";',

@@ -3,14 +3,13 @@
  * object is. Only for histories of a few operations.
  */
 
-import type { Operation } from "../../src/conform/index.ts";
-import type { Json } from "../../src/log/index.ts";
+import type { Datum, Operation } from "../../src/conform/index.ts";
 import type { ObjectName } from "./objects.ts";
 
 /** The state after the operation, or `undefined` when its result is impossible in this state. */
 type Step = (state: string, operation: Operation) => string | undefined;
 
-const text = (value: Json | undefined): string => JSON.stringify(value ?? null);
+const text = (value: Datum | undefined): string => JSON.stringify(value ?? null);
 
 const cell: Step = (state, { call, result, outcome }) => {
   const free = outcome === "pending";
@@ -34,7 +33,7 @@ const cell: Step = (state, { call, result, outcome }) => {
 };
 
 const queue: Step = (state, { call, result, outcome }) => {
-  const items = JSON.parse(state) as Json[];
+  const items = JSON.parse(state) as Datum[];
   if (call.name === "enqueue") return JSON.stringify([...items, call.value]);
   if (outcome !== "pending" && text(items[0]) !== text(result)) return undefined;
   return JSON.stringify(items.slice(1));
@@ -75,6 +74,8 @@ export function explainable(operations: readonly Operation[], name: ObjectName):
     const deadline = Math.min(...left.map((operation) => operation.end));
     for (const operation of left) {
       if (operation.begin > deadline) continue;
+      const { chain } = operation;
+      if (chain !== undefined && left.find((other) => other.chain === chain) !== operation) continue;
       const after = step(state, operation);
       if (after === undefined) continue;
       extend(

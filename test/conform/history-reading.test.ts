@@ -6,7 +6,7 @@ import { objectFiles } from "../../src/cli/invocation/objects.ts";
 import { EdnMistake, EdnReader } from "../../src/conform/histories/edn.ts";
 import { StateTable } from "../../src/conform/histories/state-table.ts";
 import { type History, isFields, likelyObject, prefixOf, prepareHistory } from "../../src/conform/index.ts";
-import type { Json, OperationLine } from "../../src/log/index.ts";
+import type { Json } from "../../src/log/index.ts";
 import { expectations } from "./history-expectations.ts";
 import { specified } from "./objects.ts";
 import { createHistory, smallShape } from "./random-history.ts";
@@ -93,9 +93,9 @@ describe("a history", () => {
       const written = operations.flatMap(({ client, call, result, outcome, begin, end }, at) => {
         const { name: kind, ...rest } = call;
         const about = { client, id: at };
-        const first: OperationLine = { operation: "invoke", ...about, call: { kind, ...rest } };
-        if (outcome === "pending") return [{ at: begin, line: first }];
-        const last: OperationLine = { operation: outcome, ...about, ...(result === undefined ? {} : { result }) };
+        const first = { operation: "invoke", ...about, call: { kind, ...rest } };
+        if (outcome === "pending") return [{ at: begin, line: first as object }];
+        const last = { operation: outcome, ...about, ...(result === undefined ? {} : { result }) };
         return [
           { at: begin, line: first },
           { at: end, line: last },
@@ -211,7 +211,7 @@ describe("EDN", () => {
 
 describe("what a search is made of", () => {
   it("numbers states in as many maps as it needs", () => {
-    const table = new StateTable([], 3);
+    const table = new StateTable([], [0, { a: 0, b: null }], undefined, 3);
     const states: Json[] = Array.from({ length: 20 }, (_, at) => [at, { a: at, b: null }]);
     expect(states.map((state) => table.number(state))).toEqual([...states.keys()]);
     expect(states.map((state) => table.number(state))).toEqual([...states.keys()]);

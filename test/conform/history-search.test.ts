@@ -32,6 +32,54 @@ describe("a random history", () => {
   }
 });
 
+describe("operations in a chain", () => {
+  it.each(objectNames)("of a %s take effect in their order, as in the slow way", (object) => {
+    let changed = 0;
+    for (let seed = 1; seed <= runs; seed++) {
+      // On a coarse clock, a client's operations overlap, and only the chain orders them.
+      const free = createHistory(seed, smallShape(object, seed)).map((operation) => ({
+        ...operation,
+        begin: 6 * Math.floor(operation.begin / 6),
+        end: 6 * Math.floor(operation.end / 6) + 5,
+      }));
+      const chained = free.map((operation) =>
+        operation.outcome === "ok" ? { ...operation, chain: Number(operation.client.slice(1)) } : operation,
+      );
+      const answered = free.filter(({ outcome }) => outcome === "ok").length;
+      const holds = explainable(chained, object) === answered;
+      const { verdict } = checkHistory(chained, { object: objectOf(object, chained) });
+      expect({ seed, verdict }).toEqual({ seed, verdict: holds ? "linearizable" : "violated" });
+      if (holds !== (explainable(free, object) === answered)) changed++;
+    }
+    expect(changed).toBeGreaterThan(0);
+  });
+});
+
+describe("the explanation of a violation", () => {
+  it.each([
+    [
+      "lock",
+      ["acquire", "release", "acquire", "acquire"],
+      ["the holder is c", "there is no holder", "the holder is c"],
+    ],
+    ["kv", ["put", "delete", "get"], ["the value is 1", "there is no value"]],
+  ] as const)("shows the empty state of a %s", (object, names, states) => {
+    const operations = names.map(
+      (name, at): Operation => ({
+        client: "c",
+        call: { name, key: "x", ...(name === "put" && { value: 1 }) },
+        ...(name === "get" && { result: 1 }),
+        outcome: "ok",
+        begin: 2 * at,
+        end: 2 * at + 1,
+        firstLine: at + 1,
+      }),
+    );
+    const { partitions } = checkHistory(operations, { object: objectOf(object, operations) });
+    expect(partitions[0]?.violation?.order.map(({ state }) => state)).toEqual(states);
+  });
+});
+
 const long = (object: ObjectName, changes: Partial<Shape> = {}): Shape => ({
   object,
   clients: 6,

@@ -4,8 +4,7 @@
  * histories are wrong. The same seed gives the same history.
  */
 
-import type { Call, Operation } from "../../src/conform/index.ts";
-import type { Json } from "../../src/log/index.ts";
+import type { Call, Datum, Operation } from "../../src/conform/index.ts";
 import { createRandom, type Random } from "../../src/simulation/random.ts";
 import type { ObjectName } from "./objects.ts";
 
@@ -29,12 +28,12 @@ interface Open {
   readonly call: Call;
   readonly begin: number;
   readonly at: number;
-  effect?: { readonly result: Json | undefined };
+  effect?: { readonly result: Datum | undefined };
 }
 
 export function createHistory(seed: number, shape: Shape): Operation[] {
   const random = createRandom(seed);
-  const stores = new Map<string, Json>();
+  const stores = new Map<string, Datum>();
   const operations: Operation[] = [];
   const open = new Map<number, Open>();
   const names = Array.from({ length: shape.clients }, (_, client) => client);
@@ -72,7 +71,7 @@ export function createHistory(seed: number, shape: Shape): Operation[] {
       else close(operation, "ok", operation.effect.result);
     }
 
-    function close(done: Open, outcome: "ok" | "fail", result?: Json): void {
+    function close(done: Open, outcome: "ok" | "fail", result?: Datum): void {
       const before = operations[done.at] as Operation;
       operations[done.at] = {
         ...before,
@@ -93,7 +92,7 @@ export function createHistory(seed: number, shape: Shape): Operation[] {
   return operations;
 }
 
-const firstOf = (object: ObjectName): Json => (object === "queue" ? [] : object === "counter" ? 0 : null);
+const firstOf = (object: ObjectName): Datum => (object === "queue" ? [] : object === "counter" ? 0 : null);
 
 function drawCall(random: Random, { object, values, keys, unique }: Shape, number: number): Call {
   const value = unique ? number : random.between(0, values - 1);
@@ -124,7 +123,7 @@ function drawCall(random: Random, { object, values, keys, unique }: Shape, numbe
   }
 }
 
-function effect(state: Json, client: string, call: Call): { state: Json; result: Json | undefined } {
+function effect(state: Datum, client: string, call: Call): { state: Datum; result: Datum | undefined } {
   const value = call.value ?? null;
   switch (call.name) {
     case "read":
@@ -140,9 +139,9 @@ function effect(state: Json, client: string, call: Call): { state: Json; result:
     case "cas":
       return { state: state === call.expected ? value : state, result: state === call.expected };
     case "enqueue":
-      return { state: [...(state as Json[]), value], result: undefined };
+      return { state: [...(state as Datum[]), value], result: undefined };
     case "dequeue":
-      return { state: (state as Json[]).slice(1), result: (state as Json[])[0] ?? null };
+      return { state: (state as Datum[]).slice(1), result: (state as Datum[])[0] ?? null };
     case "acquire":
       return { state: state ?? client, result: state === null };
     case "release":
@@ -179,7 +178,7 @@ export function smallShape(object: ObjectName, seed: number): Shape {
   };
 }
 
-const during = (begin: number, end: number, name: string, value: Json): Operation => ({
+const during = (begin: number, end: number, name: string, value: Datum): Operation => ({
   client: `c${begin}`,
   call: name === "enqueue" || name === "write" ? { name, value } : { name },
   outcome: Number.isFinite(end) ? "ok" : "pending",

@@ -5,11 +5,11 @@
  * The prefix goes up to an end, of an operation that no order of what came before can accommodate. Operations that began in
  * the prefix may be placed in it with the results that they have later.
  */
-import type { Json } from "../../log/index.ts";
+import type { Datum } from "./datum.ts";
 import type { Operation } from "./operation.ts";
 import type { Linearization } from "./search.ts";
 import type { SequentialObject } from "./sequential-object.ts";
-import type { StateTable } from "./state-table.ts";
+import type { States } from "./state-table.ts";
 import type { Timetable } from "./timetable.ts";
 
 /** An operation that is open, and what hinders it. */
@@ -44,7 +44,7 @@ export interface Anomaly {
 export function anomalyOf(
   progress: Linearization,
   table: Timetable,
-  states: StateTable,
+  states: States,
   object: SequentialObject,
   exact: boolean,
 ): Anomaly {
@@ -57,14 +57,18 @@ export function anomalyOf(
   const due = rest.find((number) => operation(number).outcome === "ok") ?? 0;
   const limit = endOf[table.rank[due] ?? 0] ?? 0;
   const { deadEnds } = progress;
-  let state: Json = object.initial;
+  let state: Datum = object.initial;
   const order = (deadEnds[0]?.order ?? []).map((number): Placed => {
-    state = effectOf(number)?.apply(state) ?? state;
+    const after = effectOf(number)?.apply(state);
+    // `null` is a state: a free lock, or a key without a value.
+    if (after !== undefined) state = after;
     return { operation: operation(number), text: text(number), state: object.describe(state) };
   });
   const first = new Set(deadEnds[0]?.order);
   const open = [...effect.keys()].filter((number) => {
     const overBefore = number < ended && (table.rank[number] ?? 0) < progress.reached;
+    const predecessor = table.predecessor[number] ?? -1;
+    if (predecessor >= 0 && !first.has(predecessor)) return false;
     return number !== due && !first.has(number) && !overBefore && (begin[number] ?? 0) < limit;
   });
   const unplaced = [due, ...open].map((number): Unplaced => {

@@ -2,8 +2,8 @@
  * Is a history linearizable? Where each key is an object of its own, their searches take turns, each turn longer than the one
  * before, so that one hard key starves no other and a violation of an easy one shows early. The first violation decides.
  */
-import type { Json } from "../../log/index.ts";
-import { canonical, type Operation } from "./operation.ts";
+import { canonical, type Datum } from "./datum.ts";
+import type { Operation } from "./operation.ts";
 import { Partition, type PartitionResult } from "./partition.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import type { Misfit } from "./timetable.ts";
@@ -110,11 +110,20 @@ export class HistoryCheck {
     this.left = this.turn;
   }
 
+  /** The verdict and the statistics. A violation is not explained. */
+  summary(): HistoryResult {
+    return this.resultWith(this.partitions.map((partition) => partition.summary()));
+  }
+
   result(): HistoryResult {
+    return this.resultWith(this.partitions.map((partition) => partition.result()));
+  }
+
+  private resultWith(partitions: readonly PartitionResult[]): HistoryResult {
     const misfits = this.partitions.flatMap((partition) => partition.misfits);
     return {
       verdict: this.verdict,
-      partitions: this.partitions.map((partition) => partition.result()),
+      partitions,
       configurations: this.stored,
       misfits: misfits.sort((a, b) => a.operation.begin - b.operation.begin),
     };
@@ -135,8 +144,8 @@ export function checkHistory(
 /** Keys in the order in which the history names them. */
 function byKey(
   operations: readonly Operation[],
-): readonly { readonly key?: Json; readonly operations: readonly Operation[] }[] {
-  const found = new Map<string, { readonly key?: Json; readonly operations: Operation[] }>();
+): readonly { readonly key?: Datum; readonly operations: readonly Operation[] }[] {
+  const found = new Map<string, { readonly key?: Datum; readonly operations: Operation[] }>();
   for (const operation of operations) {
     const { key } = operation.call;
     const name = key === undefined ? "" : canonical(key);

@@ -3,8 +3,7 @@
  * keywords and symbols become strings, keywords with their colon; as the name of a field a keyword loses it. Sets and lists
  * become lists. Tags are left out, so that a record `#jepsen.history.Op{…}` is its fields.
  */
-import type { Json } from "../../log/index.ts";
-import { canonical } from "./operation.ts";
+import { canonical, type Datum } from "./datum.ts";
 
 /** A mistake in the text, at an offset. */
 export class EdnMistake {
@@ -58,7 +57,7 @@ export class EdnReader {
   }
 
   /** The form that comes next. Throws an `EdnMistake`, which readers of files catch. */
-  read(): Json {
+  read(): Datum {
     const start = this.next();
     const sign = this.text[start];
     if (sign === undefined) throw new EdnMistake(start, "the text ends where a value is expected");
@@ -68,7 +67,7 @@ export class EdnReader {
     return value;
   }
 
-  private form(sign: string, start: number): Json {
+  private form(sign: string, start: number): Datum {
     switch (sign) {
       case '"':
         return this.string(start);
@@ -93,9 +92,9 @@ export class EdnReader {
     }
   }
 
-  private items(opening: string, start: number): readonly Json[] {
+  private items(opening: string, start: number): readonly Datum[] {
     const closing = closers[opening] ?? "";
-    const items: Json[] = [];
+    const items: Datum[] = [];
     this.at++;
     while (!this.leaves(closing)) {
       if (this.at >= this.text.length) throw new EdnMistake(start, `\`${opening}\` has no \`${closing}\``);
@@ -104,13 +103,13 @@ export class EdnReader {
     return items;
   }
 
-  private sorted(items: readonly Json[]): Json {
+  private sorted(items: readonly Datum[]): Datum {
     return [...items].sort((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
   }
 
-  private fields(items: readonly Json[], start: number): Json {
+  private fields(items: readonly Datum[], start: number): Datum {
     if (items.length % 2 !== 0) throw new EdnMistake(start, "a name in this map has no value");
-    const found: [string, Json][] = [];
+    const found: [string, Datum][] = [];
     for (let at = 0; at < items.length; at += 2) {
       const name = items[at] ?? null;
       found.push([typeof name === "string" ? name.replace(/^:/, "") : canonical(name), items[at + 1] ?? null]);
@@ -147,7 +146,7 @@ export class EdnReader {
     return characters[word] ?? word;
   }
 
-  private atom(start: number): Json {
+  private atom(start: number): Datum {
     token.lastIndex = start;
     const word = token.exec(this.text)?.[0];
     if (word === undefined) throw new EdnMistake(start, `\`${this.text[start]}\` can't stand here`);

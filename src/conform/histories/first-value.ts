@@ -3,13 +3,13 @@
  * probably right, and what was assumed about its beginning wrong.
  */
 
-import type { Json } from "../../log/index.ts";
 import { checkHistory } from "./check.ts";
-import { canonical, type Operation, sameJson } from "./operation.ts";
+import { canonical, type Datum, sameDatum } from "./datum.ts";
+import type { Operation } from "./operation.ts";
 import type { Specification } from "./sequential-object.ts";
 
 export interface FirstValue {
-  readonly value: Json;
+  readonly value: Datum;
   /** Whether the history is linearizable with it; undefined when that was too hard to say. */
   readonly explains: boolean | undefined;
 }
@@ -36,9 +36,9 @@ export function firstValue(operations: readonly Operation[], specification: Spec
   });
   const value = unknown[0]?.result;
   if (value === undefined || value === null) return undefined;
-  if (!unknown.every(({ result = null }) => sameJson(result, value))) return undefined;
+  if (!unknown.every(({ result = null }) => sameDatum(result, value))) return undefined;
   const [usual, object] = [specification.objectFor(operations), specification.objectFor(operations, value)];
-  if (typeof usual === "string" || typeof object === "string" || sameJson(usual.initial, object.initial))
+  if (typeof usual === "string" || typeof object === "string" || sameDatum(usual.initial, object.initial))
     return undefined;
   const { verdict } = checkHistory(operations, { object, maxConfigurations: mostConfigurations });
   return { value, explains: verdict === "unknown" ? undefined : verdict === "linearizable" };
@@ -47,5 +47,5 @@ export function firstValue(operations: readonly Operation[], specification: Spec
 /** Whether the value that was read can come from this operation on the same key: it wrote that one, or changed what was there. */
 function mayExplain({ call, begin }: Operation, read: Operation): boolean {
   if (begin > read.end || reads.has(call.name)) return false;
-  return ["append", "add", "increment"].includes(call.name) || sameJson(call.value ?? null, read.result ?? null);
+  return ["append", "add", "increment"].includes(call.name) || sameDatum(call.value ?? null, read.result ?? null);
 }

@@ -2,8 +2,8 @@
  * Begins and ends of operations as logs tell them. Three kinds of records are known: the `operation` lines of our traces
  * (`docs/traces.md`), maps as Jepsen writes them in EDN and JSON, and the lines of Jepsen's log, which have the same fields.
  */
-import type { Json } from "../../log/index.ts";
-import { type Call, isFields, isList } from "./operation.ts";
+import { type Datum, isFields, isList } from "./datum.ts";
+import type { Call } from "./operation.ts";
 
 export interface HistoryEvent {
   readonly kind: "invoke" | "ok" | "fail" | "info";
@@ -14,13 +14,13 @@ export interface HistoryEvent {
   /** Of a begin. */
   readonly call?: Call;
   /** Of an end. */
-  readonly result?: Json;
+  readonly result?: Datum;
   /** Why it failed, or why nobody knows. */
-  readonly error?: Json;
+  readonly error?: Datum;
   readonly line: number;
 }
 
-type Fields = { readonly [name: string]: Json };
+type Fields = { readonly [name: string]: Datum };
 /** An event; a mistake; nothing for records that say nothing about operations. */
 type EventOrMistake = HistoryEvent | { readonly mistake: string } | undefined;
 
@@ -32,7 +32,7 @@ export interface Reading {
 const kinds = ["invoke", "ok", "fail", "info"] as const;
 const otherLines = ["trace", "action", "fault", "gap", "end"];
 
-export function eventOf(record: Json, line: number, reading: Reading): EventOrMistake {
+export function eventOf(record: Datum, line: number, reading: Reading): EventOrMistake {
   if (!isFields(record)) return { mistake: "a record of a history has named fields" };
   if ("operation" in record) return traceEvent(record, line);
   if ("type" in record && "process" in record) return jepsenEvent(record, line, reading);
@@ -60,7 +60,7 @@ function traceEvent(record: Fields, line: number): EventOrMistake {
 }
 
 /** `{"kind": "value", "value": 3}` is 3, `{"kind": "written"}` nothing, `{"kind": "empty"}` the absence of a value. */
-function plainResult(result: Json | undefined): Json | undefined {
+function plainResult(result: Datum | undefined): Datum | undefined {
   if (!isFields(result) || typeof result.kind !== "string") return result;
   const { kind, ...rest } = result;
   const names = Object.keys(rest);
@@ -84,7 +84,7 @@ function jepsenEvent(record: Fields, line: number, reading: Reading): EventOrMis
       if (kind === "info" || kind === "fail") return { kind, client, name, line, error };
       return { mistake: "with `--keyed`, a value is a pair of a key and a value" };
     }
-    [key, value] = value as [Json, Json];
+    [key, value] = value as [Datum, Datum];
   }
   if (kind !== "invoke") return { kind, client, name, line, error, result: value };
   // An absence can be written; elsewhere it is only the place of the result to come.
@@ -92,4 +92,4 @@ function jepsenEvent(record: Fields, line: number, reading: Reading): EventOrMis
   return { kind, client, name, line, call: { name, key, value: written } };
 }
 
-const plainName = (name: Json | undefined): string => (typeof name === "string" ? name.replace(/^:/, "") : "");
+const plainName = (name: Datum | undefined): string => (typeof name === "string" ? name.replace(/^:/, "") : "");

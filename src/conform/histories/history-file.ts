@@ -3,8 +3,9 @@
  * EDN (maps one after the other, or in a list), and the text of Jepsen's log. Out comes the history up to the first mistake,
  * and all mistakes as diagnostics.
  */
-import type { Json } from "../../log/index.ts";
+
 import type { Diagnostic } from "../../source/index.ts";
+import type { Datum } from "./datum.ts";
 import { EdnMistake, EdnReader } from "./edn.ts";
 import { eventOf, type HistoryEvent, type Reading } from "./history-event.ts";
 import { endOfItem } from "./json-items.ts";
@@ -24,7 +25,7 @@ export interface HistoryFile {
 
 /** A record of the file, or what is wrong there. */
 type Item =
-  | { readonly line: number; readonly record: Json }
+  | { readonly line: number; readonly record: Datum }
   | {
       readonly line: number;
       readonly mistake: string;
@@ -106,7 +107,7 @@ function* jsonLines(bytes: Uint8Array): Generator<Item> {
     if (!line.decoded) yield { ...mistake, mistake: "this is not UTF-8", from: text.indexOf("\ufffd") };
     else {
       try {
-        yield { line: number, record: JSON.parse(text) as Json };
+        yield { line: number, record: JSON.parse(text) as Datum };
       } catch {
         const message = line.closed ? "this line is not JSON" : "the file ends in the middle of this line";
         yield { ...mistake, mistake: message, ...(line.closed ? {} : { hint: "was the log cut off?" }) };
@@ -201,7 +202,7 @@ function* jsonItems(text: string, lineAt: LineAt, mistakeAt: MistakeAt): Generat
     }
     const end = endOfItem(text, at);
     try {
-      yield { line: lineAt(at), record: JSON.parse(text.slice(at, end)) as Json };
+      yield { line: lineAt(at), record: JSON.parse(text.slice(at, end)) as Datum };
     } catch {
       yield mistakeAt(at, "this is not JSON");
       return;

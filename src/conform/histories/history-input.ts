@@ -2,8 +2,9 @@
  * From the bytes of a file to a question that can be answered: the history is read, the object is settled, and every operation
  * must mean something to it. Where one does not, the history ends before it.
  */
-import type { Json } from "../../log/index.ts";
+
 import type { Diagnostic, Phase } from "../../source/index.ts";
+import type { Datum } from "./datum.ts";
 import type { Reading } from "./history-event.ts";
 import { type HistoryFile, readHistory, textOf } from "./history-file.ts";
 import type { Operation } from "./operation.ts";
@@ -14,7 +15,7 @@ import { lineSpan } from "./text-lines.ts";
 interface HistoryOptions extends Reading {
   /** What these operations are about. */
   readonly specify: (operations: readonly Operation[]) => Phase<Specification>;
-  readonly initial?: Json;
+  readonly initial?: Datum;
 }
 
 export interface HistoryInput extends HistoryFile {

@@ -2,9 +2,10 @@
  * The operations on one object of the history, and the search for an order of them. When there is an answer, only that is
  * kept.
  */
-import type { Json } from "../../log/index.ts";
+
 import { assert } from "../../source/index.ts";
 import { type Anomaly, anomalyOf } from "./anomaly.ts";
+import type { Datum } from "./datum.ts";
 import type { Operation } from "./operation.ts";
 import { type Linearization, LinearizationSearch } from "./search.ts";
 import { type Effect, isEffect, type SequentialObject } from "./sequential-object.ts";
@@ -13,7 +14,7 @@ import { layOutOperations, type Misfit, type Timetable } from "./timetable.ts";
 /** One object of the history. */
 export interface PartitionResult {
   /** Absent when the operations name no key. */
-  readonly key?: Json;
+  readonly key?: Datum;
   readonly outcome: Linearization["outcome"];
   readonly operations: number;
   readonly pending: number;
@@ -34,14 +35,14 @@ const stepsForTelling = 5_000_000;
 export class Partition {
   readonly misfits: readonly Misfit[];
   readonly ends: number;
-  private readonly key: Json | undefined;
+  private readonly key: Datum | undefined;
   private readonly operations: readonly Operation[];
   private readonly object: SequentialObject;
   private readonly table: Timetable;
   private search: LinearizationSearch | undefined;
   private answer: PartitionResult | undefined;
 
-  constructor(key: Json | undefined, operations: readonly Operation[], object: SequentialObject) {
+  constructor(key: Datum | undefined, operations: readonly Operation[], object: SequentialObject) {
     this.key = key;
     this.operations = operations;
     this.object = object;
@@ -52,7 +53,8 @@ export class Partition {
   }
 
   get outcome(): Linearization["outcome"] {
-    return this.answer?.outcome ?? this.search?.outcome ?? "unfinished";
+    // An order counts only once it is confirmed.
+    return this.answer?.outcome ?? (this.search?.outcome === "unexplainable" ? "unexplainable" : "unfinished");
   }
 
   get configurations(): number {
@@ -72,33 +74,38 @@ export class Partition {
     this.search ??= new LinearizationSearch(this.table, this.object.initial, true);
     this.search.advance(steps);
     if (this.search.outcome !== "explained") return;
-    this.answer = this.result();
+    const { table, object } = this;
+    const order = this.search.progress.order.map((number) => table.operations[number] as Operation);
+    confirm(order, table, object);
+    const texts = order.map((operation) => meaningOf(operation, object).text);
+    this.answer = { ...this.summary(), outcome: "explained", order, texts };
     this.search = undefined;
   }
 
+  /** What is known so far, without further work. It is valid even if `advance` was ended from outside. */
+  summary(): PartitionResult {
+    return (
+      this.answer ?? {
+        ...(this.key === undefined ? {} : { key: this.key }),
+        outcome: this.outcome,
+        operations: this.operations.length,
+        pending: this.operations.filter((operation) => operation.outcome === "pending").length,
+        configurations: this.configurations,
+        reached: this.reached,
+        ends: this.ends,
+        order: [],
+        texts: [],
+      }
+    );
+  }
+
+  /** The summary, and the explanation of a violation, which takes further searches. */
   result(): PartitionResult {
-    if (this.answer) return this.answer;
-    const { object } = this;
-    const search = this.search ?? new LinearizationSearch(this.table, object.initial, true);
-    const { found, table, exact } =
-      search.outcome === "unexplainable" ? this.blame(search) : { found: search, table: this.table, exact: true };
-    const progress = found.progress;
-    const order = progress.order.map((number) => table.operations[number] as Operation);
-    if (progress.outcome === "explained") confirm(order, table, object);
-    return {
-      ...(this.key === undefined ? {} : { key: this.key }),
-      outcome: search.outcome,
-      operations: this.operations.length,
-      pending: this.operations.filter((operation) => operation.outcome === "pending").length,
-      configurations: search.configurations,
-      reached: answers(table, progress.reached),
-      ends: this.ends,
-      order,
-      texts: order.map((operation) => meaningOf(operation, object).text),
-      ...(search.outcome === "unexplainable"
-        ? { violation: anomalyOf(progress, table, found.states, object, exact) }
-        : {}),
-    };
+    if (this.search?.outcome !== "unexplainable") return this.summary();
+    const { found, table, exact } = this.blame(this.search);
+    const { progress, states } = found;
+    const violation = anomalyOf(progress, table, states, this.object, exact);
+    return { ...this.summary(), reached: answers(table, progress.reached), violation };
   }
 
   /**
@@ -115,7 +122,7 @@ export class Partition {
     if (!search.looksAhead) {
       const found = new LinearizationSearch(this.table, initial, false, search.deepest);
       found.advance(stepsForTelling);
-      return { found, table: this.table, exact: true };
+      return { found, table: this.table, exact: found.deepest === search.deepest };
     }
     const { timetable: table } = layOutOperations(this.operations, this.object, false);
     const plain = new LinearizationSearch(table, initial, false);
@@ -140,7 +147,7 @@ function answers({ byEnd, operations }: Timetable, passed: number): number {
 
 /** An order that was found is followed once more, without the search's tables and shortcuts: what it claims must be so. */
 function confirm(order: readonly Operation[], table: Timetable, object: SequentialObject): void {
-  let state: Json = object.initial;
+  let state: Datum = object.initial;
   for (const operation of order) {
     const after = meaningOf(operation, object).apply(state);
     assert(after !== undefined, "an operation of the order that was found does not fit");
@@ -151,7 +158,10 @@ function confirm(order: readonly Operation[], table: Timetable, object: Sequenti
     assert(operation.begin < earliestEnd, "the order that was found puts an operation before one that was over");
     earliestEnd = Math.min(earliestEnd, operation.end);
   }
-  const placed = new Set(order);
-  const complete = table.operations.every((operation) => operation.outcome === "pending" || placed.has(operation));
-  assert(complete && placed.size === order.length, "the order that was found is not complete");
+  const positions = new Map(order.map((operation, at) => [operation, at]));
+  const positionOf = (number: number) => positions.get(table.operations[number] as Operation) ?? -1;
+  const keepsChains = table.predecessor.every((before, at) => before < 0 || positionOf(before) < positionOf(at));
+  assert(keepsChains, "the order that was found reverses two operations of a chain");
+  const complete = table.operations.every((operation) => operation.outcome === "pending" || positions.has(operation));
+  assert(complete && positions.size === order.length, "the order that was found is not complete");
 }

@@ -10,9 +10,10 @@
  * observation to come has seen less than there is already, and nothing before it can take anything away; or when the object
  * knows that its state leads nowhere.
  */
-import type { Json } from "../../log/index.ts";
+import { type Datum, isList } from "./datum.ts";
 import { KnownConfigurations } from "./known-configurations.ts";
-import { StateTable, unfit } from "./state-table.ts";
+import { QueueStates } from "./queue-states.ts";
+import { type States, StateTable, unfit } from "./state-table.ts";
 import { fromStart, noSource, type Timetable } from "./timetable.ts";
 
 /** A configuration from which nothing fits: numbers of the operations placed, in their order, and the state. */
@@ -39,11 +40,17 @@ const farthestSource = 64;
 const start = -2;
 const none = -1;
 
+function statesFor({ effects, outlook, stayOf }: Timetable, initial: Datum): States {
+  const steps = effects.flatMap(({ queueStep }) => queueStep ?? []);
+  const isQueue = isList(initial) && steps.length === effects.length && !outlook;
+  return isQueue ? new QueueStates(steps, initial, stayOf) : new StateTable(effects, initial, outlook);
+}
+
 export class LinearizationSearch {
   private readonly table: Timetable;
   /** Whether what is to come is looked at: it was asked for, and there is something to see. */
   readonly looksAhead: boolean;
-  readonly states: StateTable;
+  readonly states: States;
   private readonly known: KnownConfigurations;
   private readonly slotWords: number;
   private readonly width: number;
@@ -60,22 +67,22 @@ export class LinearizationSearch {
   private readonly frameTried: number[] = [];
   outcome: Linearization["outcome"] = "unfinished";
   private readonly target: number;
-  private readonly outlooks: boolean[] = [];
   private arriving = true;
   private reached = 0;
   private readonly deadEnds = new Map<number, DeadEnd>();
 
   /** With `target`, dead ends are kept where so many ends are explained: a search that is done once more, to tell about it. */
-  constructor(table: Timetable, initial: Json, looksAhead: boolean, target = Number.POSITIVE_INFINITY) {
+  constructor(table: Timetable, initial: Datum, looksAhead: boolean, target = Number.POSITIVE_INFINITY) {
     this.target = target;
     this.table = table;
-    this.looksAhead = looksAhead && (table.grows || table.hasSources || table.outlook !== undefined);
-    this.states = new StateTable(table.effects);
+    this.looksAhead =
+      looksAhead && (table.grows || table.hasSources || table.outlook !== undefined || table.stayOf !== undefined);
+    this.states = statesFor(table, initial);
     this.slotWords = Math.ceil(table.slots / 32);
     this.width = 2 + this.slotWords + Math.ceil(table.twin.length / 32);
     this.known = new KnownConfigurations(this.width, 2 + this.slotWords);
     this.row = new Int32Array(this.width);
-    this.row[1] = this.states.number(initial);
+    this.row[1] = this.states.initial;
     this.frameRows = new Int32Array(64 * this.width);
     this.next = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === table.ended ? 0 : at + 1));
     this.previous = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === 0 ? table.ended : at - 1));
@@ -188,26 +195,17 @@ export class LinearizationSearch {
       let at = this.next[ended] ?? ended;
       while (at !== ended && (begin[at] ?? 0) < limit) {
         const following = this.next[at] ?? ended;
-        if (observes[at] === 1 && this.states.next(this.state, effect[at] ?? 0) !== unfit) this.take(at);
+        if (observes[at] === 1 && this.isReady(at) && this.states.next(this.state, effect[at] ?? 0) !== unfit)
+          this.take(at);
         at = following;
       }
       if (this.placed[byEnd[this.end] ?? 0] === 0) return;
     }
   }
 
-  /** What the object says of the state, asked once for each. */
-  private hasOutlook(outlook: (state: Json) => boolean): boolean {
-    let known = this.outlooks[this.state];
-    if (known === undefined) {
-      known = outlook(this.states.state(this.state));
-      this.outlooks[this.state] = known;
-    }
-    return known;
-  }
-
   /** Whether something to come can't fit any more. */
   private isHopeless(): boolean {
-    if (this.table.outlook && !this.hasOutlook(this.table.outlook)) return true;
+    if (!this.states.hasOutlook(this.state)) return true;
     return (this.table.hasSources && this.isTooLate()) || (this.table.grows && this.isTooMuch());
   }
 
@@ -234,12 +232,11 @@ export class LinearizationSearch {
     const free = pendingResets.find((pending) => !this.isUsed(pending - ended));
     const answered = reset < ended ? (begin[reset] ?? 0) : Number.POSITIVE_INFINITY;
     const until = Math.min(answered, free === undefined ? Number.POSITIVE_INFINITY : (begin[free] ?? 0));
-    const state = this.states.state(this.state);
     for (let looks = 0; at !== ended && (begin[at] ?? 0) < until && looks < farthestLook; at = this.next[at] ?? ended) {
       const { ahead } = effects[effect[at] ?? 0] ?? {};
       if (!ahead) continue;
       looks++;
-      if ((endOf[rank[at] ?? 0] ?? 0) < until && !ahead(state)) return true;
+      if ((endOf[rank[at] ?? 0] ?? 0) < until && !ahead(this.states.state(this.state))) return true;
     }
     return false;
   }
@@ -254,7 +251,8 @@ export class LinearizationSearch {
     if (tried < ended) {
       let at = this.next[tried === due ? ended : tried] ?? ended;
       while (at !== ended && (begin[at] ?? 0) < limit) {
-        if (at !== due && this.table.observes[at] === 0 && !this.hasEarlierTwin(at, limit)) return at;
+        if (at !== due && this.table.observes[at] === 0 && this.isReady(at) && !this.hasEarlierTwin(at, limit))
+          return at;
         at = this.next[at] ?? ended;
       }
       pending = ended;
@@ -271,19 +269,27 @@ export class LinearizationSearch {
   private isOpen(wanted: number, limit: number): boolean {
     const { ended, begin, effect } = this.table;
     for (let at = this.next[ended] ?? ended; at !== ended && (begin[at] ?? 0) < limit; at = this.next[at] ?? ended)
-      if (effect[at] === wanted) return true;
+      if (effect[at] === wanted && this.table.isChained[at] === 0) return true;
     return false;
   }
 
   /** Whether another open operation means the same and ends earlier. */
   private hasEarlierTwin(operation: number, limit: number): boolean {
-    const { ended, begin, effect, rank } = this.table;
+    const { ended, begin, effect, rank, isChained } = this.table;
+    if (isChained[operation] === 1) return false;
     let at = this.next[ended] ?? ended;
     while (at !== ended && (begin[at] ?? 0) < limit) {
-      if (effect[at] === effect[operation] && (rank[at] ?? 0) < (rank[operation] ?? 0)) return true;
+      if (isChained[at] === 0 && effect[at] === effect[operation] && (rank[at] ?? 0) < (rank[operation] ?? 0))
+        return true;
       at = this.next[at] ?? ended;
     }
     return false;
+  }
+
+  /** Whether the operation before this one in its chain, if there is one, is placed. */
+  private isReady(operation: number): boolean {
+    const before = this.table.predecessor[operation] ?? none;
+    return before === none || this.placed[before] === 1;
   }
 
   private isUsed(pending: number): boolean {

@@ -3,7 +3,7 @@
  * nothing but a first state and the effects that its operations are.
  */
 import type { Type, TypedObject } from "../../ir/index.ts";
-import type { Json } from "../../log/index.ts";
+import type { Datum } from "./datum.ts";
 import type { Operation } from "./operation.ts";
 
 export interface Effect {
@@ -16,11 +16,24 @@ export interface Effect {
   /** A change after which the state has only more: what an observation saw too much of stays too much. */
   readonly grows?: boolean;
   /** Of an observation: whether it fits `state`, or may fit it after changes that grow it. Absent where nothing is known. */
-  readonly ahead?: (state: Json) => boolean;
+  readonly ahead?: (state: Datum) => boolean;
+  /** What it does, if it is an operation of a FIFO queue. It agrees with `apply`. */
+  readonly queueStep?: QueueStep;
   /** The state afterwards; nothing when the operation can't have had its result here. */
-  apply(state: Json): Json | undefined;
+  apply(state: Datum): Datum | undefined;
   /** Why it does not fit `state`, for people. */
-  refusal(state: Json): string;
+  refusal(state: Datum): string;
+}
+
+export type QueueStep =
+  | { readonly kind: "enqueue"; readonly item: Datum }
+  | { readonly kind: "dequeue"; accepts(head: Datum): boolean }
+  | { readonly kind: "findEmpty" };
+
+/** The earliest and the latest moment at which an item can leave a queue. */
+export interface Stay {
+  readonly from: number;
+  readonly to: number;
 }
 
 /** The effect of an operation, or why it is not one of this object's. */
@@ -33,7 +46,7 @@ export interface Specification {
   /** The first object, with the types that its theory does not define. */
   readonly first: { readonly object: TypedObject; readonly open: ReadonlySet<Type> };
   /** For these operations, and no others. `initial`: what it holds at first instead; a text says why it can't. */
-  objectFor(operations: readonly Operation[], initial?: Json): SequentialObject | string;
+  objectFor(operations: readonly Operation[], initial?: Datum): SequentialObject | string;
 }
 
 export interface SequentialObject extends ObjectBehaviour {
@@ -42,12 +55,12 @@ export interface SequentialObject extends ObjectBehaviour {
 }
 
 export interface ObjectBehaviour {
-  readonly initial: Json;
+  readonly initial: Datum;
   meaning(operation: Operation): Meaning;
   /** What more is known once all operations are. It may only leave out what no explanation needs. */
   narrow?(operations: readonly Operation[]): Narrowing | undefined;
   /** The state as a sentence: `it holds 3`. */
-  describe(state: Json): string;
+  describe(state: Datum): string;
 }
 
 export interface Narrowing {
@@ -61,7 +74,9 @@ export interface Narrowing {
    */
   source?(operation: Operation): Operation | "start" | undefined;
   /** False for states from which the operations can't be explained. It may be true for such states as well. */
-  outlook?(state: Json): boolean;
+  outlook?(state: Datum): boolean;
+  /** In a queue: when this item leaves, if that is known. */
+  stayOf?(item: Datum): Stay | undefined;
 }
 
 export const isEffect = (meaning: Meaning): meaning is Effect => !("problem" in meaning);

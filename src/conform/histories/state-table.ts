@@ -2,8 +2,7 @@
  * States of an object as small numbers, and what effects make of them. Equal states have one number, so that the search
  * compares numbers. V8's maps take 2^24 entries at most: there are as many maps as it needs.
  */
-import type { Json } from "../../log/index.ts";
-import { canonical } from "./operation.ts";
+import { canonical, type Datum } from "./datum.ts";
 import type { Effect } from "./sequential-object.ts";
 
 const entriesPerMap = 2 ** 23;
@@ -14,8 +13,23 @@ const bytesPerState = 120;
 /** What `next` gives when an effect does not fit. */
 export const unfit = -1;
 
-export class StateTable {
-  private readonly states: Json[] = [];
+/** The states that a search has met, numbered. */
+export interface States {
+  readonly initial: number;
+  /** Memory used, roughly. */
+  readonly bytes: number;
+  state(number: number): Datum;
+  /** The number of the state that `effect` makes of `state`, or `unfit`. */
+  next(state: number, effect: number): number;
+  /** False for a state from which the remaining operations cannot be explained. It may be true for such a state too. */
+  hasOutlook(state: number): boolean;
+}
+
+export class StateTable implements States {
+  readonly initial: number;
+  private readonly outlook: ((state: Datum) => boolean) | undefined;
+  private readonly outlooks: boolean[] = [];
+  private readonly states: Datum[] = [];
   private readonly maps: Map<string, number>[] = [new Map()];
   private readonly effects: readonly Effect[];
   private readonly room: number;
@@ -24,12 +38,14 @@ export class StateTable {
   private readonly cacheMask: number;
   private characters = 0;
 
-  constructor(effects: readonly Effect[], room = entriesPerMap) {
+  constructor(effects: readonly Effect[], initial: Datum, outlook?: (state: Datum) => boolean, room = entriesPerMap) {
+    this.outlook = outlook;
     this.effects = effects;
     this.room = room;
     const cached = Math.min(mostCached, 2 ** Math.ceil(Math.log2(64 * (effects.length + 1))));
     this.cache = new Int32Array(3 * cached).fill(unfit);
     this.cacheMask = cached - 1;
+    this.initial = this.number(initial);
   }
 
   /** Of all states, roughly. */
@@ -37,15 +53,17 @@ export class StateTable {
     return this.states.length * bytesPerState + 4 * this.characters;
   }
 
-  get size(): number {
-    return this.states.length;
+  hasOutlook(state: number): boolean {
+    if (!this.outlook) return true;
+    this.outlooks[state] ??= this.outlook(this.state(state));
+    return this.outlooks[state];
   }
 
-  state(number: number): Json {
+  state(number: number): Datum {
     return this.states[number] ?? null;
   }
 
-  number(state: Json): number {
+  number(state: Datum): number {
     // Long texts are frequent, and quoting them is not needed to tell them from other values.
     const key = typeof state === "string" ? `"${state}` : canonical(state);
     for (const map of this.maps) {
@@ -62,7 +80,6 @@ export class StateTable {
     return this.states.push(state) - 1;
   }
 
-  /** The number of the state that `effect` makes of `state`, or `unfit`. */
   next(state: number, effect: number): number {
     const at = 3 * (((Math.imul(state, 0x9e3779b1) ^ Math.imul(effect, 0x85ebca6b)) >>> 12) & this.cacheMask);
     if (this.cache[at] === state && this.cache[at + 1] === effect) return this.cache[at + 2] ?? unfit;

@@ -5,7 +5,6 @@
  * Only operations that overlap have to be told apart in a set, so each has a slot: a bit that another operation takes over
  * when this one has ended. A set of linearised operations is then the number of ends that have passed and a few bits.
  */
-import type { Json } from "../../log/index.ts";
 import type { Operation } from "./operation.ts";
 import { type Effect, isEffect, type Narrowing, type SequentialObject } from "./sequential-object.ts";
 
@@ -36,7 +35,11 @@ export interface Timetable {
   /** For each operation that has ended: the one that makes what it fits; or one of these two. */
   readonly source: Int32Array;
   readonly hasSources: boolean;
-  readonly outlook?: (state: Json) => boolean;
+  /** For each operation that has ended: the one before it in its chain, or -1; and whether it is in a chain. */
+  readonly predecessor: Int32Array;
+  readonly isChained: Uint8Array;
+  readonly outlook?: Narrowing["outlook"];
+  readonly stayOf?: Narrowing["stayOf"];
 }
 
 /** Any operation may make what this one fits. */
@@ -125,11 +128,26 @@ function arrange(
     endOf,
     twin,
     ...findSources(all, ended.length, narrowing),
-    ...(narrowing?.outlook ? { outlook: narrowing.outlook } : {}),
+    ...findChains(ended),
+    outlook: narrowing?.outlook,
+    stayOf: narrowing?.stayOf,
     grows: effects.some(({ grows }) => grows),
     ...findResets(effects, effect, ended.length),
     ...giveSlots(begin, byEnd, endOf),
   };
+}
+
+function findChains(ended: readonly Entry[]): Pick<Timetable, "predecessor" | "isChained"> {
+  const predecessor = new Int32Array(ended.length).fill(-1);
+  const isChained = new Uint8Array(ended.length);
+  const latest = new Map<number, number>();
+  for (const [at, { operation }] of ended.entries()) {
+    if (operation.chain === undefined || operation.outcome !== "ok") continue;
+    predecessor[at] = latest.get(operation.chain) ?? -1;
+    isChained[at] = 1;
+    latest.set(operation.chain, at);
+  }
+  return { predecessor, isChained };
 }
 
 function findSources(

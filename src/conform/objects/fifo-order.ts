@@ -4,30 +4,24 @@
  * enqueue of what nobody got may as well not have happened. All this of items that are enqueued once: of others, nobody knows
  * which dequeue took which.
  */
-import type { Json } from "../../log/index.ts";
-import { canonical, isList, type Operation, sameJson } from "../histories/operation.ts";
-import type { Narrowing } from "../histories/sequential-object.ts";
+import { canonical, type Datum, isList, sameDatum } from "../histories/datum.ts";
+import type { Operation } from "../histories/operation.ts";
+import type { Narrowing, Stay } from "../histories/sequential-object.ts";
 import { itemsIn, needed, type Primitive } from "./primitive.ts";
-
-interface Stay {
-  /** The earliest moment at which the item can leave, and the latest. */
-  readonly from: number;
-  readonly to: number;
-}
 
 /** An enqueue, a dequeue, or a look that finds it empty. */
 function isOfQueue({ outcome }: Operation, { needs, update }: Primitive): boolean {
   if (update.kind === "append") return needs.length === 0 && isList(update.value) && update.value.length === 1;
   const others = needs.filter(
-    ({ kind, value }) => kind !== (update.kind === "tail" ? "isNot" : "is") || !sameJson(value, []),
+    ({ kind, value }) => kind !== (update.kind === "tail" ? "isNot" : "is") || !sameDatum(value, []),
   );
   if (update.kind === "tail" && outcome === "ok") return others.length === 1 && others[0]?.kind === "head";
   return (update.kind === "tail" || update.kind === "keep") && others.length === 0;
 }
 
-export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial: Json): Narrowing | undefined {
-  const enqueued = new Map<Operation, Json>();
-  const dequeues = new Map<Operation, Json | undefined>();
+export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial: Datum): Narrowing | undefined {
+  const enqueued = new Map<Operation, Datum>();
+  const dequeues = new Map<Operation, Datum | undefined>();
   for (const [operation, primitive] of happened) {
     if (!isOfQueue(operation, primitive)) return undefined;
     const { update } = primitive;
@@ -39,7 +33,8 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
     times.set(name, (times.get(name) ?? 0) + 1);
   const unanswered = [...dequeues.keys()].filter((operation) => operation.outcome === "pending");
   // What no answer tells of may have gone to somebody who never heard, or stays for ever.
-  const other: Stay = { from: Math.min(...unanswered.map(({ begin }) => begin)), to: Number.POSITIVE_INFINITY };
+  const from = unanswered.reduce((earliest, { begin }) => Math.min(earliest, begin), Number.POSITIVE_INFINITY);
+  const other: Stay = { from, to: Number.POSITIVE_INFINITY };
   const stays = new Map<string, Stay>();
   for (const [name, count] of times) if (count === 1) stays.set(name, other);
   for (const [{ begin, end }, result] of dequeues) {
@@ -49,15 +44,15 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
   }
   if (stays.size === 0) return undefined;
   const deadline = deadlines(enqueued, stays);
-  const isLost = (item: Json): boolean => (stays.get(canonical(item)) ?? other) === other;
-  const lose = (state: Json): Json | undefined => {
+  const isLost = (item: Datum): boolean => (stays.get(canonical(item)) ?? other) === other;
+  const lose = (state: Datum): Datum | undefined => {
     const [item, ...rest] = itemsIn(state);
     return item !== undefined && isLost(item) ? rest : undefined;
   };
   return {
     effect(operation, plain) {
       if (operation.outcome !== "pending") return plain;
-      if (dequeues.has(operation)) return { ...plain, apply: lose };
+      if (dequeues.has(operation)) return { ...plain, apply: lose, queueStep: { kind: "dequeue", accepts: isLost } };
       const value = enqueued.get(operation);
       if (value === undefined) return plain;
       const unneeded = times.get(canonical(value)) === 1 && isLost(value);
@@ -65,13 +60,13 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
     },
     deadline: (operation) =>
       deadline(enqueued.has(operation) ? stays.get(canonical(enqueued.get(operation)!)) : undefined),
-    outlook: (state) => isInOrder(itemsIn(state), stays),
+    stayOf: (item) => stays.get(canonical(item)),
   };
 }
 
 /** What leaves at `stay` was enqueued before it left, and before everything that leaves later for sure. */
 function deadlines(
-  enqueued: ReadonlyMap<Operation, Json>,
+  enqueued: ReadonlyMap<Operation, Datum>,
   stays: ReadonlyMap<string, Stay>,
 ): (stay: Stay | undefined) => number {
   const later = [...enqueued]
@@ -98,15 +93,4 @@ function deadlines(
     // Between two events, so that no two moments are the same.
     return Math.min(stay.to, ends[low - 1] ?? Number.POSITIVE_INFINITY) - 0.5;
   };
-}
-
-function isInOrder(items: readonly Json[], stays: ReadonlyMap<string, Stay>): boolean {
-  let latest = Number.NEGATIVE_INFINITY;
-  for (const item of items) {
-    const stay = stays.get(canonical(item));
-    if (!stay) continue;
-    if (stay.to < latest) return false;
-    latest = Math.max(latest, stay.from);
-  }
-  return true;
 }

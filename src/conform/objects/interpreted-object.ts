@@ -4,8 +4,8 @@
  */
 import { createObjectRunner, equal, type Value } from "../../interpreter/index.ts";
 import { showType, type TypedObject } from "../../ir/index.ts";
-import type { Json } from "../../log/index.ts";
-import { isFields, type Operation, shown } from "../histories/operation.ts";
+import { type Datum, isFields, shown } from "../histories/datum.ts";
+import type { Operation } from "../histories/operation.ts";
 import type { Meaning, ObjectBehaviour } from "../histories/sequential-object.ts";
 import { type LoggedCall, onlyLooks } from "./logged-call.ts";
 import type { LoggedValues } from "./logged-values.ts";
@@ -17,16 +17,16 @@ export function interpretedObject(
   object: TypedObject,
   calls: ReadonlyMap<Operation, LoggedCall>,
   values: LoggedValues,
-  first: Json | undefined,
+  first: Datum | undefined,
 ): ObjectBehaviour | string {
   const runner = createObjectRunner(object);
-  const states = new Map<Json, readonly Value[]>();
+  const states = new Map<Datum, readonly Value[]>();
   const stateOf = (fields: readonly Value[]): string => {
     const text = object.fields.map(({ name }, at) => `${name} = ${runner.show(fields[at]!)}`).join(", ");
     if (!states.has(text)) states.set(text, fields);
     return text;
   };
-  const describe = (state: Json) =>
+  const describe = (state: Datum) =>
     String(state).length > longest ? `${String(state).slice(0, longest)}…` : String(state);
 
   const meaningOf = (call: LoggedCall): Meaning => {
@@ -39,7 +39,7 @@ export function interpretedObject(
       return {
         problem: `\`${parameter.name}\` of \`${operation.name}\` is ${showType(parameter.type)}, and can't be ${shown(call.given[wrong]!)}`,
       };
-    const perform = (state: Json) => runner.perform(operation, given as Value[], states.get(state)!);
+    const perform = (state: Datum) => runner.perform(operation, given as Value[], states.get(state)!);
     return {
       text: call.text,
       identity: call.identity,

@@ -1,14 +1,14 @@
 /** Which operation of an object a line of a log means, with which arguments and which answer. */
 import { type Local, showType, type TypedObject, type TypedOperation } from "../../ir/index.ts";
-import type { Json } from "../../log/index.ts";
-import { type Call, canonical, isList, type Operation } from "../histories/operation.ts";
+import { canonical, type Datum, isList } from "../histories/datum.ts";
+import type { Call, Operation } from "../histories/operation.ts";
 import { eachStatement } from "../traces/model/reads.ts";
 
 export interface LoggedCall {
   readonly operation: TypedOperation;
-  readonly given: readonly Json[];
+  readonly given: readonly Datum[];
   /** Absent where it has no result, or was not answered. */
-  readonly answer?: Json;
+  readonly answer?: Datum;
   readonly isAnswered: boolean;
   /** `cas 1 7 → false` */
   readonly text: string;
@@ -40,7 +40,7 @@ export const nameFor = (word: string, names: readonly string[]): string | undefi
   names.includes(word) ? word : names.find((name) => name === synonyms.get(word));
 
 /** A value whole, and unlike every other one. */
-export function wholeText(value: Json): string {
+export function wholeText(value: Datum): string {
   if (isList(value)) return `[${value.map(wholeText).join(" ")}]`;
   const isWord = typeof value === "string" && /^[\w.:-]+$/.test(value) && !/^(null|true|false|-?\d.*)$/.test(value);
   return isWord ? value : canonical(value);
@@ -83,11 +83,11 @@ export function loggedCall(
   const told = answer === undefined || (isAttempt && answer && !other) ? "" : ` → ${wholeText(answer)}`;
   const identity = `${isAnswered} ${asked}${told}${said.includes(undefined) ? ` by ${logged.client}` : ""}`;
   const text = isList(answer) && said.length === 1 && fillsIn(answer, said[0]) ? `${call.name}${told}` : asked + told;
-  return { operation, given: given as Json[], answer, isAnswered, text, identity };
+  return { operation, given: given as Datum[], answer, isAnswered, text, identity };
 }
 
 /** Whether an answer repeats the question, with values in place of `null`: then it says all. */
-function fillsIn(answer: Json | undefined, question: Json | undefined): boolean {
+function fillsIn(answer: Datum | undefined, question: Datum | undefined): boolean {
   if (!isList(answer) || !isList(question)) return question === null || answer === question;
   return answer.length === question.length && answer.every((item, at) => fillsIn(item, question[at]));
 }
@@ -101,9 +101,9 @@ function argumentsOf(
   { key, expected, value, more }: Call,
   { parameters }: TypedOperation,
   takesKey: boolean,
-): readonly (Json | undefined)[] {
+): readonly (Datum | undefined)[] {
   const usual = { key: takesKey ? key : undefined, expected, value };
-  const fields: Readonly<Record<string, Json | undefined>> = more ? { ...more, ...usual } : usual;
+  const fields: Readonly<Record<string, Datum | undefined>> = more ? { ...more, ...usual } : usual;
   const isNamed = ({ name }: Local) => Object.hasOwn(fields, name) && fields[name] !== undefined;
   const spare = Object.entries(usual).flatMap(([name, one]) =>
     one === undefined || parameters.some((parameter) => parameter.name === name) ? [] : [one],

@@ -11,12 +11,11 @@ import {
   variant,
 } from "../../interpreter/index.ts";
 import { cardinality, type Field, type Type } from "../../ir/index.ts";
-import type { Json } from "../../log/index.ts";
-import { isFields, isList } from "../histories/operation.ts";
+import { type Datum, isFields, isList } from "../histories/datum.ts";
 import { wholeText } from "./logged-call.ts";
 
 /** `:w` and `"w"` are the case `W`. */
-const isWord = (json: Json | undefined, name: string): boolean =>
+const isWord = (json: Datum | undefined, name: string): boolean =>
   typeof json === "string" && json.replace(/^:/, "").toLowerCase() === name.toLowerCase();
 
 const whole = <Item>(items: readonly (Item | undefined)[]): Item[] | undefined =>
@@ -33,15 +32,16 @@ export class LoggedValues {
   ) {}
 
   /** As primitives have it. Of types without limits only. */
-  plain(type: Type, json: Json): Json | undefined {
+  plain(type: Type, json: Datum): Datum | undefined {
     if (this.open.has(type)) return json;
+    if (type.kind === "int" && typeof json === "bigint") return json;
     if (type.kind === "option") return json === null ? null : this.plain(type.item, json);
     if (type.kind === "seq") return this.hasTexts && typeof json === "string" ? json || [] : this.items(json);
     return this.value(type, json) === undefined ? undefined : json;
   }
 
   /** As the interpreter has it. */
-  value(type: Type, json: Json): Value | undefined {
+  value(type: Type, json: Datum): Value | undefined {
     switch (type.kind) {
       case "bool":
         return typeof json === "boolean" ? json : undefined;
@@ -65,7 +65,7 @@ export class LoggedValues {
         const [tag, ...rest] = isFields(json) ? [json.kind] : isList(json) ? json : [json];
         const index = type.cases.findIndex(({ name }) => isWord(tag, name));
         const found = type.cases[index];
-        const items = found && this.fields(found.fields, isFields(json) ? json : (rest as Json[]));
+        const items = found && this.fields(found.fields, isFields(json) ? json : (rest as Datum[]));
         return items && variant(found.name, index, items);
       }
       case "record": {
@@ -94,21 +94,21 @@ export class LoggedValues {
     }
   }
 
-  private items(json: Json): readonly Json[] {
+  private items(json: Datum): readonly Datum[] {
     if (json === null || isList(json)) return json ?? [];
     return this.hasTexts && typeof json === "string" ? [...json] : [json];
   }
 
   /** By name, or in a list. */
-  private fields(fields: readonly Field[], json: Json): Value[] | undefined {
+  private fields(fields: readonly Field[], json: Datum): Value[] | undefined {
     const given = isFields(json) ? fields.map(({ name }) => json[name] ?? null) : json;
     if (!isList(given) || given.length !== fields.length) return undefined;
     return whole(fields.map(({ type }, at) => this.value(type, given[at]!)));
   }
 
   /** Pairs, or fields, with `null` for keys that are left out; anything else is the value of every key. */
-  private map(type: Extract<Type, { kind: "map" }>, json: Json): Value | undefined {
-    const keyOf = (name: string): Json => (type.key.kind === "int" ? Number(name) : name);
+  private map(type: Extract<Type, { kind: "map" }>, json: Datum): Value | undefined {
+    const keyOf = (name: string): Datum => (type.key.kind === "int" ? Number(name) : name);
     const pairs = isFields(json)
       ? Object.entries(json).map(([name, value]) => [keyOf(name), value])
       : isList(json)

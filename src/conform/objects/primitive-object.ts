@@ -1,7 +1,7 @@
 /** An object of one value, for a log whose operations are all primitives. */
 import type { Type, TypedObject } from "../../ir/index.ts";
-import type { Json } from "../../log/index.ts";
-import { isList, type Operation, shown } from "../histories/operation.ts";
+import { type Datum, isList, shown } from "../histories/datum.ts";
+import type { Operation } from "../histories/operation.ts";
 import type { Effect, ObjectBehaviour } from "../histories/sequential-object.ts";
 import { narrowQueue } from "./fifo-order.ts";
 import type { LoggedCall } from "./logged-call.ts";
@@ -15,7 +15,7 @@ export function primitiveObject(
   { fields, operations }: TypedObject,
   calls: ReadonlyMap<Operation, LoggedCall>,
   values: LoggedValues,
-  first: Json | undefined,
+  first: Datum | undefined,
 ): ObjectBehaviour | undefined {
   const [field, another] = fields;
   const typed: readonly { readonly type: Type }[] = [
@@ -26,7 +26,7 @@ export function primitiveObject(
   const specializer = new Specializer(field, values.open);
   const initial = first === undefined ? specializer.initial : values.plain(field.type, first);
   if (initial === undefined) return undefined;
-  const describe = (state: Json) => sentence(field.name, state);
+  const describe = (state: Datum) => sentence(field.name, state);
 
   const known = new Map<LoggedCall, { readonly primitive: Primitive; readonly effect: Effect }>();
   for (const call of new Set(calls.values())) {
@@ -37,7 +37,7 @@ export function primitiveObject(
     const isOfNoType = answer !== undefined && result === undefined;
     const primitive = isOfNoType
       ? impossibleAnswer
-      : specializer.primitive(operation, given as Json[], call.isAnswered, result);
+      : specializer.primitive(operation, given as Datum[], call.isAnswered, result);
     if (!primitive || (values.hasTexts && isAboutItems(primitive))) return undefined;
     known.set(call, { primitive, effect: effectOfPrimitive(primitive, call.text, describe) });
   }
@@ -59,7 +59,7 @@ const isAboutItems = ({ update }: Primitive): boolean =>
 
 const mostShown = 4;
 
-function sentence(name: string, state: Json): string {
+function sentence(name: string, state: Datum): string {
   if (!isList(state)) return state === null ? `there is no ${name}` : `the ${name} is ${shown(state)}`;
   if (state.length === 0) return `the ${name} is empty`;
   const more = state.length > mostShown ? ` and ${state.length - mostShown} more` : "";

@@ -3,20 +3,19 @@
  * change of it. The search takes these without the interpreter, and knows shortcuts for them. Values are those of the log: an
  * option is `null` or its value, a sequence a list or a text that is not empty.
  */
-import type { Json } from "../../log/index.ts";
-import { isList, sameJson } from "../histories/operation.ts";
-import type { Effect } from "../histories/sequential-object.ts";
+import { addIntegers, canonical, type Datum, type Integer, isInteger, isList, sameDatum } from "../histories/datum.ts";
+import type { Effect, QueueStep } from "../histories/sequential-object.ts";
 
 export interface Need {
   /** `head`: its first item is the value. */
   readonly kind: "is" | "isNot" | "head";
-  readonly value: Json;
+  readonly value: Datum;
 }
 
 export type Update =
   | { readonly kind: "keep" | "tail" }
-  | { readonly kind: "set" | "append"; readonly value: Json }
-  | { readonly kind: "add"; readonly value: number };
+  | { readonly kind: "set" | "append"; readonly value: Datum }
+  | { readonly kind: "add"; readonly value: Integer };
 
 export interface Primitive {
   readonly needs: readonly Need[];
@@ -24,55 +23,78 @@ export interface Primitive {
 }
 
 /** The value of its first need of this kind. */
-export const needed = ({ needs }: Primitive, wanted: Need["kind"]): Json | undefined =>
+export const needed = ({ needs }: Primitive, wanted: Need["kind"]): Datum | undefined =>
   needs.find(({ kind }) => kind === wanted)?.value;
 
-export const itemsIn = (state: Json): readonly Json[] =>
+export const itemsIn = (state: Datum): readonly Datum[] =>
   isList(state) ? state : typeof state === "string" ? [...state] : [];
+
+/** The same text for the same needs. */
+export const needsText = (needs: readonly Need[]): string =>
+  needs.map(({ kind, value }) => `${kind} ${canonical(value)}`).join();
 
 export function effectOfPrimitive(primitive: Primitive, text: string, refusal: Effect["refusal"]): Effect {
   const { needs, update } = primitive;
   const seen = update.kind === "keep" ? needed(primitive, "is") : undefined;
   return {
     text,
-    identity: `${text} ${JSON.stringify(primitive)}`,
+    identity: `${text} ${needsText(needs)} ${update.kind} ${"value" in update ? canonical(update.value) : ""}`,
     observes: update.kind === "keep",
     grows: update.kind === "append" || (update.kind === "add" && update.value >= 0),
     ahead: seen === undefined ? undefined : (state) => mayGrowInto(state, seen),
+    queueStep: queueStepOf(primitive),
     apply: (state) => (needs.every((need) => isMet(need, state)) ? updated(state, update) : undefined),
     refusal,
   };
 }
 
-function isMet({ kind, value }: Need, state: Json): boolean {
-  if (kind === "head") return sameJson(itemsIn(state)[0] ?? null, value);
-  return sameJson(state, value) === (kind === "is");
+const findEmpty: QueueStep = { kind: "findEmpty" };
+
+function queueStepOf({ needs, update }: Primitive): QueueStep | undefined {
+  if (update.kind === "append") {
+    const { value } = update;
+    return needs.length === 0 && isList(value) && value.length === 1 ? { kind: "enqueue", item: value[0]! } : undefined;
+  }
+  const comparesWithEmpty = (wanted: Need["kind"], { kind, value }: Need) => kind === wanted && sameDatum(value, []);
+  if (update.kind === "keep")
+    return needs.length > 0 && needs.every((need) => comparesWithEmpty("is", need)) ? findEmpty : undefined;
+  if (update.kind !== "tail" || !needs.every((need) => need.kind === "head" || comparesWithEmpty("isNot", need)))
+    return undefined;
+  return {
+    kind: "dequeue",
+    accepts: (head) => needs.every(({ kind, value }) => kind !== "head" || sameDatum(head, value)),
+  };
 }
 
-function updated(state: Json, update: Update): Json {
+function isMet({ kind, value }: Need, state: Datum): boolean {
+  if (kind === "head") return sameDatum(itemsIn(state)[0] ?? null, value);
+  return sameDatum(state, value) === (kind === "is");
+}
+
+function updated(state: Datum, update: Update): Datum {
   switch (update.kind) {
     case "keep":
       return state;
     case "set":
       return update.value;
     case "add":
-      return Number(state) + update.value;
+      return addIntegers(state as Integer, update.value);
     case "tail":
       return itemsIn(state).slice(1);
     case "append": {
       const { value } = update;
       if (typeof state === "string" && typeof value === "string") return state + value;
       if (itemsIn(state).length === 0) return value;
-      return itemsIn(value).length === 0 ? state : [...itemsIn(state), ...itemsIn(value)];
+      return itemsIn(value).length === 0 ? state : itemsIn(state).concat(itemsIn(value));
     }
   }
 }
 
 /** Whether adding or appending may turn `state` into `whole`. */
-function mayGrowInto(state: Json, whole: Json): boolean {
-  if (typeof whole === "number") return Number(state) <= whole;
+function mayGrowInto(state: Datum, whole: Datum): boolean {
+  if (isInteger(whole)) return (isInteger(state) ? state : 0) <= whole;
   if (typeof state === "string" && typeof whole === "string") return whole.startsWith(state);
   if (state === null) return true;
   const all = itemsIn(whole);
-  return whole !== null && itemsIn(state).every((item, at) => at < all.length && sameJson(item, all[at]!));
+  return whole !== null && itemsIn(state).every((item, at) => at < all.length && sameDatum(item, all[at]!));
 }

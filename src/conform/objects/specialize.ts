@@ -11,8 +11,7 @@ import {
   type TypedOperation,
   type Variable,
 } from "../../ir/index.ts";
-import type { Json } from "../../log/index.ts";
-import { sameJson } from "../histories/operation.ts";
+import { addIntegers, type Datum, isInteger, sameDatum } from "../histories/datum.ts";
 import type { Need, Primitive, Update } from "./primitive.ts";
 
 /** A value in terms of what the field held before: as an update of it, its first item, its items or none, or a question about it. */
@@ -26,7 +25,7 @@ interface Path {
   readonly terms: Map<Variable | Local, Term>;
 }
 
-const known = (value: Json): Term => ({ kind: "set", value });
+const known = (value: Datum): Term => ({ kind: "set", value });
 const keep = { kind: "keep" } as const;
 /** An answer that the operation never gives. */
 export const impossibleAnswer: Primitive = {
@@ -54,16 +53,16 @@ export class Specializer {
     private readonly open: ReadonlySet<Type>,
   ) {}
 
-  get initial(): Json | undefined {
+  get initial(): Datum | undefined {
     const term = this.term(this.field.initial.value, { needs: [], terms: new Map() });
     return term?.kind === "set" ? term.value : undefined;
   }
 
   primitive(
     { parameters, body, result }: TypedOperation,
-    given: readonly Json[],
+    given: readonly Datum[],
     isAnswered: boolean,
-    answer: Json | undefined,
+    answer: Datum | undefined,
   ): Primitive | undefined {
     const terms: Path["terms"] = new Map(parameters.map((parameter, at) => [parameter, known(given[at]!)]));
     const paths = this.paths(body, { needs: [], terms: terms.set(this.field, keep) });
@@ -140,9 +139,9 @@ export class Specializer {
             ? opposite(equality(first, second))
             : undefined;
       case "arithmetic":
-        if (first !== keep || second.kind !== "set" || (expr.operator !== "+" && expr.operator !== "-"))
-          return undefined;
-        return { kind: "add", value: (expr.operator === "+" ? 1 : -1) * Number(second.value) };
+        if (first !== keep || second.kind !== "set" || !isInteger(second.value)) return undefined;
+        if (expr.operator !== "+" && expr.operator !== "-") return undefined;
+        return { kind: "add", value: expr.operator === "+" ? second.value : -second.value };
       case "builtin":
         if (first === keep && (expr.name === "head" || expr.name === "tail")) {
           path.needs.push({ kind: "isNot", value: [] });
@@ -171,10 +170,13 @@ const isOrEmpty = ({ arms }: Extract<Expr, { kind: "match" }>): boolean =>
 function equality(left: Term, right: Term): Term | undefined {
   if (right.kind !== "set") return left.kind === "set" ? equality(right, left) : undefined;
   const { value } = right;
-  if (left.kind === "set") return known(sameJson(left.value, value));
+  if (left.kind === "set") return known(sameDatum(left.value, value));
   if (left.isSome && value === null) return known(false);
   if (left.kind === "test") return value ? { kind: "test", need: left.need } : opposite(left);
-  if (left.kind === "add") return { kind: "test", need: { kind: "is", value: Number(value) - left.value } };
+  if (left.kind === "add")
+    return isInteger(value)
+      ? { kind: "test", need: { kind: "is", value: addIntegers(value, -left.value) } }
+      : known(false);
   if (left.kind !== "keep" && left.kind !== "head") return undefined;
   return { kind: "test", need: { kind: left.kind === "keep" ? "is" : "head", value } };
 }

@@ -3,9 +3,9 @@
  * that, and as primitives where all operations are; otherwise the interpreter runs it.
  */
 import { type DeclaredObject, lowerObject, type Type, type TypedObject } from "../../ir/index.ts";
-import type { Json } from "../../log/index.ts";
 import { assert, type Phase } from "../../source/index.ts";
-import { isList, type Operation } from "../histories/operation.ts";
+import { type Datum, isList } from "../histories/datum.ts";
+import type { Operation } from "../histories/operation.ts";
 import type { SequentialObject, Specification } from "../histories/sequential-object.ts";
 import { interpretedObject } from "./interpreted-object.ts";
 import { isCalled, type LoggedCall, loggedCall, nameFor } from "./logged-call.ts";
@@ -81,7 +81,7 @@ function lowered(declared: DeclaredObject, members?: LoggedValues["members"]): P
 function objectFor(
   { declared, object, open }: Lowered,
   operations: readonly Operation[],
-  initial: Json | undefined,
+  initial: Datum | undefined,
   takesKey: boolean,
 ): SequentialObject | string {
   const calls = new Map<Operation, LoggedCall>();
@@ -111,7 +111,7 @@ function objectFor(
 }
 
 /** Whether the log writes sequences as strings, and never as lists. */
-function hasTexts({ fields }: TypedObject, calls: readonly LoggedCall[], initial: Json | undefined): boolean {
+function hasTexts({ fields }: TypedObject, calls: readonly LoggedCall[], initial: Datum | undefined): boolean {
   const isSequence = (type?: Type): boolean => (type?.kind === "option" ? type.item : type)?.kind === "seq";
   const sequences = calls.flatMap(({ operation: { parameters, result }, given, answer }) => [
     ...given.filter((_, at) => isSequence(parameters[at]?.type)),

@@ -4,13 +4,13 @@
  * have happened before that read was over; and one that nobody read may as well not have happened. What is said of values
  * that nobody read holds however often they are written.
  */
-import type { Json } from "../../log/index.ts";
-import { canonical, type Operation } from "../histories/operation.ts";
+import { canonical, type Datum } from "../histories/datum.ts";
+import type { Operation } from "../histories/operation.ts";
 import type { Effect, Narrowing } from "../histories/sequential-object.ts";
-import { needed, type Primitive } from "./primitive.ts";
+import { needed, needsText, type Primitive } from "./primitive.ts";
 
 /** Nothing where a state is made of the one before, or looked into. */
-export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initial: Json): Narrowing | undefined {
+export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initial: Datum): Narrowing | undefined {
   for (const primitive of happened.values())
     if (!["keep", "set"].includes(primitive.update.kind) || needed(primitive, "head") !== undefined) return undefined;
   const writtenBy = (operation: Operation): string | undefined => {
@@ -54,7 +54,9 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
       const written = writtenBy(operation) ?? "";
       if (writers.get(written) !== operation) return Number.POSITIVE_INFINITY;
       // Between two events, so that no two moments are the same.
-      return Math.min(...(readers.get(written) ?? []).map(({ end }) => end)) - 0.5;
+      return (
+        (readers.get(written) ?? []).reduce((first, { end }) => Math.min(first, end), Number.POSITIVE_INFINITY) - 0.5
+      );
     },
     source,
     outlook: () => !impossible,
@@ -62,11 +64,11 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
 }
 
 /** Stands for every value that nobody looks for: they are all the same to whoever finds them. */
-const unseen: Json = { "#unseen": true };
+const unseen: Datum = { "#unseen": true };
 
 /** The same effect, but for the value that it leaves. */
 const leaving = ({ needs }: Primitive, plain: Effect): Effect => ({
   ...plain,
-  identity: JSON.stringify([needs, unseen]),
+  identity: `${needsText(needs)} unseen`,
   apply: (state) => (plain.apply(state) === undefined ? undefined : unseen),
 });
