@@ -26,6 +26,7 @@ import type {
   TypeNode,
 } from "../tree/index.ts";
 import { StatementGrammar } from "./statements.ts";
+import { intendedStorage, storageMistake } from "./storage-words.ts";
 
 export class CodeGrammar extends StatementGrammar {
   protected readonly process = this.RULE("process", (): ProcessDeclaration => {
@@ -73,14 +74,17 @@ export class CodeGrammar extends StatementGrammar {
   protected readonly field = this.RULE("field", (): FieldDeclaration => {
     const doc = this.docHere();
     const first = this.LA(1);
+    const words = this.wordsBeforeFieldName();
     let timer = false;
-    const storage = this.OR<FieldDeclaration["storage"]>([
+    let storage = this.OR<FieldDeclaration["storage"]>([
       { ALT: () => this.CONSUME(keywords.state) && "state" },
       { ALT: () => this.CONSUME(keywords.ghost) && "ghost" },
       { ALT: () => this.CONSUME(keywords.shared) && "shared" },
       { ALT: () => this.CONSUME(keywords.durable) && "durable" },
       { ALT: () => this.CONSUME(keywords.volatile) && "volatile" },
     ]);
+    const isMistaken = words.length > 2 || (words.length === 2 && words[1]?.text !== "timer");
+    if (isMistaken) for (const _word of words.slice(1)) this.SKIP_TOKEN();
     this.OPTION({
       // `durable timer: T` is a field of that name.
       GATE: () => this.sees(2, NameToken),
@@ -90,11 +94,35 @@ export class CodeGrammar extends StatementGrammar {
       },
     });
     const name = this.SUBRULE(this.name);
+    if (isMistaken) {
+      const inProcess = this.isInProcess();
+      this.complain(storageMistake(words, name, inProcess));
+      storage = intendedStorage(words, inProcess);
+      timer = words.some(({ text }) => text === "timer");
+    }
     this.CONSUME(Colon);
     const type = this.SUBRULE(this.typeDefinition);
     const initial = this.SUBRULE(this.initial);
     return { kind: "field", storage, timer, name, type, initial, doc, span: this.spanFrom(first) };
   });
+
+  /** The storage words and `timer` that start here. The last word before the colon is the name, whatever it is. */
+  private wordsBeforeFieldName(): readonly Name[] {
+    if (this.RECORDING_PHASE) return [];
+    const { state, ghost, shared, durable, volatile, timer } = keywords;
+    const words: Name[] = [];
+    for (
+      let at = 1;
+      this.sees(at, state, ghost, shared, durable, volatile, timer) && this.sees(at + 1, NameToken);
+      at++
+    )
+      words.push(this.nameOf(this.LA(at)));
+    return words;
+  }
+
+  private isInProcess(): boolean {
+    return this.getHumanReadableRuleStack().some((rule) => rule === "process" || rule === "openedProcess");
+  }
 
   private readonly initial = this.RULE("initial", (): FieldDeclaration["initial"] => {
     const symbol = this.LA(1).image;

@@ -85,6 +85,8 @@ function foreignWord(source: Source, token: IToken, previous: IToken, expected: 
 /** What people write who think of another language, or of another construct of this one. */
 function habitOf({ image, tokenType }: IToken, expected: string, rules: readonly string[]): string | undefined {
   if (tokenType === TextToken && /an expression|a type/.test(expected)) return habitHint("string", "type");
+  if (image === "timer" && /^a declaration|^a field/.test(expected))
+    return "a timer is a field of a process, with its storage word first: `volatile timer t: 0..3`";
   if (image === "|" && expected === "a statement")
     return "`|` belongs to types: write `or`, or of integers `bitOr(a, b)`";
   if (image === "[" && expected === "a type") return "a range is `0..3`, a sequence `Seq<T, max>`, a map `Map<K, V>`";

@@ -47,6 +47,8 @@ export interface OpenList {
 export class Cursor extends EmbeddedActionsParser {
   /** chevrotain's place in the token list (that of the token consumed last); its types don't mention it. */
   declare protected currIdx: number;
+  /** The names of the rules that are being parsed, outermost first; chevrotain's types don't mention it either. */
+  declare protected getHumanReadableRuleStack: () => readonly string[];
   protected source: Source = noSource;
   protected columns = new Columns(noSource);
   private docs: readonly Comment[] = [];

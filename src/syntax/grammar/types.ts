@@ -3,6 +3,7 @@
  * is recognised by looking past its first operand for `..` or an arithmetic operator.
  */
 import { EOF, type IToken } from "chevrotain";
+import { spanText } from "../../source/index.ts";
 import {
   Bar,
   Colon,
@@ -82,11 +83,11 @@ export class TypeGrammar extends ExpressionGrammar {
       this.CONSUME(Bar);
       bars++;
     });
-    const types = [this.SUBRULE(this.type)];
+    const types = [this.SUBRULE(this.simpleType)];
     this.MANY(() => {
       this.CONSUME2(Bar);
       bars++;
-      types.push(this.SUBRULE2(this.type));
+      types.push(this.SUBRULE2(this.simpleType));
     });
     const [only] = types;
     if (bars === 0 && only) return only;
@@ -109,8 +110,36 @@ export class TypeGrammar extends ExpressionGrammar {
     return [];
   }
 
-  readonly type = this.RULE(
-    "type",
+  /** A type where a variant can't be written in place: everywhere but at the top of a `type` or a field. */
+  readonly type = this.RULE("type", (): TypeNode => {
+    if (!this.RECORDING_PHASE && this.sees(1, Bar)) return this.inlineVariant(this.LA(1), []);
+    const first = this.LA(1);
+    const type = this.SUBRULE(this.simpleType);
+    return !this.RECORDING_PHASE && this.sees(1, Bar) ? this.inlineVariant(first, [type]) : type;
+  });
+
+  /** Reports `A | B` inside another type, and reads it as the variant that was meant. */
+  private inlineVariant(first: IToken, read: readonly TypeNode[]): TypeNode {
+    const types = [...read];
+    while (this.sees(1, Bar)) {
+      this.SKIP_TOKEN();
+      types.push(this.SUBRULE(this.simpleType));
+    }
+    const span = this.spanFrom(first);
+    const text = spanText(span).replace(/\s+/g, " ");
+    const cases = types.flatMap((type) => this.caseOf(type));
+    if (cases.length >= types.length)
+      this.complain({
+        rule: "syntax",
+        span,
+        message: "a variant needs a name to be used here",
+        hint: `declare \`type Name = ${text.length > 60 ? "…" : text}\`, and write \`Name\` here`,
+      });
+    return { kind: "variantType", cases, span };
+  }
+
+  private readonly simpleType = this.RULE(
+    "simpleType",
     (): TypeNode =>
       this.nested(() =>
         this.OR<TypeNode>({
