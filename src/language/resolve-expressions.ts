@@ -287,11 +287,14 @@ export class ExpressionResolver {
     { callee, arguments: given }: Extract<Expression, { kind: "call" }>,
   ): readonly Expression[] {
     if (callee.kind !== "name") return [callee, ...given];
-    this.value(asName(callee), withRole(scope.values, "define", "case"));
+    const called = this.value(asName(callee), withRole(scope.values, "define", "case"));
     if (callee.name === "enabled" || callee.name === "taken") return given.flatMap((one) => this.action(scope, one));
     const [first, ...rest] = given;
-    if (first?.kind !== "name" || !["inbox", "idle", "linearizable"].includes(callee.name)) return given;
-    this.refer(asName(first), withRole(this.symbols, callee.name === "inbox" ? "message" : "history"));
+    if (first?.kind !== "name" || !called || !builtIn.functions.includes(called)) return given;
+    if (["inbox", "inFlight"].includes(callee.name)) this.refer(asName(first), withRole(this.symbols, "message"));
+    else if (["idle", "linearizable"].includes(callee.name))
+      this.refer(asName(first), withRole(this.symbols, "history"));
+    else return given;
     return rest;
   }
 

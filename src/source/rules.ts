@@ -184,9 +184,9 @@ export const rules = {
       "A value is checked when it is stored: in a variable, a message, a collection. Widen the type, guard the action, or cut exploration there with `bound`, which is no guard.\n\n    type Term = 0..3\n    action timeout when role = Follower bound term < 3 { term += 1 }",
   },
   capacity: {
-    title: "Model error: more messages or items than there is room for",
+    title: "Model error: more items than there is room for",
     explanation:
-      "A network, a bag or a set with a maximal size is full. Say what is meant: a larger capacity, or what a full network does.\n\n    network unordered capacity 4 overflow drop      // or block, or bound",
+      "A sequence, a bag or a set would exceed the maximum size in its type, or a set has too many values to enumerate. Raise the maximum, guard the action, or limit the search with `bound`. A full network is reported as `overflow`.",
   },
   missing: {
     title: "Model error: reading what is not there",
@@ -213,8 +213,9 @@ export const rules = {
       "The iterations of a `for` over such a set must commute: collect first and assign once, or declare the members `ordered`.",
   },
   overflow: {
-    title: "Model error: a number beyond what is exact",
-    explanation: "Integers are exact up to 9007199254740991.",
+    title: "Model error: a message is sent to a full network",
+    explanation:
+      "A network holds at most `capacity` messages (8 by default). Sending one more is a model error, unless the network says what happens then:\n\n    network unordered capacity 4 overflow block     // the sender waits until there is room\n    network unordered capacity 4 overflow drop      // the message is lost\n    network unordered capacity 4 overflow bound     // the search does not follow that step\n\nRaise the capacity if the protocol needs only a few more messages. The rule also covers a second handshake in one step, and two different messages of one kind to one receiver in one round.\n\nInteger overflow is reported as `range`: integers are exact up to 9007199254740991, and a stored value must fit its type.",
   },
   "partial-map": {
     title: "Model error: a map without a value for some key",

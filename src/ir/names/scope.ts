@@ -18,6 +18,8 @@ export interface Scope {
   /** Code reads its own process, `state` and `shared`; properties and ghosts read everything. */
   readonly reads: "own" | "everything";
   readonly ghosts: boolean;
+  /** `inFlight` is allowed: in formulas, but in no statement, not even one that assigns a ghost. */
+  readonly inFlight?: boolean;
   /** `old` has a meaning: in a step. */
   readonly old: boolean;
   /** Temporal operators are allowed. */
@@ -76,6 +78,7 @@ export function propertyScope(names: Names, mode: "state" | "step" | "behaviour"
     names,
     reads: "everything",
     ghosts: true,
+    inFlight: true,
     old: mode === "step",
     temporal: mode === "behaviour",
     reaching: mode === "behaviour",

@@ -115,6 +115,11 @@ export class ExpressionGrammar extends CollectionGrammar {
         { ALT: () => this.SUBRULE(this.matchExpression) },
         { ALT: () => this.SUBRULE(this.sent) },
         {
+          GATE: () =>
+            this.sees(2, LeftParen) && this.sees(3, NameToken) && this.sees(4, LeftBrace, keywords.from, keywords.to),
+          ALT: () => this.SUBRULE(this.inFlight),
+        },
+        {
           GATE: () => this.sees(2, LeftParen),
           ALT: () => this.SUBRULE(this.aggregate),
         },
@@ -220,6 +225,15 @@ export class ExpressionGrammar extends CollectionGrammar {
     const { from, to } = this.SUBRULE(this.ends);
     this.CONSUME(RightParen);
     return { kind: "sent", message, from, to, span: this.spanFrom(first) };
+  });
+
+  protected readonly inFlight = this.RULE("inFlightExpression", (): Expression => {
+    const first = this.CONSUME(keywords.inFlight);
+    this.CONSUME(LeftParen);
+    const message = this.SUBRULE(this.messageValue);
+    const { from, to } = this.SUBRULE(this.ends);
+    this.CONSUME(RightParen);
+    return { kind: "sent", inFlight: true, message, from, to, span: this.spanFrom(first) };
   });
 
   protected readonly aggregate = this.RULE("aggregate", (): Expression => {

@@ -128,6 +128,7 @@ const contextualWords = [
   "count",
   "sum",
   "choose",
+  "inFlight",
 ] as const; // prettier-ignore
 
 const reservedWords = [

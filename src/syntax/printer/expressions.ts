@@ -134,7 +134,10 @@ export class ExpressionPrinter extends ListPrinter {
     if (e.kind === "sent") {
       const message = this.message(e.message);
       const from = e.from ? [" from ", this.expression(e.from)] : [];
-      return ["sent(", message, from, e.to ? [" to ", this.expression(e.to)] : [], ")"];
+      const to = e.to ? [" to ", this.expression(e.to)] : [];
+      // Without its braces, `inFlight(M {})` would be parsed as a call.
+      const braces = e.inFlight && e.message.fields.length === 0 && !e.from && !e.to ? " {}" : [];
+      return [e.inFlight ? "inFlight(" : "sent(", message, braces, from, to, ")"];
     }
     if (e.value) {
       const value = this.expression(e.value);

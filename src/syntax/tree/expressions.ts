@@ -108,6 +108,8 @@ export type Expression =
     }
   | {
       readonly kind: "sent";
+      /** Written `inFlight(…)`. With a bare message name it is parsed as a call, because a model may define that name. */
+      readonly inFlight?: true;
       readonly message: MessageValue;
       readonly from?: Expression;
       readonly to?: Expression;
