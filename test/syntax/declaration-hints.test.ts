@@ -62,13 +62,13 @@ describe("a variant written inside another type", () => {
     "type T = { mode: Visible | Hidden }",
     "type T = (Bool, Visible | Hidden)",
     "type T = Job(mode: Visible | Hidden) | Empty",
-    "type T = Set<(| Hidden)>",
+    "type T = { mode: | Hidden }",
     "message Note { mode: Visible | Hidden } process P as p { on Note { } }",
     "define f(mode: Visible | Hidden) = True",
     "define f: Visible | Hidden = Hidden",
     "param mode: Visible | Hidden = Hidden",
     "action a { let mode: Visible | Hidden = Hidden }",
-    "object O { op read(): Visible | Hidden { return Hidden } }",
+    "object O { state v: Bool = True op read(): Visible | Hidden { return Hidden } }",
   ])("is told to get a name: %s", (declaration) => {
     const text = `model M\n${declaration}`;
     const { diagnostics } = parse({ path: "m.spec", text });
