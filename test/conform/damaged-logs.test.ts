@@ -3,7 +3,7 @@
  * accepted, and none ends in anything but a diagnostic.
  */
 import { describe, expect, it } from "vitest";
-import { conform } from "../../src/conform/index.ts";
+import { conform, readLines } from "../../src/conform/index.ts";
 import { positionAt } from "../../src/source/index.ts";
 import { hold, requestOf, verdictOf } from "./logs.ts";
 
@@ -36,7 +36,7 @@ describe("the header", () => {
   const cases: readonly [string, readonly string[], string][] = [
     ["an empty file", [], "the log is empty: it has no header"],
     ["no header", whole.slice(1), "the first line must be the header"],
-    ["text that is no log", ["hello", "world"], "this line is not JSON"],
+    ["text that is no log", ["hello", "world"], "the log has no header and no events: all 2 lines are other output"],
     ["another model", whole.with(0, header.replace('"Counter"', '"Raft"')), "the log is about a model `Raft`"],
     [
       "a constant that the model does not have",
@@ -65,12 +65,7 @@ describe("the header", () => {
 describe("the lines", () => {
   const cases: readonly [string, readonly string[], string][] = [
     ["a line that is no JSON", whole.with(2, "{"), "3: this line is not JSON"],
-    [
-      "a line of no kind",
-      whole.with(2, '{"hello":1}'),
-      "3: this line has none of the fields trace, action, fault, gap, operation, end",
-    ],
-    ["an empty line", whole.toSpliced(2, 0, ""), "3: this line is empty"],
+    ["other output in place of an event", whole.with(2, '{"hello":1}'), "5: c2 has logged 1 events, and there are 0"],
     [
       "an event without a number",
       whole.with(2, whole[2]?.replace('"i":1,', "") ?? ""),
@@ -134,8 +129,7 @@ describe("the lines", () => {
     );
     expect(others?.map(([name]) => name)).toEqual([
       "a line that is no JSON",
-      "a line of no kind",
-      "an empty line",
+      "other output in place of an event",
       "an event without a number",
       "a number that is none",
       "an unknown node",
@@ -144,7 +138,7 @@ describe("the lines", () => {
       "no end",
     ]);
     expect(contradictory?.map(([, one]) => verdictOf(one))).toEqual(
-      Array.from({ length: cases.length - 9 }, () => "rejected"),
+      Array.from({ length: cases.length - 8 }, () => "rejected"),
     );
   });
 
@@ -164,7 +158,7 @@ describe("the lines", () => {
   });
 
   it("tells of the first mistakes only, when there are too many", () => {
-    const outcome = hold(model, `${header}\n${"nonsense\n".repeat(5000)}`);
+    const outcome = hold(model, `${header}\n${'{"node":nonsense}\n'.repeat(5000)}`);
     expect(outcome.kind === "held" && [outcome.conformance.damage.length, outcome.conformance.damageCount]).toEqual([
       20, 5001,
     ]);
@@ -187,10 +181,9 @@ describe("a log of any length is read in pieces", () => {
     const piece = new Uint8Array(1024 * 1024).fill(0x61);
     function* pieces(): Iterable<Uint8Array> {
       yield new TextEncoder().encode(`${header}\n`);
-      for (let count = 0; count < 200; count++) yield piece;
+      for (let count = 0; count < 300; count++) yield piece;
     }
-    const outcome = conform({ ...requestOf(model, ""), open: pieces });
-    expect(outcome.kind === "held" && outcome.conformance.damage[0]?.message).toBe("this line is longer than 16 MB");
+    expect(() => [...readLines(pieces)]).toThrow("line 2 is longer than the limit of 256 MB");
   });
 
   it.runIf(process.env.LOCKSTEP_FULL)("of a gigabyte", { timeout: 900_000 }, () => {

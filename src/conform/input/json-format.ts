@@ -8,6 +8,8 @@ export interface JsonRecord {
   readonly text: string;
   /** Keys with several different values, such as a logger's `msg` beside the record's. `value` has the last one. */
   readonly duplicates?: ReadonlyMap<string, readonly Json[]>;
+  /** It was found inside a field of another record. */
+  readonly isWrapped?: boolean;
 }
 
 export type Interpretation<T> =
@@ -23,7 +25,7 @@ export interface JsonFormat<T> {
 }
 
 /** Docker's `json-file` driver wraps a line in `log`; loggers put their argument in one of the others. */
-const envelopeFields = ["log", "msg", "message", "event", "MESSAGE"];
+const envelopeFields = ["log", "msg", "message", "event", "MESSAGE", "payload", "trace"];
 /** A logger's envelope inside Docker's. */
 const maxEnvelopes = 2;
 
@@ -35,7 +37,7 @@ export function interpretRecord<T>(
   envelopes = 0,
 ): Interpretation<T> & { readonly unwrapped?: string } {
   const { value, duplicates, nestedDuplicate } = parsed as ParsedJson & { readonly value: JsonObject };
-  const found = format.interpret(duplicates ? { value, text, duplicates } : { value, text });
+  const found = format.interpret({ value, text, duplicates, isWrapped: envelopes > 0 });
   if ("value" in found && nestedDuplicate !== undefined)
     return { problem: `the key \`${nestedDuplicate}\` occurs twice in one object, with different values` };
   if (!("skip" in found) || envelopes === maxEnvelopes) return found;

@@ -24,6 +24,8 @@ export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
       readonly hint?: string;
       /** The input ends in the middle of this record. */
       readonly truncated?: true;
+      /** It is not JSON at all, unlike a record that the format refuses. */
+      readonly malformed?: true;
     }
 );
 
@@ -250,6 +252,6 @@ class RecordReader<T> {
 
   private damaged({ number, text }: Line, problem: string) {
     this.ledger.reject(number);
-    return { line: number, text, problem };
+    return { line: number, text, problem, malformed: true as const };
   }
 }

@@ -2,7 +2,8 @@
  * What is wrong with a log itself: diagnostics that mark a line of it, though the log as a whole is never in memory. What
  * can't be read says nothing; what can be read and contradicts itself says something that can't have happened.
  */
-import type { Diagnostic, RuleId, Source } from "../../../source/index.ts";
+import type { Diagnostic, RuleId, Span } from "../../../source/index.ts";
+import { lineSpan } from "../../input/index.ts";
 
 /** More than these are not told: a file that is no log at all has a mistake in each line. */
 const mostTold = 20;
@@ -25,6 +26,10 @@ export class Damage {
     return this.contradictions > 0 && this.contradictions === this.count;
   }
 
+  get hasContradiction(): boolean {
+    return this.contradictions > 0;
+  }
+
   contradict(line: number | undefined, text: string, message: string, hint?: string): void {
     this.contradictions += 1;
     this.report("trace-order", line, text, message, hint);
@@ -39,8 +44,5 @@ export class Damage {
 }
 
 /** A place in a file of which only one line is known. */
-export function spanOfLine(path: string, line: number, text: string) {
-  const shown = text.slice(0, mostShown);
-  const source: Source = { path, text: `${"\n".repeat(line - 1)}${shown}` };
-  return { source, start: line - 1, end: source.text.length };
-}
+export const spanOfLine = (path: string, line: number, text: string): Span =>
+  lineSpan(path, line, text.slice(0, mostShown).replace(/\s*\n\s*/g, " "));

@@ -3,20 +3,37 @@
  * What lies behind the search is forgotten. Numbers that are missing without a `gap` line are taken for gaps, so that what
  * is there can be checked all the same; the survey has told of them.
  */
-import type { EventLine, FaultLine } from "../../../log/index.ts";
+import type { EventLine, FaultLine, HeaderLine } from "../../../log/index.ts";
+import { type ByteSource, Ledger } from "../../input/index.ts";
 import { joinEvents } from "./joined-events.ts";
-import { type OpenLog, readLines } from "./lines.ts";
-import { parseLine } from "./parse-line.ts";
+import { readLog } from "./parse-line.ts";
 import type { Survey } from "./survey.ts";
+import { type Interval, intervalOf } from "./times.ts";
 
 type NodeFault = Extract<FaultLine, { readonly node: string }>;
 
 /** One place in the life of a node. */
 export type Item =
-  | ({ readonly kind: "event"; readonly line: number; readonly event: EventLine } & Whole)
-  | ({ readonly kind: "fault"; readonly line: number; readonly fault: NodeFault } & Whole)
+  | ({ readonly kind: "event"; readonly event: EventLine; readonly time?: Interval } & Origin & Whole)
+  | ({ readonly kind: "fault"; readonly fault: NodeFault } & Origin & Whole)
   /** Events `from` to `to` happened and are not known; without `to`, nobody knows how many. */
-  | { readonly kind: "gap"; readonly line: number; readonly from: number; readonly to?: number };
+  | ({ readonly kind: "gap"; readonly from: number; readonly to?: number } & Origin);
+
+interface Origin {
+  readonly line: number;
+  /** Its number among the entries of the file. It orders items that share a line, as in a compact array. */
+  readonly index?: number;
+}
+
+/** Whether `one` is written before `other`. */
+export const isWrittenBefore = (one: Item, other: Item): boolean =>
+  one.line === other.line ? (one.index ?? 0) < (other.index ?? 0) : one.line < other.line;
+
+/** Whether the times say that `one` happened before `other`. Only events of a log that is ordered by `ts` have times. */
+export function isTimedBefore(one: Item, other: Item): boolean {
+  if (one.kind !== "event" || other.kind !== "event" || !one.time || !other.time) return false;
+  return one.time[1] < other.time[0];
+}
 
 /** Several events that are one step of code are one item. */
 interface Whole {
@@ -57,7 +74,7 @@ export class LogItems {
   private over = false;
 
   /** Items of `nodes`, by their places in this list. */
-  constructor(open: OpenLog, survey: Survey) {
+  constructor(open: ByteSource, survey: Survey) {
     const names = [...survey.nodes.keys()];
     this.places = new Map(names.map((name, place) => [name, place]));
     this.skipped = survey.skipped;
@@ -66,7 +83,7 @@ export class LogItems {
       const missing = node && !node.openGap ? node.known.missing() : [];
       return { items: [], forgotten: 0, next: 1, early: new Map(), open: undefined, missing };
     });
-    this.lines = entries(open);
+    this.lines = entries(open, survey.header);
   }
 
   /** What `node` does at `position` of its life; undefined when that is its end. */
@@ -95,15 +112,15 @@ export class LogItems {
       for (const queue of this.queues) this.cut(queue);
       return;
     }
-    if (this.skipped.has(value.line)) return;
+    if (this.skipped.has(value.index)) return;
     const name = value.kind === "event" ? value.event.node : value.kind === "fault" ? value.fault.node : value.node;
     const queue = this.queues[this.places.get(name) ?? -1];
     if (!queue) return;
     if (value.kind === "event") this.placeAt(queue, value.event.i, value);
     else if (value.kind === "fault") this.put(queue, value);
     else {
-      const { line, from, to } = value;
-      this.placeAt(queue, from, to === undefined ? { kind: "gap", line, from } : { kind: "gap", line, from, to });
+      const { line, index, from, to } = value;
+      this.placeAt(queue, from, { kind: "gap", line, index, from, ...(to === undefined ? {} : { to }) });
     }
     if (this.kept > mostKept) throw new LogTooWide(`more than ${mostKept} events wait for those of other nodes`);
   }
@@ -117,7 +134,7 @@ export class LogItems {
     }
     if (i > queue.next && missing) {
       const to = Math.min(i - 1, missing[1]);
-      this.put(queue, { kind: "gap", line: item.line, from: queue.next, to });
+      this.put(queue, { kind: "gap", line: item.line, index: item.index, from: queue.next, to });
       queue.next = to + 1;
       this.placeAt(queue, i, item);
       return;
@@ -159,31 +176,23 @@ const goesOn = (item: Item): item is Step =>
   (item.kind === "event" && item.event.continues === true) ||
   (item.kind === "fault" && item.fault.fault === "restart" && item.fault.continues === true);
 
-type Entry =
-  | Extract<Item, { readonly kind: "event" | "fault" }>
-  | { readonly kind: "gap"; readonly line: number; readonly node: string; readonly from: number; readonly to?: number };
+type Entry = { readonly index: number } & (
+  | Step
+  | (Extract<Item, { readonly kind: "gap" }> & { readonly node: string })
+);
 
-function* entries(open: OpenLog): Generator<Entry, undefined> {
-  for (const line of readLines(open())) {
-    const entry = "text" in line ? parseEntry(line.text, line.number) : undefined;
-    if (entry) yield entry;
+function* entries(open: ByteSource, { order }: HeaderLine): Generator<Entry, undefined> {
+  const isTimed = order.includes("ts");
+  let index = 0;
+  for (const entry of readLog(open, new Ledger())) {
+    index += 1;
+    if ("problem" in entry) continue;
+    const { line, text, value } = entry;
+    const read = value.line;
+    if ("action" in read)
+      yield { kind: "event", line, index, event: read, time: isTimed ? intervalOf(value.ts, text) : undefined };
+    else if ("fault" in read && "node" in read) yield { kind: "fault", line, index, fault: read };
+    else if ("gap" in read) yield { kind: "gap", line, index, node: read.gap, from: read.from, to: read.to };
   }
-  return undefined;
-}
-
-function parseEntry(text: string, number: number): Entry | undefined {
-  const parsed = parseLine(text);
-  if ("problem" in parsed) return undefined;
-  const { line } = parsed;
-  if ("action" in line) return { kind: "event", line: number, event: line };
-  if ("fault" in line && "node" in line) return { kind: "fault", line: number, fault: line };
-  if ("gap" in line)
-    return {
-      kind: "gap",
-      line: number,
-      node: line.gap,
-      from: line.from,
-      ...(line.to === undefined ? {} : { to: line.to }),
-    };
   return undefined;
 }

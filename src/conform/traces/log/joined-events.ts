@@ -1,8 +1,15 @@
 /** One step of code that was logged as several events, because it had to write or send something in between. */
 import type { EventLine, FaultLine, Json, Variables } from "../../../log/index.ts";
-import { isObject } from "./parse-line.ts";
+import { isObject } from "../../input/index.ts";
+import type { Interval } from "./times.ts";
 
-type Event = { readonly kind: "event"; readonly line: number; readonly event: EventLine; readonly first?: number };
+type Event = {
+  readonly kind: "event";
+  readonly line: number;
+  readonly event: EventLine;
+  readonly first?: number;
+  readonly time?: Interval;
+};
 type Restart = {
   readonly kind: "fault";
   readonly line: number;
@@ -11,7 +18,7 @@ type Restart = {
 };
 
 /** The first one says what was received, and has its place in the order of lines; the last one has number and clock. */
-export function joinEvents<Begun extends Event | Restart>(begun: Begun, { event }: Event): Begun {
+export function joinEvents<Begun extends Event | Restart>(begun: Begun, { event, time }: Event): Begun {
   const before = begun.kind === "event" ? begun.event : (begun.fault as FaultLine & { readonly fault: "restart" });
   const sent = [...(before.msg?.sent ?? []), ...(event.msg?.sent ?? [])];
   const set = joinChanges(before.set ?? {}, event.set ?? {});
@@ -24,7 +31,13 @@ export function joinEvents<Begun extends Event | Restart>(begun: Begun, { event 
     ...(event.vc ? { vc: event.vc } : {}),
     ...(event.ts && "ts" in before && before.ts ? { ts: [before.ts[0], event.ts[1]] } : {}),
   };
-  return { ...begun, [begun.kind]: joined, first: begun.first ?? (begun.kind === "event" ? begun.event.i : event.i) };
+  const times = begun.kind === "event" && begun.time && time ? { time: [begun.time[0], time[1]] } : {};
+  return {
+    ...begun,
+    ...times,
+    [begun.kind]: joined,
+    first: begun.first ?? (begun.kind === "event" ? begun.event.i : event.i),
+  };
 }
 
 function joinChanges(before: Variables, after: Variables): Variables {

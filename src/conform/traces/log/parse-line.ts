@@ -1,148 +1,178 @@
 /**
- * One line of a log: from its text to a `TraceLine` whose shape is checked, or to what is wrong with it in words. The
- * format is that of `docs/traces.md`. Nothing is known here of the model or of other lines.
+ * Reads the lines of a log (`docs/traces.md`) through the input layer. Each comes out as a `TraceLine` whose shape is
+ * checked and which has only the format's own fields, or as a problem. Nothing is known here of the model.
  */
-import type { Json, TraceLine } from "../../../log/index.ts";
+import type { HeaderLine, Json, TraceLine } from "../../../log/index.ts";
+import {
+  type ByteSource,
+  type Interpretation,
+  isObject,
+  type JsonEntry,
+  type JsonFormat,
+  type JsonObject,
+  type JsonRecord,
+  type Ledger,
+  readJson,
+  skipReasons,
+} from "../../input/index.ts";
+import { intendedField, kindOf, resemblesLogLine } from "./classify.ts";
+import {
+  type Fields,
+  isLoggersValue,
+  isMessage,
+  isMessages,
+  type Kind,
+  kinds,
+  loggerFields,
+  messageFields,
+  messagesFields,
+} from "./line-kinds.ts";
 
-type Shape = (value: Json | undefined) => boolean;
-type JsonObject = { readonly [name: string]: Json };
+export { isObject };
 
-type ParsedLine = { readonly line: TraceLine } | { readonly problem: string };
-
-export const isObject = (value: Json | undefined): value is JsonObject =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-const isText: Shape = (value) => typeof value === "string";
-const isCount: Shape = (value) => typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
-const isPlace: Shape = (value) => isCount(value) && value !== 0;
-const isTruth: Shape = (value) => typeof value === "boolean";
-const isAnything: Shape = () => true;
-const arrayOf =
-  (shape: Shape): Shape =>
-  (value) =>
-    Array.isArray(value) && value.every(shape);
-const among =
-  (...words: readonly string[]): Shape =>
-  (value) =>
-    typeof value === "string" && words.includes(value);
-const isMoment: Shape = (value) =>
-  Array.isArray(value) && value.length === 2 && value.every((end) => typeof end === "number");
-const isMessage: Shape = (value) =>
-  isObject(value) && isText(value.message) && isText(value.from) && isText(value.to) && isObject(value.fields ?? {});
-const isClock: Shape = (value) => isObject(value) && Object.values(value).every(isCount);
-const isMessages: Shape = (value) =>
-  isObject(value) &&
-  (value.received === undefined || isMessage(value.received)) &&
-  (value.sent === undefined || arrayOf(isMessage)(value.sent));
-const isFault = among("crash", "restart", "pause", "resume", "loss", "duplication", "partition", "heal");
-const isNames = arrayOf(isText);
-const isLogged: Shape = (value) =>
-  isObject(value) &&
-  (isNames(value.variables) || (isObject(value.variables) && Object.values(value.variables).every(isNames))) &&
-  ["args", "msg", "pre"].every((name) => isTruth(value[name])) &&
-  (isTruth(value.faults) || arrayOf(isFault)(value.faults)) &&
-  (value.steps === undefined || isTruth(value.steps));
-
-interface Field {
-  readonly shape: Shape;
-  readonly words: string;
-  readonly optional?: true;
+export interface ParsedLine {
+  readonly line: TraceLine;
+  /** The whole record, with the logger's fields. */
+  readonly record: JsonObject;
+  /** The line's own `ts`, or else the logger's. */
+  readonly ts: Json | undefined;
+  /** Fields that are neither the format's nor a logger's. */
+  readonly ignored: readonly string[];
 }
 
-const field = (shape: Shape, words: string): Field => ({ shape, words });
-const optional = (shape: Shape, words: string): Field => ({ shape, words, optional: true });
-const text = field(isText, "a name");
-const object = (value: Json | undefined) => isObject(value);
+export type LogEntry = JsonEntry<ParsedLine>;
 
-/** Each kind of line, by the field that only it has. */
-const kinds: Readonly<Record<string, Readonly<Record<string, Field>>>> = {
-  trace: {
-    trace: field(among("lockstep/1"), '"lockstep/1"'),
-    model: text,
-    constants: field(object, "an object"),
-    nodes: field(arrayOf(isText), "a list of names"),
-    byzantine: optional(isNames, "a list of names"),
-    logged: field(isLogged, "{variables: […], args, msg, pre: true or false, faults: true, false or a list of faults}"),
-    order: field(arrayOf(among("vc", "ts", "lines")), 'a list of "vc", "ts", "lines"'),
-    watched: optional(arrayOf(isText), "a list of names"),
-    source: optional(isText, "a text"),
-  },
-  action: {
-    action: optional(
-      (value) => value === null || isText(value) || isNames(value),
-      "a name, a list of names, or null where none is known",
-    ),
-    node: text,
-    i: field(isPlace, "a number from 1"),
-    input: optional(isText, "a name"),
-    args: optional(object, "an object"),
-    set: optional(object, "an object"),
-    pre: optional(object, "an object"),
-    msg: optional(isMessages, "{received, sent} with messages {message, from, to, fields}"),
-    continues: optional(isTruth, "true or false"),
-    vc: optional(isClock, "an object from nodes to numbers"),
-    ts: optional(isMoment, "[from, to]"),
-  },
-  fault: {
-    fault: field(isFault, "a fault of the language"),
-    node: optional(isText, "a name"),
-    i: optional(isCount, "a number"),
-    set: optional(object, "an object"),
-    msg: optional(object, "a message, or {sent}"),
-    side: optional(arrayOf(isText), "a list of nodes"),
-  },
-  gap: { gap: text, from: field(isPlace, "a number from 1"), to: optional(isPlace, "a number from 1") },
-  operation: {
-    operation: field(among("invoke", "ok", "fail", "info"), "invoke, ok, fail or info"),
-    client: text,
-    id: field(isCount, "a number"),
-    call: optional(isAnything, ""),
-    result: optional(isAnything, ""),
-    ts: optional(isMoment, "[from, to]"),
-  },
-  end: { end: field(isClock, "an object from nodes to numbers") },
-};
-const names = Object.keys(kinds);
+export const readLog = (open: ByteSource, ledger: Ledger): Generator<LogEntry> =>
+  readJson(open, new LogFormat(), ledger);
 
-export function parseLine(source: string): ParsedLine {
-  let value: Json;
-  try {
-    value = JSON.parse(source) as Json;
-  } catch {
-    return { problem: "this line is not JSON" };
+/** What is wrong with a line. It does not leave this file. */
+class LineProblem {
+  readonly problem: string;
+  readonly hint: string | undefined;
+
+  constructor(problem: string, hint?: string) {
+    this.problem = problem;
+    this.hint = hint;
   }
-  if (!isObject(value)) return { problem: "a line is one JSON object" };
-  const kind = names.find((name) => Object.hasOwn(value, name)) ?? (isNameless(value) ? "action" : undefined);
-  if (kind === undefined) return { problem: `this line has none of the fields ${names.join(", ")}` };
-  const fields = kinds[kind]!;
-  for (const name in fields) {
-    const { shape, words, optional: absent } = fields[name]!;
-    const part = value[name];
-    if (part === undefined && absent) continue;
-    if (part === undefined) return { problem: `this line (\`${kind}\`) has no field \`${name}\`` };
-    if (!shape(part)) return { problem: `\`${name}\` must be ${words}` };
-  }
-  const problem = kind === "fault" ? faultProblem(value) : undefined;
-  if (problem !== undefined) return { problem };
-  const line = kind === "action" ? Object.assign(value, { action: value.action ?? null }) : value;
-  return { line: line as unknown as TraceLine };
 }
 
-/** An event that does not say which action it is. With a field that no event has, it is rather a mistake in writing. */
-const isNameless = (value: JsonObject): boolean =>
-  value.node !== undefined && value.i !== undefined && Object.keys(value).every((name) => name in (kinds.action ?? {}));
+class LogFormat implements JsonFormat<ParsedLine> {
+  readonly resembles = resemblesLogLine;
+  private nodes: ReadonlySet<Json | undefined> = new Set();
+  private variables: ReadonlySet<string> = new Set();
 
-function faultProblem(value: JsonObject): string | undefined {
-  switch (value.fault) {
-    case "loss":
-    case "duplication":
-      return isMessage(value.msg) ? undefined : "`msg` must be the message, {message, from, to, fields}";
-    case "partition":
-      return value.side === undefined ? "a partition has a `side`" : undefined;
-    case "heal":
-      return undefined;
-    default:
-      if (value.node === undefined || value.i === undefined)
-        return `a ${String(value.fault)} says at which \`node\`, and after which event \`i\``;
-      return value.msg === undefined || isMessages(value.msg) ? undefined : "`msg` must be {sent: […]}";
+  interpret({ value, duplicates, isWrapped = false }: JsonRecord): Interpretation<ParsedLine> {
+    const record = duplicates ? withOwnValues(value, duplicates) : value;
+    const kind = kindOf(record, this.nodes, isWrapped);
+    if (kind === undefined) return { skip: skipReasons.otherJson };
+    try {
+      if (duplicates) refuseDuplicates(duplicates, kinds[kind]);
+      return { value: this.parse(record, kind) };
+    } catch (error) {
+      if (!(error instanceof LineProblem)) throw error;
+      return error.hint === undefined ? { problem: error.problem } : { problem: error.problem, hint: error.hint };
+    }
   }
+
+  private parse(record: JsonObject, kind: Kind): ParsedLine {
+    const ignored: string[] = [];
+    const line = ownFields(record, kinds[kind], `this line (\`${kind}\`)`, ignored);
+    if (kind === "fault") checkFault(line, ignored);
+    else if (kind === "action") {
+      line.action ??= null;
+      if (line.msg !== undefined) line.msg = ownMessages(line.msg as JsonObject, ignored);
+      for (const key of ignored) this.checkIgnored(key, record);
+    } else if (kind === "trace") this.enterHeader(line);
+    return { line: line as unknown as TraceLine, record, ts: record.ts ?? undefined, ignored };
+  }
+
+  private enterHeader(line: Record<string, Json>): void {
+    line.logged = Object.fromEntries(Object.entries(line.logged as JsonObject).filter(([, value]) => value !== null));
+    if (this.nodes.size > 0) return;
+    const { nodes, logged } = line as unknown as HeaderLine;
+    this.nodes = new Set(nodes);
+    this.variables = new Set(Object.values(logged.variables).flat());
+  }
+
+  /** An event is refused if a field that would be ignored looks like its `set`, or like what makes it another kind. */
+  private checkIgnored(key: string, record: JsonObject): void {
+    if (intendedField(key, record, kinds.fault) === "fault") throw misspelt(key, "fault");
+    const value = record[key];
+    const names = isObject(value) && !isObject(record.set) ? Object.keys(value) : [];
+    if (names.length > 0 && names.every((name) => this.variables.has(name))) throw misspelt(key, "set");
+  }
+}
+
+const misspelt = (key: string, meant: string): LineProblem =>
+  new LineProblem(
+    `there is no field \`${key}\`: did you mean \`${meant}\`?`,
+    `if \`${key}\` is not meant for the checker, give it another name`,
+  );
+
+/** Of a key that both the logger and the program wrote, the program's value. */
+function withOwnValues(record: JsonObject, duplicates: ReadonlyMap<string, readonly Json[]>): JsonObject {
+  const own = [...duplicates].map(([key, values]) => [key, ownValues(key, values)[0] ?? record[key]]);
+  return { ...record, ...Object.fromEntries(own) };
+}
+
+const ownValues = (key: string, values: readonly Json[]): readonly Json[] =>
+  values.filter((value) => value !== null && !isLoggersValue(key, value));
+
+function refuseDuplicates(duplicates: ReadonlyMap<string, readonly Json[]>, fields: Fields): void {
+  for (const [key, values] of duplicates)
+    if (fields.has(key) && ownValues(key, values).length > 1)
+      throw new LineProblem(`the field \`${key}\` occurs twice, with different values`);
+}
+
+/** The given fields of the record, checked. The names of unknown fields are added to `ignored`. */
+function ownFields(record: JsonObject, fields: Fields, subject: string, ignored: string[]): Record<string, Json> {
+  const own: Record<string, Json> = {};
+  for (const key in record) {
+    const value = record[key] as Json;
+    const field = fields.get(key);
+    if (!field) {
+      if (value === null || loggerFields.has(key)) continue;
+      const meant = intendedField(key, record, fields);
+      if (meant !== undefined) throw misspelt(key, meant);
+      ignored.push(key);
+    } else if (field.shape(value)) own[key] = value;
+    else if (!field.optional || !(value === null || isLoggersValue(key, value)))
+      throw new LineProblem(`\`${key}\` must be ${field.words}`);
+  }
+  for (const [name, { optional }] of fields)
+    if (!optional && own[name] === undefined) throw new LineProblem(`${subject} has no field \`${name}\``);
+  return own;
+}
+
+function ownMessages(msg: JsonObject, ignored: string[]): Json {
+  const before = ignored.length;
+  const own = ownFields(msg, messagesFields, "`msg`", ignored);
+  const stray = ignored.length > before && ignored.slice(before).find((key) => [msg[key]].flat().some(isMessage));
+  if (stray || isMessage(msg)) throw new LineProblem("a message in `msg` must be under `received` or `sent`");
+  if (own.received) own.received = ownMessage(own.received, ignored);
+  if (own.sent) own.sent = (own.sent as readonly Json[]).map((message) => ownMessage(message, ignored));
+  return own;
+}
+
+const ownMessage = (message: Json, ignored: string[]): Json =>
+  ownFields(message as JsonObject, messageFields, "a message", ignored);
+
+function checkFault(line: Record<string, Json>, ignored: string[]): void {
+  const { fault, msg } = line;
+  if (fault === "loss" || fault === "duplication") {
+    if (msg === undefined || !isMessage(msg))
+      throw new LineProblem("`msg` must be the message, {message, from, to, fields}");
+    line.msg = ownMessage(msg, ignored);
+  } else if (fault === "partition") {
+    if (line.side === undefined) throw new LineProblem("a partition has a `side`");
+  } else if (fault !== "heal") {
+    if (line.node === undefined || line.i === undefined)
+      throw new LineProblem(`a ${String(fault)} says at which \`node\`, and after which event \`i\``);
+    if (msg !== undefined && !isMessages(msg)) throw new LineProblem("`msg` must be {sent: […]}");
+    if (msg !== undefined) line.msg = ownMessages(msg as JsonObject, ignored);
+    return;
+  }
+  // A fault of the network belongs to no node, even if the logger adds its own to every line.
+  delete line.node;
+  delete line.i;
 }

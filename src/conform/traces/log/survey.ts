@@ -3,11 +3,12 @@
  * the log itself is found here, so that the search can rely on the order of what it is given. Numbers are kept, not lines:
  * a log may be longer than memory.
  */
-import type { EventLine, FaultLine, HeaderLine, MessageView, TraceLine } from "../../../log/index.ts";
+import type { EventLine, FaultLine, HeaderLine, MessageView } from "../../../log/index.ts";
+import { type ByteSource, type InputSummary, Ledger, skipReasons } from "../../input/index.ts";
 import type { Damage } from "./damage.ts";
-import { type OpenLog, readLines } from "./lines.ts";
 import { Numbers } from "./numbers.ts";
-import { parseLine } from "./parse-line.ts";
+import { type LogEntry, type ParsedLine, readLog } from "./parse-line.ts";
+import { TimeCheck } from "./time-check.ts";
 
 interface NodeSurvey {
   /** Events that were read, each number once. */
@@ -32,14 +33,27 @@ export interface Survey {
   readonly losses: readonly MessageView[];
   readonly duplications: readonly MessageView[];
   readonly faults: ReadonlyMap<FaultLine["fault"], number>;
-  /** Lines that are left out, because an earlier one says the same or something else about the same event. */
+  /** Entries that are left out, by their index in the file: an earlier one is about the same event, or they are damaged. */
   readonly skipped: ReadonlySet<number>;
+  /** What became of every line. */
+  readonly input: InputSummary;
+  /** How the log was read, where the result should say so: ignored fields, and how times were taken. */
+  readonly notes: readonly string[];
 }
 
-/** Undefined when there is no header: then nothing can be understood. */
-export function survey(open: OpenLog, damage: Damage): Survey | undefined {
+const maxIgnoredShown = 8;
+
+/** Undefined when nothing can be checked: there is no header, or it is unclear which lines are events. */
+export function survey(open: ByteSource, damage: Damage): Survey | undefined {
   return new Surveyor(damage).read(open);
 }
+
+/** An event with only `node` and `i`, beside fields that are not the format's. */
+const isBare = ({ line, record }: ParsedLine): boolean =>
+  "action" in line &&
+  line.action === null &&
+  Object.keys(line).length === 3 &&
+  Object.keys(record).some((key) => !(key in line));
 
 class Surveyor {
   private readonly damage: Damage;
@@ -52,6 +66,16 @@ class Surveyor {
   private readonly faults = new Map<FaultLine["fault"], number>();
   private readonly skipped = new Set<number>();
   private readonly clocks = new Map<string, { readonly count: number; readonly line: number }>();
+  private readonly ledger = new Ledger();
+  private readonly ignored = new Set<string>();
+  private times: TimeCheck | undefined;
+  /** The first event that may be an ordinary log line, and how many there are. */
+  private doubtful: { readonly line: number; readonly text: string; count: number } | undefined;
+  private hasRepeatedEvent = false;
+  /** Entries that were skipped before the header, and between it and `end`, blank lines aside. */
+  private skippedBefore = 0;
+  private skippedInside = 0;
+  private index = 0;
   private operations = 0;
   private events = 0;
   private ended: number | undefined;
@@ -62,24 +86,54 @@ class Surveyor {
     this.damage = damage;
   }
 
-  read(open: OpenLog): Survey | undefined {
-    for (const line of readLines(open())) {
-      this.number = line.number;
-      this.text = "text" in line ? line.text : "";
-      if ("problem" in line) this.tell("trace-line", line.problem);
-      else if (line.text.trim() === "") this.tell("trace-line", "this line is empty");
-      else if (!this.readLine(line.text, line.closed)) return undefined;
+  read(open: ByteSource): Survey | undefined {
+    for (const entry of readLog(open, this.ledger)) if (!this.readEntry(entry)) return undefined;
+    const { header, nodes, events, operations, actions, losses, duplications, faults, skipped } = this;
+    const input = this.ledger.summary();
+    if (!header) {
+      if (this.damage.count === 0) this.reportNoHeader(input);
+      return undefined;
     }
-    if (this.number === 0) this.damage.report("trace-header", undefined, "", "the log is empty: it has no header");
-    if (!this.header) return undefined;
     this.text = "";
     this.checkWhole();
-    const { header, nodes, events, operations, actions, losses, duplications, faults, skipped } = this;
-    const lines = this.number;
-    return { header, lines, nodes, events, operations, actions, losses, duplications, faults, skipped };
+    if (this.reportDoubt()) return undefined;
+    const ignored = [...this.ignored].map((name) => `\`${name}\``);
+    const shown = `${ignored.slice(0, maxIgnoredShown).join(", ")}${ignored.length > maxIgnoredShown ? ", …" : ""}`;
+    const notes = [
+      ...(ignored.length > 0 ? [`ignored fields that the log format does not have: ${shown}`] : []),
+      ...(this.times?.finish() ?? []),
+    ];
+    const { lines } = input;
+    return { header, lines, nodes, events, operations, actions, losses, duplications, faults, skipped, input, notes };
+  }
+
+  private reportNoHeader({ lines }: InputSummary): void {
+    const isEmpty = this.skippedEntries() === 0;
+    const message = isEmpty
+      ? "the log is empty: it has no header"
+      : `the log has no header and no events: ${lines === 1 ? "its line is" : `all ${lines} lines are`} other output`;
+    const hint = isEmpty ? undefined : 'a log begins with a JSON object that has `"trace":"lockstep/1"`';
+    this.damage.report("trace-header", undefined, "", message, hint);
+  }
+
+  /** A contradiction is not the system's fault if an ordinary log line may have been taken for an event. */
+  private reportDoubt(): boolean {
+    const { doubtful, damage } = this;
+    if (!doubtful || !damage.hasContradiction) return false;
+    if (!this.hasRepeatedEvent && doubtful.count === this.events) return false;
+    const message = "this line was read as an event, and the log contradicts itself: is it an ordinary log line?";
+    const hint = "remove lines that only quote or resemble events, or rename their fields `node` and `i`";
+    damage.report("trace-line", doubtful.line, doubtful.text, message, hint);
+    return true;
+  }
+
+  private skippedEntries(): number {
+    const { reasons } = this.ledger.summary();
+    return reasons.reduce((sum, { reason, entries }) => sum + (reason === skipReasons.blank ? 0 : entries), 0);
   }
 
   private tell(rule: "trace-line" | "trace-order" | "trace-header", message: string, hint?: string): void {
+    this.ledger.reject(this.ledger.lines);
     this.damage.report(rule, Math.max(1, this.number), this.text, message, hint);
   }
 
@@ -87,26 +141,54 @@ class Surveyor {
     this.damage.contradict(Math.max(1, this.number), this.text, message);
   }
 
-  /** False when there is no point in reading on. */
-  private readLine(text: string, closed: boolean): boolean {
-    const parsed = parseLine(text);
-    if ("problem" in parsed) {
-      const cut = closed ? "" : ": the log was cut off in the middle of it";
-      this.tell(this.header ? "trace-line" : "trace-header", `${parsed.problem}${cut}`);
-      return this.header !== undefined;
-    }
-    if (this.ended !== undefined) {
-      this.tell("trace-order", `there is a line after \`end\`, which is line ${this.ended}`);
-      this.skipped.add(this.number);
-      return true;
-    }
-    return this.enter(parsed.line);
+  /** Events are missing. That is a contradiction, unless a skipped line may be what is left of them. */
+  private reportMissing(line: number | undefined, message: string, hint?: string): void {
+    const text = line === undefined ? "" : this.text;
+    if (this.skippedInside === 0) this.damage.contradict(line, text, message, hint);
+    else
+      this.damage.report(
+        "trace-order",
+        line,
+        text,
+        message,
+        "check whether a skipped line is a damaged event; a `gap` line declares events that were lost",
+      );
   }
 
-  private enter(line: TraceLine): boolean {
+  /** False when there is no point in reading on. */
+  private readEntry(entry: LogEntry): boolean {
+    this.index += 1;
+    this.number = entry.line;
+    this.text = entry.text;
+    if ("problem" in entry) {
+      const message = entry.truncated ? entry.problem.replace("the file", "the log") : entry.problem;
+      this.damage.report(this.header ? "trace-line" : "trace-header", entry.line, entry.text, message, entry.hint);
+      return this.header !== undefined;
+    }
+    const { line, ignored } = entry.value;
+    if (this.ended !== undefined) {
+      this.tell("trace-order", `there is a line after \`end\`, which is line ${this.ended}`);
+      this.skipped.add(this.index);
+      return true;
+    }
+    for (const name of ignored) if (this.ignored.size <= maxIgnoredShown) this.ignored.add(name.slice(0, 40));
+    if ("action" in line && (entry.embedded || isBare(entry.value))) {
+      this.doubtful ??= { line: entry.line, text: entry.text, count: 0 };
+      this.doubtful.count += 1;
+    }
+    return this.enter(entry.value);
+  }
+
+  private enter(parsed: ParsedLine): boolean {
+    const { line } = parsed;
     if ("trace" in line) {
-      if (this.header) this.tell("trace-order", "a second header", "two logs were joined: check each by itself");
-      this.header ??= line;
+      if (this.header) {
+        this.tell("trace-order", "a second header", "check each log by itself, or join them with `check merge`");
+        return true;
+      }
+      this.header = line;
+      this.times = new TimeCheck(line, this.damage);
+      this.skippedBefore = this.skippedEntries();
       for (const node of line.nodes) this.nodeOf(node);
       return true;
     }
@@ -114,12 +196,15 @@ class Surveyor {
       this.tell("trace-header", "the first line must be the header, with the fields `trace`, `model`, `constants`, …");
       return false;
     }
-    if ("action" in line) this.enterEvent(line, this.header);
-    else if ("fault" in line) this.enterFault(line);
+    if ("action" in line) {
+      this.enterEvent(line, this.header);
+      this.times?.enter(line, parsed, this.number, this.text);
+    } else if ("fault" in line) this.enterFault(line);
     else if ("gap" in line) this.enterGap(line.gap, line.from, line.to);
     else if ("operation" in line) this.operations += 1;
     else {
       this.ended = this.number;
+      this.skippedInside = this.skippedEntries() - this.skippedBefore;
       this.checkEnd(line.end);
     }
     return true;
@@ -130,7 +215,8 @@ class Surveyor {
     if (!node) return;
     if (node.events.has(event.i)) {
       this.contradict(`event ${event.i} of ${event.node} is there twice; this line is left out`);
-      this.skipped.add(this.number);
+      this.hasRepeatedEvent = true;
+      this.skipped.add(this.index);
       return;
     }
     const before = node.events.last;
@@ -183,7 +269,7 @@ class Surveyor {
     if (!node) return;
     if (to !== undefined && to < from) {
       this.tell("trace-line", `a gap from ${from} to ${to} is none`);
-      this.skipped.add(this.number);
+      this.skipped.add(this.index);
       return;
     }
     if (to === undefined) node.openGap = true;
@@ -198,7 +284,7 @@ class Surveyor {
         `the header knows no node \`${name}\``,
         `its nodes are ${[...this.nodes.keys()].join(", ")}`,
       );
-      this.skipped.add(this.number);
+      this.skipped.add(this.index);
     }
     return node;
   }
@@ -220,9 +306,12 @@ class Surveyor {
       const told = end[name] ?? 0;
       const read = node.events.size;
       if (told !== read && this.damage.count === 0)
-        this.contradict(`${name} has logged ${told} events, and there are ${read}`);
+        this.reportMissing(this.number, `${name} has logged ${told} events, and there are ${read}`);
       else if (told > node.known.last && !node.openGap)
-        this.contradict(`${name} has logged ${told} events, and the last one here is ${node.events.last}`);
+        this.reportMissing(
+          this.number,
+          `${name} has logged ${told} events, and the last one here is ${node.events.last}`,
+        );
     }
   }
 
@@ -230,9 +319,8 @@ class Surveyor {
   private checkWhole(): void {
     for (const [name, node] of this.nodes) {
       for (const [from, to] of node.openGap ? [] : node.known.missing())
-        this.damage.contradict(
+        this.reportMissing(
           undefined,
-          "",
           from === to ? `event ${from} of ${name} is missing` : `events ${from} to ${to} of ${name} are missing`,
           "where events are lost on purpose, a `gap` line says so",
         );
