@@ -2,8 +2,8 @@
  * What the engine cannot do with a model, told before anything is compiled: states of very many numbers, and types whose
  * values it cannot go through one by one. The interpreter can, for who is patient.
  */
-import type { Expr, Model, Type } from "../ir/index.ts";
-import { type Diagnostic, type Span, spanText } from "../source/index.ts";
+import { type Expr, isTestedByStructure, type Model, type Type, testedTypes } from "../ir/index.ts";
+import { cached, type Diagnostic, type Span, spanText } from "../source/index.ts";
 import { contentType } from "./layout/plan.ts";
 import { makeRoom } from "./layout/room.ts";
 import { Shapes } from "./layout/shapes.ts";
@@ -48,29 +48,33 @@ export const canEvaluate = (expr: Expr, shapes: Shapes): boolean =>
 type Domain = Extract<Expr, { kind: "domain" }>;
 type SetOperation = Extract<Expr, { kind: "setOperation" }>;
 
-/** `x in T`: whether a value is of a type can be seen by the value. */
+/** `x in T`, `s subset T`: whether a value is of a type can be seen by the value. */
 const isMembership = (value: object): value is SetOperation =>
   "kind" in value &&
   value.kind === "setOperation" &&
-  ["in", "notin"].includes((value as SetOperation).operator) &&
-  (value as SetOperation).right.kind === "domain";
+  ["in", "notin", "subset"].includes((value as SetOperation).operator);
 
 /** Every type that is used as a set of values. */
 function domainsIn(code: object): readonly Domain[] {
-  const found: Domain[] = [];
-  const known = new Set<object>();
-  const visit = (value: unknown): void => {
-    if (typeof value !== "object" || value === null || known.has(value)) return;
-    known.add(value);
+  const found = new Set<Domain>();
+  // A define may be tested in one place and enumerated in another: what was visited is remembered for each kind of use.
+  const known = new Map<ReadonlySet<Expr>, Set<object>>();
+  const visit = (value: unknown, tested: ReadonlySet<Expr>): void => {
+    const visited = cached(known, tested, () => new Set());
+    if (typeof value !== "object" || value === null || visited.has(value)) return;
+    visited.add(value);
     // Places in the source are no part of the model, and types have no expressions.
     if ("source" in value) return;
-    if ("kind" in value && value.kind === "domain") found.push(value as Domain);
+    if ("kind" in value && value.kind === "domain" && !tested.has(value as Domain)) found.add(value as Domain);
     if (isMembership(value)) {
-      visit(value.left);
+      const types = value.operator !== "subset" || isTestedByStructure(value.right) ? testedTypes(value.right) : [];
+      visit(value.left, none);
+      visit(value.right, types.length > 0 ? new Set(types) : none);
       return;
     }
-    for (const [name, part] of Object.entries(value)) if (name !== "type" && name !== "of") visit(part);
+    for (const [name, part] of Object.entries(value)) if (name !== "type" && name !== "of") visit(part, tested);
   };
-  visit(code);
-  return found;
+  const none = new Set<Expr>();
+  visit(code, none);
+  return [...found];
 }

@@ -12,13 +12,14 @@ import { applyBuiltin } from "./expressions/builtins.ts";
 import { store } from "./expressions/checked.ts";
 import { contributions } from "./expressions/contributions.ts";
 import { matchArm } from "./expressions/match.ts";
+import { contains, isSubset } from "./expressions/membership.ts";
 import type { Observer } from "./expressions/observer.ts";
-import { calculate, combine, compareBy, contains } from "./expressions/operators.ts";
+import { calculate, combine, compareBy } from "./expressions/operators.ts";
 import { at, caseFieldOf, change, fieldOf, slice } from "./expressions/paths.ts";
 import { recall } from "./expressions/recall.ts";
 import { type Evaluator, evaluate, evaluateNumber, holds, type Scope } from "./expressions/scope.ts";
 import { fail } from "./states/failure.ts";
-import { wasSent } from "./states/network.ts";
+import { isInFlight, wasSent } from "./states/network.ts";
 import type { Universe } from "./states/universe.ts";
 import { bagOf } from "./values/domains.ts";
 import { type CaseValue, none, some, type Value, variant } from "./values/values.ts";
@@ -102,6 +103,7 @@ function compute(expr: Expr, scope: Scope): Value {
     case "setOperation":
       if (expr.operator === "in") return contains(expr.right, evaluate(expr.left, scope), scope);
       if (expr.operator === "notin") return !contains(expr.right, evaluate(expr.left, scope), scope);
+      if (expr.operator === "subset") return isSubset(expr, scope);
       return combine(expr.operator, evaluate(expr.left, scope), evaluate(expr.right, scope));
     case "domain":
       return scope.universe.domain(expr.of, expr.span).set;
@@ -134,13 +136,15 @@ function compute(expr: Expr, scope: Scope): Value {
         expr.arguments.map((argument) => evaluate(argument, scope)),
         scope,
       ); // prettier-ignore
-    case "sent":
-      return wasSent(scope.universe, scope.view, {
+    case "sent": {
+      const pattern = {
         message: expr.message,
         fields: expr.fields.map((field) => field && evaluate(field, scope)),
         from: expr.from && (evaluate(expr.from, scope) as string),
         to: expr.to && (evaluate(expr.to, scope) as string),
-      });
+      };
+      return expr.inFlight ? isInFlight(scope.view, pattern) : wasSent(scope.universe, scope.view, pattern);
+    }
     case "inbox": {
       const inbox = scope.inboxes?.get(expr.message);
       assert(inbox, "an inbox outside of a round");

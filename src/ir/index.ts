@@ -29,6 +29,14 @@ export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { endsFault } from "./model/declarations.ts";
 export { canFail } from "./model/failing.ts";
 export { isHandshake, type Takers, takersOf } from "./model/handshakes.ts";
+export {
+  inverseOf,
+  isTestedByStructure,
+  isTooLargeToBuild,
+  type SetComprehension,
+  subsetOperands,
+  testedTypes,
+} from "./model/membership.ts";
 export { isFixed, isTemporal, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
 export { blocksOf, conjunctsOf, partsOf } from "./model/parts.ts";

@@ -37,6 +37,7 @@ export const builtIn = {
     partitioned(p, q) # Whether a partition separates the two; without arguments, whether one stands.
     running(timer) # Started, and above 0.
     expired(timer) # Started, and at 0.
+    inFlight(Message) # Whether such a message is in the network now. Fields, \`from\` and \`to\` narrow it.
     inbox(Message) # In a round: for each sender, what it sent in the round before, if anything.
     idle(history, client) # Whether the client has no operation open.
     linearizable(history) # Whether one order of the operations explains every answer so far.
@@ -176,6 +177,7 @@ const keywords = `
   broadcast # broadcast M { field: e } # To all receivers but self.
   reply # reply M { field: e } # To the sender of the message at hand.
   sent # sent(M { field: e } from p to q) # Whether such a message was ever sent, on a \`network set\`.
+  inFlight # inFlight(M { field: e } from p to q) # Whether such a message is in the network now, on any network. For properties only.
   from to # from … to … # Where something comes from, and where it goes.
   insert into # insert x into set # Adds an item to a set or a bag.
   append # append x to sequence # Adds an item at the end.

@@ -74,6 +74,11 @@ export const rulesOfMeaning = {
     explanation:
       "On a network of `capacity 0` the step that sends ends with the receiver's handler. So a step has one such message, to one receiver, and its handler answers in a step of its own. The step is the sender's: fairness, `enabled`, `taken` and scenarios name the action that sends. Code and logs can't be held against such a model: their steps are those of one node.",
   },
+  "in-flight-outside-property": {
+    title: "Code inspects the network",
+    explanation:
+      "No process can see which messages are in flight, so `inFlight` is not allowed in guards, statements, initial values or parameters, nor in a define that they use. Use it in invariants, temporal properties, `reachable`, `terminal`, `constraint`, mappings and scenarios. In code, keep what the process has sent and received in a field.",
+  },
   "inbox-outside-round": {
     title: "Rounds and handlers are mixed up",
     explanation:
@@ -174,7 +179,7 @@ export const rulesOfMeaning = {
   "sent-needs-set": {
     title: "`sent` asks a network that forgets",
     explanation:
-      "Only a `network set` keeps everything that was ever sent. On other networks remember what matters in a ghost.",
+      "Only a `network set` keeps everything that was ever sent. On any network, a property can ask what is in it now with `inFlight`, which takes the same patterns. To remember what was sent earlier, use a ghost.\n\n    invariant Fresh: not inFlight(Invalidate to cache) => cache.value = db.value",
   },
   "shadowed-name": {
     title: "A name is given a second meaning",

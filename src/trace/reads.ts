@@ -1,6 +1,15 @@
 /** Which parts of a formula read the state, so that their values say something to people. */
 import type { Machine, State, Value } from "../interpreter/index.ts";
-import { type Binder, type Expr, isTemporal, type Local, mentions, partsOf, type StateRead } from "../ir/index.ts";
+import {
+  type Binder,
+  type Expr,
+  isTemporal,
+  isTooLargeToBuild,
+  type Local,
+  mentions,
+  partsOf,
+  type StateRead,
+} from "../ir/index.ts";
 import { spanText } from "../source/index.ts";
 import { type Frame, phrase } from "./text/expressions.ts";
 
@@ -101,7 +110,9 @@ export const readable = (expression: Expr): boolean =>
     "old",
     "builtin",
     "choose",
-  ].includes(expression.kind) && !isStateless(expression);
+  ].includes(expression.kind) &&
+  !isStateless(expression) &&
+  !isTooLargeToBuild(expression);
 
 /** Whether a read of the environment stands where its variable is not written. */
 export const desugared = (expression: Expr) =>

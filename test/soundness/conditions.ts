@@ -4,7 +4,7 @@ import { integer } from "./integers.ts";
 import { type Hand, kindOf, read } from "./reads.ts";
 import { fits, spell } from "./shapes.ts";
 import { defined, looksBack, matching, past, value } from "./values.ts";
-import { type Scope, withKnown } from "./world.ts";
+import { type Message, type Scope, withKnown } from "./world.ts";
 
 export function condition(hand: Hand, scope: Scope, depth: number): string {
   const { dice } = hand;
@@ -82,7 +82,12 @@ function membership(hand: Hand, scope: Scope, depth: number): string | undefined
   ) {
     if (collection.shape.kind !== "seq" && dice.chance(25)) {
       const other = value(hand, collection.shape, scope, depth);
-      if (other !== undefined) return `(${collection.text} subset ${other})`;
+      if (other !== undefined) {
+        const isNested = collection.shape.kind === "set" && dice.chance(40);
+        const all = `subsets(${collection.text})`;
+        if (isNested) return `(${other} ${operator} ${dice.one([all, `(${all} minus {{}})`])})`;
+        return `(${collection.text} subset ${other})`;
+      }
     }
     if (collection.shape.kind === "set" && dice.chance(15)) return `isQuorum(${collection.text})`;
     // Here a bag's literal would be taken for a set's.
@@ -132,7 +137,7 @@ function tested(hand: Hand, scope: Scope): string | undefined {
   );
 }
 
-/** What the environment knows: who is up, what was sent, which action is enabled. */
+/** What the environment knows: who is up, what was sent or is in flight, which action is enabled. */
 function environment(hand: Hand, scope: Scope): string | undefined {
   const { dice, world } = hand;
   if (scope.mode === "initial") return undefined;
@@ -149,23 +154,10 @@ function environment(hand: Hand, scope: Scope): string | undefined {
       asked("byzantine", "byzantine"),
       asked("partition", "partitioned"),
       [world.faults.has("partition") ? 1 : 0, () => "partitioned()"],
+      [kept.length > 0 ? 3 : 0, () => `sent(${messagePattern(hand, scope, dice.one(kept))})`],
       [
-        kept.length > 0 ? 3 : 0,
-        () => {
-          const message = dice.one(kept);
-          const fields = dice.some(message.fields, 60).flatMap(({ name, shape }) => {
-            const text = value(hand, shape, scope, 0);
-            return text === undefined ? [] : [`${name}: ${text}`];
-          });
-          const end = (word: string, kinds: typeof message.from) => {
-            const [only] = kinds;
-            if (!only || kinds.length > 1 || dice.chance(50)) return "";
-            const text = value(hand, only.members, scope, 0);
-            return text === undefined ? "" : ` ${word} ${text}`;
-          };
-          const content = fields.length > 0 ? ` { ${fields.join(", ")} }` : "";
-          return `sent(${message.name}${content}${end("from", message.from)}${end("to", message.to)})`;
-        },
+        world.messages.length > 0 && (scope.mode === "property" || scope.mode === "step") ? 6 : 0,
+        () => `inFlight(${messagePattern(hand, scope, dice.one(world.messages))})`,
       ],
       [
         world.history && scope.mode === "property" ? 2 : 0,
@@ -185,6 +177,23 @@ function environment(hand: Hand, scope: Scope): string | undefined {
     ],
     () => undefined,
   );
+}
+
+/** `M { f: e } from p to q`, with some of the parts left out. */
+function messagePattern(hand: Hand, scope: Scope, message: Message): string {
+  const { dice } = hand;
+  const fields = dice.some(message.fields, 60).flatMap(({ name, shape }) => {
+    const text = value(hand, shape, scope, 0);
+    return text === undefined ? [] : [`${name}: ${text}`];
+  });
+  const end = (word: string, kinds: typeof message.from) => {
+    const [only] = kinds;
+    if (!only || kinds.length > 1 || dice.chance(50)) return "";
+    const text = value(hand, only.members, scope, 0);
+    return text === undefined ? "" : ` ${word} ${text}`;
+  };
+  const content = fields.length > 0 ? ` { ${fields.join(", ")} }` : "";
+  return `${message.name}${content}${end("from", message.from)}${end("to", message.to)}`;
 }
 
 function quantified(hand: Hand, scope: Scope, depth: number): string {

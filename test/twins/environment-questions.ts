@@ -32,7 +32,8 @@ export function environment(hand: Hand, scope: Scope): Expr | undefined {
       asked("partition", () => partitions(hand, one, dice.one(everybody))),
       [2, () => timers(hand, scope, one)],
       [2, () => tasks(hand, scope, one)],
-      [6, () => sent(hand, scope)],
+      [6, () => inNetwork(hand, scope, "sent")],
+      [scope.mode === "formula" ? 8 : 0, () => inNetwork(hand, scope, "inFlight")],
       [scope.mode === "formula" ? 2 : 0, () => couldHappen(hand, scope)],
     ],
     () => undefined,
@@ -102,10 +103,12 @@ function tasks({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefine
   );
 }
 
-/** What was sent on a set stays sent; a byzantine process may claim to have sent anything. */
-function sent(hand: Hand, scope: Scope): Expr | undefined {
+/** What was sent on a set stays sent; a byzantine process may claim to have sent anything, but that is not in flight. */
+function inNetwork(hand: Hand, scope: Scope, word: "sent" | "inFlight"): Expr | undefined {
   const { dice, world } = hand;
-  const kept = world.messages.filter(({ network }) => world.networks[network]?.discipline === "set");
+  const kept = world.messages.filter(
+    ({ network }) => word === "inFlight" || world.networks[network]?.discipline === "set",
+  );
   if (kept.length === 0) return undefined;
   const message = dice.one(kept);
   const parts = dice.some(Object.entries(message.fields), 60).flatMap(([name, type]) => {
@@ -116,11 +119,12 @@ function sent(hand: Hand, scope: Scope): Expr | undefined {
   const to = dice.chance(40) ? value(hand, scope, memberOf(dice.one(message.to)), 0) : undefined;
   const content = parts.length > 0 ? ` { ${parts.map(({ name, of }) => `${name}: ${of.text}`).join(", ")} }` : "";
   const ends = `${from ? ` from ${from.text}` : ""}${to ? ` to ${to.text}` : ""}`;
-  return expr(`sent(${message.name}${content}${ends})`, (place) => {
+  return expr(`${word}(${message.name}${content}${ends})`, (place) => {
     const traitors = (place.state.at["!byzantine"] ?? []) as readonly string[];
     const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
     const mayClaim = (member: string) => message.from.some(({ sort }) => sort.members.includes(member));
-    if (forges && traitors.some((one) => mayClaim(one) && (!from || from.of(place) === one))) return true;
+    if (word === "sent" && forges && traitors.some((one) => mayClaim(one) && (!from || from.of(place) === one)))
+      return true;
     return place.state.networks[message.network]!.some(
       (item) =>
         item.message === message.name &&

@@ -1,18 +1,17 @@
 /** Equality, order, membership and the operations of sets and bags in generated code. */
-import type { Expr } from "../../ir/index.ts";
+import { type Expr, isTestedByStructure, subsetOperands } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";
-import type { Routine, Scope } from "../code/routine.ts";
+import type { Scope } from "../code/routine.ts";
 import { hold, truth } from "../code/values.ts";
-import { joinTypes } from "../layout/shapes.ts";
-import { convert, fits } from "../values/conversion.ts";
+import { equalValues } from "../values/equality.ts";
 import { compareIntegers } from "../values/integers.ts";
-import { equality } from "../values/lists.ts";
 import { caseParts, tagOf } from "../values/ordinals.ts";
-import { combineBags, combineSets, hasItem, isSubBag, isSubset } from "../values/sets.ts";
+import { combineBags, combineSets, isSubBag, isSubset } from "../values/sets.ts";
 import { type Code, i32 } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
+import { allPass, membershipTest } from "./membership.ts";
 
 export function compare(expr: Extract<Expr, { kind: "compare" }>, scope: Scope): Code {
   const { routine } = scope;
@@ -59,20 +58,19 @@ function isCase(whole: Value, expr: Extract<Expr, { kind: "construct" }>, scope:
   return [before, values.length === 0 ? same : when(same, code, i32.const(0), "i32")];
 }
 
-export function equalValues(routine: Routine, left: Value, right: Value): Code {
-  const type = joinTypes(left.type, right.type);
-  const a = hold(routine, convert(routine, left, type));
-  const b = hold(routine, convert(routine, right, type));
-  return [a.before, b.before, equality(routine, a.value, b.value)];
-}
-
 export function setOperation(expr: Extract<Expr, { kind: "setOperation" }>, scope: Scope): Value {
   const { routine } = scope;
   const { operator } = expr;
   if (operator === "in") return truth(isIn(expr.left, expr.right, scope));
   if (operator === "notin") return truth(i32.eqz(isIn(expr.left, expr.right, scope)));
-  const left = evaluate(expr.left, scope);
-  const right = evaluate(expr.right, scope);
+  const operands = operator === "subset" ? subsetOperands(expr.left, expr.right) : ([expr.left, expr.right] as const);
+  const left = evaluate(operands[0], scope);
+  if (operator === "subset" && isTestedByStructure(operands[1])) {
+    const items = hold(routine, left);
+    const test = membershipTest(operands[1], scope);
+    return truth([items.before, test.before, allPass(items.value, test, scope)]);
+  }
+  const right = evaluate(operands[1], scope);
   if (left.type.kind === "bag" || right.type.kind === "bag") {
     if (left.type.kind === "bag" && right.type.kind === "bag") {
       if (operator === "subset") return truth(isSubBag(routine, left, right));
@@ -99,12 +97,6 @@ function isIn(item: Expr, collection: Expr, scope: Scope): Code {
     });
     return [held.before, tests.reduce((sum, test) => i32.or(sum, test), i32.const(0))];
   }
-  if (collection.kind === "domain") return [held.before, fits(routine, held.value, collection.of) ?? i32.const(1)];
-  if (collection.kind === "range") {
-    const low = hold(routine, evaluate(collection.low, scope));
-    const high = hold(routine, evaluate(collection.high, scope));
-    const test = i32.and(compareIntegers("leS", low.value, held.value), compareIntegers("leS", held.value, high.value));
-    return [held.before, low.before, high.before, test];
-  }
-  return [held.before, hasItem(routine, evaluate(collection, scope), held.value)];
+  const { before, has } = membershipTest(collection, scope);
+  return [held.before, before, has(held.value)];
 }

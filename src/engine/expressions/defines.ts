@@ -6,8 +6,17 @@ import type { Scope } from "../code/routine.ts";
 import { after, cellOf, hold } from "../code/values.ts";
 import { callRemembered } from "../remembered/definitions.ts";
 import { asParameter } from "../values/conversion.ts";
+import type { Code } from "../wasm/instructions.ts";
 
-export function applyDefine(expr: Extract<Expr, { kind: "apply" }>, scope: Scope): Value {
+type Application = Extract<Expr, { kind: "apply" }>;
+
+export function applyDefine(expr: Application, scope: Scope): Value {
+  const { before, inner, known } = enterDefine(expr, scope);
+  return after(before, callRemembered(expr.define, inner, known) ?? evaluate(expr.define.body, inner));
+}
+
+/** Computes the arguments (`known`, held once `before` has run), and gives the scope of the define's body. */
+export function enterDefine(expr: Application, scope: Scope): { before: Code; inner: Scope; known: readonly Value[] } {
   const { define } = expr;
   const { routine } = scope;
   const values = expr.arguments.map((argument, at) => {
@@ -22,8 +31,7 @@ export function applyDefine(expr: Extract<Expr, { kind: "apply" }>, scope: Scope
   const around = define.process ? scope : { ...scope, self: undefined, selfNumber: undefined };
   const inner = self ? { ...scope, self: cellOf(self.value), selfNumber: numberOf(self.value) } : around;
   const known = values.map(({ value }) => value);
-  const body = callRemembered(define, inner, known) ?? evaluate(define.body, inner);
-  return after([values.map(({ before }) => before), self?.before ?? []], body);
+  return { before: [values.map(({ before }) => before), self?.before ?? []], inner, known };
 }
 
 const numberOf = (value: Value): number | undefined => (value.form === "scalar" ? value.constant : undefined);

@@ -1,4 +1,4 @@
-/** `sent(…)` and who is byzantine, in generated code. */
+/** `sent(…)`, `inFlight(…)` and who is byzantine, in generated code. */
 import type { Expr, Message } from "../../ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
@@ -19,12 +19,12 @@ import {
 import { canMatch, knownBits, someSlotMatches } from "../network/matching.ts";
 import { convert, fits } from "../values/conversion.ts";
 import { eachOf } from "../values/enumeration.ts";
+import { equalValues } from "../values/equality.ts";
 import { rank } from "../values/ordinals.ts";
 import { hasItem } from "../values/sets.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, Label, when } from "../wasm/structure.ts";
 import { variableAt } from "./access.ts";
-import { equalValues } from "./comparisons.ts";
 
 /** Whether a process is byzantine in the state of `scope`; undefined when there are none. */
 export function isByzantine(member: Value, scope: Scope): Code | undefined {
@@ -67,9 +67,9 @@ export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Co
     return test ? [test] : [];
   });
   const wellTyped = tests.reduceRight<Code>((rest, test) => when(test, rest, i32.const(0), "i32"), i32.const(1));
-  const claimed = eachForger(message, scope, (member) =>
-    from ? when(i32.eq(cellOf(member), cellOf(from.value)), yes) : yes,
-  );
+  const claimed = expr.inFlight
+    ? []
+    : eachForger(message, scope, (member) => (from ? when(i32.eq(cellOf(member), cellOf(from.value)), yes) : yes));
   const wanted: Pattern = {
     message,
     // What does not fit its type is never asked for.

@@ -8,7 +8,7 @@ import { Map as ImmutableMap, List } from "immutable";
 import { type Action, conjunctsOf, type Expr, mentions } from "../../ir/index.ts";
 import { type Span, spanText } from "../../source/index.ts";
 import { assignments, bind, itemsOf } from "../expressions/bind.ts";
-import { contains } from "../expressions/operators.ts";
+import { contains } from "../expressions/membership.ts";
 import { holds, type Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
 import { byzantineMembers, deliverable, distinct, forgersOf, networkOf } from "../states/network.ts";

@@ -104,7 +104,7 @@ const manyValues = 256;
 /** `∃ x ∈ T: sent(M { f: x } from q) ∧ …` can hold only of what some M holds, unless q may forge it. */
 function sentWitnesses({ quantifier, binders, body }: Extract<Expr, { kind: "quantifier" }>, scope: Scope) {
   const first = body.kind === "logic" && body.operator === "and" ? body.operands[0]! : body;
-  if (quantifier !== "exists" || binders.length !== 1 || first.kind !== "sent") return undefined;
+  if (quantifier !== "exists" || binders.length !== 1 || first.kind !== "sent" || first.inFlight) return undefined;
   const { local, domain } = binders[0]!;
   const { message, fields, from, to } = first;
   const at = fields.findIndex((field) => field?.kind === "local" && field.local.id === local.id);

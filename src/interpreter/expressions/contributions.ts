@@ -1,5 +1,5 @@
 /** The values that went into an expression that failed, for people to read. */
-import { type Expr, partsOf } from "../../ir/index.ts";
+import { type Expr, isTooLargeToBuild, partsOf } from "../../ir/index.ts";
 import { spanText } from "../../source/index.ts";
 import { attempt, type ShownValue } from "../states/failure.ts";
 import { evaluate, Scope } from "./scope.ts";
@@ -27,7 +27,7 @@ export function contributions(expr: Expr, scope: Scope): readonly ShownValue[] {
   const visit = (part: Expr, top: boolean) => {
     if (shown.length >= mostShown) return;
     const text = spanText(part.span);
-    if (top || leaves.has(part.kind)) {
+    if ((top || leaves.has(part.kind)) && !isTooLargeToBuild(part)) {
       const result = attempt(() => evaluate(part, explaining));
       if ("value" in result && !shown.some((other) => other.text === text))
         shown.push({ text, value: result.value, type: part.type });

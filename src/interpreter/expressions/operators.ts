@@ -1,5 +1,5 @@
 /** Arithmetic, comparison and what sets and bags can do. */
-import type { Set as ImmutableSet, List } from "immutable";
+import type { Set as ImmutableSet } from "immutable";
 import { Set as SetOf } from "immutable";
 import {
   type ArithmeticOperator,
@@ -10,10 +10,9 @@ import {
 } from "../../ir/index.ts";
 import { InternalError, spanText, unreachable } from "../../source/index.ts";
 import { fail } from "../states/failure.ts";
-import { misfit } from "../values/domains.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
 import { contributions } from "./contributions.ts";
-import { evaluate, evaluateNumber, type Scope } from "./scope.ts";
+import type { Scope } from "./scope.ts";
 
 export function calculate(
   expr: Extract<Expr, { kind: "arithmetic" }>,
@@ -81,23 +80,6 @@ export function compareBy(operator: ComparisonOperator, left: Value, right: Valu
     default:
       return unreachable(operator);
   }
-}
-
-/** `value in collection`, without building the set where it is written out. */
-export function contains(collection: Expr, value: Value, scope: Scope): boolean {
-  if (collection.kind === "set") {
-    // All items are evaluated: whether one of them fails does not depend on where the value is found.
-    return collection.items.map((item) => evaluate(item, scope)).some((item) => equal(item, value));
-  }
-  if (collection.kind === "domain") return !misfit(collection.of, value, scope.universe.order);
-  if (collection.kind === "range") {
-    const low = evaluateNumber(collection.low, scope);
-    const high = evaluateNumber(collection.high, scope);
-    return low <= (value as number) && (value as number) <= high;
-  }
-  const items = evaluate(collection, scope);
-  if (items instanceof MapOrBag) return items.entries.has(value);
-  return (items as ImmutableSet<Value> | List<Value>).includes(value);
 }
 
 export function combine(operator: Exclude<SetOperator, "in" | "notin">, left: Value, right: Value): Value {

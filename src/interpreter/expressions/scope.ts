@@ -64,6 +64,13 @@ export class Scope {
     return new Scope(this.evaluator, this.view, { before, self, locals, inboxes, memo, pastMemo });
   }
 
+  /** The same place, with a copy of the table of names: what is bound there stays bound. */
+  withOwnLocals(): Scope {
+    const { before, self, inboxes, memo, pastMemo } = this;
+    const locals = new Map(this.locals);
+    return new Scope(this.evaluator, this.view, { before, self, locals, inboxes, memo, pastMemo });
+  }
+
   /** The state before the step. Outside of steps that is the state itself. */
   past(): Scope {
     if (!this.before) return this;

@@ -222,6 +222,10 @@ export function wasSent(universe: Universe, view: View, pattern: Pattern): boole
   );
 }
 
+/** Whether an envelope like this is in the network: anywhere in a queue, not only at its head. */
+export const isInFlight = (view: View, pattern: Pattern): boolean =>
+  view.networks[pattern.message.network]!.some(isLike(pattern));
+
 export const mayBeForged = (universe: Universe, view: View, { message, from }: Pattern): boolean =>
   (from === undefined || byzantineMembers(universe, view).has(from)) &&
   forgersOf(universe, view, message).some((member) => from === undefined || from === member);

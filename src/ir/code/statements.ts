@@ -19,6 +19,7 @@ import type { Context } from "../names/context.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { assign, changeCollection, resetTimer } from "./assignments.ts";
+import { deferSet } from "./deferred-sets.ts";
 import { operation } from "./operations.ts";
 import { elaborateProcedure } from "./procedures.ts";
 
@@ -44,7 +45,7 @@ function list(context: Context, code: CodeKind, scope: Scope, nodes: readonly St
     if (!node) break;
     if (node.kind === "let") {
       const made = declaration(context, inner, node);
-      result.push(made.statement);
+      result.push(...made.statements);
       inner = made.scope;
     } else if (node.kind === "pick" && !node.body) {
       const { binders, inner: picked } = bindAll(context, inner, node.binders);
@@ -71,16 +72,17 @@ function declaration(
   context: Context,
   scope: Scope,
   node: Extract<Statement, { kind: "let" }>,
-): { statement: Stmt; scope: Scope } {
+): { statements: readonly Stmt[]; scope: Scope } {
   const declared = node.type && resolveType(context, scope.names, node.type, node.name.text);
   const raw = declared
     ? typed(context, scope, node.value, declared, `\`${node.name.text}\``)
     : expression(context, scope, node.value);
   const value = declared ? coerce(context, raw, declared, `\`${node.name.text}\``, includes(declared, raw.type)) : raw;
   const local = context.local(node.name.text, declared ?? value.type);
+  const deferred = deferSet(context, scope, value, node.span);
   return {
-    statement: { kind: "let", local, value, span: node.span },
-    scope: declareLocal(context, scope, node.name, local),
+    statements: deferred?.statements ?? [{ kind: "let", local, value, span: node.span }],
+    scope: declareLocal(context, scope, node.name, deferred ? { ...local, standsFor: deferred.value } : local),
   };
 }
 
@@ -150,7 +152,7 @@ function statement(context: Context, code: CodeKind, scope: Scope, node: Stateme
     case "return":
       return leave(context, code, scope, node);
     case "let":
-      return [declaration(context, scope, node).statement];
+      return [...declaration(context, scope, node).statements];
     default:
       return unreachable(node);
   }

@@ -83,7 +83,7 @@ export function checkParameterTypes(context: Context, unit: Unit, names: Names):
 export function lowerStructured(context: Context, names: Names, structured: readonly ParamDeclaration[]): void {
   for (const node of structured) {
     const usage = noUsage();
-    const scope: Scope = { ...propertyScope(names, "state"), usage };
+    const scope: Scope = { ...propertyScope(names, "state"), inFlight: false, usage };
     const type = node.type && resolveType(context, names, node.type, node.name.text);
     const value = type
       ? typed(context, scope, node.value, type, `the parameter \`${node.name.text}\``)

@@ -15,7 +15,7 @@ import { actionReference, refuseCircle } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, membership, partitioned, timerState } from "./environment-reads.ts";
 import { coerce, condition, expression, meet, mismatchKind, pair, typed, wrongCount } from "./expected.ts";
-import { inboxExpression } from "./messages.ts";
+import { inboxExpression, inFlightCall } from "./messages.ts";
 import { findCase } from "./name-expressions.ts";
 
 type Call = Extract<Expression, { kind: "call" }>;
@@ -52,7 +52,9 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
     });
     return { kind: "construct", caseIndex: found.index, arguments: values, type: found.type, span };
   }
-  const known = [...scope.names.defines.keys(), ...Object.keys(builtins), ...scope.names.cases.keys()];
+  // Not among `builtins`, whose names are reserved: a model's own `inFlight` takes precedence.
+  if (name === "inFlight") return inFlightCall(context, scope, node);
+  const known = [...scope.names.defines.keys(), ...Object.keys(builtins), "inFlight", ...scope.names.cases.keys()];
   const near = closest(name, known);
   const advice = didYouMean(near, callee.span) ?? habitAdvice(callee.span, "value");
   context.report("unknown-name", callee.span, `there is no function \`${name}\``, advice);

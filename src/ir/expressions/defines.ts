@@ -9,6 +9,7 @@ import { declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
 import { coerce, expression, typed } from "./expected.ts";
+import { reportInFlightOutsideProperty } from "./messages.ts";
 
 /** The define behind `entry`, elaborated; undefined when it is in the middle of that (it calls itself). */
 export function elaborateDefine(context: Context, names: Names, entry: DefineEntry, span: Span): Define | undefined {
@@ -27,6 +28,7 @@ export function elaborateDefine(context: Context, names: Names, entry: DefineEnt
     self: entry.process,
     reads: "everything",
     ghosts: true,
+    inFlight: true,
     old: true,
     temporal: true,
     reaching: true,
@@ -122,6 +124,7 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
   }
   if (usage.ghosts && !scope.ghosts)
     context.report("ghost-read", span, `\`${name}\` reads a ghost: only properties and ghosts may`);
+  if (usage.inFlight && !scope.inFlight) reportInFlightOutsideProperty(context, span, `\`${name}\``);
   if (usage.old && !scope.old)
     context.report("old-outside-step", span, `\`${name}\` uses \`old\`, which has a meaning in steps only`);
   if (usage.temporal && !scope.temporal)
@@ -130,6 +133,7 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
     context.report("temporal", span, `\`${name}\` speaks about what can be reached, not about one state`);
   if (!scope.usage) return;
   scope.usage.ghosts ||= usage.ghosts;
+  scope.usage.inFlight ||= usage.inFlight;
   scope.usage.old ||= usage.old;
   scope.usage.temporal ||= usage.temporal;
   scope.usage.reaching ||= usage.reaching;

@@ -1,5 +1,5 @@
-/** Messages in expressions and statements: their fields, `sent(…)` on set networks and `inbox(M)` in rounds. */
-import { closest, didYouMean } from "../../source/index.ts";
+/** Messages in expressions and statements: their fields, `sent(…)`, `inFlight(…)` and `inbox(M)`. */
+import { closest, didYouMean, type Span, spanText } from "../../source/index.ts";
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
 import type { Expr, Message } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
@@ -71,17 +71,45 @@ export function sentExpression(context: Context, scope: Scope, node: Extract<Exp
   const { span } = node;
   const message = findMessage(context, scope, node.message);
   if (!message) return context.poison(span);
-  if (scope.names.networks[message.network]?.discipline !== "set") {
+  if (node.inFlight) {
+    if (scope.usage) scope.usage.inFlight = true;
+    if (!scope.inFlight) reportInFlightOutsideProperty(context, span, "`inFlight`");
+  } else if (scope.names.networks[message.network]?.discipline !== "set") {
     context.report(
       "sent-needs-set",
       span,
       `\`sent\` remembers what was sent: ${message.name} must travel on a \`network set\``,
+      scope.inFlight
+        ? { hint: `to ask whether it is in the network now, write \`${spanText(span).replace("sent", "inFlight")}\`` }
+        : { hint: "remember in a field what this process has sent or received; properties can use `inFlight(…)`" },
     );
   }
-  const fields = messageFields(context, scope, message, node.message);
+  // No message in flight has a field outside its type, so asking for such a value is false, not a model error.
+  const fields = messageFields(context, scope, message, node.message).map((field) =>
+    node.inFlight && field?.kind === "checked" ? field.operand : field,
+  );
   const from = node.from && typed(context, scope, node.from, message.from, "the sender");
   const to = node.to && typed(context, scope, node.to, message.to, "the receiver");
-  return { kind: "sent", message, fields, from, to, type: bool, span };
+  return { kind: "sent", ...(node.inFlight && { inFlight: true }), message, fields, from, to, type: bool, span };
+}
+
+/** `inFlight(M)`, which the parser leaves as a call, in a model that has no function of that name. */
+export function inFlightCall(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
+  const [only] = node.arguments;
+  if (only?.kind !== "name" || node.arguments.length > 1) {
+    context.report("argument-count", node.span, "`inFlight` takes one message, by its name", {
+      expected: "inFlight(M { field: e } from p to q)",
+    });
+    return context.poison(node.span);
+  }
+  const message = { name: { text: only.name, span: only.span }, fields: [], span: only.span };
+  return sentExpression(context, scope, { kind: "sent", inFlight: true, message, span: node.span });
+}
+
+export function reportInFlightOutsideProperty(context: Context, span: Span, subject: string): void {
+  context.report("in-flight-outside-property", span, `${subject} inspects the network, which only properties may do`, {
+    hint: "a process knows only what it has sent and received: keep that in a field",
+  });
 }
 
 /** The record that a received message is: `msg`, and an item of an inbox. */

@@ -12,7 +12,7 @@ import { defineExpression } from "./defines.ts";
 
 export function nameExpression(context: Context, scope: Scope, name: string, span: Span, expected?: Type): Expr {
   const local = findLocal(scope, name);
-  if (local) return localOf(local, span);
+  if (local) return local.standsFor ? { ...local.standsFor, type: local.type, span } : localOf(local, span);
   if (name === "self") return selfExpression(context, scope, span);
   const { names } = scope;
   const field = names.fieldOf(scope.self, name);
@@ -109,11 +109,18 @@ export function variableExpression(context: Context, scope: Scope, variable: Var
     if (usage) usage[own ? "ownPrivate" : "otherPrivate"] ??= variable;
     if (!own && scope.reads === "own") {
       context.report("private-field", span, `code can't read \`${variable.name}\` of another process`, {
-        hint: "send it in a message, or declare the field `shared`",
+        hint: privateFieldHint(variable),
       });
     }
   }
   return { kind: "read", variable, owner, type: variable.type, span };
+}
+
+/** `shared` replaces `durable` or `volatile`, and a timer cannot be shared. */
+export function privateFieldHint({ name, role, storage }: Variable): string {
+  if (role === "timer") return "send it in a message: a process can see only its own timers";
+  const crash = storage === "volatile" ? " (it then survives a crash)" : "";
+  return `send it in a message, or replace \`${storage} ${name}\` with \`shared ${name}\`${crash}`;
 }
 
 function memberExpression(context: Context, scope: Scope, name: string, type: Type, span: Span): Expr {

@@ -131,6 +131,8 @@ export type StateRead = Typed &
     /** network set: some envelope with these fields was sent; absent fields, sender and receiver match anything. Always true of a byzantine sender that may forge it. */
     | {
         readonly kind: "sent";
+        /** `inFlight(…)`: such an envelope is in the network now, on any network. Forgeries do not count. It may become false again. */
+        readonly inFlight?: true;
         readonly message: Message;
         readonly fields: readonly (Expr | undefined)[];
         readonly from?: Expr;

@@ -117,6 +117,8 @@ export interface Local {
   readonly id: number;
   readonly name: string;
   readonly type: Type;
+  /** Of a `let` whose set is too large to build: lowering puts this in place of the name, which is never bound. */
+  readonly standsFor?: Expr;
 }
 
 /** A pure function; `self` is set when it is about a process. No recursion. */

@@ -3,6 +3,7 @@ import type { Variable } from "../model/model.ts";
 
 export interface Usage {
   ghosts: boolean;
+  inFlight: boolean;
   /** The first field or task that is not `shared`, of the process that it is about. */
   ownPrivate?: Variable;
   /** … of other processes. */
@@ -16,6 +17,7 @@ export interface Usage {
 
 export const noUsage = (): Usage => ({
   ghosts: false,
+  inFlight: false,
   old: false,
   temporal: false,
   reaching: false,
