@@ -37,13 +37,13 @@ export const builtIn = {
     partitioned(p, q) # Whether a partition separates the two; without arguments, whether one stands.
     running(timer) # Started, and above 0.
     expired(timer) # Started, and at 0.
-    inFlight(Message) # Whether such a message is in the network now. Fields, \`from\` and \`to\` narrow it.
     inbox(Message) # In a round: for each sender, what it sent in the round before, if anything.
     idle(history, client) # Whether the client has no operation open.
     linearizable(history) # Whether one order of the operations explains every answer so far.
     taken(action) # Whether the step is one of this action.
     enabled(action) # Whether some branch of the action completes now.
-    canReach(P) # Whether some way leads from this state to one where P holds.`,
+    canReach(P) # Whether some way leads from this state to one where P holds.
+    inFlight(Message) # Whether such a message is in the network now. Fields, \`from\` and \`to\` narrow it.`,
   ),
   bool: table("type", "Bool # True or False."),
   types: table(
