@@ -4,6 +4,7 @@
  */
 
 export { type Listener, NodeLinks, type Reach } from "./clients/node-links.ts";
+export type { RequestKind } from "./clients/open-requests.ts";
 export type { Feedback, Shell, ShellSettings } from "./clients/shell.ts";
 export { createSystemShell, type SystemShellSettings } from "./clients/system-shell.ts";
 export { lockFolder } from "./disk/folder-lock.ts";

@@ -34,6 +34,7 @@ interface Member {
   process: ChildProcess | undefined;
   /** It was told to end. */
   dismissed: boolean;
+  isPaused: boolean;
   /** The last lines of its standard error. */
   errors: string[];
 }
@@ -46,6 +47,8 @@ const patience = { start: 60_000, stop: 5_000 };
 
 export class Cluster {
   readonly addresses: ReadonlyMap<string, Address>;
+  /** Nodes that have ended without being told to, or that failed as they stopped. */
+  readonly failures: { readonly node: string; readonly reason: string }[] = [];
   private readonly settings: ClusterSettings;
   private readonly members: ReadonlyMap<string, Member>;
 
@@ -53,7 +56,10 @@ export class Cluster {
     this.settings = settings;
     this.addresses = addresses;
     this.members = new Map(
-      [...addresses].map(([node, address]) => [node, { address, process: undefined, dismissed: false, errors: [] }]),
+      [...addresses].map(([node, address]) => [
+        node,
+        { address, process: undefined, dismissed: false, isPaused: false, errors: [] },
+      ]),
     );
   }
 
@@ -101,6 +107,7 @@ export class Cluster {
     if (model) child.send(model, () => {});
     member.process = child;
     member.dismissed = false;
+    member.isPaused = false;
     member.errors = [];
     child.stdin.on("error", () => {}); // it has died, which its exit tells
     createInterface({ input: child.stderr }).on("line", (line) => member.errors.push(line));
@@ -123,7 +130,10 @@ export class Cluster {
         if (member.process === child) member.process = undefined;
         const [said, ...hints] = member.errors;
         const why = said?.replace(/^error\[[a-z-]+\] /, "") ?? `it ended with ${signal ?? `exit code ${code}`}`;
-        if (listens && !member.dismissed) this.settings.hear(node, `has ended: ${why}`);
+        if (listens && (!member.dismissed || (code !== 0 && member.errors.some((line) => line.startsWith("error["))))) {
+          this.failures.push({ node, reason: why });
+          this.settings.hear(node, `has ended: ${why}`);
+        }
         const hint = /^ +hint +(.*)$/.exec(hints.join(" "))?.[1]?.replace(/ {2,}/g, " ");
         resolve({ about: "usage", failure: `${node} did not start: ${why}`, hint, isFull: code === fullExit });
       });
@@ -135,13 +145,27 @@ export class Cluster {
     return this.end(node, "SIGKILL");
   }
 
-  /** A node takes no steps until it is resumed. */
-  pause(node: string): void {
-    this.members.get(node)?.process?.kill("SIGSTOP");
+  /** A node takes no steps until it is resumed. Returns why that is not possible. */
+  pause(node: string): Failure | undefined {
+    return this.setPaused(node, true);
   }
 
-  resume(node: string): void {
-    this.members.get(node)?.process?.kill("SIGCONT");
+  resume(node: string): Failure | undefined {
+    return this.setPaused(node, false);
+  }
+
+  private setPaused(node: string, isPaused: boolean): Failure | undefined {
+    const member = this.members.get(node);
+    const failure = `cannot ${isPaused ? "pause" : "resume"} ${node}`;
+    if (!member?.process) return { about: "usage", failure: `${failure}: it is down`, hint: `\`start ${node}\`` };
+    if (!isPaused && !member.isPaused) return undefined;
+    const signal = isPaused ? "SIGSTOP" : "SIGCONT";
+    if (!trySignal(member.process, signal)) {
+      const hint = `use \`kill ${node}\` and \`start ${node}\`; on Windows, WSL can pause processes`;
+      return { about: "usage", failure: `${failure}: this system cannot send ${signal}`, hint };
+    }
+    member.isPaused = isPaused;
+    return undefined;
   }
 
   /** Resolves when the node has died of itself. */
@@ -161,8 +185,10 @@ export class Cluster {
     if (!child || !member) return;
     member.dismissed = true;
     const gone = new Promise<void>((resolve) => child.once("close", () => resolve()));
-    child.kill(signal);
-    child.kill("SIGCONT"); // one that is paused stops only when it goes on
+    // On Windows every signal kills at once, so a node stops in order only when its input ends.
+    if (signal === "SIGTERM" && process.platform === "win32") child.stdin?.end();
+    else child.kill(signal);
+    if (member.isPaused) this.resume(node); // one that is paused stops only when it goes on
     const late = setTimeout(() => child.kill("SIGKILL"), patience.stop);
     await gone;
     clearTimeout(late);
@@ -183,5 +209,14 @@ export class Cluster {
       ...(model ? ["--model-is-sent"] : []),
       "--until-input-ends",
     ];
+  }
+}
+
+/** Windows has neither SIGSTOP nor SIGCONT. */
+function trySignal(child: ChildProcess, signal: "SIGSTOP" | "SIGCONT"): boolean {
+  try {
+    return process.platform !== "win32" && child.kill(signal);
+  } catch {
+    return false; // Node throws for a signal that the system does not have
   }
 }

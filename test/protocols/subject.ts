@@ -31,6 +31,8 @@ export interface Subject {
     readonly script: string;
     /** In what it prints on its standard output. */
     readonly answers: RegExp;
+    /** Its exit code, if that is not 0. */
+    readonly exit?: number;
     readonly bounds?: Bounds;
   };
   /** The first is also for `npm test`. */

@@ -87,9 +87,12 @@ export async function trial(name: string): Promise<void> {
       const folder = mkdtempSync(path.join(tmpdir(), "lockstep-trial-"));
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
       const { file } = await bundleProgram();
-      const { options = [], script, answers } = cluster;
+      const { options = [], script, answers, exit = 0 } = cluster;
       const args = [file, "cluster", name, ...options, "--trace-dir", "run", "--do", script];
-      expect((await promisify(execFile)(process.execPath, args, { cwd: folder, env })).stdout).toMatch(answers);
+      const { stdout, code = 0 } = await promisify(execFile)(process.execPath, args, { cwd: folder, env }).catch(
+        (ended) => ended,
+      );
+      expect([code, stdout]).toEqual([exit, expect.stringMatching(answers)]);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
       expect(verdictOf(hold(modelPathOf(protocol), trace, { limits, mapping: { bounds: cluster.bounds } }))).toBe(
         "accepted",

@@ -18,10 +18,11 @@ import {
   type Reach,
   showAddress,
 } from "../../cluster/index.ts";
+import { conclusionOf } from "../../report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
-import { holdConversation } from "./conversation.ts";
+import { type CommandResult, holdConversation } from "./conversation.ts";
 import { mergeFiles } from "./merge.ts";
 import { exitWith, refuse, untilTold, waitsOf, withSystem } from "./options.ts";
 import { type RunnableSystem, type SystemRequest, systemNamed } from "./runnable-system.ts";
@@ -33,6 +34,8 @@ interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzanti
   readonly traceDir?: string;
   readonly connect?: string;
   readonly do: readonly string[];
+  /** Seconds. */
+  readonly answerTimeout?: number;
   readonly wait: readonly string[];
 }
 
@@ -50,7 +53,12 @@ export const cluster: Subcommand = {
         )
         .option("--trace-dir <folder>", "write traces of nodes and clients there, and all of them in trace.jsonl")
         .option("--connect <addresses>", "start no nodes, but talk to these: :7001,:7002,:7003")
-        .option("--do <commands>", 'do this and end, instead of asking: "put x 1; get x" (repeatable)', collect, []),
+        .option("--do <commands>", 'do this and end, instead of asking: "put x 1; get x" (repeatable)', collect, [])
+        .option(
+          "--answer-timeout <seconds>",
+          "how long to wait for the answer to a request (default: 10)",
+          atLeast(0, false),
+        ),
     ).action((protocol: string, request: ClusterRequest) => call((context) => runCluster(protocol, request, context)));
   },
 };
@@ -134,7 +142,7 @@ const makeFolder = () =>
 
 /** Does what is asked, stops the nodes, and joins what they and their clients wrote. */
 async function converse(
-  { system, request, context, ending }: Run,
+  { name, system, request, context, ending }: Run,
   reach: Reach,
   nodes: Cluster | undefined,
   continues: boolean,
@@ -158,19 +166,35 @@ async function converse(
     ...reach,
     ...(nodes ? { isRunning: (node: string) => nodes.isRunning(node) } : {}),
     log: (line) => records?.add(line),
-    traceOf: (name) => records?.traceOf(name),
+    traceOf: (client) => records?.traceOf(client),
     played: records?.old ?? [],
     tell: context.say,
+    answerTimeout: request.answerTimeout === undefined ? undefined : 1000 * request.answerTimeout,
   });
   if (nodes) context.print([...addresses].map(([node, address]) => `${node} ${showAddress(address)}`).join(" · "));
   const names = [...addresses.keys()];
-  const code = await holdConversation({ shell, nodes, names, script: request.do, context, ending });
+  const results = await holdConversation({ shell, nodes, names, script: request.do, context, ending });
   shell.close();
   await nodes?.stop();
   records?.close();
   if (lost) return exitWith(lost, context);
+  const checks = [...results, ...nodeResults(names, nodes)].map((result) => ({
+    suite: system.name,
+    file: name,
+    ...result,
+  }));
+  const code = conclusionOf(checks).exit;
   if (!nodes || traceDir === undefined || !records) return code;
   const files = [...records.files, ...system.processes.flatMap((process) => nodes.traceOf(process) ?? [])];
   const merged = await mergeFiles(files, join(traceDir, "trace.jsonl"), context);
   return code === exitCodes.holds ? merged : code;
+}
+
+/** A node that ends by itself has not finished its work, whichever command caused that. */
+function nodeResults(names: readonly string[], nodes: Cluster | undefined): readonly CommandResult[] {
+  return names.map((node): CommandResult => {
+    const name = `${node} does not fail`;
+    const failure = nodes?.failures.find((one) => one.node === node);
+    return failure ? { name, verdict: "undecided", reason: failure.reason } : { name, verdict: "holds" };
+  });
 }

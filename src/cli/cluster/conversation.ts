@@ -3,8 +3,10 @@
  * printed. Beside what clients can ask, nodes can be killed, paused and started again.
  */
 import { createInterface } from "node:readline";
-import { type Cluster, isFailure, type Shell } from "../../cluster/index.ts";
-import { pad } from "../../report/index.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Cluster, Shell } from "../../cluster/index.ts";
+import { type CheckOutcome, pad } from "../../report/index.ts";
+import type { Diagnostic } from "../../source/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { diagnosticOf } from "./options.ts";
@@ -33,28 +35,58 @@ const aboutNodes: readonly (readonly [string, string])[] = [
   ["nodes", "which nodes run"],
 ];
 
-/** 0 when all went well, 1 when a command was none, 3 when one was not answered, 130 when a script was interrupted. */
-export async function holdConversation(conversation: Conversation): Promise<ExitCode> {
-  const { script, context, ending } = conversation;
+/** What became of one command. */
+export type CommandResult = CheckOutcome & { readonly name: string };
+
+type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;
+
+const done: CheckOutcome = { verdict: "holds" };
+/** Node's timers cannot run longer than 2^31 - 1 milliseconds. */
+const maxWaitSeconds = 2_147_483;
+
+/** Runs the commands and returns their results. In a terminal the user has seen each failure, so none is returned. */
+export async function holdConversation(conversation: Conversation): Promise<readonly CommandResult[]> {
+  const { shell, script, context, ending } = conversation;
   const { signal } = ending;
+  const isTerminal = script.length === 0 && process.stdin.isTTY === true && context.host.output.isTerminal;
   const ended = new Promise<void>((resolve) => {
     if (signal.aborted) resolve();
     signal.addEventListener("abort", () => resolve());
   });
-  const codes: ExitCode[] = [];
+  const results: CommandResult[] = [];
+  /** Whether an interrupt now would leave commands undone. */
+  let isBusy = script.length > 0;
   await Promise.race([script.length > 0 ? readScript() : readInput(), ended]);
-  if (signal.aborted) return script.length > 0 ? exitCodes.interrupted : exitCodes.holds;
-  return codes.includes(exitCodes.missed) ? exitCodes.missed : (codes.find((code) => code !== 0) ?? exitCodes.holds);
+  if (isTerminal) return [];
+  const late = signal.aborted ? undefined : await Promise.race([finish(), ended]);
+  if (late) return [...results, ...late];
+  if (!isBusy && !shell.hasUnanswered()) return results;
+  return [
+    ...results,
+    { name: "the remaining commands", verdict: "undecided", cause: "interrupt", reason: "interrupted" },
+  ];
+
+  async function run(line: string): Promise<void> {
+    const name = line.trim();
+    if (name !== "") results.push({ name, ...(await obey(name, conversation)) });
+  }
+
+  async function finish(): Promise<readonly CommandResult[]> {
+    isBusy = true;
+    const failed = await shell.finish();
+    if (signal.aborted) return [];
+    for (const { command, reason } of failed) context.say(`\`${command}\`: ${reason}`);
+    return failed.map(({ command, reason }) => ({ name: command, verdict: "undecided", reason }));
+  }
 
   async function readScript(): Promise<void> {
     for (const line of script.flatMap((part) => part.split(";"))) {
       if (signal.aborted) return;
-      codes.push(await obey(line, conversation));
+      await run(line);
     }
   }
 
   async function readInput(): Promise<void> {
-    const isTerminal = process.stdin.isTTY === true && context.host.output.isTerminal;
     const reader = createInterface({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
     if (isTerminal) context.print("`help` lists what can be asked, Ctrl-C ends it all");
     // In a terminal, Ctrl-C goes to the reader and not to the process.
@@ -62,65 +94,68 @@ export async function holdConversation(conversation: Conversation): Promise<Exit
     void ended.then(() => reader.close());
     if (isTerminal) reader.prompt();
     for await (const line of reader) {
-      if (/^(quit|exit)$/.test(line.trim())) break;
-      codes.push(await obey(line, conversation));
+      if (signal.aborted || /^(quit|exit)$/.test(line.trim())) break;
+      isBusy = true;
+      await run(line);
+      isBusy = signal.aborted;
       if (isTerminal) reader.prompt();
     }
     reader.close();
     process.stdin.destroy();
-    // People who mistype are told so, and no more.
-    if (isTerminal) codes.length = 0;
   }
 }
 
-async function obey(line: string, conversation: Conversation): Promise<ExitCode> {
-  const { shell, context } = conversation;
-  const words = line.trim().split(/\s+/);
-  if (words[0] === "") return exitCodes.holds;
-  if (words[0] === "help" && words.length === 1) {
+async function obey(line: string, conversation: Conversation): Promise<CheckOutcome> {
+  const { shell, context, ending } = conversation;
+  const words = line.split(/\s+/);
+  if (line === "help") {
     explain(conversation);
-    return exitCodes.holds;
+    return done;
   }
-  if (words[0] === "wait" && words.length === 2 && Number(words[1]) >= 0) {
-    await new Promise((resolve) => setTimeout(resolve, 1000 * Number(words[1])));
-    return exitCodes.holds;
+  const seconds = Number(words[1]);
+  if (words[0] === "wait" && words.length === 2 && seconds >= 0 && seconds <= maxWaitSeconds) {
+    // An interrupt rejects the wait, and `holdConversation` reports it.
+    await sleep(1000 * seconds, undefined, { signal: ending.signal }).catch(() => {});
+    return done;
   }
   const said = await handleNode(words, conversation);
   if (said !== undefined) return said;
   const reply = await shell.perform(words);
-  if (!reply) {
-    context.tell([{ rule: "usage", ...whyNone(words, conversation) }]);
-    return exitCodes.missed;
-  }
-  if (reply.mistaken) {
-    const { lines, hint } = reply;
-    context.tell(lines.map((message) => ({ rule: "usage", message, ...(hint === undefined ? {} : { hint }) })));
-    return exitCodes.missed;
-  }
-  for (const line of reply.lines) context.say(line);
-  return reply.unknown ? exitCodes.inconclusive : exitCodes.holds;
+  if (!reply) return reject({ rule: "usage", ...whyNone(words, conversation) }, context);
+  const { lines, hint } = reply;
+  if (reply.mistaken) return reject({ rule: "usage", message: lines.join("; "), hint }, context);
+  for (const line of lines) context.say(line);
+  return reply.unknown ? { verdict: "undecided", reason: lines.join("; ") } : done;
 }
 
-async function handleNode(words: readonly string[], { nodes, names, context }: Conversation) {
+/** Prints why a command cannot be run. */
+function reject(diagnostic: Diagnostic, context: CommandContext, exit: FailureCode = exitCodes.missed): CheckOutcome {
+  context.tell([diagnostic]);
+  return { verdict: "error", rule: diagnostic.rule, reason: diagnostic.message, exit };
+}
+
+async function handleNode(
+  words: readonly string[],
+  { nodes, names, context }: Conversation,
+): Promise<CheckOutcome | undefined> {
   const [verb, node] = words;
   if (!nodes) return undefined;
   if (verb === "nodes" && words.length === 1) {
     for (const name of names)
       context.print(`${name} ${nodes.isRunning(name) ? `runs as process ${nodes.processOf(name)}` : "is down"}`);
-    return exitCodes.holds;
+    return done;
   }
   if (words.length !== 2 || node === undefined || !names.includes(node)) return undefined;
   if (verb === "kill") await nodes.kill(node);
-  else if (verb === "pause") nodes.pause(node);
-  else if (verb === "resume") nodes.resume(node);
-  else if (verb === "start") {
+  else if (verb === "pause" || verb === "resume") {
+    const failure = nodes[verb](node);
+    if (failure) return reject(diagnosticOf(failure), context);
+  } else if (verb === "start") {
     const failure = await nodes.start(node);
-    if (isFailure(failure)) {
-      context.tell([diagnosticOf(failure)]);
-      return exitCodes.usage;
-    }
+    if (failure)
+      return reject(diagnosticOf(failure), context, failure.isFull ? exitCodes.inconclusive : exitCodes.usage);
   } else return undefined;
-  return exitCodes.holds;
+  return done;
 }
 
 /** Of words that are no command, and can't be asked of a node. */

@@ -4,6 +4,7 @@ import {
   type Failure,
   type ProcessNode,
   type Range,
+  type RequestKind,
   type Shell,
   type StartSettings,
   type SystemShellSettings,
@@ -20,6 +21,7 @@ import type { CommandContext } from "../invocation/context.ts";
 import { type Definition, loadDefinition } from "../invocation/definition.ts";
 import { objectOfProtocol } from "../invocation/objects.ts";
 import { protocolModels } from "../invocation/protocol-runs.ts";
+import { isAnsweredInModel } from "./answered-messages.ts";
 
 /** How it is asked for. */
 export interface SystemRequest {
@@ -80,11 +82,19 @@ export async function systemNamed(
   const sizes = found.model.parameters.filter(
     ({ name, shown }) => found.usual.parameters.find((usual) => usual.name === name)?.shown !== shown,
   );
+  const clients = [...system.clients.values()].flat();
+  const kinds = new Map<string, RequestKind>();
+  const kindOf = (type: string): RequestKind => {
+    if (!system.outside.isMessage(type)) return "command";
+    const kind = kinds.get(type) ?? (isAnsweredInModel(found.model, clients, type) ? "answered" : "one-way");
+    kinds.set(type, kind);
+    return kind;
+  };
   return {
     name: system.name,
     nodes: system.nodes.map(({ me }) => me.name),
     processes: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
-    clients: [...system.clients.values()].flat(),
+    clients,
     waits: system.waits,
     options: [
       ...byzantine.flatMap((node) => ["--byzantine", node]),
@@ -102,7 +112,7 @@ export async function systemNamed(
       return node;
     },
     header: system.header,
-    createShell: (settings) => createSystemShell(protocol, system, settings),
+    createShell: (settings) => createSystemShell(protocol, system, { ...settings, kindOf }),
   };
 }
 

@@ -5,13 +5,16 @@
 
 import type { Json, VectorClock } from "../../log/index.ts";
 import { isRecord, type Outgoing, type TypedData, viewOf } from "../../runtime/index.ts";
+import type { RequestProgress } from "../node/request-tracker.ts";
 import type { System } from "../node/system.ts";
 import type { Shape } from "../outside/shape.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { NodeLinks, type Reach } from "./node-links.ts";
 
 /** What comes to a client: a message of a node; that its request was taken; or why it can't be. */
-type NodeAnswer = Written | { readonly taken: true } | { readonly problem: string };
+type NodeAnswer = Written | Confirmation | { readonly problem: string };
+/** A node of an earlier release sends `taken` alone. */
+type Confirmation = RequestProgress & { readonly taken: true; readonly id?: number };
 interface Written {
   readonly message: Json;
   readonly clock?: VectorClock;
@@ -26,6 +29,8 @@ export interface CorrespondenceSettings {
   traceOf(name: string): NodeTrace | undefined;
   /** Takes every message that comes, of whomever it is for. */
   hear(outgoing: Outgoing): void;
+  /** Milliseconds. A node has at least this long to confirm a request. */
+  readonly answerTimeout: number;
 }
 
 /** Milliseconds until a node must have taken a request, and between two looks whether it is there. */
@@ -36,7 +41,10 @@ export class Correspondence {
   private readonly settings: CorrespondenceSettings;
   private readonly listening = new Set<string>();
   /** By client, who waits until its request is taken. */
-  private readonly waiting = new Map<string, (problem: string | undefined) => void>();
+  private readonly waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
+  /** By the id of a request, for as long as its progress may be reported. */
+  private readonly observers = new Map<number, (progress: RequestProgress) => void>();
+  private lastId = 0;
 
   constructor(settings: CorrespondenceSettings) {
     this.settings = settings;
@@ -51,8 +59,8 @@ export class Correspondence {
     return isRecord(read) ? system.outside.problemWithRequest(kinds, { ...read, type: message.type }) : undefined;
   }
 
-  /** Whether it was handed to the network. Otherwise nothing has happened. */
-  send({ to, message }: Outgoing, confirm = false): boolean {
+  /** Whether it was handed to the network. Otherwise nothing has happened. With an `id`, the node reports its progress. */
+  send({ to, message }: Outgoing, id?: number): boolean {
     const { system, traceOf } = this.settings;
     const client = message.from;
     const node = system.nodeCalled(to)?.me.name ?? to;
@@ -65,7 +73,7 @@ export class Correspondence {
     return this.links.ask(node, client, {
       message: system.codec.send(message),
       ...clock,
-      ...(confirm ? { confirm } : {}),
+      ...(id === undefined ? {} : { confirm: true, id }),
     });
   }
 
@@ -73,16 +81,23 @@ export class Correspondence {
   seek = (to: string): boolean => this.links.seek(this.settings.system.nodeCalled(to)?.me.name ?? to);
 
   /** Resolves when the node has taken it, and all that it answers at once has come; with the reason if it has not. */
-  async ask(outgoing: Outgoing): Promise<string | undefined> {
+  async ask(outgoing: Outgoing, observe: (progress: RequestProgress) => void): Promise<string | undefined> {
     const { to, message } = outgoing;
     const node = this.settings.system.nodeCalled(to)?.me.name ?? to;
-    const end = performance.now() + patience.taking;
+    const end = performance.now() + Math.max(patience.taking, this.settings.answerTimeout);
     const pause = () => new Promise((resolve) => setTimeout(resolve, patience.looking));
     let reply: { readonly problem: string | undefined } | undefined;
-    this.waiting.set(message.from, (problem) => {
+    const id = ++this.lastId;
+    const refuse = (problem: string) => {
       reply = { problem };
+    };
+    this.waiting.set(message.from, { id, refuse });
+    this.observers.set(id, (progress) => {
+      reply ??= { problem: undefined };
+      if (progress.timer === undefined) this.observers.delete(id);
+      observe(progress);
     });
-    while (!this.send(outgoing, true)) {
+    while (!this.send(outgoing, id)) {
       if (performance.now() > end || !this.links.living.includes(node)) return "nobody is there";
       this.seek(to);
       await pause();
@@ -104,7 +119,7 @@ export class Correspondence {
     if (this.listening.has(client)) return;
     this.listening.add(client);
     this.links.listen(client, (from, answer) => {
-      if ("taken" in answer) this.waiting.get(client)?.(undefined);
+      if ("taken" in answer) this.observers.get(answer.id ?? this.waiting.get(client)?.id ?? 0)?.(answer);
       else if ("problem" in answer) this.refuse(client, from, answer.problem);
       else this.receive(client, from, answer);
     });
@@ -113,7 +128,7 @@ export class Correspondence {
   /** The node runs another version of the code: `problemWith` knows of nothing. */
   private refuse(client: string, node: string, problem: string): void {
     const wait = this.waiting.get(client);
-    if (wait) wait(problem);
+    if (wait) wait.refuse(problem);
     else this.settings.reach.tell?.(`${node} does not take what ${client} asks: ${problem}`);
   }
 

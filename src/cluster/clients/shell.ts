@@ -8,12 +8,22 @@ export interface Shell {
   readonly commands: readonly (readonly [string, string])[];
   /** Undefined if these words are none of its commands. */
   perform(words: readonly string[]): Promise<Feedback> | undefined;
+  /** Waits for the answers that may still come, and returns the requests that have failed after `perform` had returned. */
+  finish(): Promise<readonly FailedRequest[]>;
+  /** Whether a request still waits for an answer that it needs. */
+  hasUnanswered(): boolean;
   close(): void;
+}
+
+export interface FailedRequest {
+  /** As the user wrote it. */
+  readonly command: string;
+  readonly reason: string;
 }
 
 export interface Feedback {
   readonly lines: readonly string[];
-  /** Nobody answered in time: whether it happened is unknown. */
+  /** It was not answered in time, or a node did not carry it out. */
   readonly unknown?: boolean;
   /** It was not asked, because something is missing or wrong in it. */
   readonly mistaken?: boolean;

@@ -11,9 +11,10 @@ import { ClientNames } from "./client-names.ts";
 import { Correspondence } from "./correspondence.ts";
 import { Crew } from "./crew.ts";
 import { runLoad } from "./load.ts";
+import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
 import { requestOf } from "./requests.ts";
-import type { Feedback, Shell, ShellSettings } from "./shell.ts";
+import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
 
 export interface SystemShellSettings extends ShellSettings {
@@ -21,9 +22,14 @@ export interface SystemShellSettings extends ShellSettings {
   traceOf(name: string): NodeTrace | undefined;
   /** Processes that somebody has played before: nobody knows what they wait for. */
   readonly played?: readonly string[];
+  /** What the model says about a type of request. Without this function, no request needs an answer. */
+  kindOf?(type: string): RequestKind;
+  /** Milliseconds to wait for the answer to a typed request. */
+  readonly answerTimeout?: number | undefined;
 }
 
 const usualClients = 10;
+const defaultAnswerTimeout = 10_000;
 
 export function createSystemShell(protocol: Protocol, system: System, settings: SystemShellSettings): Shell {
   return new SystemShell(protocol, system, settings);
@@ -35,6 +41,7 @@ class SystemShell implements Shell {
   private readonly system: System;
   private readonly settings: SystemShellSettings;
   private readonly correspondence: Correspondence;
+  private readonly requests: OpenRequests;
   private readonly names: ClientNames;
   /** Who has asked by word of mouth: people see what they are answered. */
   private readonly askers = new Set<string>();
@@ -47,8 +54,10 @@ class SystemShell implements Shell {
     this.settings = settings;
     this.names = new ClientNames(system);
     for (const name of settings.played ?? []) this.names.take(name);
-    const { traceOf, log: _, ...reach } = settings;
-    this.correspondence = new Correspondence({ system, reach, traceOf, hear: (outgoing) => this.hear(outgoing) });
+    const { traceOf, log: _, kindOf = () => "one-way", answerTimeout = defaultAnswerTimeout, ...reach } = settings;
+    const hear = (outgoing: Outgoing) => this.hear(outgoing);
+    this.correspondence = new Correspondence({ system, reach, traceOf, hear, answerTimeout });
+    this.requests = new OpenRequests({ correspondence: this.correspondence, kindOf, answerTimeout });
     const { workload } = protocol;
     const { object } = system;
     this.commands = [
@@ -79,22 +88,28 @@ class SystemShell implements Shell {
     const refuse = async (problem: string): Promise<Feedback> => ({ lines: [problem], mistaken: true });
     if (typeof request === "string") return refuse(request);
     const problem = this.correspondence.problemWith(request);
-    return problem === undefined ? this.ask(request) : refuse(problem);
+    return problem === undefined ? this.ask(words.join(" "), request) : refuse(problem);
+  }
+
+  finish(): Promise<readonly FailedRequest[]> {
+    return this.requests.finish();
+  }
+
+  hasUnanswered(): boolean {
+    return this.requests.hasUnanswered();
   }
 
   close(): void {
     this.correspondence.close();
   }
 
-  private async ask(request: Outgoing): Promise<Feedback> {
+  private async ask(command: string, request: Outgoing): Promise<Feedback> {
     const { from } = request.message;
     this.askers.add(from);
     this.names.take(from);
     this.crew.dismiss(from);
-    const problem = await this.correspondence.ask(request);
-    return problem === undefined
-      ? { lines: [] }
-      : { lines: [`${request.to} does not say that it has taken it: ${problem}`], unknown: true };
+    const failure = await this.requests.send(command, request);
+    return failure === undefined ? { lines: [] } : { lines: [failure], unknown: true };
   }
 
   /** Without an operation, all that a client does. */
@@ -123,7 +138,7 @@ class SystemShell implements Shell {
     const rate = Math.round(done / seconds);
     return {
       lines: [`${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} a second`],
-      unknown: unknown > 0,
+      unknown: unknown > 0 || left > 0 || done === 0,
     };
   }
 
@@ -161,6 +176,7 @@ class SystemShell implements Shell {
     const { to, message } = outgoing;
     for (const worker of this.crew.workers) worker.hear(outgoing);
     if (!this.askers.has(to)) return;
+    this.requests.noteAnswer(to);
     const { type, from, ...fields } = message;
     const told = Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
     const receiver = this.names.isNameless(to) ? [] : [to];

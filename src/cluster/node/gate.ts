@@ -12,6 +12,8 @@ export interface Heard {
   readonly clock?: VectorClock | undefined;
   /** Who asks wants to know when it is taken. */
   readonly confirm?: boolean | undefined;
+  /** With an id, the client also gets the request's later progress. */
+  readonly id?: number | undefined;
 }
 
 /** Characters in the name of a client. */
@@ -54,13 +56,16 @@ export class Gate {
   }
 
   private read(value: unknown): Heard | string {
-    const found = record({ message: anything, clock: this.clock, confirm: optional(truth) })(value);
+    const found = record({ message: anything, clock: this.clock, confirm: optional(truth), id: optional(natural) })(
+      value,
+    );
     const message = found && this.system.codec.read(found.message as never);
     if (!isRecord(message) || typeof message.type !== "string") return "it is no message";
     return {
       input: { ...message, type: message.type, from: String(message.from) },
       clock: found?.clock,
       confirm: found?.confirm,
+      id: found?.id,
     };
   }
 }

@@ -18,7 +18,7 @@ import {
 } from "../../runtime/index.ts";
 import type { DurableLine, Identity, NodeLog, Start } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
-import { Entrance } from "../network/entrance.ts";
+import { type Answer, Entrance } from "../network/entrance.ts";
 import { Link } from "../network/link.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
@@ -26,6 +26,7 @@ import { Clientele } from "./clientele.ts";
 import type { CrashPoint } from "./crash-point.ts";
 import { DurableData, type Written } from "./durable-data.ts";
 import { Gate, type Heard } from "./gate.ts";
+import { RequestTracker } from "./request-tracker.ts";
 import type { System, SystemNode } from "./system.ts";
 import { Timers } from "./timers.ts";
 
@@ -60,6 +61,7 @@ export class ProcessNode implements Ground {
   private readonly entrance: Entrance;
   private readonly links = new Map<string, Link>();
   private readonly clients = new Clientele();
+  private readonly requests = new RequestTracker();
   private readonly told = new Set<string>();
   private end: (failure: Failure | undefined) => void = () => {};
   private fail: (error: unknown) => void = () => {};
@@ -81,7 +83,7 @@ export class ProcessNode implements Ground {
     this.timers = new Timers((key) => {
       const input = this.due.get(key);
       this.due.delete(key);
-      if (input) this.take({ input }, false);
+      if (input) this.requests.runTimer(key, () => this.take({ input }, false));
     });
     this.entrance = new Entrance(identity, key, {
       message: (from, value) => this.hearPeer(from, value),
@@ -89,11 +91,7 @@ export class ProcessNode implements Ground {
         const heard = this.gate.request(value);
         if (!heard) return false;
         if ("problem" in heard) answer({ client: heard.client, answer: { problem: heard.problem } });
-        else {
-          this.clients.remember(heard.input.from, answer);
-          this.take(heard, system.outside.isMessage(heard.input.type));
-          if (heard.confirm) answer({ client: heard.input.from, answer: { taken: true } });
-        }
+        else this.hearClient(heard, answer);
         return true;
       },
       came: (answer) => this.clients.welcome(answer),
@@ -175,34 +173,45 @@ export class ProcessNode implements Ground {
     return typeof heard !== "string";
   }
 
+  private hearClient(heard: Heard, answer: Answer): void {
+    const { input, confirm, id } = heard;
+    this.clients.remember(input.from, answer);
+    const step = () => this.take(heard, this.equipment.system.outside.isMessage(input.type));
+    const report = (progress: object) => {
+      if (confirm && !this.stopped) answer({ client: input.from, answer: { taken: true, id, ...progress } });
+    };
+    if (id !== undefined) this.requests.runRequest(report, step);
+    else report({ problem: step() });
+  }
+
   /** A process that dies closes its connections, and one that is slow does not. The one in either direction may be the only one yet. */
   private reportFailure(peer: string): void {
     const report = this.equipment.own.code.detector?.(peer);
     if (report) this.take({ input: { ...report, from: this.name } }, false);
   }
 
-  /** Before it has begun, it hears nobody. */
+  /** Before it has begun, it hears nobody. Returns what the code threw, in words. */
   private take(
     { input, clock }: Heard | { readonly input: TypedData; readonly clock?: VectorClock },
     isMessage: boolean,
-  ) {
-    if (this.stopped || !this.hasBegun) return;
+  ): string | undefined {
+    if (this.stopped || !this.hasBegun) return undefined;
     // Who has heard of something comes after it, even if the message changes nothing.
     if (clock) this.equipment.trace?.hear(clock);
-    let call: ReturnType<LiveNode["ask"]>;
+    let call: ReturnType<LiveNode["ask"]> | undefined;
     try {
       call = this.live.ask(input);
-    } catch (problem) {
-      // Nothing has happened: it is as if this had been lost.
-      if (problem instanceof Complaint) this.tellOnce([this.ownWords(problem), ...problem.details].join("; "));
-      else this.halt(problem);
-      return;
-    }
-    try {
+      if (call.after !== call.before) this.requests.noteEffect();
       this.live.carryOut(call, isMessage);
     } catch (problem) {
+      if (!call && problem instanceof Complaint) {
+        // Nothing has happened: it is as if this had been lost.
+        this.tellOnce([this.ownWords(problem), ...problem.details].join("; "));
+        return this.ownWords(problem);
+      }
       this.halt(problem);
     }
+    return undefined;
   }
 
   /** A disk that refuses ends the node at once: it must not go on as if something were durable. */
@@ -245,6 +254,7 @@ export class ProcessNode implements Ground {
 
   write(change: StepPart & { readonly kind: "store" }, disk: DiskData, notes: readonly TraceNote[]): void {
     const lines = notes.flatMap((note) => this.place(note));
+    this.requests.noteEffect();
     this.data.write(change, disk, lines);
     if (lines.length > 0 && this.isUp()) this.equipment.trace?.write(lines);
   }
@@ -260,6 +270,8 @@ export class ProcessNode implements Ground {
     const told = node && node.kinds.length > 1 ? { ...message, to } : message;
     const packed = { message: system.codec.send(told), ...(trace ? { clock: trace.clock } : {}) };
     const receiver = node?.me.name;
+    this.requests.noteEffect();
+    if (node) this.requests.noteMessageToNode();
     if (receiver === undefined) this.clients.answer(to, packed);
     else if (receiver === this.name) setImmediate(() => this.hearPeer(receiver, packed));
     else this.links.get(receiver)?.send(packed);
@@ -269,10 +281,13 @@ export class ProcessNode implements Ground {
     if (after === null) {
       this.due.delete(key);
       this.timers.stop(key);
+      this.requests.noteTimer(key, undefined);
       return;
     }
     this.due.set(key, input);
-    this.timers.start(key, waitOf(after, this.equipment.waits));
+    const wait = waitOf(after, this.equipment.waits);
+    this.timers.start(key, wait);
+    this.requests.noteTimer(key, wait[1]);
   }
 
   private place(note: TraceNote): readonly DurableLine[] {

@@ -18,7 +18,9 @@ export const byzantineGenerals: Subject = {
     // No round ends, however slow the machine is; and so no traitor, who may be silent.
     options: ["--wait", "round=3600000"],
     script: "begin order=Attack g1; begin g2; kill g1; kill g2; start g1; start g2; begin order=Retreat g1; run",
-    answers: /^Attack$/m,
+    // The commander remembers its first order, and ignores the second.
+    answers: /^g1 ignored it.*^Attack$/ms,
+    exit: 3,
   },
   mistakes,
   explained: {
