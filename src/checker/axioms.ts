@@ -78,6 +78,9 @@ function telling(axiom: string, theory: string, jobs: readonly [Job, ...Job[]]) 
   return { job: looking[0] ?? jobs[0], isTrivial };
 }
 
+const isKnownToHold = (property: string, { properties }: Verdict): boolean =>
+  properties.some(({ name, verdict }) => verdict === "holds" && (name === property || name.endsWith(`.${property}`)));
+
 function becameOf(
   theory: string,
   axiom: string,
@@ -95,7 +98,10 @@ function becameOf(
     case "violated": {
       const finding = verdict.findings.find((item) => "property" in item && item.property?.name === axiom);
       const steps = finding && "trace" in finding ? finding.trace?.steps.length : undefined;
-      const expected = configuration.outcomes.some(({ kind }) => kind === "violates");
+      // An expectation that is out of date excuses nothing.
+      const expected = configuration.outcomes.some(
+        (one) => one.kind === "violates" && one.properties.some(({ text }) => !isKnownToHold(text, verdict)),
+      );
       return { kind: "violated", expected, ...(steps === undefined ? {} : { steps }) };
     }
     default:

@@ -31,6 +31,10 @@ interface CompiledResult {
   readonly marks: Uint8Array;
   /** Where it was wanted, and all of it was visited. */
   readonly graph?: ImagedGraph;
+  /** Whether an earlier attempt was abandoned, so that the outcome's time is that of the last attempt only. */
+  readonly isRestarted?: boolean;
+  /** If an attempt that recorded the graph ran out of memory: the number of states that it had found. */
+  readonly outOfMemoryAt?: number;
 }
 
 type Found = { readonly kind: "done" } & CompiledResult;
@@ -46,15 +50,31 @@ export async function compileAndSearch(
   // Just outside the constraints, the search does not find out what is enabled: a second visit does.
   const isRecorded = !request.exact && !request.sorts && machine.model.constraints.length === 0;
   const classes = isRecorded ? request.classes : undefined;
-  const started = classes ? request.now() : 0;
-  return withEnoughRoom(machine.model, async (layout) => {
-    const found = await attempt(machine, layout, request, classes, progress);
-    if (!classes || !("outcome" in found) || found.outcome.kind === "holds" || found.outcome.limit !== "memory")
-      return found;
-    // What was meant for the steps may be enough for the states alone.
-    const maxTime = request.maxTime && request.maxTime - (request.now() - started) / 1000;
-    return attempt(machine, layout, { ...request, maxTime }, undefined, progress);
+  let started: number | undefined;
+  let isRestarted = false;
+  /** All attempts share the time limit. */
+  const inRemainingTime = (layout: Layout, recorded: StepClasses | undefined): Promise<Found | Crowded> => {
+    isRestarted = started !== undefined;
+    const now = request.maxTime === undefined ? 0 : request.now();
+    started ??= now;
+    const maxTime = request.maxTime && Math.max(0, request.maxTime - (now - started) / 1000);
+    return attempt(machine, layout, { ...request, maxTime }, recorded, progress);
+  };
+  const found = await withEnoughRoom(machine.model, async (layout): Promise<Found | Crowded> => {
+    const first = await inRemainingTime(layout, classes);
+    if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")
+      return first;
+    // The memory that the graph took may be enough for the states alone.
+    const second = await inRemainingTime(layout, undefined);
+    if (!("outcome" in second)) return second;
+    const { outcome } = second;
+    const outOfMemoryAt = first.outcome.statistics.states;
+    if (outcome.kind !== "inconclusive" || outcome.statistics.states >= outOfMemoryAt)
+      return { ...second, outOfMemoryAt };
+    // The first attempt came further, and what it found still counts.
+    return { ...first, outcome: { ...first.outcome, limit: outcome.limit }, outOfMemoryAt };
   });
+  return { ...found, isRestarted };
 }
 
 async function attempt(

@@ -42,12 +42,13 @@ export async function checkSafety(
       found: outcome.kind === "inconclusive" ? outcome.found : undefined,
       properties: outcome.properties,
       symmetry,
+      outOfMemoryAt: found.outOfMemoryAt,
       ...(outcome.kind === "holds" ? { marks } : {}),
       statistics: {
         states: statistics.states,
         transitions: statistics.transitions,
         depth: statistics.depth,
-        seconds: statistics.seconds,
+        seconds: found.isRestarted ? watch.seconds : statistics.seconds,
         cut: statistics.cut + statistics.constrained,
         collision: resources?.collision,
         bytesPerState: world.computer && resources?.bytesPerState,
@@ -78,6 +79,8 @@ interface Found {
   readonly outcome: Outcome<State, Step, Label, Failure>;
   readonly resources?: Resources;
   readonly marks: Uint8Array;
+  readonly isRestarted?: boolean;
+  readonly outOfMemoryAt?: number;
   readonly graph?: ImagedGraph;
 }
 
@@ -102,9 +105,13 @@ async function runReduced(
     if (outcome.kind === "holds" || outcome.limit !== "states" || maxStates <= fewStates)
       return { ...first, symmetry: allWereFew };
   }
-  const found = await run(machine, request, world, watch, { sorts });
+  const rest = (): SearchRequest => ({
+    ...request,
+    maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
+  });
+  const found = await run(machine, fewStates > 0 ? rest() : request, world, watch, { sorts });
   if (found.resources?.orderShows)
-    return { ...(await run(machine, request, world, watch, { classes })), symmetry: whereOrderShows };
+    return { ...(await run(machine, rest(), world, watch, { classes })), symmetry: whereOrderShows, isRestarted: true };
   return { ...found, symmetry: { ...use, exact: !found.resources?.approximate } };
 }
 

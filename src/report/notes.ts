@@ -35,6 +35,7 @@ export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteRequ
     ...(simulation ? simulationTexts(job.model, simulation).map(faint) : []),
     ...(isAskedFor ? [] : wantedNotes(job)),
     ...openNotes(verdict),
+    ...memoryNotes(verdict),
     ...refused.map(({ type, reason }) => faint(`no symmetry${type === undefined ? "" : ` of ${type}`}: ${reason}`)),
     ...modelNotes(job.model),
     ...(expectation || job.wanted ? [] : nothingStated(job.model, verdict)),
@@ -52,6 +53,13 @@ function openNotes({ limit, properties }: Verdict): readonly Footnote[] {
   const open = properties.filter(({ verdict }) => verdict === "unknown");
   if ((limit !== "bounds" && limit !== "formula") || open.length === 0) return [];
   return [warning(`open: ${open.map(({ name }) => name).join(", ")}`)];
+}
+
+function memoryNotes({ limit, outOfMemoryAt }: Verdict): readonly Footnote[] {
+  const advice = "`--memory` sets how much the search may use";
+  if (outOfMemoryAt === undefined) return limit === "memory" ? [warning(advice)] : [];
+  const restart = `memory ran out after ${plural(outOfMemoryAt, "state")}, and the search restarted without recording the graph for liveness`;
+  return [(limit === undefined ? faint : warning)(`${restart}; ${advice}`)];
 }
 
 /**

@@ -4,7 +4,7 @@
  * without a location is refused by some hosts.
  */
 import { commandLinePath, positionAt } from "../source/index.ts";
-import { type Checked, type CheckRule, fileOf, type Location, titleOf } from "./checks/checked.ts";
+import { type Checked, type CheckRule, describedRule, fileOf, type Location } from "./checks/checked.ts";
 import { type Conclusion, type FailedCheck, isProblem, ruleOfProblem as ruleOf } from "./checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
 import { jsonText } from "./text/foreign.ts";
@@ -14,6 +14,8 @@ interface SarifRun {
   readonly version: string;
   /** What was checked, in a word: hosts take two files of one category for the same analysis, and keep the later one. */
   readonly category: string;
+  /** Reported as alerts of level `warning`. Under `--strict` they are among the checks instead. */
+  readonly warnings?: readonly Checked[];
 }
 
 /** The program ended without a verdict. */
@@ -25,7 +27,9 @@ const withoutVerdict: readonly ExitCode[] = [
 ];
 
 export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
-  const told = checks.filter(isProblem);
+  const warnings = new Set(run.warnings);
+  const told = [...checks, ...warnings].filter(isProblem);
+  const levelOf = (check: Checked) => (check.verdict === "undecided" || warnings.has(check) ? "warning" : "error");
   const located = told.filter(hasLocation);
   const ids = [...new Set(told.map(ruleOf))].sort();
   const document = {
@@ -69,25 +73,35 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
   return `${jsonText(document, 2)}\n`;
 }
 
-const levelOf = ({ verdict }: Checked): "error" | "warning" => (verdict === "undecided" ? "warning" : "error");
-
 const hasLocation = ({ file }: Checked): boolean => file !== "" && file !== commandLinePath;
 
-const descriptor = (id: CheckRule) => ({
-  id,
-  shortDescription: { text: titleOf(id) },
-  defaultConfiguration: { level: id === "inconclusive" ? "warning" : "error" },
-});
+/** GitHub requires all three texts, and shows `help` beside each alert. */
+function descriptor(id: CheckRule): object {
+  const { title, explanation } = describedRule(id);
+  const [firstParagraph = title] = explanation.split("\n\n");
+  return {
+    id,
+    shortDescription: { text: plainMessage(title) },
+    fullDescription: { text: plainMessage(firstParagraph.slice(0, maxDescription)) },
+    help: { text: plainMessage(explanation) },
+    defaultConfiguration: { level: id === "inconclusive" ? "warning" : "error" },
+  };
+}
+
+/** Below GitHub's limit of 1,024 characters, with room for doubled braces. */
+const maxDescription = 900;
+
+/** In a SARIF message, `{0}` is a placeholder (§3.11.5) and `[text](target)` is a link (§3.11.6). */
+const plainMessage = (text: string): string => text.replace(/[{}]/g, "$&$&").replaceAll("](", "] (");
 
 function textOf({ suite, reason, details }: FailedCheck): string {
   const head = suite === "input" ? reason : `${suite}: ${reason}`;
-  // `[text](target)` would be a link (§3.11.6).
-  return (details === undefined ? head : `${head}\n\n${details()}`).replaceAll("](", "] (");
+  return plainMessage(details === undefined ? head : `${head}\n\n${details()}`);
 }
 
-function physical({ file, place }: Checked): object {
-  const artifactLocation = { uri: uriOf(place === undefined ? file : fileOf(place)) };
-  return place === undefined ? { artifactLocation } : { artifactLocation, region: regionOf(place) };
+/** GitHub requires a region, so an item about a whole file points at its first line. */
+function physical({ file, place = { file, line: 1 } }: Checked): object {
+  return { artifactLocation: { uri: uriOf(fileOf(place)) }, region: regionOf(place) };
 }
 
 function regionOf(place: Location): object {

@@ -40,8 +40,20 @@ export function explain(
   old?: State,
   scope: Frame = { bindings: new Map() },
 ): Reason | undefined {
+  return explainValue(machine, formula, false, state, old, scope);
+}
+
+/** Why `formula` has the value `truth`. */
+export function explainValue(
+  machine: Machine,
+  formula: Expr,
+  truth: boolean,
+  state: State,
+  old: State | undefined,
+  scope: Frame,
+): Reason | undefined {
   const evaluator = new Descent(machine, state, old);
-  const all = evaluator.blame(formula, false, scope);
+  const all = evaluator.blame(formula, truth, scope);
   // `1 ≠ 2` needs no state to be true, and says nothing.
   const telling = all.filter((fact) => fact.expression === undefined || !isStateless(fact.expression));
   const facts = telling.length > 0 ? telling : all;

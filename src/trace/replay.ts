@@ -33,42 +33,6 @@ type Replay =
 /** States that are looked at to find out what can be reached. */
 const mostStatesOfReplay = 100_000;
 
-/** The document in `text`, with what it says about itself; a sentence when it is none. */
-export function readDocument(
-  text: string,
-): { readonly document: ItfDocument; readonly origin: TraceOrigin } | { readonly failure: string } {
-  let json: Partial<ItfDocument> | null;
-  try {
-    json = JSON.parse(text) as Partial<ItfDocument> | null;
-  } catch {
-    return { failure: "it is no JSON" };
-  }
-  if (typeof json !== "object" || json === null || !Array.isArray(json.states) || json.states.length === 0) {
-    return { failure: "it is no ITF trace: it has no `states`" };
-  }
-  if (!json.states.every((state) => typeof state === "object" && state !== null))
-    return { failure: "one of its states is no object" };
-  const origin = json["#meta"] as unknown as Partial<TraceOrigin> | undefined;
-  if (typeof origin?.source !== "string" || typeof origin.model !== "string") {
-    return { failure: "its `#meta` does not say which model it is of (`source`, `model`)" };
-  }
-  const texts = (value: unknown): readonly string[] =>
-    Array.isArray(value) ? value.filter((item) => typeof item === "string") : [];
-  return {
-    document: json as ItfDocument,
-    origin: {
-      source: origin.source,
-      model: origin.model,
-      configuration: typeof origin.configuration === "string" ? origin.configuration : "default",
-      parameters: origin.parameters ?? {},
-      set: texts(origin.set),
-      fault: texts(origin.fault),
-      kind: origin.kind ?? "violated",
-      property: typeof origin.property === "string" ? origin.property : undefined,
-    },
-  };
-}
-
 export function replay(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
   const saved = document.states.map((state) => decodeState(machine, state));
   const initial = machine.initialStates().states.find((state) => saved[0]?.(state) === undefined);

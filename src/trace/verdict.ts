@@ -88,6 +88,8 @@ export interface Verdict {
   readonly isRetraced?: boolean;
   /** What ended the search before everything was explored. */
   readonly limit?: InconclusiveReason;
+  /** Present if the search ran out of memory while it recorded the graph, and restarted without it: the states found until then. */
+  readonly outOfMemoryAt?: number;
   /** What is wrong, although the limit came before there was a trace of it. */
   readonly found?: readonly string[];
   readonly statistics: Statistics;

@@ -198,6 +198,15 @@ describe("a limit that expires", () => {
     });
   });
 
+  it("leaves a replay undecided, and still writes the reports", async () => {
+    const host = createFakeHost(new Map([["m.spec", tank("")]]));
+    await main(["m.spec", "--trace-out", "t.itf.json"], host);
+    const files = Object.fromEntries(host.files) as Record<string, string>;
+    expect((await run(files, ["--replay", "t.itf.json"])).exit).toBe(0);
+    for (const n of [1, 2])
+      expect((await run(files, ["--replay", "t.itf.json"], {}, endingAt(n, "time", { calls: 0 }))).exit).toBe(3);
+  });
+
   it.each(["--coverage", "--profile"])("leaves %s undecided where it is not finished", async (flag) => {
     const files = { "m.spec": tank("terminal when True") };
     const args = ["m.spec", flag, "--max-time", "1000"];

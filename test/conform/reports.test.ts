@@ -26,6 +26,8 @@ const models = new Map([
   ["leaves.spec", "model Leaves\nstate n: 0..2 = 0\naction more { n += 1 }\n"],
   ["asserts.spec", 'model Asserts\nstate n: 0..2 = 0\naction more { assert n < 0, "n is < 0 & so on" }\n'],
   ["scenario.spec", lamp.replace("expect switched = 1", "expect switched = 2")],
+  ["sets.spec", "model Sets\nstate s: Set<0..1> = {0}\ninvariant Empty: s = {}\nterminal when True\n"],
+  ["idle.spec", "model Idle\nstate n: 0..1 = 0\naction wake when n = 1 { n := 0 }\nterminal when True\n"],
   ["broken.spec", "model Broken\nstate x: Bool = Flase\naction a == b\n"],
 ]);
 
@@ -187,6 +189,20 @@ describe("a check's reports", () => {
     const { document, mistakes } = readSarif(String(host.files.get("check.sarif")));
     expect(mistakes).toEqual([]);
     expect(document.runs[0]?.results.map((item) => item.ruleId)).toEqual(["stale"]);
+  });
+});
+
+describe("SARIF", () => {
+  it("doubles braces, which would otherwise be placeholders", async () => {
+    expect((await run("sets.spec")).results[0]?.message.text).toContain("s = {{0}}");
+  });
+
+  it("has the warnings of a run that passes, and makes them errors under --strict", async () => {
+    expect(await run("idle.spec")).toMatchObject({ code: 0, results: [{ ruleId: "never-enabled", level: "warning" }] });
+    expect(await run("idle.spec", "--strict")).toMatchObject({
+      code: 15,
+      results: [{ ruleId: "never-enabled", level: "error" }],
+    });
   });
 });
 

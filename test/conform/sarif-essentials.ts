@@ -1,6 +1,7 @@
 /**
  * What a SARIF 2.1.0 document must be, as far as ours go: the required properties of the standard's schema (OASIS, 2020),
- * its ranges of values, no properties that it does not know, and rules that results name by an index that fits.
+ * its ranges of values, no properties that it does not know, and rules that results name by an index that fits. GitHub also requires
+ * a region for each result, and the descriptions and help of each rule.
  */
 type Shape = { readonly [property: string]: (value: unknown, at: string) => readonly string[] };
 
@@ -45,14 +46,18 @@ function object(required: Shape, optional: Shape = {}) {
   };
 }
 
-const message = object({ text });
+/** §3.11.5: literal braces are doubled. */
+const message = object({
+  text: (value, at) =>
+    /[{}]/.test(String(value).replace(/\{\{|\}\}/g, "")) ? wrong(at, "a single brace") : text(value, at),
+});
 const region = object(
   { startLine: integer(1) },
   { startColumn: integer(1), endLine: integer(1), endColumn: integer(1) },
 );
 const level = one("none", "note", "warning", "error");
 const location = object(
-  { physicalLocation: object({ artifactLocation: object({ uri }) }, { region }) },
+  { physicalLocation: object({ artifactLocation: object({ uri }), region }) },
   { logicalLocations: list(object({ fullyQualifiedName: text })) },
 );
 const run = object({
@@ -60,7 +65,15 @@ const run = object({
     driver: object({
       name: text,
       version: text,
-      rules: list(object({ id: text, shortDescription: message, defaultConfiguration: object({ level }) })),
+      rules: list(
+        object({
+          id: text,
+          shortDescription: message,
+          fullDescription: message,
+          help: message,
+          defaultConfiguration: object({ level }),
+        }),
+      ),
     }),
   }),
   automationDetails: object({ id: text }),

@@ -10,6 +10,7 @@ import {
   readDocument,
   reorder,
   replay,
+  storedDocument,
   type TraceOrigin,
 } from "../../src/trace/index.ts";
 import { machineOf, scenarioOf, walk } from "./story.ts";
@@ -130,6 +131,21 @@ describe("replay", () => {
     return result.kind === "stale" ? result.reason : result.kind;
   };
   test("the same model", () => expect(answer(everything)).toBe("confirmed"));
+  test("a saved file has only strings in `#meta`, and opens as the layout before it does", () => {
+    const stored = storedDocument(encodeTrace(trace, { ...origin, set: ['Name="a b"'], fault: ["crash.total=1"] }));
+    const meta = stored["#meta"] as Record<string, unknown>;
+    expect(Object.values(meta).filter((value) => typeof value !== "string")).toEqual([]);
+    expect(readDocument(JSON.stringify(stored))).toMatchObject({
+      document: { states: opened.document.states },
+      origin: { ...opened.origin, set: ['Name="a b"'], fault: ["crash.total=1"] },
+    });
+    const changed = (more: object) =>
+      readDocument(JSON.stringify({ "#meta": { ...meta, ...more }, states: stored.states }));
+    expect(changed({ "format-version": "lockstep/itf/3" })).toEqual({
+      failure: expect.stringContaining('"lockstep/itf/3"'),
+    });
+    expect(changed({ set: "[N=3" })).toEqual({ failure: expect.stringContaining("`set`") });
+  });
   test("a variable more, and numbers as JSON numbers", () => {
     expect(answer(everything.replace("state log", "state extra: Bool = True\nstate log"))).toBe("confirmed");
     const plain = JSON.parse(text.replace(/\{"#bigint":"(\d+)"\}/g, "$1"));

@@ -119,6 +119,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
   const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
   return conclude(request, context, {
     errors: mistakes,
+    warnings: results.warnings,
     checks: [
       ...results.checks,
       ...theories.map(checkOfTypes),

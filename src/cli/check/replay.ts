@@ -4,15 +4,15 @@
  */
 
 import { dirname, isAbsolute, join } from "node:path";
-import { type Job, selectJobs, Watch } from "../../checker/index.ts";
-import { createMachine } from "../../interpreter/index.ts";
+import { type Job, limitOf, selectJobs, stopped, Watch } from "../../checker/index.ts";
+import { createMachine, type Machine } from "../../interpreter/index.ts";
 import { type Checked, card, jsonDocument } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { account, asRun, readDocument, replay } from "../../trace/index.ts";
 import { createLibrary, readSource } from "../host/files.ts";
 import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
+import { codeOfLimit, type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { failingStep } from "./present.ts";
@@ -61,16 +61,18 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
 
   const started = host.now();
   const watch = new Watch(host, request);
-  const { machine, result } = (() => {
-    try {
-      return watch.endable(() => {
-        const made = createMachine(job.model);
-        return { machine: made, result: replay(document, origin, made) };
-      });
-    } finally {
-      watch.end();
-    }
-  })();
+  let machine: Machine;
+  let result: ReturnType<typeof replay>;
+  try {
+    machine = watch.endable(() => createMachine(job.model));
+    result = watch.endable(() => replay(document, origin, machine));
+  } catch (error) {
+    const limit = limitOf(error);
+    if (limit === undefined) throw error;
+    return refuse([stopped(limit)], codeOfLimit(limit));
+  } finally {
+    watch.end();
+  }
   if (result.kind !== "stale") context.listener?.({ kind: "replay", job, machine, finding: result.finding });
   const check: Checked = {
     suite: job.name,

@@ -1,6 +1,6 @@
 /** What one call of `check` has found so far: each result is shown when it comes, and kept as far as files and JSON want it. */
 import type { JobResult } from "../../checker/index.ts";
-import { type Checked, type FamilySummary, type JsonResult, lcovText } from "../../report/index.ts";
+import { type Checked, checkedWarning, type FamilySummary, type JsonResult, lcovText } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -13,6 +13,8 @@ export class Results {
   readonly json: JsonResult[] = [];
   readonly families: object[] = [];
   readonly checks: Checked[] = [];
+  /** Without `--strict`, which makes them checks. */
+  readonly warnings: Checked[] = [];
   /** Those that showed only in a later member of a family. */
   readonly mistakes: Diagnostic[] = [];
   /** Limits that ended a configuration before its search began. */
@@ -38,6 +40,8 @@ export class Results {
     if (request.json) this.json.push(jsonOfResult(result, request));
     else if (isShown) present(result, checks, request, this.#context, this.#traceOut !== undefined);
     this.checks.push(...checks);
+    const about = { suite: result.job.name, file: result.job.path };
+    if (!request.strict) this.warnings.push(...result.warnings.map((warning) => checkedWarning(warning, about)));
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
     this.#saveFirstTrace(result);
     const asked = { ...request, again: checkAgain(result.job, request, this.#context.host.command, false) };

@@ -3,7 +3,7 @@ import { dirname, isAbsolute, relative, resolve } from "node:path";
 import type { Job } from "../../checker/index.ts";
 import { jsonText } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
-import { encodeTrace, type Finding, findingKind, type ItfDocument } from "../../trace/index.ts";
+import { encodeTrace, type Finding, findingKind, type ItfDocument, storedDocument } from "../../trace/index.ts";
 import { saveText } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
 import type { CheckRequest } from "./requests.ts";
@@ -44,7 +44,7 @@ export function traceDocument(
 }
 
 export function saveTrace(trace: ItfDocument, path: string, host: Host): Diagnostic | undefined {
-  return saveText(`${layOut(trace)}\n`, path, host);
+  return saveText(`${layOut(storedDocument(trace))}\n`, path, host);
 }
 
 /** One line per state, so that a change of a saved trace can be read as a difference. */

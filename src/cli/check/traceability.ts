@@ -10,7 +10,7 @@ import { configurations, link, standardOf } from "../../ir/index.ts";
 import type { TracedTheory } from "../../report/index.ts";
 import type { Phase } from "../../source/index.ts";
 import type { Unit } from "../../syntax/index.ts";
-import { expandPaths, type SpecLibrary } from "../host/files.ts";
+import { expandPaths, readSource, type SpecLibrary } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { worldOf } from "../invocation/world.ts";
 import { type Claimant, Examples, expectsFailure } from "./examples.ts";
@@ -54,7 +54,9 @@ export async function traceTheories(
       watch.show(`${at + 1} of ${expanded.files.length} files read`);
       const before = library.diagnostics.length;
       const found = claimantsIn(path, theories, library);
-      if (found.length > 0) diagnostics.push(...library.diagnostics.slice(before));
+      // An error may hide a model's claim, and the table must not pass without that model.
+      if (found.length > 0 || namesTheory(path, theories, context))
+        diagnostics.push(...library.diagnostics.slice(before), ...link(path, library).diagnostics);
       return found;
     });
     const examples = new Examples(claimants, library);
@@ -93,6 +95,13 @@ export async function traceTheories(
   } finally {
     watch.end();
   }
+}
+
+/** Whether the text of a file has `satisfies` with one of these theories, whatever errors it has. */
+function namesTheory(path: string, theories: readonly Theory[], { host }: CommandContext): boolean {
+  const read = readSource(host, path);
+  const claims = "source" in read ? [...read.source.text.matchAll(/^\s*satisfies\s+([\p{L}\p{N}_]+)/gmu)] : [];
+  return claims.some(([, name]) => theories.some(({ unit }) => unit.name.text === name));
 }
 
 function claimantsIn(path: string, all: readonly Theory[], library: SpecLibrary): readonly Claimant[] {

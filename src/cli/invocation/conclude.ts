@@ -11,6 +11,8 @@ import { type ReportRequest, saveReports } from "./reports.ts";
 
 interface CommandResult {
   readonly checks?: readonly Checked[];
+  /** From `checkedWarning`. They appear in SARIF, and do not affect the verdict. */
+  readonly warnings?: readonly Checked[];
   /** Errors in the input, and outputs that could not be written. The caller has printed them. */
   readonly errors?: readonly Diagnostic[];
   /** The exit code for `errors`. By default, each has the code of its rule. */
@@ -22,7 +24,7 @@ interface CommandResult {
 export function conclude(request: ReportRequest, context: CommandContext, result: CommandResult): ExitCode {
   const { checks = [], errors = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
   const all = [...errors.map((error) => checkedDiagnostic(error, errorCode ?? mistakeCode(error))), ...checks];
-  const unwritten = saveReports(request, conclusionOf(all), context.host);
+  const unwritten = saveReports(request, conclusionOf(all), result.warnings ?? [], context.host);
   context.tell(unwritten);
   const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);
   context.listener?.({ kind: "conclusion", conclusion });

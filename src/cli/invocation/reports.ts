@@ -1,7 +1,7 @@
 /** `--junit FILE` and `--sarif FILE`: the report files that every checking command offers. */
 import { basename } from "node:path";
 import type { Command } from "commander";
-import { type Conclusion, junitText, sarifText } from "../../report/index.ts";
+import { type Checked, type Conclusion, junitText, sarifText } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
@@ -22,11 +22,14 @@ export const offerReports = (command: Command): Command =>
 export function saveReports(
   { junit, sarif }: ReportRequest,
   conclusion: Conclusion,
+  warnings: readonly Checked[],
   host: Host,
 ): readonly Diagnostic[] {
   const category = basename(sarif ?? "").replace(/(\.sarif)?(\.json)?$/, "");
   return [
     junit === undefined ? undefined : saveText(junitText(conclusion.checks), junit, host),
-    sarif === undefined ? undefined : saveText(sarifText(conclusion, { version: host.version, category }), sarif, host),
+    sarif === undefined
+      ? undefined
+      : saveText(sarifText(conclusion, { version: host.version, category, warnings }), sarif, host),
   ].filter((failure) => failure !== undefined);
 }

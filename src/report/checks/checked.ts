@@ -2,7 +2,7 @@
  * The verdict type of all commands and library functions. A run ends with a list of `Checked` items, one for each thing that it
  * was asked to decide. `conclusion.ts` derives the overall verdict and the exit code from that list.
  */
-import { type Diagnostic, positionAt, type RuleId, rules, type Span } from "../../source/index.ts";
+import { type Diagnostic, positionAt, type Rule, type RuleId, rules, type Span } from "../../source/index.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 
 /** What an item is about. */
@@ -58,24 +58,93 @@ export const lineOf = (place: Location): number =>
 
 /** The ways in which a check can fail, in addition to the rules of diagnostics. */
 const verdictRules = {
-  safety: { exit: exitCodes.safety, title: "A safety property is violated" },
-  unreached: { exit: exitCodes.safety, title: "What should be reachable is not" },
-  liveness: { exit: exitCodes.liveness, title: "A liveness property is violated" },
-  deadlock: { exit: exitCodes.deadlock, title: "No step is possible, and the state is not terminal" },
-  assertion: { exit: exitCodes.assertion, title: "An assertion fails" },
+  safety: {
+    exit: exitCodes.safety,
+    title: "A safety property is violated",
+    explanation:
+      "An invariant, a step invariant or a refinement is false in a reachable state or step. The counterexample shows the steps that lead there. Fix the first step that the real system would not take, or correct the property.",
+  },
+  unreached: {
+    exit: exitCodes.safety,
+    title: "A state that should be reachable is not",
+    explanation:
+      "No state satisfies a `reachable` claim. Look for a guard that is too strict, a missing statement, or a bound that is too low.",
+  },
+  liveness: {
+    exit: exitCodes.liveness,
+    title: "A liveness property is violated",
+    explanation:
+      "A fair behaviour violates a temporal property. If a step is enabled but never taken, declare it `fair`; otherwise fix what blocks progress.",
+  },
+  deadlock: {
+    exit: exitCodes.deadlock,
+    title: "No step is possible, and the state is not terminal",
+    explanation:
+      "The counterexample lists what blocks each action. Fix that, or add `terminal when …` if the model may stop there.",
+  },
+  assertion: {
+    exit: exitCodes.assertion,
+    title: "An assertion fails",
+    explanation: "The condition of an `assert` is false in the last step of the counterexample.",
+  },
   "model-error": {
     exit: exitCodes.modelError,
     title: "A value leaves its range, a capacity is exceeded, or a missing value is read",
+    explanation:
+      "The last step of the counterexample cannot be carried out. Guard the statement, widen the type or capacity, or cut the step off with `bound`.",
   },
-  inconclusive: { exit: exitCodes.inconclusive, title: "A check was not decided" },
-  expectation: { exit: exitCodes.missed, title: "A verdict is not the one that the file expects" },
-  stale: { exit: exitCodes.missed, title: "A saved counterexample no longer is one" },
-  "rejected-trace": { exit: exitCodes.safety, title: "A log does not conform to the model" },
-  "rejected-code": { exit: exitCodes.safety, title: "The code does not conform to the model" },
-  "neglected-duty": { exit: exitCodes.safety, title: "A step of the code violates its contract" },
-  standstill: { exit: exitCodes.liveness, title: "The code does not reach its goal after faults have stopped" },
-  "broken-rule": { exit: exitCodes.safety, title: "A simulated run breaks a rule of its protocol" },
-  "rejected-history": { exit: exitCodes.safety, title: "A history is not linearizable" },
+  inconclusive: {
+    exit: exitCodes.inconclusive,
+    title: "A check was not decided",
+    explanation:
+      "The run ended before this check was decided, so it proves nothing. Raise the limit that the message names, or check smaller sizes.",
+  },
+  expectation: {
+    exit: exitCodes.missed,
+    title: "A verdict is not the one that the file expects",
+    explanation:
+      "The result of a `check` differs from its `expect` clause. Fix the model, or update the clause if it is out of date.",
+  },
+  stale: {
+    exit: exitCodes.missed,
+    title: "A saved counterexample no longer is one",
+    explanation:
+      "The model has changed: the saved steps are no longer possible, or no longer end in the violation. Save a new counterexample with `--trace-out`, or delete the file if the bug is fixed.",
+  },
+  "rejected-trace": {
+    exit: exitCodes.safety,
+    title: "A log does not conform to the model",
+    explanation:
+      "No behaviour of the model explains this line of the log. Fix the code that wrote the line, or the model if the code is right.",
+  },
+  "rejected-code": {
+    exit: exitCodes.safety,
+    title: "The code does not conform to the model",
+    explanation: "The code takes a step that the model does not allow. The counterexample shows how the two differ.",
+  },
+  "neglected-duty": {
+    exit: exitCodes.safety,
+    title: "A step of the code violates its contract",
+    explanation: "A postcondition in the protocol's `contract` fails after the last step of the counterexample.",
+  },
+  standstill: {
+    exit: exitCodes.liveness,
+    title: "The code does not reach its goal after faults have stopped",
+    explanation:
+      "From a reachable state, a run without further faults never reaches the protocol's `goal`. Look for a missing retry or timer.",
+  },
+  "broken-rule": {
+    exit: exitCodes.safety,
+    title: "A simulated run breaks a rule of its protocol",
+    explanation:
+      "A run in virtual time violates a property, the contract, linearizability or the goal. Its seed reproduces it.",
+  },
+  "rejected-history": {
+    exit: exitCodes.safety,
+    title: "A history is not linearizable",
+    explanation:
+      "No order of the operations respects both real time and the sequential object. The message names the first operation that cannot be placed.",
+  },
 } as const;
 
 type VerdictRule = keyof typeof verdictRules;
@@ -84,8 +153,8 @@ export type CheckRule = RuleId | VerdictRule;
 
 const isVerdictRule = (rule: CheckRule): rule is VerdictRule => Object.hasOwn(verdictRules, rule);
 
-/** One line about a rule of either kind. */
-export const titleOf = (rule: CheckRule): string => (isVerdictRule(rule) ? verdictRules[rule] : rules[rule]).title;
+/** The title and the explanation of a rule of either kind. */
+export const describedRule = (rule: CheckRule): Rule => (isVerdictRule(rule) ? verdictRules[rule] : rules[rule]);
 
 /** The exit code of a run that has this item only. */
 export function exitCodeOf(check: CheckOutcome): ExitCode {

@@ -63,6 +63,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(property === undefined ? {} : { property }),
     ...(extras.image === undefined ? {} : { image: extras.image }),
     ...(verdict.limit === undefined ? {} : { limit: verdict.limit }),
+    ...(verdict.outOfMemoryAt === undefined ? {} : { restart: { reason: "memory", states: verdict.outOfMemoryAt } }),
     ...(verdict.found ? { found: verdict.found } : {}),
     ...(first?.kind === "error"
       ? { error: { rule: first.failure.rule, message: first.failure.message, ...position(first.failure.span) } }

@@ -6,7 +6,7 @@
 import type { Model } from "../../ir/index.ts";
 import type { Statistics, SymmetryUse, Verdict } from "../../trace/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { verdictMark } from "../checks/conclusion.ts";
+import { conclusionOf, verdictMark } from "../checks/conclusion.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { displayWidth, wrap } from "../text/width.ts";
@@ -75,14 +75,28 @@ function foundSoFar({ found = [] }: Verdict): string {
   return `something bad was found (${found.join(", ")}), but there was no time left for the way to it`;
 }
 
+/** Says that a run does not pass although the search found nothing: a scenario, a warning or an expectation fails it. */
+function reservation(checks: readonly Checked[]): string {
+  const { verdict } = conclusionOf(checks);
+  const others = checks.filter((check) => check.verdict === verdict).length;
+  if (verdict === "holds") return "";
+  const state = verdict === "undecided" ? "undecided" : "violated";
+  return `, but ${plural(others, "other check")} ${others === 1 ? "is" : "are"} ${state}`;
+}
+
 /** The sentence and its figures; `name` is the model with its configuration. */
-export function verdictParts(name: string, model: Model, verdict: Verdict): { text: string; size: string } {
+export function verdictParts(
+  name: string,
+  model: Model,
+  verdict: Verdict,
+  checks: readonly Checked[],
+): { text: string; size: string } {
   const { statistics, symmetry, findings, limit } = verdict;
   const bounds = within(model, statistics);
   const where = bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`;
   if (findings.length > 0) return { text: `${name} fails${where}`, size: figures(statistics, symmetry) };
   const size = figures(statistics, symmetry) + missedText(statistics);
-  if (limit === undefined) return { text: `${name} holds${where}`, size };
+  if (limit === undefined) return { text: `${name} holds${where}${reservation(checks)}`, size };
   if (limit === "walks") return { text: `${name}: nothing bad found on random walks${where}`, size };
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
 }
@@ -96,7 +110,7 @@ export function verdictLine(
   paint: Paint,
   width: number,
 ): string {
-  const { text, size } = verdictParts(name, model, verdict);
+  const { text, size } = verdictParts(name, model, verdict, checks);
   const mark = verdictMark(checks, paint);
   const line = `${text}  ${size}`;
   if (displayWidth(line) + 2 <= width) return `${mark} ${text}  ${paint.faint(size)}`;

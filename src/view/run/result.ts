@@ -4,6 +4,9 @@ import { type JobResult, looksFor, witnessesOf } from "../../checker/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
 import type { Model } from "../../ir/index.ts";
 import {
+  type CheckListOptions,
+  checksOfResult,
+  checksOfVerdict,
   coverageWords,
   expectationOf,
   type FamilySummary,
@@ -12,6 +15,7 @@ import {
   type NoteRequest,
   qualifiedName,
   verdictParts,
+  verdictTone,
   within,
 } from "../../report/index.ts";
 import { type Span, spanText } from "../../source/index.ts";
@@ -21,7 +25,7 @@ import { liveFinding, liveScenario } from "./cards.ts";
 import type { AskedData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
 import { filesIn, lineRange, mistakeData } from "./places.ts";
 
-interface Options extends NoteRequest {
+interface Options extends NoteRequest, CheckListOptions {
   /** The command that shows it again. */
   readonly again?: string;
   /** Where scenarios can be asked for one by one, the verdict need not wait for pictures of those that pass. */
@@ -34,7 +38,8 @@ const noteData = ({ text, style }: Footnote) => ({ text, tone: tones[style] });
 
 export function liveResult(result: JobResult, options: Options = {}): LiveResult {
   const { job, machine, verdict, profile, simulation } = result;
-  const { text, size } = verdictParts(job.name, job.model, verdict);
+  const checks = checksOfResult(result, options);
+  const { text, size } = verdictParts(job.name, job.model, verdict, checks);
   const notes: ResultData["notes"][number][] = footnotesOf(result, options).map(noteData);
   const said = expectationOf(result);
   if (said) {
@@ -44,18 +49,18 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   if (profile?.limit) notes.push({ text: "steps were counted in a part of the states only", tone: "open" });
   const coverage = result.coverage && coverageWords(result.coverage);
   if (coverage?.caveat) notes.push({ text: coverage.caveat, tone: "open" });
-  const isBad = verdict.findings.length > 0 || notes.some(({ tone }) => tone === "bad");
   const shortest = !verdict.isRetraced && (simulation?.found?.shortest ?? true);
   return withRuns(
     {
       name: job.member.length === 0 ? job.name : `${job.name} for ${job.member.join(", ")}`,
       path: job.path,
-      tone: isBad ? "bad" : verdict.limit ? "open" : "good",
+      // An expected violation passes, and is still drawn as a counterexample.
+      tone: verdict.findings.length > 0 ? "bad" : verdictTone(checks),
       verdict: text,
       figures: size.split(" · "),
       notes,
       warnings: result.warnings.map(mistakeData),
-      asked: askedOf(result),
+      asked: askedOf(result, options),
       bounds: verdict.statistics.cut > 0 ? boundsOf(job.model) : undefined,
       actions: profile?.actions.flatMap(({ fired, fresh, cut }, at) => {
         const action = job.model.actions[at];
@@ -120,35 +125,23 @@ const whereItHolds = {
   possible: "in some fair behaviour",
 } as const;
 
-const otherAnswers = {
-  violated: { tone: "bad", answer: "violated" },
-  unreached: { tone: "bad", answer: "not reached" },
-  unknown: { tone: "open", answer: "not decided" },
-  skipped: { tone: "open", answer: "not looked at" },
-} as const;
-
-function askedOf({ job, verdict }: JobResult): readonly AskedData[] {
-  const declared = [...job.model.properties, ...job.model.behaviours.properties];
-  const properties = verdict.properties.flatMap(({ name, verdict: found }): AskedData | [] => {
-    const property = declared.find((one) => one.name === name);
-    if (!property) return [];
-    const about = { name: `${property.kind} ${name}`, formula: formulaText(property), place: lineRange(property.span) };
-    return {
-      ...about,
-      ...(found === "holds" ? { tone: "good", answer: whereItHolds[property.kind] } : otherAnswers[found]),
-    };
+function askedOf(result: JobResult, options: Options): readonly AskedData[] {
+  const { job } = result;
+  const declared = new Map(
+    [...job.model.properties, ...job.model.behaviours.properties].map((one) => [`${one.kind} ${one.name}`, one]),
+  );
+  const byName = new Map(checksOfVerdict(result, options).map((check) => [check.name, check]));
+  const asked = [...byName.values()].map((check): AskedData => {
+    const { name } = check;
+    const property = declared.get(name);
+    const about = property ? { name, formula: formulaText(property), place: lineRange(property.span) } : { name };
+    if (check.verdict === "holds")
+      return { ...about, tone: "good", answer: whereItHolds[property?.kind ?? "invariant"] };
+    if (check.verdict !== "violated") return { ...about, tone: "open", answer: "not decided" };
+    return { ...about, tone: "bad", answer: check.rule === "unreached" ? "not reached" : "violated" };
   });
-  const never = (kind: Finding["kind"]): Pick<AskedData, "tone" | "answer"> => {
-    if (verdict.findings.some((finding) => finding.kind === kind)) return otherAnswers.violated;
-    return verdict.limit || verdict.findings.length > 0
-      ? otherAnswers.unknown
-      : { tone: "good", answer: whereItHolds.invariant };
-  };
-  return [
-    ...properties,
-    { name: "no deadlock", ...(looksFor("deadlock", job) ? never("deadlock") : otherAnswers.skipped) },
-    { name: "no model error", ...never("error") },
-  ];
+  if (looksFor("deadlock", job)) return asked;
+  return asked.toSpliced(-1, 0, { name: "no deadlock", tone: "open", answer: "not looked at" });
 }
 
 /** Of each tone: a family may have thousands. */
