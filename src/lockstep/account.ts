@@ -3,6 +3,7 @@
  * instead, and which of the two they have to change. Or the rule of the contract that is broken, or how the code waits for ever.
  */
 import type { Attempt, Machine, Step } from "../interpreter/index.ts";
+import { isDeclared } from "./activity.ts";
 import { type CalmStory, calmStory } from "./calm-story.ts";
 import type { Breach } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
@@ -47,8 +48,6 @@ export interface PartingAccount {
 }
 
 const mostRefusals = 4;
-/** The kinds of action that a process declares, as opposed to its faults. */
-const ownKinds: readonly string[] = ["action", "step", "handler"];
 
 export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
   const words = wordsOf(parting, nodes, model);
@@ -56,6 +55,27 @@ export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], m
     ...words,
     notes: [...words.notes, ...(words.kind === "call" ? [] : earlierSplitWrite(parting.pair, nodes))],
     course: () => ({ parting, machine: model.machine, lastSteps: lastSteps(parting, model) }),
+  };
+}
+
+/** The account without a search for what the model could have done instead, for when a limit leaves no time for that. */
+export function briefAccountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
+  const { pair, happening, complaint, breach } = parting;
+  const { machine } = model;
+  const course = () => ({ parting, machine, lastSteps: [] });
+  if (!happening) return { ...wordsOf(parting, nodes, model), course };
+  const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, happening, [], [], machine)];
+  if (breach) return { ...brokenRule(breach), rows, course };
+  const notes = [{ label: "note", text: "a limit was reached before the last step could be explained" }];
+  const title = complaint?.message ?? "the code does what the model can't";
+  return {
+    kind: complaint ? "call" : "model",
+    title,
+    rows,
+    notes,
+    details: complaint?.details,
+    differences: [],
+    course,
   };
 }
 
@@ -77,7 +97,8 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
     const { missing, breach: broken, complaint: failed } = standstill;
     const calm = calmStory(standstill, rows.length);
     if (broken) return { ...brokenRule(broken), rows, calm };
-    const title = failed?.message ?? `the code does not come to its goal: ${missing}`;
+    const lapse = standstill.ending === "endless" ? "has not reached its goal yet" : "does not come to its goal";
+    const title = failed?.message ?? `the code ${lapse}${missing === "" ? "" : `: ${missing}`}`;
     return { kind: failed ? "call" : "goal", title, rows, calm, notes: [], details: failed?.details, differences: [] };
   }
   if (lost)
@@ -207,7 +228,7 @@ function partedByCode(
   const [difference] = nearest?.differences ?? [];
   const action = nearest?.steps.findLast(({ label }) => label.action.kind !== "crash")?.label.action;
   const split = splitWriteIn(happening, pair, nodes);
-  const ownAction = nearest?.steps.findLast(({ label }) => ownKinds.includes(label.action.kind))?.label.action;
+  const ownAction = nearest?.steps.findLast(({ label }) => isDeclared(label.action))?.label.action;
   const [refusal] = asked ? refusals : [];
   const { received, deed } = happening;
   const isIgnored = received !== undefined && deed?.sent.length === 0 && deed.after === pair.nodes[nodes.indexOf(node)];

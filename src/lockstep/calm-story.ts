@@ -23,7 +23,7 @@ const mostLetters = 80;
 const endings: Readonly<Record<Standstill["ending"], string>> = {
   rest: "nothing is on its way, and no timer runs",
   round: "everything is as it was before, and goes round for ever",
-  endless: "nobody waits for more steps than that",
+  endless: "the run was given up; `maxSteps` of the goal allows more",
   breach: "the last one does not keep the contract",
   complaint: "there the code fails",
 };

@@ -2,18 +2,20 @@
 import { withoutBounds, withoutGhosts } from "../conform/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import type { Model } from "../ir/index.ts";
-import { accountOfParting, type PartingAccount } from "./account.ts";
+import { accountOfParting, briefAccountOfParting, type PartingAccount } from "./account.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { nodesOf } from "./code/membership.ts";
 import { CodeNode } from "./code/node.ts";
+import { abandonPrograms } from "./code/program.ts";
 import { Values } from "./code/values.ts";
 import type { Protocol } from "./definition/protocol.ts";
 import { ModelSide } from "./model-side.ts";
+import type { Stop } from "./pausable.ts";
 import { wayOf } from "./replay.ts";
 import { type PartingScene, sceneOfParting } from "./scene.ts";
 import { type Compared, type Exploration, explorePairs } from "./search.ts";
 
-export interface CodeAndModel extends Pick<Exploration, "goesOn"> {
+export interface CodeAndModel extends Pick<Exploration, "runner" | "legacy"> {
   readonly protocol: Omit<Protocol, "model">;
   readonly model: Model;
   /** One way to take, and no other. */
@@ -28,24 +30,40 @@ export interface ComparisonOutcome extends Compared {
   /** Where the two part. */
   readonly account?: PartingAccount;
   readonly scene?: PartingScene;
+  /** Of `goal.givenUp`, unless there is a violation. */
+  readonly givenUpAccount?: PartingAccount;
   /** What has happened until then, to be replayed; nothing, when it shows only in many calls. */
   readonly way?: readonly string[] | undefined;
 }
 
 const standardPairs = 100_000;
 
-export async function compareWithModel({
+/** Only a `Stop` when a limit is reached before the search can begin. */
+export async function compareWithModel(question: CodeAndModel): Promise<ComparisonOutcome | Stop> {
+  try {
+    return await compare(question);
+  } finally {
+    abandonPrograms(Object.values(question.protocol.processes));
+  }
+}
+
+async function compare({
   protocol,
   model,
   larger,
   replay,
-  goesOn,
-}: CodeAndModel): Promise<ComparisonOutcome> {
+  runner,
+  legacy,
+}: CodeAndModel): Promise<ComparisonOutcome | Stop> {
   const { processes, within, pairs = standardPairs } = protocol;
   const values = new Values(protocol.values, protocol.messages);
   const members = nodesOf(model, processes);
-  const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values));
-  const side = new ModelSide(createMachine(withoutGhosts(model)), nodes);
+  const prepared = runner.runBriefly(() => {
+    const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values));
+    return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes) };
+  });
+  if ("stop" in prepared) return prepared.stop;
+  const { nodes, side } = prepared.value;
   let unbounded: ModelSide | undefined;
   let isNarrowed = false;
   const explored = await explorePairs({
@@ -67,13 +85,20 @@ export async function compareWithModel({
     protocol,
     mostPairs: pairs,
     replay,
-    goesOn,
+    runner,
+    legacy,
   });
   const compared = { ...explored, isNarrowed };
-  const { parting } = compared;
-  if (!parting) return compared;
-  const account = accountOfParting(parting, nodes, side);
-  const [codes, differing] = [members.map(({ code }) => code), account.differences.map(({ what }) => what)];
-  const scene = sceneOfParting(parting, nodes, codes, differing, side);
-  return { ...compared, account, scene, way: wayOf(parting, side.machine) };
+  const { parting, goal } = compared;
+  if (!parting)
+    return goal.givenUp ? { ...compared, givenUpAccount: accountOfParting(goal.givenUp, nodes, side) } : compared;
+  const way = wayOf(parting, side.machine);
+  // The explanation enumerates the model's steps again, which may take longer than the search did.
+  const brief = briefAccountOfParting(parting, nodes, side);
+  const explained = runner.runBriefly(() => {
+    const account = accountOfParting(parting, nodes, side);
+    const [codes, differing] = [members.map(({ code }) => code), account.differences.map(({ what }) => what)];
+    return { account, scene: sceneOfParting(parting, nodes, codes, differing, side) };
+  });
+  return { ...compared, way, ...("value" in explained ? explained.value : { account: brief }) };
 }

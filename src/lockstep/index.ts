@@ -1,5 +1,6 @@
 /** Anybody's code beside anybody's model, in every state that the two can be in together. */
-export { accountOfParting, type PartingAccount } from "./account.ts";
+export { accountOfParting, briefAccountOfParting, type PartingAccount } from "./account.ts";
+export { isActiveStep } from "./activity.ts";
 export { calmStory } from "./calm-story.ts";
 export { Calls } from "./code/calls.ts";
 export { comparedFields } from "./code/compared-fields.ts";
@@ -7,9 +8,16 @@ export { actionInputs } from "./code/inputs.ts";
 export { conspiraciesOf, corrupted, problemWithLiars, processesOf } from "./code/liars.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";
-export { type Conversation, endProgram, programProcess, type Reply } from "./code/program.ts";
+export {
+  abandonPrograms,
+  type Conversation,
+  endProgram,
+  hasSilentProgram,
+  programProcess,
+  type Reply,
+} from "./code/program.ts";
 export { Values } from "./code/values.ts";
-export { type CodeAndModel, compareWithModel } from "./comparison.ts";
+export { type CodeAndModel, type ComparisonOutcome, compareWithModel } from "./comparison.ts";
 export { problemWithCode, problemWithMessages, problemWithPlay } from "./configuration.ts";
 export { type Effects, effectsOf } from "./definition/effects.ts";
 export { clientObjectOf } from "./definition/object.ts";
@@ -18,12 +26,14 @@ export type * from "./definition/process.ts";
 export type * from "./definition/protocol.ts";
 export { type Rules, rules, type Turn } from "./definition/rules.ts";
 export type { Loose, Model, ProcessesOf } from "./definition/typed-model.ts";
+export type { LegacyOptions } from "./legacy-statistics.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { ModelSide } from "./model-side.ts";
 export type { Sides, Successor } from "./outcome.ts";
 export { askersOf, OutsideInputs } from "./outside-input.ts";
 export type { Happening, Parting, Share, StatePair } from "./pairs.ts";
-export { savedTestText } from "./saved-test.ts";
+export { type Pausable, pollingRunner, type Runner, type RunResult, runToEnd, type Stop } from "./pausable.ts";
+export { problemWithReplayFormat, savedTestText } from "./saved-test.ts";
 export type { PartingScene } from "./scene.ts";
 export { Successors } from "./successors.ts";
 export { traceHeaderOf } from "./trace-header.ts";

@@ -17,6 +17,19 @@ export interface SavedTest {
   readonly way: readonly string[];
 }
 
+/** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have version 1. */
+const replayVersion = 1;
+const replayFormat = `lockstep/replay/${replayVersion}`;
+
+/** Why a saved test with this `replayFormat` cannot be run. */
+export function problemWithReplayFormat(format: unknown = replayFormat): string | undefined {
+  const version = typeof format === "string" ? /^lockstep\/replay\/([1-9]\d*)$/.exec(format)?.[1] : undefined;
+  if (version === undefined)
+    return `\`${String(format)}\` is not a format of saved tests; this version of Lockstep reads \`${replayFormat}\``;
+  if (Number(version) <= replayVersion) return undefined;
+  return `this test was saved in the format \`${format}\` by a newer version of Lockstep, and this version reads \`${replayFormat}\`; upgrade Lockstep, or save the test again with \`--test-out\``;
+}
+
 export function savedTestText({ runner, title, card, code, programs = {}, options, way }: SavedTest): string {
   const text = (value: unknown) => JSON.stringify(value);
   const isDefinition = "definition" in code;
@@ -38,7 +51,8 @@ import { test } from ${text(runner)};
 ${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}
 test(${text(title)}, () =>
   lockstep(${isDefinition ? whole : model}, {${played.length > 0 ? ` ${played.join(", ")} ` : ""}}, {
-${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replay: [
+${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(replayFormat)},
+    replay: [
 ${way.map((step) => `      ${text(step)},\n`).join("")}    ],
   }));
 `;

@@ -3,14 +3,17 @@
  * code that none of them can follow, or that does not keep the contract, ends the search; the way there is a shortest one.
  */
 import { Complaint } from "../runtime/index.ts";
+import { isActiveStep } from "./activity.ts";
 import { Calls } from "./code/calls.ts";
 import { CargoKeys } from "./code/cargo.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { Report } from "./definition/process.ts";
 import type { Protocol } from "./definition/protocol.ts";
+import { type LegacyFigures, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { Sides, Successor } from "./outcome.ts";
 import type { Parting, StatePair } from "./pairs.ts";
+import type { Pausable, Runner, Stop } from "./pausable.ts";
 import { rehearse } from "./rehearsal.ts";
 import { retrace } from "./replay.ts";
 import { Standstills } from "./standstills.ts";
@@ -21,31 +24,57 @@ export interface Exploration extends Omit<Sides, "calls"> {
   readonly mostPairs: number;
   /** This one way only. */
   readonly replay?: readonly string[] | undefined;
-  /** Lets others have their turn, and says whether the search goes on: it may also throw. */
-  readonly goesOn: (figures: { readonly pairs: number; readonly steps: number }) => Promise<boolean>;
+  readonly runner: Runner;
+  readonly legacy?: LegacyOptions | undefined;
+}
+
+/** How far the goal check got. */
+export interface GoalProgress {
+  /** The number of pairs from which the goal is reached, and the most steps that this takes. */
+  readonly reached: number;
+  readonly longest: number;
+  /** Whether every pair that was asked for has been tried. */
+  readonly isFinished: boolean;
+  /** The first run that was given up at `Goal.maxSteps`. */
+  readonly givenUp?: Parting | undefined;
 }
 
 export interface Compared extends Report {
+  /** Whether there are no further pairs. */
   readonly isComplete: boolean;
+  /** Whether the search and the repetition of all calls have ended, at the last pair or at `mostPairs`, without a violation. */
+  readonly isSearched: boolean;
+  /** Whether the code has done anything but start, restart and set timers. */
+  readonly isActive: boolean;
+  readonly goal: GoalProgress;
+  readonly legacy: LegacyFigures;
   readonly parting?: Parting;
+  readonly stop?: Stop;
 }
 
+/** What one pass has found so far. It is up to date at any moment, because the search may be ended from outside. */
 interface Found {
-  readonly isComplete: boolean;
-  readonly parting?: Parting | undefined;
+  isComplete: boolean;
+  isSearched: boolean;
+  isActive: boolean;
+  goal: { -readonly [Field in keyof GoalProgress]: GoalProgress[Field] };
+  parting?: Parting | undefined;
 }
 
-/** A pair of a large protocol takes milliseconds: who wants to stop should not wait for hundreds. */
-const betweenBreaths = 10;
+const nothingFound = (): Found => ({
+  isComplete: false,
+  isSearched: false,
+  isActive: false,
+  goal: { reached: 0, longest: 0, isFinished: false },
+});
 
-export async function explorePairs(search: Exploration): Promise<Compared> {
-  try {
-    return await new PairSearch(search).run();
-  } catch (problem) {
-    // Whoever ends the search ends the programs that play processes, too.
-    for (const node of search.nodes) node.end();
-    throw problem;
-  }
+/** After a run of the goal check was given up, later pairs may still show a violation. Each such run is expensive. */
+const maxRunsGivenUp = 10;
+
+export async function explorePairs(exploration: Exploration): Promise<Compared> {
+  const search = new PairSearch(exploration);
+  const result = await exploration.runner.run(search.run(), search.progress);
+  return search.outcome("stop" in result ? result.stop : undefined);
 }
 
 class PairSearch {
@@ -57,47 +86,74 @@ class PairSearch {
   private steps = 0;
   private cut = 0;
   private unsent = 0;
+  private found = nothingFound();
+  private legacy: LegacyStatistics;
+  /** `lessons()` at the start of this pass. */
+  private learnt = 0;
 
   constructor(search: Exploration) {
     this.search = search;
+    this.legacy = new LegacyStatistics(search.model.machine, search.legacy);
   }
 
   /** Again, when the code can tell apart what was taken for the same. */
-  async run(): Promise<Compared> {
+  *run(): Pausable<void> {
     for (;;) {
-      const before = this.lessons();
-      const found = await this.explore(() => this.lessons() === before);
-      if (this.lessons() === before) return this.outcome(found);
+      this.learnt = this.lessons();
+      yield* this.explore();
+      if (this.isRight()) break;
+      this.found = nothingFound();
+      this.legacy = new LegacyStatistics(this.search.model.machine, this.search.legacy);
       this.pairs.length = 0;
       this.known.clear();
       this.taken.clear();
       [this.steps, this.cut, this.unsent] = [0, 0, 0];
     }
+    // Of a program that has printed too much, nobody knows which answer was which.
+    this.found.parting = this.complaintAbout((node) => node.end(), this.found.parting?.pair) ?? this.found.parting;
   }
+
+  readonly progress = () => ({ pairs: this.pairs.length, steps: this.steps });
 
   private lessons = (): number => this.search.nodes.reduce((sum, { lessons }) => sum + lessons, 0);
 
-  private async explore(isRight: () => boolean): Promise<Found> {
-    const { mostPairs, goesOn, protocol, replay } = this.search;
+  private isRight = (): boolean => this.lessons() === this.learnt;
+
+  private *explore(): Pausable<void> {
+    const { protocol, replay } = this.search;
+    const { found } = this;
     const sides: Sides = { ...this.search, calls: new Calls(protocol.contract), waits: protocol.waits };
     const successors = new Successors(sides);
     const first = successors.first();
-    if ("pair" in first) return { isComplete: true, parting: this.impurity(first) ?? first };
-    if (replay) return this.again(replay, first, sides, successors);
-    const impure = this.complaintAbout((node) => rehearse(node, this.search), first[0]);
-    if (impure) return { isComplete: false, parting: impure };
+    if ("pair" in first) found.parting = first;
+    else if (replay) this.again(replay, first, sides, successors);
+    else yield* this.breadthFirst(first, successors);
+    yield;
+    if (!replay || "pair" in first) found.parting = this.impurity(found.parting) ?? found.parting;
+    if (found.parting) return;
+    found.isSearched = true;
+    yield* this.checkGoal(sides, successors);
+  }
+
+  private *breadthFirst(first: readonly StatePair[], successors: Successors): Pausable<void> {
+    const { found, legacy, pairs } = this;
+    found.parting = this.complaintAbout((node) => rehearse(node, this.search), first[0]);
+    if (found.parting) return;
     for (const pair of first) this.add(pair);
     let at = 0;
-    for (; at < this.pairs.length && this.pairs.length < mostPairs && isRight(); at++) {
-      if (at % betweenBreaths === 0 && !(await goesOn({ pairs: this.pairs.length, steps: this.steps }))) break;
-      for (const successor of successors.of(this.pairs[at]!)) {
-        if (successor.kind === "parting")
-          return { isComplete: false, parting: this.impurity(successor.parting) ?? successor.parting };
+    for (; at < pairs.length && pairs.length < this.search.mostPairs && this.isRight(); at++) {
+      yield;
+      for (const successor of successors.of(pairs[at]!)) {
+        if (successor.kind === "parting") {
+          found.parting = successor.parting;
+          return;
+        }
         this.count(successor);
+        legacy.count(successor);
       }
+      legacy.expanded(pairs[at]!);
     }
-    const parting = this.impurity() ?? (await this.stuck(sides, successors));
-    return { isComplete: at === this.pairs.length, parting };
+    found.isComplete = at === pairs.length;
   }
 
   /** All calls once more, to find what is no function: then whatever else was found may be wrong. */
@@ -106,34 +162,42 @@ class PairSearch {
   }
 
   /** One way only. */
-  private async again(
-    way: readonly string[],
-    first: readonly StatePair[],
-    sides: Sides,
-    successors: Successors,
-  ): Promise<Found> {
+  private again(way: readonly string[], first: readonly StatePair[], sides: Sides, successors: Successors): void {
     const { pairs, parting } = retrace(way, first, successors, sides.model.machine);
     this.pairs.push(...pairs);
-    return { isComplete: true, parting: parting ?? (await this.stuck(sides, successors)) };
+    this.found.parting = parting;
+    this.found.isComplete = true;
   }
 
-  /** The first pair from which the code does not come to its goal. */
-  private async stuck(sides: Sides, successors: Successors): Promise<Parting | undefined> {
-    const { protocol, goesOn } = this.search;
-    if (!protocol.goal) return undefined;
+  /** Looks for the first pair from which the code does not reach its goal. */
+  private *checkGoal(sides: Sides, successors: Successors): Pausable<void> {
+    const { protocol, legacy } = this.search;
+    const { found, pairs } = this;
+    const stride = legacy?.progress ?? 1;
+    if (!protocol.goal || stride === 0) return;
     const standstills = new Standstills(sides, successors, protocol.goal, protocol.waits);
-    for (const [at, pair] of this.pairs.entries()) {
-      if (at % betweenBreaths === 0 && !(await goesOn({ pairs: this.pairs.length, steps: this.steps }))) break;
+    let givenUp = 0;
+    for (let at = 0; at < pairs.length; at += stride) {
+      yield;
+      const pair = pairs[at]!;
       const standstill = standstills.from(pair);
-      if (standstill) return { pair, standstill };
+      if (!standstill) found.goal.reached++;
+      else if (standstill.ending === "endless") {
+        found.goal.givenUp ??= { pair, standstill };
+        if (++givenUp === maxRunsGivenUp) return;
+      } else {
+        found.parting = { pair, standstill };
+        return;
+      }
+      found.goal.longest = standstills.longest;
     }
-    return undefined;
+    found.goal.isFinished = true;
   }
 
-  private outcome({ isComplete, parting: found }: Found): Compared {
+  outcome(stop: Stop | undefined): Compared {
     const { nodes, model } = this.search;
-    // Of a program that has printed too much, nobody knows which answer was which.
-    const parting = this.complaintAbout((node) => node.end(), found?.pair) ?? found;
+    // A pass that was stopped before it could be repeated has merged states that differ.
+    const { parting, ...found } = stop && !this.isRight() ? nothingFound() : this.found;
     const own = ["action", "step", "handler"] as const;
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind)));
     const actions = [...kinds].flatMap((kind) => own.flatMap((one) => model.actionsOf(kind, one)));
@@ -141,7 +205,8 @@ class PairSearch {
     const visible = actions.filter(({ kind, body }) => kind !== "action" || body.length > 0);
     const never = [...new Set(visible.map(({ name }) => name))].filter((name) => !this.taken.has(name));
     const { steps, cut, unsent } = this;
-    return { pairs: this.pairs.length, steps, cut, unsent, never, isComplete, ...(parting ? { parting } : {}) };
+    const figures = { pairs: this.pairs.length, steps, cut, unsent, never, legacy: this.legacy.figures(this.pairs) };
+    return { ...figures, ...found, ...(parting ? { parting } : {}), ...(stop ? { stop } : {}) };
   }
 
   private count(successor: Exclude<Successor, { kind: "parting" }>): void {
@@ -150,6 +215,7 @@ class PairSearch {
         this.take(successor.ways);
         if (successor.happening.kind === "code") this.steps++;
         if (successor.happening.kind === "round") this.steps += successor.happening.shares.length;
+        this.found.isActive ||= isActiveStep(successor, this.search.nodes);
         this.add(successor.pair);
         return;
       case "cut":

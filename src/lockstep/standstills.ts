@@ -1,7 +1,7 @@
 /**
  * Whether the code comes to its goal: from pairs that the search has reached, by its one continuation when nothing fails any more.
  * What is known to get done is kept, so that continuations that meet others end there. One that comes back to where it was, or
- * takes far too many steps, or comes to rest before its goal, never gets done.
+ * comes to rest before its goal, never gets done. One that takes more than `Goal.maxSteps` steps is given up, and decides nothing.
  */
 import type { Envelope } from "../interpreter/index.ts";
 import { Complaint } from "../runtime/index.ts";
@@ -17,7 +17,7 @@ import type { StatePair } from "./pairs.ts";
 import { RunningTimers } from "./running.ts";
 import { restartOf, type Successors, startOf } from "./successors.ts";
 
-const mostSteps = 3000;
+const defaultMaxSteps = 3000;
 /** How often time passes before messages arrive again, where the network may lose any. */
 const silentTurns = 2;
 
@@ -29,8 +29,10 @@ export class Standstills {
   private readonly silences: readonly number[];
   private readonly arrivals: ArrivingInputs;
   private readonly letters = new Map<Input, Letter>();
-  /** From where it is known to get done. */
-  private readonly done = new Set<string>();
+  /** From where it is known to get done, and in how many steps. */
+  private readonly done = new Map<string, number>();
+  /** The most steps that it has taken to get done. */
+  longest = 0;
 
   constructor(sides: Sides, successors: Successors, goal: Goal, waits: Protocol["waits"]) {
     const { nodes, model, calls } = sides;
@@ -88,36 +90,43 @@ export class Standstills {
 
   private follow(start: CalmStart): Standstill | undefined {
     const calm = new Calm(this.calls, this.goal, start);
-    const seen = new Set<string>();
+    /** The number of steps before each state of this run. */
+    const seen = new Map<string, number>();
     let steps = 0;
     const stuck = (ending: Standstill["ending"], more: Partial<Standstill> = {}): Standstill => ({
       steps: this.stepsOf(new Calm(this.calls, this.goal, start), steps),
       silence: start.silence,
-      missing: calm.missing() ?? "",
+      missing: ending === "complaint" ? "" : (calm.missing() ?? ""),
       ending,
       ...more,
     });
-    for (;;) {
-      const key = calm.key;
-      if (this.done.has(key)) break;
-      if (seen.has(key)) return stuck("round");
-      seen.add(key);
-      try {
+    const { maxSteps = defaultMaxSteps } = this.goal as Goal & { readonly maxSteps?: number };
+    let remaining: number | undefined;
+    try {
+      for (;;) {
+        const key = calm.key;
+        remaining = this.done.get(key);
+        if (remaining !== undefined) break;
+        if (seen.has(key)) return stuck("round");
+        seen.set(key, steps);
         const step = calm.advance();
         if (step) {
-          if (++steps > mostSteps) return stuck("endless");
+          steps++;
           if (step.call.breach) return stuck("breach", { breach: step.call.breach });
+          if (steps > maxSteps) return stuck("endless");
           continue;
         }
-      } catch (complaint) {
-        if (complaint instanceof Complaint) return stuck("complaint", { complaint });
-        throw complaint;
+        if (calm.missing() === undefined) break;
+        if (!calm.isWaiting) return stuck("rest");
+        calm.wait();
       }
-      if (calm.missing() === undefined) break;
-      if (!calm.isWaiting) return stuck("rest");
-      calm.wait();
+    } catch (complaint) {
+      if (complaint instanceof Complaint) return stuck("complaint", { complaint });
+      throw complaint;
     }
-    for (const key of seen) this.done.add(key);
+    const total = steps + (remaining ?? 0);
+    for (const [key, before] of seen) this.done.set(key, total - before);
+    this.longest = Math.max(this.longest, total);
     return undefined;
   }
 

@@ -1,131 +1,98 @@
-/** Many runs, a seed for each, until one breaks a rule; that one is shortened, and told. */
-import { accountOfParting, type Protocol } from "../lockstep/index.ts";
-import { accountOfRun, type RunAccount } from "./account.ts";
-import { castClients } from "./cast.ts";
-import type { BrokenRule } from "./referee.ts";
-import { runOnce, type Scene, type SimulatedRun } from "./run.ts";
-import { drawnPlan, isPlayed, type Models, playWith, sceneOf } from "./scene.ts";
-import { shortened, shortenedWay } from "./shorten.ts";
-import { ModelWalk, type Play, type WalkOutcome } from "./walk.ts";
-
-type WalkAccount = ReturnType<typeof accountOfParting>;
-
-/** A seed whose run breaks a rule, with as little as is needed for it. */
-export interface SimulatedFailure {
-  readonly seed: number;
-  readonly violation: BrokenRule;
-  /** Of a run of code alone, or beside its model. */
-  readonly account:
-    | { readonly kind: "run"; readonly run: RunAccount }
-    | { readonly kind: "walk"; readonly walk: WalkAccount };
-}
-
-interface Figures {
-  /** Calls of the code. */
-  readonly steps: number;
-  /** Of clients. */
-  readonly operations: number;
-  /** Histories that had too many orders to try. */
-  readonly undecided?: number;
-}
-
-interface Attempt extends Figures {
-  readonly violation?: BrokenRule;
-  /** Shortens it, which takes many runs more. */
-  readonly failure?: () => SimulatedFailure;
-}
-
-export interface Simulator {
-  /** Whether the model plays some of the processes, and follows the others. */
-  readonly isPlayed: boolean;
-  /** What the model or the definition has, and runs have not. */
-  readonly missing: readonly string[];
-  run(seed: number, write?: (line: string) => void): Attempt;
-}
-
-export function simulatorOf(protocol: Protocol, models: Models): Simulator {
-  if (isPlayed(protocol, models)) return walking(playWith(protocol, models));
-  const scene = sceneOf(protocol, models);
-  return {
-    isPlayed: false,
-    missing: scene.hazards.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
-    run(seed, write) {
-      const plan = drawnPlan(scene, seed);
-      const lines: string[] = [];
-      const run = runOnce(scene, { seed, plan, write: write && ((line) => lines.push(line)) });
-      const trace = scene.tellsClients && write ? castClients(lines, models, protocol) : lines;
-      for (const line of trace) write?.(line);
-      const { steps, operations, violation, isUndecided } = run;
-      if (isUndecided) return { steps, operations, undecided: 1 };
-      return { steps, operations, ...(violation ? { violation, failure: () => failureOfRun(scene, seed, run) } : {}) };
-    },
-  };
-}
-
-function failureOfRun(scene: Scene, seed: number, first: SimulatedRun): SimulatedFailure {
-  const best = shortened({ plan: drawnPlan(scene, seed), run: first }, (plan) => runOnce(scene, { seed, plan }));
-  const run = accountOfRun(best.run, best.plan, scene);
-  return { seed, violation: run.violation, account: { kind: "run", run } };
-}
-
-const walking = (play: Play): Simulator => ({
-  isPlayed: true,
-  // Nobody would know when the processes that the model plays have done what they can.
-  missing: play.protocol.goal ? ["goal"] : [],
-  run(seed) {
-    const walk = new ModelWalk(play).wander(seed);
-    const { steps, violation } = walk;
-    return {
-      steps,
-      operations: 0,
-      ...(violation ? { violation, failure: () => failureOfWalk(play, seed, walk) } : {}),
-    };
-  },
-});
-
-function failureOfWalk(play: Play, seed: number, first: WalkOutcome): SimulatedFailure {
-  const { parting, violation } = shortenedWay(first, (way) => new ModelWalk(play).retrace(way, seed));
-  const walk = accountOfParting(parting!, play.sides.nodes, play.sides.model);
-  return { seed, violation: violation!, account: { kind: "walk", walk } };
-}
+/** Many runs, one for each seed, until one breaks a rule or a limit is reached. It sums up what the runs have shown. */
+import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
+import type { Attempt, SimulatedFailure, SimulationScope, Simulator } from "./simulator.ts";
 
 export interface Campaign {
   readonly from: number;
-  /** How many; without a number, until it is stopped. */
+  /** How many. Without a number, as many as the runner's time limit allows. */
   readonly seeds: number | undefined;
-  /** Asked between runs: why to stop, if there is a reason. */
-  readonly stop?: () => string | undefined;
-  /** Lets others have their turn, and hears how far it is. */
-  readonly breathe: (runs: number) => Promise<void>;
+  readonly runner: Runner;
+  /** Takes the traces of the runs, line by line. */
+  readonly write?: ((line: string) => void) | undefined;
 }
 
-export interface CampaignResult extends Figures {
-  readonly runs: number;
-  /** Why it has ended before all seeds had their run. */
-  readonly stopped?: string;
+interface Totals {
+  /** Runs that came to their end. */
+  runs: number;
+  /** Calls of the code. */
+  steps: number;
+  /** Of clients. */
+  operations: number;
+  /** Seeds whose histories had too many orders to try. */
+  undecidedSeeds: number[];
+  /** Seeds whose runs were given up at `maxRunSteps`. */
+  cutShortSeeds: number[];
+  /** These three are true if they are true of any run. */
+  isActive: boolean;
+  expectsAnswer: boolean;
+  isAnswered: boolean;
+}
+
+export interface CampaignResult extends Readonly<Totals> {
+  readonly scope: SimulationScope;
+  /** Why it ended before all seeds had their run, or before the failure was shrunk. */
+  readonly stop?: Stop;
+  readonly stopped?: undefined;
   readonly failure?: SimulatedFailure;
 }
 
-const betweenBreaths = 8;
+/** A run that is cut short takes seconds, and after the first one the campaign can no longer pass. */
+const maxRunsCutShort = 3;
+/** Faults can keep correct code from doing or answering anything in one run, but hardly in this many. */
+const minRunsForActivity = 20;
 
-export async function runSeeds(
-  simulator: Simulator,
-  { from, seeds, stop, breathe }: Campaign,
-): Promise<CampaignResult> {
-  const sum: { runs: number; steps: number; operations: number; undecided?: number } = {
-    runs: 0,
-    steps: 0,
-    operations: 0,
+export async function runSeeds(simulator: Simulator, campaign: Campaign): Promise<CampaignResult> {
+  const { seeds, runner } = campaign;
+  const totals: Totals = {
+    ...{ runs: 0, steps: 0, operations: 0, undecidedSeeds: [], cutShortSeeds: [] },
+    ...{ isActive: false, expectsAnswer: false, isAnswered: false },
   };
-  while (seeds === undefined || sum.runs < seeds) {
-    if (sum.runs % betweenBreaths === 0) await breathe(sum.runs);
-    const stopped = stop?.();
-    if (stopped !== undefined) return { ...sum, stopped };
-    const attempt = simulator.run(from + sum.runs++);
-    sum.steps += attempt.steps;
-    sum.operations += attempt.operations;
-    if (attempt.undecided) sum.undecided = (sum.undecided ?? 0) + attempt.undecided;
-    if (attempt.failure) return { ...sum, failure: attempt.failure() };
+  const ran = await runner.run(runUntilFailure(simulator, campaign, totals), () => ({ runs: totals.runs }));
+  const result = { ...totals, scope: simulator.scope };
+  if ("stop" in ran) {
+    const { stop } = ran;
+    // As many runs as the time allows were all that was asked for. A step that had to be ended may never have returned.
+    const isEnough = seeds === undefined && stop.limit === "time" && !stop.isForced && totals.runs > 0;
+    return isEnough ? result : { ...result, stop };
   }
-  return sum;
+  if (!ran.value) return result;
+  const original = ran.value.original();
+  const shrunk = await runner.run(ran.value.shrink());
+  return "stop" in shrunk ? { ...result, failure: original, stop: shrunk.stop } : { ...result, failure: shrunk.value };
 }
+
+function* runUntilFailure(
+  simulator: Simulator,
+  { from, seeds = Number.POSITIVE_INFINITY, write }: Campaign,
+  totals: Totals,
+): Pausable<Attempt["failure"]> {
+  while (totals.runs < seeds && totals.cutShortSeeds.length < maxRunsCutShort) {
+    yield;
+    const seed = from + totals.runs;
+    const attempt = yield* simulator.start(seed, write);
+    totals.runs++;
+    totals.steps += attempt.steps;
+    totals.operations += attempt.operations;
+    if (attempt.isUndecided) totals.undecidedSeeds.push(seed);
+    if (attempt.isCutShort) totals.cutShortSeeds.push(seed);
+    addActivity(totals, attempt);
+    if (attempt.failure) return attempt.failure;
+  }
+  // The following seeds tell a small campaign that was unlucky from code that does nothing. They count for nothing else.
+  for (let runs = totals.runs; runs < minRunsForActivity && isInDoubt(totals, simulator.scope); runs++) {
+    const attempt = yield* simulator.start(from + runs);
+    addActivity(totals, attempt);
+    if (attempt.isCutShort) break;
+  }
+  return undefined;
+}
+
+function addActivity(totals: Totals, { isActive, expectsAnswer = false, isAnswered = false }: Attempt): void {
+  totals.isActive ||= isActive;
+  totals.expectsAnswer ||= expectsAnswer;
+  totals.isAnswered ||= isAnswered;
+}
+
+const isInDoubt = (totals: Totals, { hasWorkload }: SimulationScope): boolean =>
+  totals.cutShortSeeds.length === 0 &&
+  (!totals.isActive || (hasWorkload && !totals.isAnswered && (totals.expectsAnswer || totals.operations === 0)));

@@ -23,6 +23,13 @@ export class Clients {
   /** By client, the number of what it waits for: when it waits for something else, that patience is over. */
   private readonly waiting = new Map<WorkloadClient, number>();
   private waits = 0;
+  private readonly hasObject: boolean;
+  /** Clients that have heard something since their operation began. */
+  private readonly hearing = new Set<WorkloadClient>();
+  /** Whether a client has sent a request and waited for its answer. With an object, every request needs one. */
+  expectsAnswer = false;
+  /** Whether a waiting client has heard an answer. With an object, its operation must also have ended with a result. */
+  isAnswered = false;
 
   constructor(
     { workload }: Protocol,
@@ -34,6 +41,7 @@ export class Clients {
     this.connection = connection;
     this.random = random;
     this.plan = plan;
+    this.hasObject = object !== undefined;
     let written = 0;
     const { nodes, everybody } = connection;
     this.clients = Array.from({ length: workload ? plan.clients : 0 }, (_, at) => {
@@ -59,7 +67,11 @@ export class Clients {
   hear(outgoing: Outgoing): boolean {
     const client = this.clients.find((one) => one.goesBy(outgoing.to));
     const move = client?.hear(outgoing);
-    if (client && move) this.carryOut(client, move);
+    if (client && move) {
+      this.hearing.add(client);
+      this.isAnswered ||= !this.hasObject;
+      this.carryOut(client, move);
+    }
     return client !== undefined;
   }
 
@@ -78,6 +90,9 @@ export class Clients {
   private carryOut(client: WorkloadClient, { told, ask, within }: ClientMove): void {
     for (const line of told) this.connection.told(line);
     if (ask) this.connection.ask(ask);
+    this.expectsAnswer ||= ask !== undefined && (this.hasObject || within !== 0);
+    this.isAnswered ||= this.hearing.has(client) && told.some(({ operation }) => operation === "ok");
+    if (within === undefined) this.hearing.delete(client);
     const wait = ++this.waits;
     this.waiting.set(client, wait);
     if (within === undefined) this.think(client);

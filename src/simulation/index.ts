@@ -1,13 +1,8 @@
 /** Simulated runs of anybody's protocol: virtual time, a seed for everything, all faults. */
 export { memoryValues, operationText, type RunAccount, type RunRow, runRow, typedText } from "./account.ts";
-export {
-  type Campaign,
-  type CampaignResult,
-  runSeeds,
-  type SimulatedFailure,
-  type Simulator,
-  simulatorOf,
-} from "./campaign.ts";
+export { type Campaign, type CampaignResult, runSeeds } from "./campaign.ts";
 export type { Chronicle, Occurrence } from "./chronicle.ts";
 export type { BrokenRule } from "./referee.ts";
+export { maxRunSteps } from "./run.ts";
 export { hasRules, type Models } from "./scene.ts";
+export { endPrograms, type SimulatedFailure, type Simulator, simulatorOf } from "./simulator.ts";

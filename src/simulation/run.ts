@@ -3,9 +3,17 @@
  * that happens, so that a run which shows a mistake can be had again. The first rule that is broken ends it.
  */
 import type { Specification } from "../conform/index.ts";
-import { clientObjectOf, corrupted, type Me, type Protocol, processesOf } from "../lockstep/index.ts";
+import {
+  clientObjectOf,
+  corrupted,
+  type Me,
+  type Pausable,
+  type Protocol,
+  processesOf,
+  runToEnd,
+} from "../lockstep/index.ts";
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../log/index.ts";
-import { Complaint, type Outgoing, type TypedData, viewOf, waitOf } from "../runtime/index.ts";
+import { Complaint, isSame, type Outgoing, type StepCall, type TypedData, viewOf, waitOf } from "../runtime/index.ts";
 import { Agenda } from "./agenda.ts";
 import { Chronicle, type Occurrence } from "./chronicle.ts";
 import { Clients } from "./clients.ts";
@@ -40,6 +48,8 @@ export interface Scene {
   readonly header: HeaderLine;
   /** Whether clients are processes of the model, and so belong into a trace. */
   readonly tellsClients: boolean;
+  /** The pilot run, if a program stopped answering in it. That program is not asked again, so no other run is possible. */
+  readonly silentPilot?: { readonly seed: number; readonly run: SimulatedRun };
 }
 
 export interface RunSettings {
@@ -54,6 +64,13 @@ export interface SimulatedRun {
   /** With a violation of the history. */
   readonly history?: HistoryFault;
   readonly isUndecided?: boolean;
+  /** Whether it was given up at `maxRunSteps`. */
+  readonly isCutShort: boolean;
+  /** Whether an honest node has changed its state, written or sent anything. */
+  readonly isActive: boolean;
+  /** Whether a client of the workload waited for an answer, and whether one got an answer that it could use. */
+  readonly expectsAnswer: boolean;
+  readonly isAnswered: boolean;
   readonly chronicle: Chronicle;
   /** Calls of the code. */
   readonly steps: number;
@@ -68,12 +85,20 @@ export interface SimulatedRun {
 const enoughCalm = 7000;
 /** Steps at one moment: more of them never end. */
 const mostAtOnce = 2000;
-const mostSteps = 200_000;
+export const maxRunSteps = 200_000;
 const betweenInputs = [1, 400] as const;
 /** Between a client and a node. */
 const connectionTakes = [1, 12] as const;
 
-export const runOnce = (scene: Scene, settings: RunSettings): SimulatedRun => new Simulation(scene, settings).run();
+/** Yields after each event. */
+export const startRun = (scene: Scene, settings: RunSettings): Pausable<SimulatedRun> =>
+  new Simulation(scene, settings).run();
+
+export const runOnce = (scene: Scene, settings: RunSettings): SimulatedRun => runToEnd(startRun(scene, settings));
+
+const hasEffect = ({ before, after, steps }: StepCall): boolean =>
+  !isSame(before, after) ||
+  steps.some((step) => ["store", "append"].some((part) => (step as TypedData)[part] !== undefined));
 
 class Simulation implements NodeWorld {
   log: TraceLog | undefined;
@@ -99,6 +124,7 @@ class Simulation implements NodeWorld {
   private steps = 0;
   private atOnce = { time: -1, steps: 0 };
   private longestWait = 0;
+  private isActive = false;
 
   constructor(scene: Scene, { seed, plan, write }: RunSettings) {
     const { protocol, hazards, scale, queues } = scene;
@@ -150,8 +176,9 @@ class Simulation implements NodeWorld {
     this.goal = new GoalSeeker(protocol.goal, pace, { ...connection, everybody: scene.nodes.map(({ me }) => me) });
   }
 
-  run(): SimulatedRun {
+  *run(): Pausable<SimulatedRun> {
     const { plan, agenda, scene, referee } = this;
+    let isCutShort = false;
     try {
       for (const node of this.nodes) this.begin(node, "start");
       this.arrangeFaults();
@@ -162,9 +189,11 @@ class Simulation implements NodeWorld {
       if (this.toldClients) agenda.after(plan.calm, () => this.endTrace());
       agenda.after(plan.calm, () => this.goal.begin());
       const end = plan.calm + enoughCalm * scene.scale;
-      while (!referee.violation && !this.isDone && agenda.proceed(end))
-        if (this.steps > mostSteps) throw new Complaint(`there are ${mostSteps} steps in ${agenda.now} ms, and no end`);
-      const missing = referee.violation ? undefined : this.goal.missing(referee.states);
+      while (!referee.violation && !this.isDone && !isCutShort && agenda.proceed(end)) {
+        isCutShort = this.steps > maxRunSteps;
+        yield;
+      }
+      const missing = referee.violation || isCutShort ? undefined : this.goal.missing(referee.states);
       if (missing !== undefined) referee.broken("goal", "goal", missing, []);
     } catch (problem) {
       if (!(problem instanceof Complaint)) throw problem;
@@ -179,6 +208,10 @@ class Simulation implements NodeWorld {
     return {
       ...(violation ? { violation: { ...violation, about: [...violation.about, ...last] } } : {}),
       ...history,
+      isCutShort,
+      isActive: this.isActive,
+      expectsAnswer: this.clients.expectsAnswer,
+      isAnswered: this.clients.isAnswered,
       chronicle: this.chronicle,
       steps: this.steps,
       operations: this.operations.filter(({ line }) => line.operation === "invoke").length,
@@ -223,6 +256,7 @@ class Simulation implements NodeWorld {
     const { what, sent, number } = occurrence;
     if (what.kind !== "step" || this.lies(node.name)) return;
     if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.driver = node.name;
+    this.isActive ||= sent.length > 0 || hasEffect(what.call);
     this.referee.stepped(what.call, number);
   }
 

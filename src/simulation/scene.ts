@@ -8,6 +8,7 @@ import {
   askersOf,
   CodeNode,
   conspiraciesOf,
+  hasSilentProgram,
   type Membership,
   ModelSide,
   modelNamesOf,
@@ -111,9 +112,16 @@ export function sceneOf(protocol: Protocol, { model, bounding, specification }: 
     // What clients send is in no order, and says nothing of a process that its node is.
     tellsClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),
   };
-  const { longestWait } = runOnce(scene, { seed: pilotSeed, plan: drawnPlan(scene, pilotSeed) });
-  return { ...scene, scale: Math.min(mostScale, Math.max(1, longestWait / usualWait)) };
+  const run = runOnce(scene, { seed: pilotSeed, plan: drawnPlan(scene, pilotSeed) });
+  if (run.violation && hasSilentProgram(codeOf(protocol))) return { ...scene, silentPilot: { seed: pilotSeed, run } };
+  return { ...scene, scale: Math.min(mostScale, Math.max(1, run.longestWait / usualWait)) };
 }
+
+/** All processes of a protocol, the byzantine ones included. */
+export const codeOf = ({ processes, liars = {} }: Protocol): readonly (object | undefined)[] => [
+  ...Object.values(processes),
+  ...Object.values(liars),
+];
 
 /** Processes that the clients of a workload are: they ask nodes, and have no code. */
 function clientsOf({ processes, workload }: Protocol, model: Model): readonly ProcessKind[] {

@@ -3,6 +3,7 @@
  * broken. It is the same for a seed each time, since only runs are counted and no clock is asked.
  */
 
+import type { Pausable } from "../lockstep/index.ts";
 import type { SimulatedRun } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
 import type { WalkOutcome } from "./walk.ts";
@@ -18,34 +19,37 @@ export interface Shortened {
   readonly run: SimulatedRun;
 }
 
-export function shortened(first: Shortened, runWith: (plan: RunPlan) => SimulatedRun): Shortened {
+export function* shortened(first: Shortened, runWith: (plan: RunPlan) => Pausable<SimulatedRun>): Pausable<Shortened> {
   let best = first;
   let tries = 0;
   let steps = 0;
   const isOver = () => tries >= mostTries || steps > mostSteps;
   const isAlike = ({ violation }: SimulatedRun): boolean =>
     violation?.kind === first.run.violation?.kind && violation?.rule === first.run.violation?.rule;
-  const attemptOne = (changes: Partial<RunPlan>): boolean => {
+  function* attemptOne(changes: Partial<RunPlan>): Pausable<boolean> {
     if (isOver()) return false;
     tries++;
     const plan = { ...best.plan, ...changes };
-    const run = runWith(plan);
+    const run = yield* runWith(plan);
     steps += run.steps;
     if (!isAlike(run)) return false;
     best = { plan, run };
     return true;
-  };
-  const attempt = (changes: Partial<RunPlan>): boolean => {
+  }
+  function* attempt(changes: Partial<RunPlan>): Pausable<boolean> {
     const { variant } = best.plan;
-    return [variant, ...variants.filter((other) => other !== variant)].some((one) =>
-      attemptOne({ ...changes, variant: one }),
-    );
-  };
+    for (const one of [variant, ...variants.filter((other) => other !== variant)])
+      if (yield* attemptOne({ ...changes, variant: one })) return true;
+    return false;
+  }
 
   for (let before = -1; before !== tries && !isOver(); ) {
     const size = sizeOf(best.plan);
     before = tries;
-    fewerFaults(() => best.plan, attempt);
+    yield* leaveOut(
+      () => best.plan.faults,
+      (faults) => attempt({ faults }),
+    );
     for (const none of [
       { loss: 0 },
       { duplication: 0 },
@@ -53,11 +57,11 @@ export function shortened(first: Shortened, runWith: (plan: RunPlan) => Simulate
       { reordering: false },
       { drift: undefined },
     ] as const)
-      if (isLess(none, best.plan)) attempt(none);
+      if (isLess(none, best.plan)) yield* attempt(none);
     for (const name of ["clients", "operations"] as const)
       for (let step = best.plan[name] >> 1; step > 0; step >>= 1)
-        while (best.plan[name] > step && attempt({ [name]: best.plan[name] - step }));
-    while (best.plan.calm > 1 && attempt(sooner(best)));
+        while (best.plan[name] > step && (yield* attempt({ [name]: best.plan[name] - step })));
+    while (best.plan.calm > 1 && (yield* attempt(sooner(best))));
     if (sizeOf(best.plan) === size) break;
   }
   return best;
@@ -69,38 +73,37 @@ function sooner({ plan, run: { violation } }: Shortened): Partial<RunPlan> {
   return { calm, faults: plan.faults.map((fault) => ({ ...fault, at: fault.at / 2 })) };
 }
 
-function fewerFaults(plan: () => RunPlan, attempt: (changes: Partial<RunPlan>) => boolean): void {
-  leaveOut(
-    () => plan().faults,
-    (faults) => attempt({ faults }),
-  );
-}
-
 /** Ever smaller parts of a list (Zeller and Hildebrandt's `ddmin`). */
-function leaveOut<Item>(list: () => readonly Item[], attempt: (less: readonly Item[]) => boolean): void {
+function* leaveOut<Item>(
+  list: () => readonly Item[],
+  attempt: (less: readonly Item[]) => Pausable<boolean>,
+): Pausable<void> {
   for (let size = list().length; size > 0; size >>= 1)
-    for (let at = 0; at < list().length; ) if (!attempt(list().toSpliced(at, size))) at += size;
+    for (let at = 0; at < list().length; ) if (!(yield* attempt(list().toSpliced(at, size)))) at += size;
 }
 
 /** Steps that are taken to shorten a way beside the model: each looks at all that could happen. */
 const mostRetraced = 6000;
 
 /** A way that ends in the same kind of violation, with less on it. */
-export function shortenedWay(first: WalkOutcome, retrace: (way: readonly string[]) => WalkOutcome): WalkOutcome {
+export function* shortenedWay(
+  first: WalkOutcome,
+  retrace: (way: readonly string[]) => Pausable<WalkOutcome>,
+): Pausable<WalkOutcome> {
   let best = first;
   let retraced = 0;
-  const attempt = (way: readonly string[]): boolean => {
+  function* attempt(way: readonly string[]): Pausable<boolean> {
     if (retraced > mostRetraced) return false;
-    const walk = retrace(way);
+    const walk = yield* retrace(way);
     retraced += walk.way.length + 1;
     const isAlike = walk.violation?.kind === first.violation?.kind && walk.violation?.rule === first.violation?.rule;
     if (!isAlike || walk.way.length >= best.way.length) return false;
     best = walk;
     return true;
-  };
+  }
   for (let before = Number.POSITIVE_INFINITY; best.way.length < before && retraced <= mostRetraced; ) {
     before = best.way.length;
-    leaveOut(() => best.way, attempt);
+    yield* leaveOut(() => best.way, attempt);
   }
   return best;
 }

@@ -7,7 +7,9 @@ import {
   Calls,
   type CodeNode,
   effectsOf,
+  isActiveStep,
   type Parting,
+  type Pausable,
   type Protocol,
   parametersOf,
   type Share,
@@ -41,6 +43,8 @@ export interface WalkOutcome {
   readonly parting?: Parting;
   /** Steps of the code. */
   readonly steps: number;
+  /** Whether the code has done anything but start, restart and set timers. */
+  readonly isActive: boolean;
   /** What happened, as texts by which it can be found again. */
   readonly way: readonly string[];
 }
@@ -62,6 +66,7 @@ export class ModelWalk {
   private readonly way: string[] = [];
   private now = 0;
   private steps = 0;
+  private isActive = false;
 
   constructor(play: Play) {
     const { protocol, sides } = play;
@@ -72,7 +77,7 @@ export class ModelWalk {
   }
 
   /** A random way. */
-  wander(seed: number): WalkOutcome {
+  wander(seed: number): Pausable<WalkOutcome> {
     const random = createRandom(seed);
     const odds = drawOdds(random);
     const calm = withoutFaults(odds);
@@ -80,7 +85,7 @@ export class ModelWalk {
   }
 
   /** The same way once more, without what can't happen any more. */
-  retrace(way: readonly string[], seed: number): WalkOutcome {
+  retrace(way: readonly string[], seed: number): Pausable<WalkOutcome> {
     let at = 0;
     return this.go(createRandom(seed), (candidates) => {
       while (at < way.length) {
@@ -92,13 +97,14 @@ export class ModelWalk {
     });
   }
 
-  private go(random: Random, choose: Choice): WalkOutcome {
+  private *go(random: Random, choose: Choice): Pausable<WalkOutcome> {
     const { first, successors } = this.play;
     if ("pair" in first) return this.ended(first);
     let pair = random.pick(first);
     for (const [at, node] of this.play.sides.nodes.entries())
       this.referee.recovered(node.me, pair.nodes[at]!.memory, 0);
     while (this.way.length < mostSteps && this.now < mostTime) {
+      yield;
       const candidates: Reached[] = [];
       for (const successor of successors.of(pair)) {
         if (successor.kind === "parting") return this.ended(successor.parting);
@@ -107,6 +113,7 @@ export class ModelWalk {
       const next = choose(candidates);
       if (!next) break;
       this.way.push(this.textOf(next));
+      this.isActive ||= isActiveStep(next, this.play.sides.nodes);
       this.judgeStep(pair, next, random);
       const { violation } = this.referee;
       if (violation) {
@@ -115,7 +122,7 @@ export class ModelWalk {
       }
       pair = next.pair;
     }
-    return { steps: this.steps, way: this.way };
+    return { steps: this.steps, isActive: this.isActive, way: this.way };
   }
 
   private ended(parting: Parting): WalkOutcome {
@@ -123,7 +130,7 @@ export class ModelWalk {
     if (breach) this.referee.broken("contract", breach.rule, breach.why, []);
     else if (complaint) this.referee.broken("code", complaint.message, complaint.details.join("\n"), []);
     else this.referee.broken("model", "model", "the code does what the model can't", []);
-    return { violation: this.referee.violation!, parting, steps: this.steps, way: this.way };
+    return { violation: this.referee.violation!, parting, steps: this.steps, isActive: this.isActive, way: this.way };
   }
 
   // ----------------------------------------------------------------------------------------------------------- time

@@ -77,6 +77,7 @@ import definition from "./forgetful.mjs";
 test("the code does what the model can't", () =>
   lockstep(definition, {}, {
     set: {"Clients":"1","crash.total":"2"},
+    replayFormat: "lockstep/replay/1",
     replay: [
       "c1: ask",
       "server: Request from c1",

@@ -95,6 +95,7 @@ import definition from "./lock/index.js";
 test("the code does what the model can't", () =>
   lockstep(definition, { Client: program("node client.js") }, {
     set: {"Clients":2},
+    replayFormat: "lockstep/replay/1",
     replay: [
       "c1: ask",
     ],

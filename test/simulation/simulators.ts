@@ -5,6 +5,7 @@ import { objectOfProtocol } from "../../src/cli/invocation/objects.ts";
 import { prepareRuns, protocolModels } from "../../src/cli/invocation/protocol-runs.ts";
 import { files } from "../../src/cli/library/model-file.ts";
 import type { Protocol } from "../../src/index.ts";
+import { pollingRunner } from "../../src/lockstep/index.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../src/simulation/index.ts";
 import type { Scene } from "../../src/simulation/run.ts";
 import { sceneOf } from "../../src/simulation/scene.ts";
@@ -27,7 +28,7 @@ export function simulatorIn(protocol: Protocol): Simulator {
 }
 
 export const runs = (protocol: Protocol, seeds: number): Promise<CampaignResult> =>
-  runSeeds(simulatorIn(protocol), { from: 1, seeds, breathe: async () => {} });
+  runSeeds(simulatorIn(protocol), { from: 1, seeds, runner: pollingRunner() });
 
 /** The rule that the first failing seed breaks, with what is wrong. */
 export function broken(protocol: Protocol, seeds: number): string {

@@ -6,6 +6,7 @@ import { compareFile } from "../../src/cli/invocation/comparison.ts";
 import { prepareRuns } from "../../src/cli/invocation/protocol-runs.ts";
 import { files } from "../../src/cli/library/model-file.ts";
 import { conform } from "../../src/conform/index.ts";
+import { pollingRunner } from "../../src/lockstep/index.ts";
 import { comparisonData, logData, shownMoves, simulatedData } from "../../src/view/conform/index.ts";
 import { isEvent, requestOf, simulated } from "../conform/logs.ts";
 import { load, loadEdited } from "../mutation/load.ts";
@@ -37,7 +38,13 @@ describe.runIf(isFull)("code", { timeout: 300_000 }, () => {
     "of %s beside its model",
     async (name) => {
       const protocol = await mistaken(name, name === "two-phase-commit");
-      const compared = await compareFile({ protocol, path: modelPathOf(protocol), files, goesOn: async () => true });
+      const compared = await compareFile({
+        protocol,
+        path: modelPathOf(protocol),
+        files,
+        runner: pollingRunner(),
+        morePairs: "more",
+      });
       if (!("result" in compared)) throw new Error(JSON.stringify(compared));
       const { rows, calm } = compared.result.account!;
       const run = comparisonData(compared.result).runs[0]!;

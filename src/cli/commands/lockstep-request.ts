@@ -1,18 +1,16 @@
 /** What can be said to `check lockstep`, and the command that says it again. */
+import type { LegacyOptions } from "../../lockstep/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import type { CodeRequest } from "../invocation/load-code.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
 import { shellWord } from "../invocation/shell-word.ts";
+import { legacyArguments } from "./legacy-lockstep.ts";
 
-export interface LockstepRequest extends ReportRequest {
-  readonly model?: string;
-  /** `Server=python3 server.py`. */
-  readonly run: readonly string[];
+export interface LockstepRequest extends ReportRequest, CodeRequest, LegacyOptions {
   readonly config?: string;
   readonly set: readonly string[];
   readonly fault: readonly string[];
   readonly maxPairs?: number;
-  /** Seconds. */
-  readonly maxTime?: number;
   readonly testOut?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -29,5 +27,6 @@ export function again(name: string, request: LockstepRequest, { host }: CommandC
     ...option("--config", request.config),
     ...request.set.flatMap((text) => option("--set", text)),
     ...request.fault.flatMap((text) => option("--fault", text)),
+    ...legacyArguments(request),
   ].join(" ");
 }

@@ -5,6 +5,7 @@
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { offerReports } from "../invocation/reports.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import { offerLegacyOptions } from "./legacy-lockstep.ts";
 import { compareDefinition } from "./lockstep-definition.ts";
 import type { LockstepRequest } from "./lockstep-request.ts";
 
@@ -27,8 +28,9 @@ export const lockstep: Subcommand = {
       .option("--test-out <file>", "save the way to a violation as a test")
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print violations and mistakes only");
-    offerReports(offerPictures(offered)).action((protocol: string, request: LockstepRequest & PictureRequest) =>
-      call(withPictures(request, (context) => compareDefinition(protocol, request, context))),
+    offerLegacyOptions(offerReports(offerPictures(offered))).action(
+      (protocol: string, request: LockstepRequest & PictureRequest) =>
+        call(withPictures(request, (context) => compareDefinition(protocol, request, context))),
     );
   },
 };

@@ -2,27 +2,31 @@
  * `simulate PROTOCOL`: runs of somebody's code in virtual time, each with the faults of its seed, until one breaks a rule. The
  * exit code is the verdict's.
  */
-
-import { failureTitle, type SimulatedRuns, simulatedRunsJson, simulatedRunsText } from "../../report/conform/index.ts";
-import { allHold, type Checked, type Conclusion, count, createPaint, createProgressLine } from "../../report/index.ts";
-import { type CampaignResult, runSeeds, type Simulator } from "../../simulation/index.ts";
+import {
+  type SimulatedRuns,
+  simulatedChecks,
+  simulatedRunsJson,
+  simulatedRunsText,
+} from "../../report/conform/index.ts";
+import { allHold, type Conclusion, createPaint } from "../../report/index.ts";
+import { endPrograms, runSeeds } from "../../simulation/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { loadDefinition } from "../invocation/definition.ts";
+import type { Definition } from "../invocation/definition.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
+import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { prepareRuns, type RunWishes } from "../invocation/protocol-runs.ts";
 import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { commandRunner, type LimitedRunner } from "../invocation/runner.ts";
 import { shellWord } from "../invocation/shell-word.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 
-interface SimulateRequest extends ReportRequest, PictureRequest, RunWishes {
+interface SimulateRequest extends ReportRequest, PictureRequest, RunWishes, CodeRequest {
   readonly seeds?: number;
   readonly seed?: number;
-  /** Seconds. */
-  readonly maxTime?: number;
   readonly traceOut?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -34,7 +38,8 @@ export const simulateCommand: Subcommand = {
   declare(command, call) {
     const offered = command
       .description("runs the nodes and clients of a protocol in virtual time, with faults, a seed for each run")
-      .argument("<protocol>", "a folder whose `index.ts` or `index.js` defines it")
+      .argument("<protocol>", "a folder whose `index.ts` or `index.js` defines it, or a model with --run")
+      .option("-r, --run <process=command>", "a program that plays this kind of process (repeatable)", collect, [])
       .option("--seeds <n>", `how many runs (default: ${usualSeeds}, or as many as the time allows)`, atLeast(1, true))
       .option("--seed <n>", "the seed of the first run; without `--seeds` it is the only one", atLeast(0, true))
       .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
@@ -51,90 +56,71 @@ export const simulateCommand: Subcommand = {
   },
 };
 
+const isOneRun = ({ seed, seeds = 1 }: SimulateRequest): boolean => seed !== undefined && seeds === 1;
+
+const misused = (request: SimulateRequest, context: CommandContext, message: string, hint: string): ExitCode =>
+  refuse(request, context, [{ rule: "usage", message, hint }], exitCodes.usage);
+
 async function start(wanted: string, request: SimulateRequest, context: CommandContext): Promise<ExitCode> {
   const { host } = context;
-  const misused = (message: string, hint?: string) =>
-    refuse(request, context, [{ rule: "usage", message, ...(hint === undefined ? {} : { hint }) }], exitCodes.usage);
-  const isOne = request.seed !== undefined && (request.seeds ?? 1) === 1;
-  if (request.traceOut !== undefined && !isOne)
-    return misused("`--trace-out` saves the trace of one run", "say which one: `--seed 1`");
-  const definition = await loadDefinition(host, wanted);
+  const began = host.now();
+  if (request.traceOut !== undefined && !isOneRun(request))
+    return misused(request, context, "`--trace-out` saves the trace of one run", "say which one: `--seed 1`");
+  const definition = await loadCode(wanted, request, host);
+  if ("limit" in definition) return concludeWhileLoading("simulate", wanted, definition, request, context);
   if ("diagnostic" in definition) return refuse(request, context, [definition.diagnostic], exitCodes.usage);
-  const prepared = prepareRuns(definition, request, host);
-  if ("diagnostics" in prepared) return refuse(request, context, prepared.diagnostics);
-  const { simulator, model } = prepared;
-  const { name, file } = definition;
-  if (request.traceOut !== undefined && simulator.isPlayed)
+  const runner = commandRunner(host, definition.name, request, began);
+  try {
+    return await simulate(wanted, definition, runner, request, context);
+  } finally {
+    runner.end();
+    endPrograms(definition.protocol);
+  }
+}
+
+async function simulate(
+  wanted: string,
+  definition: Definition,
+  runner: LimitedRunner,
+  request: SimulateRequest,
+  context: CommandContext,
+): Promise<ExitCode> {
+  const { host } = context;
+  const { seed: from = 1, seeds, maxTime, traceOut } = request;
+  const prepared = runner.runBriefly(() => prepareRuns(definition, request, host));
+  if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
+  if ("diagnostics" in prepared.value) return refuse(request, context, prepared.value.diagnostics);
+  const { simulator, model } = prepared.value;
+  if (traceOut !== undefined && simulator.isPlayed)
     return misused(
+      request,
+      context,
       "there is no trace: the model plays some of the processes, and has followed the others already",
       "with a `workload`, clients are run as code is",
     );
 
   const began = host.now();
   const lines: string[] = [];
-  const result = isOne
-    ? await runOnly(
-        simulator,
-        request.seed ?? 0,
-        request.traceOut === undefined ? undefined : (line) => lines.push(line),
-      )
-    : await runMany(simulator, name, request, context);
+  const result = await runSeeds(simulator, {
+    from,
+    seeds: isOneRun(request) ? 1 : (seeds ?? (maxTime === undefined ? usualSeeds : undefined)),
+    runner,
+    write: traceOut === undefined ? undefined : (line) => lines.push(line),
+  });
+  runner.end();
   const runs: SimulatedRuns = {
-    ...{ code: name, file, model, from: request.seed ?? 1, result },
+    ...{ code: definition.name, file: definition.file, model, from, result },
     missing: simulator.missing,
     isPlayed: simulator.isPlayed,
     seconds: (host.now() - began) / 1000,
     again: again(wanted, result.failure?.seed ?? 0, request, context),
   };
-  const failed = request.traceOut === undefined ? undefined : saveText(`${lines.join("\n")}\n`, request.traceOut, host);
+  // A run that was stopped has no trace, and must not replace an earlier one.
+  const failed =
+    traceOut === undefined || lines.length === 0 ? undefined : saveText(`${lines.join("\n")}\n`, traceOut, host);
   if (failed) context.tell([failed]);
   return close(runs, failed ? [failed] : [], request, context);
 }
-
-async function runOnly(
-  simulator: Simulator,
-  seed: number,
-  write: ((line: string) => void) | undefined,
-): Promise<CampaignResult> {
-  const { steps, operations, undecided, failure } = simulator.run(seed, write);
-  return { runs: 1, steps, operations, undecided, ...(failure ? { failure: failure() } : {}) };
-}
-
-/** Runs with an eye on the clock and on interrupts. */
-async function runMany(
-  simulator: Simulator,
-  title: string,
-  { seed = 1, seeds, maxTime, json, quiet }: SimulateRequest,
-  { host }: CommandContext,
-): Promise<CampaignResult> {
-  const line = createProgressLine(host.errors, title, () => host.now());
-  const began = host.now();
-  let isInterrupted = false;
-  const forget = host.onInterrupt(() => {
-    isInterrupted = true;
-  });
-  const isOver = () => maxTime !== undefined && host.now() - began >= maxTime * 1000;
-  try {
-    const result = await runSeeds(simulator, {
-      from: seed,
-      seeds: seeds ?? (maxTime === undefined ? usualSeeds : undefined),
-      stop: () => (isInterrupted ? interrupted : isOver() ? "the limit on time was reached" : undefined),
-      breathe: async (runs) => {
-        if (!json && !quiet) line.show(`${count(runs)} runs`);
-        await host.breathe();
-      },
-    });
-    // As many runs as the time allows were all that was asked for.
-    if (seeds !== undefined || result.stopped === interrupted || result.runs === 0) return result;
-    const { stopped: _time, ...complete } = result;
-    return complete;
-  } finally {
-    forget();
-    line.clear();
-  }
-}
-
-const interrupted = "interrupted";
 
 function close(
   runs: SimulatedRuns,
@@ -144,23 +130,12 @@ function close(
 ): ExitCode {
   const { paint, width, print } = context;
   context.listener?.({ kind: "runs", runs });
-  const checks = [checked(runs)];
+  const details = () => simulatedRunsText(runs, createPaint(false), 100);
+  const { seconds } = runs;
+  const checks = simulatedChecks(runs).map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) }));
   if (!request.json && (!request.quiet || !allHold(checks))) print(simulatedRunsText(runs, paint, width));
   const json = (conclusion: Conclusion) => simulatedRunsJson(runs, [], conclusion);
   return conclude(request, context, { checks, errors, errorCode: exitCodes.usage, json });
-}
-
-function checked(runs: SimulatedRuns): Checked {
-  const { code, file, seconds, result } = runs;
-  const details = () => simulatedRunsText(runs, createPaint(false), 100);
-  const about = { suite: `simulate ${code}`, name: "keeps its rules in simulated runs", file, seconds, details };
-  const { failure, stopped } = result;
-  if (failure) {
-    const exit = failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety;
-    return { ...about, verdict: "violated", rule: "broken-rule", reason: failureTitle(failure), exit };
-  }
-  if (stopped === undefined) return { ...about, verdict: "holds" };
-  return { ...about, verdict: "undecided", reason: stopped, cause: stopped === interrupted ? "interrupt" : undefined };
 }
 
 function again(wanted: string, seed: number, request: SimulateRequest, { host }: CommandContext): string {
@@ -170,6 +145,7 @@ function again(wanted: string, seed: number, request: SimulateRequest, { host }:
     `npx ${host.command}`,
     "simulate",
     shellWord(wanted),
+    ...request.run.flatMap((text) => option("--run", text)),
     ...option("--seed", seed),
     ...option("--nodes", request.nodes),
     ...option("--config", request.config),

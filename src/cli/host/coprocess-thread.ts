@@ -17,8 +17,8 @@ export interface CoprocessData {
   readonly signal: Int32Array;
 }
 
-/** A line for the program; or that it is to end. */
-export type Question = { readonly line: string } | "end";
+/** A line for the program; or that it is to end; or that it is to be killed, which has no reply. */
+export type Question = { readonly line: string } | "end" | "kill";
 
 export function runCoprocess(start: typeof spawn, { words, folder, port, signal }: CoprocessData): void {
   const longestLine = 16 * 2 ** 20;
@@ -81,6 +81,12 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   });
 
   port.on("message", (given: Question) => {
+    if (given === "kill") {
+      child.kill("SIGKILL");
+      for (const pipe of [input, output, lifeline]) pipe.destroy();
+      port.close();
+      return;
+    }
     question = given;
     if (failure !== undefined) fail(failure);
     else if (given === "end") {

@@ -8,7 +8,6 @@ import type { Conversation, Reply } from "../../lockstep/index.ts";
 import { type CoprocessData, type Question, runCoprocess } from "./coprocess-thread.ts";
 
 export class Coprocess implements Conversation {
-  private readonly thread: Worker;
   private readonly port: MessageChannel["port1"];
   /** For an answer. */
   private readonly seconds: number;
@@ -21,14 +20,16 @@ export class Coprocess implements Conversation {
     // Some loaders of TypeScript have every function tell its name to `__name`.
     const text = `const __name = (named) => named;
 (${runCoprocess})(require("node:child_process").spawn, require("node:worker_threads").workerData);`;
-    this.thread = new Worker(text, { eval: true, execArgv: [], workerData: data, transferList: [port2] });
-    this.thread.unref();
+    new Worker(text, { eval: true, execArgv: [], workerData: data, transferList: [port2] }).unref();
     this.port = port1;
     this.seconds = seconds;
   }
 
   ask(line: string): Reply {
-    const reply = this.carryOut({ line }) ?? { problem: `has not answered for ${this.seconds} s` };
+    const reply: Reply = this.carryOut({ line }) ?? {
+      problem: `has not answered for ${this.seconds} s`,
+      isSilent: true,
+    };
     if (reply.problem !== undefined) this.kill();
     return reply;
   }
@@ -49,9 +50,9 @@ export class Coprocess implements Conversation {
     return receiveMessageOnPort(this.port)?.message as Reply | undefined;
   }
 
-  /** The program does not outlive its thread. */
-  private kill(): void {
+  /** The thread kills the program, and ends when it has reaped it. */
+  kill(): void {
     this.isOver = true;
-    void this.thread.terminate();
+    this.port.postMessage("kill" satisfies Question);
   }
 }

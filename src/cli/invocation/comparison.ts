@@ -6,13 +6,14 @@ import {
   type Protocol,
   problemWithMessages,
   problemWithPlay,
+  type Stop,
 } from "../../lockstep/index.ts";
-import type { ComparisonResult } from "../../report/conform/index.ts";
+import { type ComparisonResult, comparisonResult } from "../../report/conform/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Files } from "../host/files.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 
-export interface ComparisonQuestion extends Pick<CodeAndModel, "goesOn"> {
+export interface ComparisonQuestion extends Pick<CodeAndModel, "runner" | "legacy"> {
   readonly protocol: Protocol;
   /** The path of the model. */
   readonly path: string;
@@ -23,6 +24,8 @@ export interface ComparisonQuestion extends Pick<CodeAndModel, "goesOn"> {
   readonly name?: string;
   /** One way to take, and no other. */
   readonly replay?: readonly string[] | undefined;
+  /** What to say when the limit on pairs is reached. */
+  readonly morePairs: string;
 }
 
 export interface ComparedFile {
@@ -33,53 +36,44 @@ export interface ComparedFile {
   readonly scene?: PartingScene | undefined;
 }
 
-export async function compareFile({ protocol, path, choice, files, name, replay, goesOn }: ComparisonQuestion): Promise<
+export async function compareFile(question: ComparisonQuestion): Promise<
   | { readonly diagnostics: readonly Diagnostic[] }
   /** Why this code can't be held against this model, in one sentence. */
   | { readonly problem: string }
+  /** A limit was reached before the search began. */
+  | Stop
   | ComparedFile
 > {
-  const { config, set, processes } = protocol;
+  const { protocol, path, choice, files, name, replay, runner, legacy, morePairs } = question;
+  const { config, set, processes, contract = {}, goal, partial } = protocol;
   const meant = { config, set, ...choice };
-  const selected = jobsOf(path, meant, files);
-  if ("diagnostics" in selected) return selected;
-  const [job] = selected.jobs;
+  const selected = runner.runBriefly(() => jobsOf(path, meant, files));
+  if ("stop" in selected) return selected.stop;
+  if ("diagnostics" in selected.value) return selected.value;
+  const [job] = selected.value.jobs;
   const { model } = job;
-  const problem = problemWithPlay(model, processes, protocol.goal) ?? problemWithMessages(model, protocol);
+  const problem = problemWithPlay(model, processes, goal) ?? problemWithMessages(model, protocol);
   if (problem !== undefined) return { problem };
-  let isStopped = false;
-  const outcome = await compareWithModel({
-    protocol,
-    model,
-    larger: () => enlarged(job, meant, files),
-    replay,
-    goesOn: async (figures) => {
-      isStopped = !(await goesOn(figures));
-      return !isStopped;
-    },
-  });
-  const { account, isComplete, way } = outcome;
-  const isEnough = isComplete || (protocol.partial && !isStopped);
-  const limit = account || !isComplete || replay ? undefined : vacuity(outcome);
-  const result: ComparisonResult = {
+  const larger = () => enlarged(job, meant, files);
+  const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy });
+  if ("limit" in outcome) return outcome;
+  const { account, isComplete, way, scene } = outcome;
+  const result = comparisonResult({
     code: name ?? Object.keys(processes).join(", "),
     model,
     name: job.name,
     file: path,
     configuration: job.configuration.name,
-    // So many pairs may be enough; what somebody has stopped is not.
-    kind: account ? "violated" : isEnough && limit === undefined ? "holds" : "inconclusive",
     figures: outcome,
-    ...(account ? { account } : {}),
-    ...(limit === undefined ? {} : { limit }),
-  };
-  return { result, isComplete, way, scene: outcome.scene };
-}
-
-/** Why code that does nothing wrong does nothing at all that could be compared. */
-function vacuity({ steps, cut }: ComparisonResult["figures"]): string | undefined {
-  if (steps > 0) return undefined;
-  return cut > 0
-    ? "no step of the code is within the bounds of the model, which have to be larger"
-    : "the code does nothing, whatever comes to it";
+    account,
+    asked: {
+      contractRules: Object.keys(contract).length,
+      hasGoal: goal !== undefined,
+      isPartial: Boolean(partial),
+      isReplay: replay !== undefined,
+      progress: legacy?.progress,
+      morePairs,
+    },
+  });
+  return { result, isComplete, way, scene };
 }

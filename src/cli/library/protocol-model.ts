@@ -1,4 +1,4 @@
-/** What functions of the library that take a protocol have in common: where its model lies, and how they let others have their turn. */
+/** What functions of the library that take a protocol have in common: where its model lies. */
 import { resolve } from "node:path";
 import { type Protocol, problemWithDefinition } from "../../lockstep/index.ts";
 import { printableLines } from "../../report/index.ts";
@@ -18,10 +18,4 @@ export function modelOf(protocol: Protocol, options: object, names: readonly str
   const file = fileOfModel(protocol.model);
   const places = `neither beside the test, nor above it, nor in ${resolve(".")}`;
   throw refuse(`there is no model ${file}, ${places}; new URL("${file}", import.meta.url) is beside a definition`);
-}
-
-/** Throws the signal's reason once it is aborted. */
-export async function breathe(signal: AbortSignal | undefined): Promise<void> {
-  await new Promise((resolve) => setImmediate(resolve));
-  signal?.throwIfAborted();
 }

@@ -1,14 +1,15 @@
 /** `simulate(protocol)`: simulated runs as a test, which fails with what led to a broken rule. */
 import type { Options, Protocol } from "../../lockstep/index.ts";
-import { simulatedRunsText } from "../../report/conform/index.ts";
-import { printableLines } from "../../report/index.ts";
-import { runSeeds } from "../../simulation/index.ts";
+import { simulatedChecks, simulatedRunsText } from "../../report/conform/index.ts";
+import { allHold, printableLines } from "../../report/index.ts";
+import { endPrograms, runSeeds } from "../../simulation/index.ts";
 import { prepareRuns } from "../invocation/protocol-runs.ts";
 import { callerOf, errorAt } from "./caller.ts";
+import { errorWhileLoading, libraryRunner, type TimeOptions, type WithChecks, withChecks } from "./code-checks.ts";
 import { files, paint, refusal, width } from "./model-file.ts";
-import { breathe, modelOf } from "./protocol-model.ts";
+import { modelOf } from "./protocol-model.ts";
 
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal"> {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal">, TimeOptions {
   /** How many runs: 100. */
   readonly seeds?: number;
   /** That of the first run: 1. */
@@ -22,40 +23,58 @@ export interface SimulateResult {
   readonly steps: number;
   /** Of clients. */
   readonly operations: number;
-  /** Runs whose histories had too many orders to try, if there were any. */
+  /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
 }
 
-const optionNames = ["config", "set", "signal", "seeds", "seed"];
+const optionNames = ["config", "set", "signal", "seeds", "seed", "maxTime"];
 
 /**
  * Runs all nodes and clients of a protocol in virtual time, with the faults that its model has, a seed for each run. Rejects with
  * the first run that breaks a rule, as short as it can be. `set` replaces parameters that the protocol has for its `runs`.
+ * It also rejects if anything is undecided. The result and the error have the verdict of each item as `checks`.
  */
-export async function simulate(protocol: Protocol, options: SimulateOptions = {}): Promise<SimulateResult> {
+export async function simulate(
+  protocol: Protocol,
+  options: SimulateOptions = {},
+): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
-  const { config, set, signal, seeds = 100, seed = 1 } = options;
+  const { config, set, signal, maxTime, seeds = 100, seed = 1 } = options;
   const path = modelOf(protocol, options, optionNames, caller);
-  const larger = { ...protocol, runs: { ...protocol.runs, ...set } };
-  const prepared = prepareRuns(
-    { model: path, protocol: larger, file: caller.file },
-    { config, set: [], fault: [] },
-    files,
-  );
-  if ("diagnostics" in prepared) throw refusal(caller, prepared.diagnostics);
-  const { simulator, model } = prepared;
-  const began = performance.now();
-  const result = await runSeeds(simulator, {
-    from: seed,
-    seeds,
-    breathe: () => breathe(signal),
-  });
-  const { failure, runs, steps, operations, undecided } = result;
-  if (!failure) return { runs, steps, operations, ...(undecided ? { undecided } : {}) };
-  const code = Object.keys(protocol.processes).join(", ");
-  const again = `simulate(…, { seed: ${failure.seed}, seeds: 1 })`;
-  const { isPlayed, missing } = simulator;
-  const seconds = (performance.now() - began) / 1000;
-  const runsTold = { code, file: path, model, from: seed, result, isPlayed, missing, seconds, again };
-  throw errorAt(caller, printableLines(simulatedRunsText(runsTold, paint, width)));
+  if (!(seeds > 0))
+    throw errorAt(caller, printableLines(`\`seeds\` is ${seeds}; expected a number of runs, 1 or more`));
+  signal?.throwIfAborted();
+  const definition = { model: path, protocol: { ...protocol, runs: { ...protocol.runs, ...set } }, file: caller.file };
+  const runner = libraryRunner(caller, signal, maxTime);
+  try {
+    const prepared = runner.runBriefly(() => prepareRuns(definition, { config, set: [], fault: [] }, files));
+    if ("stop" in prepared) throw errorWhileLoading(caller, "simulate", path, prepared.stop);
+    if ("diagnostics" in prepared.value) throw refusal(caller, prepared.value.diagnostics);
+    const { simulator, model } = prepared.value;
+    const began = performance.now();
+    const result = await runSeeds(simulator, { from: seed, seeds, runner });
+    const { failure, runs, steps, operations } = result;
+    const { isPlayed, missing } = simulator;
+    const facts = {
+      code: Object.keys(protocol.processes).join(", "),
+      file: path,
+      from: seed,
+      result,
+      isPlayed,
+      missing,
+    };
+    const checks = simulatedChecks(facts);
+    if (allHold(checks)) return withChecks({ runs, steps, operations }, checks);
+    if (!failure) signal?.throwIfAborted();
+    const again = `simulate(…, { seed: ${failure?.seed}, seeds: 1 })`;
+    const text = simulatedRunsText(
+      { ...facts, model, again, seconds: (performance.now() - began) / 1000 },
+      paint,
+      width,
+    );
+    throw withChecks(errorAt(caller, printableLines(text)), checks);
+  } finally {
+    runner.end();
+    endPrograms(protocol);
+  }
 }

@@ -1,6 +1,6 @@
 /** Where a core parts from its model: the places in its text, and edits with which it no longer does. */
 import { resolve } from "node:path";
-import type { PartingScene, Protocol } from "../../lockstep/index.ts";
+import { type PartingScene, type Protocol, pollingRunner } from "../../lockstep/index.ts";
 import {
   type CandidateFix,
   childOf,
@@ -93,13 +93,13 @@ function trialOf(
   const ways = way ? [way] : [];
   const resultsOf = (protocol: Protocol) => scene.calls.map((call) => resultOf(call, protocol));
   const before = resultsOf(question.protocol);
-  const goesOn = async () => {
+  const runner = pollingRunner(() => {
     copies.refuel();
-    return watch.secondsLeft() > 0;
-  };
+    return watch.secondsLeft() <= 0;
+  });
   const compare = async (protocol: Protocol, replay?: readonly string[]) => {
     // An edit may break the code in ways that no user would.
-    const compared = await compareFile({ ...question, protocol, replay, goesOn }).catch(() => undefined);
+    const compared = await compareFile({ ...question, protocol, replay, runner }).catch(() => undefined);
     return compared && "result" in compared ? compared : undefined;
   };
   return async ({ edits }: CandidateFix): Promise<Validation> => {

@@ -10,12 +10,16 @@ export interface Conversation {
   ask(line: string): Reply;
   /** Lets the program end; says what is left of its output. */
   end(): Reply;
+  /** Ends the program at once. */
+  kill(): void;
 }
 
 export interface Reply {
   readonly answer?: string;
   /** Why there is none. The program has been ended. */
   readonly problem?: string;
+  /** Whether the problem is that it did not answer in time. */
+  readonly isSilent?: boolean;
   /** What was printed beside answers. Alone, it came before the question, which was not asked. */
   readonly surplus?: string;
 }
@@ -25,6 +29,26 @@ export const endProgram = (process: object): void => (process as Partial<Disposa
 
 export const isProgram = (process: object): boolean => Symbol.dispose in process;
 
+/** The definition may come from another copy of this package, so the symbol is a global one. */
+const control = Symbol.for("lockstep.program");
+
+interface ProgramControl {
+  isSilent(): boolean;
+  abandon(): void;
+}
+
+const controlOf = (process: object | undefined): ProgramControl | undefined =>
+  (process as { readonly [control]?: ProgramControl } | undefined)?.[control];
+
+/** Kills the programs among `processes` at the end of a check, however it ended. A later check starts them anew. */
+export function abandonPrograms(processes: readonly (object | undefined)[]): void {
+  for (const process of processes) controlOf(process)?.abandon();
+}
+
+/** Whether one of them is a program that has failed to answer in time. It is not asked again during this check. */
+export const hasSilentProgram = (processes: readonly (object | undefined)[]): boolean =>
+  processes.some((process) => controlOf(process)?.isSilent());
+
 const toStderr = "what it logs belongs to stderr";
 
 /** The first call starts the program. Copies of the process, `{ ...program("…"), shows }`, share it. */
@@ -32,6 +56,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
   let running: Conversation | undefined;
   let asked = "";
   let printed = "";
+  let silence: Complaint | undefined;
 
   const end = (): Reply => {
     const ending = running;
@@ -44,11 +69,16 @@ export function programProcess(command: string, start: () => Conversation): Proc
   };
   const call = (question: object): unknown => {
     const line = JSON.stringify(question, refuseOthers);
+    if (silence) throw silence;
     running ??= start();
-    const { answer, problem, surplus = "" } = running.ask(line);
+    const { answer, problem, isSilent, surplus = "" } = running.ask(line);
     if (answer !== undefined || problem !== undefined) asked = line;
     printed = answer === undefined ? surplus : `${answer}\n${surplus}`;
-    if (problem !== undefined) throw wrong(problem);
+    if (problem !== undefined) {
+      const complaint = wrong(problem);
+      if (isSilent) silence = complaint;
+      throw complaint;
+    }
     if (answer === undefined || surplus !== "") throw wrong(`prints more than answers; ${toStderr}`);
     try {
       return JSON.parse(answer);
@@ -57,7 +87,17 @@ export function programProcess(command: string, start: () => Conversation): Proc
     }
   };
 
+  const programControl: ProgramControl = {
+    isSilent: () => silence !== undefined,
+    abandon() {
+      running?.kill();
+      running = undefined;
+      silence = undefined;
+    },
+  };
+
   return {
+    ...{ [control]: programControl },
     recover(disk, me) {
       const state = call({ disk, me });
       if (state === null) throw wrong("has to answer with the state that a node begins with");

@@ -3,7 +3,7 @@
  * run out fire, clients ask, and when nothing of that is left, time passes. Everything comes in a fixed order, so that each state
  * has one continuation; equal states have equal keys.
  */
-import { type Complaint, dataText } from "../../runtime/index.ts";
+import { type Complaint, complaintOf, dataText } from "../../runtime/index.ts";
 import type { Breach } from "../code/calls.ts";
 import type { Input } from "../code/node.ts";
 import type { RunningTimer } from "../code/timers.ts";
@@ -48,7 +48,7 @@ export interface Standstill {
   readonly silence: number;
   /** What is missing of the goal. */
   readonly missing: string;
-  /** It comes to rest, or goes round, or takes more steps than anybody waits for; or its last step breaks the contract, or throws. */
+  /** It comes to rest, or goes round, or is given up at `Goal.maxSteps`; or its last step breaks the contract, or throws. */
   readonly ending: "rest" | "round" | "endless" | "breach" | "complaint";
   readonly breach?: Breach;
   readonly complaint?: Complaint;
@@ -106,7 +106,8 @@ export class Calm {
   /** What is missing of the goal, where nothing happens before time passes. */
   missing(): string | undefined {
     const honest = this.nodes.filter((_node, at) => !this.silent.includes(at));
-    const lack = this.goal.missing(new Map(honest.map(({ node, memory }) => [node.name, memory])), this.shared);
+    const states = new Map(honest.map(({ node, memory }) => [node.name, memory]));
+    const lack = guarded("missing", () => this.goal.missing(states, this.shared));
     const request = this.goal.requests?.[this.request];
     return lack ?? (request && `nobody answers ${request.type}`);
   }
@@ -180,7 +181,11 @@ export class Calm {
       this.timers[at] = timer.after === null ? others : [...others, this.countdown(at, timer)].sort(byText);
     }
     const request = this.goal.requests?.[this.request];
-    if (request && !request.once && call.answers.some((answer) => this.goal.isAnswer?.(answer, request) ?? true))
+    if (
+      request &&
+      !request.once &&
+      call.answers.some((answer) => guarded("isAnswer", () => this.goal.isAnswer?.(answer, request) ?? true))
+    )
       this.goOn();
     return { before, input, call, isUnheard: this.silence > 0 };
   }
@@ -192,6 +197,15 @@ export class Calm {
 
   private countdown(at: number, { input, text, after }: RunningTimer): Countdown {
     return { input, text, id: this.calls.numberOf(text), left: this.calls.milliseconds(after, at) };
+  }
+}
+
+/** An exception in a function of the goal is an error in the user's definition. */
+function guarded<Answer>(name: keyof Goal, call: () => Answer): Answer {
+  try {
+    return call();
+  } catch (problem) {
+    throw complaintOf("the goal", problem, `${name}(…)`);
   }
 }
 

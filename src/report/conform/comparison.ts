@@ -6,37 +6,39 @@
 import type { Model } from "../../ir/index.ts";
 import type { PartingAccount } from "../../lockstep/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
-import type { Conclusion } from "../checks/conclusion.ts";
+import type { Checked } from "../checks/checked.ts";
+import { type Conclusion, conclusionOf, openCheckLines, verdictMark } from "../checks/conclusion.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
 import { within } from "../verdict/verdict-line.ts";
+import { type ComparisonFacts, comparisonChecks } from "./comparison-checks.ts";
+import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
 import { partingCard } from "./parting.ts";
+import { firstOpenReason } from "./stopped-checks.ts";
 
-export interface ComparisonResult {
-  /** `my-lock`, or the processes that have code: `Server`. */
-  readonly code: string;
+export interface ComparisonResult extends ComparisonFacts {
   readonly model: Model;
-  /** `Lock`, `Lock (crashes)`. */
-  readonly name: string;
-  readonly file: string;
   readonly configuration: string;
+  readonly checks: readonly Checked[];
+  /** These two sum up `checks`. `limit`: what ended the search before everything was compared. */
   readonly kind: "holds" | "violated" | "inconclusive";
-  /** What ended the search before everything was compared. */
   readonly limit?: string;
-  readonly figures: {
-    readonly pairs: number;
-    readonly steps: number;
-    readonly cut: number;
-    readonly unsent: number;
-    readonly never: readonly string[];
-    readonly isNarrowed: boolean;
-  };
-  readonly account?: PartingAccount;
   readonly seconds?: number;
   /** The command that shows this again. */
   readonly again?: string;
+}
+
+export function comparisonResult(
+  facts: ComparisonFacts & Pick<ComparisonResult, "model" | "configuration">,
+): ComparisonResult {
+  const checks = comparisonChecks(facts);
+  const { verdict } = conclusionOf(checks);
+  const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
+  const unexplored = facts.figures.isComplete ? undefined : facts.asked.morePairs;
+  const limit = kind === "violated" ? undefined : (firstOpenReason(checks) ?? unexplored);
+  return { ...facts, checks, kind, ...(limit === undefined ? {} : { limit }) };
 }
 
 /** What it says, before that is laid out. The first note has the figures. */
@@ -48,13 +50,16 @@ export function comparisonWords(result: ComparisonResult) {
 }
 
 export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
-  const { account, kind } = result;
-  const mark = { holds: paint.good("✓"), violated: paint.bad("✗"), inconclusive: paint.warning("?") }[kind];
+  const { account, checks, again, figures } = result;
+  const { givenUpAccount } = figures;
+  const mark = verdictMark(checks, paint);
   const { verdict, notes } = comparisonWords(result);
   return [
     ...(account ? partingCard(account, result, paint, width) : []),
+    ...(givenUpAccount ? partingCard(givenUpAccount, { again, isUndecided: true }, paint, width) : []),
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
     ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
+    ...openCheckLines(checks, paint, width),
   ].join("\n");
 }
 
@@ -84,6 +89,7 @@ function notesOf({ kind, figures, seconds, model }: ComparisonResult): readonly 
     ...(figures.isNarrowed ? ["not compared: states of these sizes that `within` of the definition leaves out"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
     ...(never.length === 0 ? [] : [`never taken by the code: ${never.join(", ")}`]),
+    ...legacyNotes(figures),
   ];
 }
 
@@ -110,6 +116,7 @@ function described(result: ComparisonResult): Readonly<Record<string, unknown>> 
     ...(figures.isNarrowed ? { narrowed: true } : {}),
     seconds: Math.round(seconds * 1000) / 1000,
     within: within(model, { cut }),
-    ...(account ? { violation: account } : {}),
+    ...legacyFields(figures, model, result.asked.contractRules),
+    ...(account ? { violation: { ...account, ...legacyViolationFields(account) } } : {}),
   };
 }

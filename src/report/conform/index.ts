@@ -2,19 +2,26 @@
  * What people read about code, its traces and its histories. It has a door of its own, so that who checks a model does not load what
  * only other commands need.
  */
-export { type ComparisonResult, comparisonJson, comparisonText, comparisonWords } from "./comparison.ts";
+export {
+  type ComparisonResult,
+  comparisonJson,
+  comparisonResult,
+  comparisonText,
+  comparisonWords,
+} from "./comparison.ts";
 export { anomalyWords, type HistoryAccount, historyText, historyWords, objectTitle } from "./history.ts";
 export { historyJson } from "./history-json.ts";
 export { historyTimeline, mostSections, sectionOf } from "./history-timeline.ts";
 export { partingExtent, repairWords } from "./parting.ts";
+export { simulatedChecks } from "./simulated-checks.ts";
+export { failedRunWords, failureTitle } from "./simulated-failure.ts";
 export {
-  failedRunWords,
-  failureTitle,
   type SimulatedRuns,
   simulatedRunsJson,
   simulatedRunsText,
   simulatedRunsWords,
 } from "./simulated-runs.ts";
+export { firstOpenReason, stoppedWhileLoading } from "./stopped-checks.ts";
 export { type ConformanceAccount, conformanceText, conformanceWords, reasonLines } from "./trace.ts";
 export { conformanceJson } from "./trace-json.ts";
 export { itemName } from "./trace-lines.ts";

@@ -13,6 +13,8 @@ interface Finding {
   readonly again?: string | undefined;
   /** Unless it is the shortest way. */
   readonly way?: string;
+  /** The steps show a run that was given up, and no violation. */
+  readonly isUndecided?: boolean;
 }
 
 export const partingExtent = ({ rows, calm }: PartingAccount, way = "shortest"): string =>
@@ -24,14 +26,16 @@ export const repairWords = ({ repairs }: PartingAccount): Readonly<Record<string
 
 export function partingCard(
   account: PartingAccount,
-  { again, way }: Finding,
+  { again, way, isUndecided }: Finding,
   paint: Paint,
   width: number,
 ): readonly string[] {
   const { title, rows, calm, notes, details = [], differences } = account;
   const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
   return [
-    ...wrap(`✗ ${title}    ${partingExtent(account, way)}`, width, "  ").map(paint.bad),
+    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${partingExtent(account, way)}`, width, "  ").map(
+      isUndecided ? paint.warning : paint.bad,
+    ),
     ...(rows.length === 0 ? [`  ${paint.faint("at the start")}`] : stepTable(rows, !calm, paint, width)),
     ...(calm
       ? [

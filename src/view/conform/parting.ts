@@ -6,6 +6,7 @@
 import type { Envelope, ImmutableSet, Machine, State, Step } from "../../interpreter/index.ts";
 import { calmStory, comparedFields, type Happening, type Parting, type PartingAccount } from "../../lockstep/index.ts";
 import { type ComparisonResult, comparisonWords, partingExtent, repairWords } from "../../report/conform/index.ts";
+import { type Checked, verdictTone } from "../../report/index.ts";
 import { memoryValues } from "../../simulation/index.ts";
 import { sameEnvelope } from "../../trace/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
@@ -17,17 +18,25 @@ import { linesOfSteps } from "../run/step-lines.ts";
 import { laneMark, lanesOf } from "../run/trace-run.ts";
 import { affordableAlternatives, askedSteps } from "./asking.ts";
 
-const tones = { holds: "good", violated: "bad", inconclusive: "open" } as const;
-
 export function comparisonData(result: ComparisonResult): ResultData {
-  const { code, model, kind, account, again } = result;
+  const { code, model, checks, again, figures } = result;
+  const account = result.account ?? figures.givenUpAccount;
   const runs = account ? [partingRun(account, again)] : [];
-  return { ...codeVerdict(comparisonWords(result)), name: code, path: model.path, tone: tones[kind], runs };
+  return { ...codeVerdict(comparisonWords(result), checks), name: code, path: model.path, runs };
 }
 
-export const codeVerdict = ({ verdict, notes: [size = "", ...notes] }: ReturnType<typeof comparisonWords>) => ({
+export const codeVerdict = (
+  { verdict, notes: [size = "", ...notes] }: ReturnType<typeof comparisonWords>,
+  checks: readonly Checked[],
+) => ({
   ...emptyResult,
   verdict,
+  tone: verdictTone(checks),
+  asked: checks.map((check) => ({
+    name: check.name,
+    tone: verdictTone([check]),
+    answer: "reason" in check && check.verdict !== "violated" ? `${check.verdict}: ${check.reason}` : check.verdict,
+  })),
   figures: size.split(" · "),
   notes: notes.map((text) => ({ text })),
 });

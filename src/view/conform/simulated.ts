@@ -3,7 +3,7 @@
  * milliseconds. Of their messages, those are drawn that one of them receives, or that the network has lost.
  */
 import { processesOf } from "../../lockstep/index.ts";
-import { failedRunWords, type SimulatedRuns, simulatedRunsWords } from "../../report/conform/index.ts";
+import { failedRunWords, type SimulatedRuns, simulatedChecks, simulatedRunsWords } from "../../report/conform/index.ts";
 import { count } from "../../report/index.ts";
 import {
   type Chronicle,
@@ -23,12 +23,11 @@ import { codeVerdict, partingRun } from "./parting.ts";
 const mostShown = 100;
 
 export function simulatedData(runs: SimulatedRuns): ResultData {
-  const { failure, stopped } = runs.result;
+  const { failure } = runs.result;
   return {
-    ...codeVerdict(simulatedRunsWords(runs)),
+    ...codeVerdict(simulatedRunsWords(runs), simulatedChecks(runs)),
     name: runs.code,
     path: runs.isPlayed ? runs.model.path : undefined,
-    tone: failure ? "bad" : stopped === undefined ? "good" : "open",
     runs: failure ? [runOf(failure, runs)] : [],
   };
 }

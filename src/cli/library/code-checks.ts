@@ -1,0 +1,32 @@
+/** What `lockstep` and `simulate` share: their limits, and the `checks` of their results and errors. */
+import type { Stop } from "../../lockstep/index.ts";
+import { stoppedWhileLoading } from "../../report/conform/index.ts";
+import { type Checked, type CheckItem, checkItems, printableLines } from "../../report/index.ts";
+import { LimitedRunner } from "../invocation/runner.ts";
+import { type Caller, errorAt } from "./caller.ts";
+import { worldUntil } from "./world.ts";
+
+export interface WithChecks {
+  /** What was asked, and the verdict of each item. It is not enumerable, so `toEqual` and `JSON.stringify` skip it. */
+  readonly checks: readonly CheckItem[];
+}
+
+export interface TimeOptions {
+  /** Seconds. Unlike `signal`, it also ends a step that never returns. If it is reached, the promise rejects. */
+  readonly maxTime?: number;
+}
+
+export const withChecks = <T extends object>(result: T, checks: readonly Checked[]): T & WithChecks =>
+  Object.defineProperty(result, "checks", { value: checkItems(checks) }) as T & WithChecks;
+
+export function errorWhileLoading(caller: Caller, suite: string, file: string, stop: Stop): Error {
+  const check = stoppedWhileLoading(suite, file, stop);
+  return withChecks(errorAt(caller, `? inconclusive: ${check.reason}`), [check]);
+}
+
+/** The runner of one call. Call its `end` afterwards. */
+export function libraryRunner(caller: Caller, signal: AbortSignal | undefined, maxTime: unknown): LimitedRunner {
+  if (maxTime !== undefined && !(typeof maxTime === "number" && maxTime >= 0))
+    throw errorAt(caller, printableLines(`\`maxTime\` is ${String(maxTime)}; expected a number of seconds, 0 or more`));
+  return new LimitedRunner(worldUntil(signal), { maxTime });
+}

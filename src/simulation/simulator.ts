@@ -1,0 +1,136 @@
+/** Runs one seed of a protocol, as code alone or beside its model, and shrinks the run if it breaks a rule. */
+import {
+  abandonPrograms,
+  accountOfParting,
+  briefAccountOfParting,
+  hasSilentProgram,
+  type PartingAccount,
+  type Pausable,
+  type Protocol,
+  parametersOf,
+  runToEnd,
+} from "../lockstep/index.ts";
+import { accountOfRun, type RunAccount } from "./account.ts";
+import { castClients } from "./cast.ts";
+import type { BrokenRule } from "./referee.ts";
+import { type Scene, type SimulatedRun, startRun } from "./run.ts";
+import { codeOf, drawnPlan, isPlayed, type Models, playWith, sceneOf } from "./scene.ts";
+import { type Shortened, shortened, shortenedWay } from "./shorten.ts";
+import { ModelWalk, type Play, type WalkOutcome } from "./walk.ts";
+
+/** A seed whose run breaks a rule. */
+export interface SimulatedFailure {
+  readonly seed: number;
+  readonly violation: BrokenRule;
+  /** Of a run of code alone, or beside its model. */
+  readonly account:
+    | { readonly kind: "run"; readonly run: RunAccount }
+    | { readonly kind: "walk"; readonly walk: PartingAccount };
+}
+
+/** The result of one seed. */
+export interface Attempt
+  extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive">,
+    Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "expectsAnswer" | "isAnswered">> {
+  /** With a violation. */
+  readonly failure?: {
+    /** The run as it happened. This is cheap. */
+    original(): SimulatedFailure;
+    /** The run with as little as is needed for the violation, which takes many more runs to find. */
+    shrink(): Pausable<SimulatedFailure>;
+  };
+}
+
+/** The parts of a definition that runs can decide, in addition to its rules. */
+export interface SimulationScope {
+  readonly hasGoal: boolean;
+  readonly hasWorkload: boolean;
+  /** The `object`, and whether `linearizable` promises it with these parameters. */
+  readonly object?: { readonly name: string; readonly isPromised: boolean } | undefined;
+}
+
+type TraceWriter = (line: string) => void;
+
+export interface Simulator {
+  /** Whether the model plays some of the processes, and follows the others. */
+  readonly isPlayed: boolean;
+  /** What the model or the definition has, and runs have not. */
+  readonly missing: readonly string[];
+  readonly scope: SimulationScope;
+  start(seed: number, write?: TraceWriter): Pausable<Attempt>;
+  /** `start`, run to its end. */
+  run(seed: number, write?: TraceWriter): Attempt;
+}
+
+export function simulatorOf(protocol: Protocol, models: Models): Simulator {
+  const { model, specification } = models;
+  const runs = isPlayed(protocol, models) ? walking(playWith(protocol, models)) : running(protocol, models);
+  const isPromised = protocol.linearizable?.(parametersOf(model)) !== false;
+  const scope = {
+    hasGoal: protocol.goal !== undefined,
+    hasWorkload: protocol.workload !== undefined,
+    object: specification && { name: specification.name, isPromised },
+  };
+  return { ...runs, scope, run: (seed, write) => runToEnd(runs.start(seed, write)) };
+}
+
+/** Kills the programs that play processes of the protocol. Call it after the last run, however that ended. */
+export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(protocol));
+
+type Runs = Omit<Simulator, "scope" | "run">;
+
+function running(protocol: Protocol, models: Models): Runs {
+  const scene = sceneOf(protocol, models);
+  return {
+    isPlayed: false,
+    missing: scene.hazards.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
+    *start(seed, write) {
+      if (scene.silentPilot) return attemptOfRun(scene, scene.silentPilot.seed, scene.silentPilot.run);
+      const lines: string[] = [];
+      const plan = drawnPlan(scene, seed);
+      const run = yield* startRun(scene, { seed, plan, write: write && ((line) => lines.push(line)) });
+      const trace = scene.tellsClients && write ? castClients(lines, models, protocol) : lines;
+      for (const line of trace) write?.(line);
+      return attemptOfRun(scene, seed, run);
+    },
+  };
+}
+
+function attemptOfRun(scene: Scene, seed: number, run: SimulatedRun): Attempt {
+  const { chronicle: _chronicle, history: _history, time: _time, longestWait: _wait, ...attempt } = run;
+  if (!run.violation) return attempt;
+  const first = { plan: drawnPlan(scene, seed), run };
+  const failureOf = (found: Shortened): SimulatedFailure => {
+    const account = accountOfRun(found.run, found.plan, scene);
+    return { seed, violation: account.violation, account: { kind: "run", run: account } };
+  };
+  function* shrink(): Pausable<SimulatedFailure> {
+    if (hasSilentProgram(codeOf(scene.protocol))) return failureOf(first);
+    return failureOf(yield* shortened(first, (plan) => startRun(scene, { seed, plan })));
+  }
+  return { ...attempt, failure: { original: () => failureOf(first), shrink } };
+}
+
+const walking = (play: Play): Runs => ({
+  isPlayed: true,
+  // Nobody would know when the processes that the model plays have done what they can.
+  missing: play.protocol.goal ? ["goal"] : [],
+  *start(seed) {
+    return attemptOfWalk(play, seed, yield* new ModelWalk(play).wander(seed));
+  },
+});
+
+function attemptOfWalk(play: Play, seed: number, first: WalkOutcome): Attempt {
+  const { steps, isActive, violation } = first;
+  const attempt = { steps, isActive, operations: 0 };
+  if (!violation) return attempt;
+  const failureOf = (found: WalkOutcome, accountOf: typeof accountOfParting): SimulatedFailure => {
+    const walk = accountOf(found.parting!, play.sides.nodes, play.sides.model);
+    return { seed, violation: found.violation!, account: { kind: "walk", walk } };
+  };
+  function* shrink(): Pausable<SimulatedFailure> {
+    if (hasSilentProgram(codeOf(play.protocol))) return failureOf(first, accountOfParting);
+    return failureOf(yield* shortenedWay(first, (way) => new ModelWalk(play).retrace(way, seed)), accountOfParting);
+  }
+  return { ...attempt, violation, failure: { original: () => failureOf(first, briefAccountOfParting), shrink } };
+}
