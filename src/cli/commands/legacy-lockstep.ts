@@ -37,13 +37,13 @@ export const legacyArguments = ({ leftOut, progress }: LegacyOptions): readonly 
 ];
 
 /** With `--model` and no `--config`, the release used the model's default configuration, which need not be the definition's. */
-export function withLegacyConfig(
-  definition: Definition,
-  request: { readonly model?: string; readonly config?: string },
+export function withLegacyConfig<Request extends { readonly model?: string; readonly config?: string }>(
+  request: Request,
+  { model, protocol: { config } }: Definition,
   files: Files,
-): Definition {
-  const { config, ...rest } = definition.protocol;
-  if (request.model === undefined || request.config !== undefined || config === undefined) return definition;
-  const hasJobs = (choice: { readonly config?: string }) => "jobs" in jobsOf(definition.model, choice, files);
-  return !hasJobs({ config }) && hasJobs({}) ? { ...definition, protocol: rest } : definition;
+): Request {
+  if (request.model === undefined || request.config !== undefined || config === undefined) return request;
+  if ("jobs" in jobsOf(model, { config }, files)) return request;
+  const usual = jobsOf(model, {}, files);
+  return "jobs" in usual ? { ...request, config: usual.jobs[0].configuration.name } : request;
 }

@@ -7,6 +7,7 @@ import { saveText } from "../host/files.ts";
 import { compareFile } from "../invocation/comparison.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
+import type { Definition } from "../invocation/definition.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { commandRunner } from "../invocation/runner.ts";
@@ -25,16 +26,27 @@ export async function compareDefinition(
   request: LockstepRequest,
   context: CommandContext,
 ): Promise<ExitCode> {
-  const { host, print, paint, width } = context;
+  const { host } = context;
   const began = host.now();
   const warnings = legacyWarnings(request);
   if (warnings.length > 0) context.tell(warnings, "warning");
   if (request.run.length > 0 && request.testOut !== undefined && dirname(request.testOut) !== ".")
     return refuse(request, context, [testElsewhere], exitCodes.usage);
-  const loaded = await loadCode(wanted, request, host);
-  if ("limit" in loaded) return concludeWhileLoading("lockstep", wanted, loaded, request, context);
-  if ("diagnostic" in loaded) return refuse(request, context, [loaded.diagnostic], exitCodes.usage);
-  const found = withLegacyConfig(loaded, request, host);
+  const found = await loadCode(wanted, request, host);
+  if ("limit" in found) return concludeWhileLoading("lockstep", wanted, found, request, context);
+  if ("diagnostic" in found) return refuse(request, context, [found.diagnostic], exitCodes.usage);
+  return compare(wanted, found, began, withLegacyConfig(request, found, host), context);
+}
+
+/** `began`: when the command began, on the host's clock. */
+async function compare(
+  wanted: string,
+  found: Definition,
+  began: number,
+  request: LockstepRequest,
+  context: CommandContext,
+): Promise<ExitCode> {
+  const { host, print, paint, width } = context;
   const { name, protocol, model } = found;
   const started = host.now();
   const runner = commandRunner(host, name, request, began);
