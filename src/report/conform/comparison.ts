@@ -88,7 +88,7 @@ function notesOf({ kind, figures, seconds, model }: ComparisonResult): readonly 
     compared,
     ...(figures.isNarrowed ? ["not compared: states of these sizes that `within` of the definition leaves out"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
-    ...(never.length === 0 ? [] : [`never taken by the code: ${never.join(", ")}`]),
+    ...(never.length === 0 || !figures.isSearched ? [] : [`never taken by the code: ${never.join(", ")}`]),
     ...legacyNotes(figures),
   ];
 }
