@@ -6,6 +6,7 @@ export { valuesInAnyState } from "./any-state.ts";
 export { createMachine } from "./create-machine.ts";
 export type { Observer } from "./expressions/observer.ts";
 export { readsPast } from "./expressions/recall.ts";
+export { IncrementalEvaluator } from "./incremental-evaluator.ts";
 export type * from "./machine.ts";
 export { createObjectRunner } from "./object-runner.ts";
 export { asSearchable } from "./searchable.ts";

@@ -142,11 +142,18 @@ export function requestOf(model: string, log: string | Uint8Array, asked: Asked 
   };
 }
 
-export const hold = (model: string, log: string | Uint8Array, asked: Asked = {}): ConformanceOutcome =>
-  conform(requestOf(model, log, asked));
+/** Without a time limit, a check is never stopped. */
+export type Finished = Exclude<ConformanceOutcome, { kind: "stopped" }>;
+
+export function hold(model: string, log: string | Uint8Array, asked: Asked = {}): Finished {
+  const outcome = conform(requestOf(model, log, asked));
+  if (outcome.kind === "stopped") throw new Error("the check was stopped");
+  return outcome;
+}
 
 /** The verdict in one word: `rejected` also where a log contradicts itself. */
 export function verdictOf(outcome: ConformanceOutcome): string {
+  if (outcome.kind === "stopped") return "stopped";
   if (outcome.kind === "refused") return `refused: ${outcome.diagnostics.map(({ message }) => message).join("; ")}`;
   const { broken } = outcome.conformance.path;
   return broken

@@ -126,8 +126,17 @@ $ check conform lock.spec wrong.jsonl --json
 |         "MostRounds": 1
 |       },
 |       "verdict": "rejected",
+|       "search": "rejected",
 |       "whole": true,
 |       "contradictsItself": false,
+|       "input": {
+|         "lines": 3,
+|         "used": 3,
+|         "skipped": 0,
+|         "damaged": 0,
+|         "skippedBecause": [],
+|         "notes": []
+|       },
 |       "nodes": [
 |         "server",
 |         "c1",
@@ -137,6 +146,7 @@ $ check conform lock.spec wrong.jsonl --json
 |         "vc"
 |       ],
 |       "events": 1,
+|       "explained": 0,
 |       "operations": 0,
 |       "faults": {},
 |       "places": 1,
@@ -161,7 +171,7 @@ $ check conform lock.spec wrong.jsonl --json
 |       "properties": [
 |         {
 |           "name": "OneHolder",
-|           "verdict": "holds",
+|           "verdict": "unknown",
 |           "states": 1
 |         }
 |       ],
@@ -218,10 +228,25 @@ $ check conform lock.spec wrong.jsonl --json
 |       "suite": "wrong.jsonl",
 |       "name": "conforms to Lock",
 |       "verdict": "violated",
-|       "reason": "✗ wrong.jsonl is no behaviour of Lock    1 event, 1 place, no choice",
+|       "reason": "wrong.jsonl is no behaviour of Lock",
 |       "rule": "rejected-trace",
 |       "file": "wrong.jsonl",
 |       "line": 2
+|     },
+|     {
+|       "suite": "wrong.jsonl",
+|       "name": "invariant OneHolder",
+|       "verdict": "undecided",
+|       "reason": "the log is rejected",
+|       "file": "lock.spec",
+|       "line": 29
+|     },
+|     {
+|       "suite": "wrong.jsonl",
+|       "name": "no failed assertion",
+|       "verdict": "undecided",
+|       "reason": "the log is rejected",
+|       "file": "wrong.jsonl"
 |     }
 |   ]
 | }
@@ -366,7 +391,7 @@ $ check conform lock.spec cut.jsonl
 |     nothing can fill this gap
 |
 |   1 property holds in all 2 states of the path
-! cut.jsonl:4:1 error[trace-line] this line is not JSON
+! cut.jsonl:4:1 error[trace-line] this line is not JSON: the log was cut off in the middle of it
 !   4 │ {"node":"c2","i":1,"action":"ask","set":{"phase"
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 ! error[trace-order] event 2 of c1 is missing
@@ -403,11 +428,11 @@ $ check conform lock.spec nowhere.jsonl
 ! error[unreadable-file] cannot read `nowhere.jsonl`: there is no such file
 exit 151
 
-# Nothing happened: nothing contradicts the model.
+# Nothing happened, so nothing was checked.
 
 $ check conform lock.spec silent.jsonl
-| ✓ silent.jsonl says nothing that Lock could contradict: it has no events
+| ? silent.jsonl says nothing that Lock could contradict: it has no events
 |   1 property holds in all 1 state of the path
 |   never exercised: Server.on Request, Server.on Release, Client.ask, Client.on
 |   Grant, Client.release
-exit 0
+exit 3

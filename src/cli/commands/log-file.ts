@@ -20,16 +20,3 @@ export async function openInput(host: Host, path: string, stop?: StopCheck): Pro
     throw error;
   }
 }
-
-export function openLog(
-  host: Host,
-  path: string,
-): { readonly open: Snapshot["open"] } | { readonly diagnostic: Diagnostic } {
-  const fail = (failure: string) => ({
-    diagnostic: { rule: "unreadable-file" as const, message: `cannot read \`${path}\`: ${failure}` },
-  });
-  if (host.kind(path) === "folder") return fail("it is a folder");
-  if (host.kind(path) === undefined) return fail("there is no such file");
-  const bytes = host.read(path);
-  return "failure" in bytes ? fail(bytes.failure) : { open: () => [bytes] };
-}

@@ -1,5 +1,6 @@
 /** The mapping of a log's names to those of a model: what a program of the user's exports. */
 
+import type { Endable } from "../../explore/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import { loadModule } from "../host/user-module.ts";
@@ -7,7 +8,8 @@ import { loadModule } from "../host/user-module.ts";
 export async function loadMapping(
   host: Host,
   path: string,
+  endable: Endable,
 ): Promise<{ readonly value: unknown } | { readonly diagnostic: Diagnostic }> {
-  const loaded = await loadModule(host, path, "mapping");
+  const loaded = await loadModule(host, path, "mapping", endable);
   return "diagnostic" in loaded ? loaded : { value: loaded.exports.mapping ?? loaded.exports.default };
 }

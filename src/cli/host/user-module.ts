@@ -5,6 +5,7 @@
  */
 import { isAbsolute, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { type Endable, Ended } from "../../explore/index.ts";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../../source/index.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
@@ -20,20 +21,22 @@ export async function createLoader(filename: string) {
   });
 }
 
-/** What the module at `path` exports, or why it can't be loaded, with the line where that happened. */
+/** What the module at `path` exports, or why it can't be loaded, with the line where that happened. `endable` covers what it does before it first awaits. */
 export async function loadModule(
   host: Host,
   path: string,
   rule: Diagnostic["rule"],
+  endable: Endable = (work) => work(),
 ): Promise<{ readonly exports: Readonly<Record<string, unknown>> } | { readonly diagnostic: Diagnostic }> {
   const read = readSource(host, path);
   if ("diagnostic" in read) return read;
   const filename = resolve(path);
   const loader = await createLoader(filename);
   try {
-    const exports = await loader.evalModule(read.source.text, { id: filename, filename, async: true });
+    const exports = await endable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true }));
     return { exports: Object(exports) as Readonly<Record<string, unknown>> };
   } catch (problem) {
+    if (problem instanceof Ended) throw problem;
     const span = placeOf(host, problem);
     return {
       diagnostic: { rule, ...(span ? { span } : {}), message: `\`${path}\` can't be run: ${messageOf(problem)}` },

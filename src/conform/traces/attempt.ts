@@ -1,10 +1,12 @@
 /** One search through a log, with everything that it stands on. Anything it assumes beyond the log is a parameter. */
-import { createMachine, ImmutableMap, type List, type Machine } from "../../interpreter/index.ts";
+import type { Endable } from "../../explore/index.ts";
+import { ImmutableMap, type List, type Machine } from "../../interpreter/index.ts";
 import type { Program } from "../../ir/index.ts";
 import type { Setting, Unit } from "../../syntax/index.ts";
+import type { ByteSource } from "../input/index.ts";
 import { startsWith } from "./byzantine.ts";
+import { machineWithCheckpoints } from "./checkpoints.ts";
 import { LogItems } from "./log/items.ts";
-import type { OpenLog } from "./log/lines.ts";
 import type { Survey } from "./log/survey.ts";
 import type { LogPosition } from "./log-position.ts";
 import { Matcher } from "./matcher.ts";
@@ -25,7 +27,7 @@ export interface ConformanceRequest {
   /** Of the command line: for parameters that the header does not have, and for faults. */
   readonly settings: readonly Setting[];
   readonly path: string;
-  readonly open: OpenLog;
+  readonly open: ByteSource;
   readonly mapping: Mapping;
   readonly limits: Limits;
   readonly advise: boolean;
@@ -33,19 +35,24 @@ export interface ConformanceRequest {
   readonly seekRemedies: boolean;
   /** So many moves are remembered for a picture. */
   readonly remembered?: number;
-  readonly stop?: () => string | undefined;
+  /** Called regularly in every phase. It throws `Ended` when the time is up. */
+  readonly checkpoint?: (() => void) | undefined;
+  /** Runs the whole check, and can end it at any point: on an interrupt, or where no checkpoint is reached in time. */
+  readonly endable?: Endable;
 }
 
 export interface Limits {
   /** Places that a search looks at. */
   readonly places: number;
-  /** Evaluations for the properties along the path. */
-  readonly work: number;
+  /** Evaluations for the invariants along the whole path. Without it, they are evaluated in every state. */
+  readonly work?: number | undefined;
+  /** Without `work`: evaluations of one invariant in one state, after which it is given up. */
+  readonly workPerState: number;
   /** Events that a gap without an end stands for. */
   readonly gap: number;
 }
 
-export const defaultLimits: Limits = { places: 1_000_000, work: 10_000_000, gap: 8 };
+export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, gap: 8 };
 
 /** One search, with everything that it used. */
 export interface LogSearch {
@@ -58,19 +65,28 @@ export interface LogSearch {
   readonly local: boolean;
 }
 
+/** A search that has not begun. */
+export interface PreparedSearch {
+  /** Where it begins, unless it has several initial states to choose from. */
+  readonly onlyStart: LogPosition | undefined;
+  run(): LogSearch;
+  /** What is known after `run` was ended. */
+  partial(): LogSearch;
+}
+
 /** One search through the log; `onCertain` gets the places of the path, in order. */
-export function searchLog(
-  request: Pick<ConformanceRequest, "open" | "mapping" | "limits" | "stop">,
+export function prepareSearch(
+  request: Pick<ConformanceRequest, "open" | "mapping" | "limits" | "checkpoint">,
   survey: Survey,
   fitted: FittedModel,
   real: ReadonlySet<string>,
   assumptions: Assumptions,
   onCertain: (places: readonly LogPosition[], moves: Moves) => void = () => {},
   from?: { readonly moves: Moves; readonly starts: readonly LogPosition[]; readonly values: ValueReader },
-): LogSearch {
+): PreparedSearch {
   const { header } = survey;
   const { mapping, limits } = request;
-  const machine = from?.moves.around.matcher.machine ?? createMachine(fitted.lean);
+  const machine = from?.moves.around.matcher.machine ?? machineWithCheckpoints(fitted.lean, request.checkpoint);
   const members = new Map(header.nodes.map((node) => [node, mapping.nodes?.[node] ?? node]));
   const values = from?.values ?? new ValueReader(members);
   const matcher = from?.moves.around.matcher ?? new Matcher(machine, header, mapping, values);
@@ -87,7 +103,7 @@ export function searchLog(
   const local = whyNotLocal(fitted.lean) === undefined;
   const engine = new Search(moves, {
     mostPlaces: limits.places,
-    ...(request.stop ? { stop: request.stop } : {}),
+    checkpoint: request.checkpoint,
     local,
     commit: (places) => {
       onCertain(places, moves);
@@ -115,5 +131,10 @@ export function searchLog(
         explained: 0,
       }),
     );
-  return { moves, machine, values, result: engine.run(starts), certain, local };
+  const searchWith = (result: SearchResult): LogSearch => ({ moves, machine, values, result, certain, local });
+  return {
+    onlyStart: starts.length === 1 ? starts[0] : undefined,
+    run: () => searchWith(engine.run(starts)),
+    partial: () => searchWith(engine.partialResult()),
+  };
 }

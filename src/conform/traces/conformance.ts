@@ -3,61 +3,53 @@
  * out comes a verdict with its reasons. `rejected` only when every way to explain the log was tried; a budget that was
  * reached makes it `unknown`.
  */
+import { type Endable, Ended } from "../../explore/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
-import { type Advice, Advisor } from "./advisor.ts";
-import { type ConformanceRequest, type LogSearch, searchLog } from "./attempt.ts";
+import { InputError, showJson } from "../input/index.ts";
+import { Advisor } from "./advisor.ts";
+import { type ConformanceRequest, prepareSearch } from "./attempt.ts";
+import { withCheckpoints } from "./checkpoints.ts";
 import { Damage } from "./log/damage.ts";
 import { LogTooWide } from "./log/items.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
 import { isAlwaysTold } from "./log/told.ts";
-import type { LogPosition } from "./log-position.ts";
 import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
 import { withKeptMessages } from "./model/lean-model.ts";
-import { whyNotLocal } from "./model/locality.ts";
 import { NoStart, OutOfBounds } from "./model/out-of-bounds.ts";
-import { PathCheck, type PathReport } from "./path-check.ts";
-import { type Rejection, rejection } from "./rejection.ts";
-import { type Remedy, remedies } from "./remedies.ts";
-import type { SearchResult } from "./search.ts";
+import type { ConformanceOutcome } from "./outcome.ts";
+import { PathCheck } from "./path-check.ts";
+import { type FinishedPass, type Pass, Progress } from "./progress.ts";
+import { rejection } from "./rejection.ts";
+import { seekRemedies } from "./remedies.ts";
 import { TooFewMembers } from "./values.ts";
 
-/** What is to be said of a log: `damaged` when what can be read is a behaviour, and not all of it can be. */
-export function verdictOf({ result, damageCount, isContradictory }: Conformance) {
-  if (isContradictory) return "rejected";
-  return result.verdict === "accepted" && damageCount > 0 ? "damaged" : result.verdict;
-}
-
-/** What a log came to. */
-export interface Conformance {
-  readonly survey: Survey;
-  readonly damage: readonly Diagnostic[];
-  readonly damageCount: number;
-  /** All of the log can be read, and it contradicts itself: that is a rejection, whatever the search says. */
-  readonly isContradictory: boolean;
-  readonly fitted: FittedModel;
-  readonly result: SearchResult;
-  readonly path: PathReport;
-  /** Why all orders were searched; absent when one was proven to be enough. */
-  readonly notLocal?: string;
-  readonly advice?: Advice;
-  /** Unless it was accepted. */
-  readonly rejection?: Rejection;
-  readonly remedies: readonly Remedy[];
-  /** The last places that are certain, up to where a property breaks: as many as are to be `remembered`, and the one before. */
-  readonly recent: readonly LogPosition[];
-  /** What the search stood on. */
-  readonly attempt: LogSearch;
-}
-
-export type ConformanceOutcome =
-  | { readonly kind: "held"; readonly conformance: Conformance }
-  /** The log is about something else, or can't be read at all. */
-  | { readonly kind: "refused"; readonly diagnostics: readonly Diagnostic[] };
-
 export function conform(request: ConformanceRequest): ConformanceOutcome {
-  const damage = new Damage(request.path);
+  const progress = new Progress(new Damage(request.path));
+  const endable: Endable = request.endable ?? ((work) => work());
+  // The machines in the outcome are used for the report, which must not be ended.
+  let isRunning = true;
+  const checkpoint =
+    request.checkpoint &&
+    (() => {
+      if (isRunning) request.checkpoint?.();
+    });
+  try {
+    return endable(() => check({ ...request, checkpoint, open: withCheckpoints(request.open, checkpoint) }, progress));
+  } catch (problem) {
+    if (problem instanceof InputError) return { kind: "refused", diagnostics: [problem.diagnostic(request.path)] };
+    if (!(problem instanceof Ended)) throw problem;
+    return progress.stoppedBy(problem.limit);
+  } finally {
+    isRunning = false;
+  }
+}
+
+function check(request: ConformanceRequest, progress: Progress): ConformanceOutcome {
+  const { damage } = progress;
   const survey = readSurvey(request.open, damage);
   if (!survey) return { kind: "refused", diagnostics: damage.diagnostics };
+  progress.survey = survey;
+  progress.phase = "fitting";
   const strange = otherModel(request, survey);
   const fitter = new ModelFitter(request.program, request.unit, request.settings, survey);
   fitter.startWith(request.mapping);
@@ -69,25 +61,17 @@ export function conform(request: ConformanceRequest): ConformanceOutcome {
   /** By place in the model: what was wrong there before any bound was made larger. */
   const first = new Map<number, string>();
   for (;;) {
+    progress.phase = "fitting";
+    request.checkpoint?.();
     const { value: fitted, diagnostics: wrong } = fitter.build();
     if (!fitted) return { kind: "refused", diagnostics: [...damage.diagnostics, ...wrong] };
     const nodes = unknownNodes(request, survey, fitted);
     if (nodes.length > 0) return { kind: "refused", diagnostics: [...damage.diagnostics, ...nodes] };
     const real = new Set([...errors].filter(([, count]) => count > 2).map(([message]) => message));
     try {
-      const held = hold(request, survey, fitted, real);
-      return {
-        kind: "held",
-        conformance: {
-          survey,
-          damage: damage.diagnostics,
-          damageCount: damage.count,
-          isContradictory: damage.isContradiction,
-          fitted,
-          ...held,
-        },
-      };
+      return decide({ request, survey, fitted, real, progress });
     } catch (problem) {
+      progress.retract();
       if (problem instanceof TooFewMembers) {
         if (fitter.grow(problem.members)) continue;
         return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
@@ -106,30 +90,65 @@ export function conform(request: ConformanceRequest): ConformanceOutcome {
   }
 }
 
-/** A search, and what was looked at along the path that it has found. */
-function follow(request: ConformanceRequest, survey: Survey, fitted: FittedModel, real: ReadonlySet<string>) {
-  const path = new PathCheck(fitted.whole, request.limits.work, survey.events, real);
+/** What one round of fitting works with. */
+interface Round {
+  readonly request: ConformanceRequest;
+  readonly survey: Survey;
+  readonly fitted: FittedModel;
+  /** Model errors that no bound is to blame for, by their messages. */
+  readonly real: ReadonlySet<string>;
+  readonly progress: Progress;
+}
+
+function decide(round: Round): ConformanceOutcome {
+  const { request, survey, fitted, progress } = round;
+  const finished = followWithCopies(round);
+  const { attempt } = finished;
+  progress.decided = finished;
+  if (attempt.result.verdict !== "accepted") {
+    progress.phase = "explanation";
+    request.checkpoint?.();
+    progress.rejection = rejection(attempt);
+    progress.phase = "remedies";
+    if (attempt.result.verdict === "rejected" && request.seekRemedies)
+      seekRemedies(request, { attempt, survey, fitted, rejection: progress.rejection }, progress.remedies);
+  }
+  return { kind: "held", conformance: progress.conformance(finished) };
+}
+
+/** A search in `searched`, and the invariants along the path that it finds. */
+function follow({ request, survey, fitted, real, progress }: Round, searched = fitted): FinishedPass {
+  const path = new PathCheck(fitted, request, survey.events, real);
   const advisor = request.advise ? new Advisor(survey.header, fitted.lean) : undefined;
   let first = true;
-  let recent: readonly LogPosition[] = [];
-  const attempt = searchLog(request, survey, fitted, real, {}, (places, moves) => {
-    if (places.length === 0) return;
-    const start = places[0]?.before ?? places[0];
-    if (first && start) path.start(start.state, fitted.lean.variables);
+  const search = prepareSearch(request, survey, searched, real, {}, (places, moves) => {
+    const start = places[0]?.before;
+    if (!start) return;
+    progress.phase = "invariants";
+    const remember = (shown: typeof places) => {
+      const { recent } = pass;
+      if (request.remembered)
+        pass.recent = [...(recent.length > 0 ? recent : [start]), ...shown].slice(-request.remembered - 1);
+    };
+    if (first) path.start(start.state);
     first = false;
-    path.follow(places);
-    if (request.remembered && start) {
-      const { broken, failed } = path.report();
-      const wrong = broken ?? failed;
-      const shown = wrong ? places.slice(0, places.indexOf(wrong.place!) + 1) : places;
-      recent = [...(recent.length > 0 ? recent : [start]), ...shown].slice(-request.remembered - 1);
+    remember([]);
+    for (const place of places) {
+      if (!path.hasViolation) remember([place]);
+      path.follow(place);
     }
     advisor?.follow(places, moves);
+    progress.phase = "search";
   });
-  const [start] = attempt.machine.initialStates().states;
-  if (first && start) path.start(start, fitted.lean.variables);
-  path.finish(attempt.certain.at(-1));
-  return { attempt, path, advisor, recent };
+  const pass: Pass = { survey, fitted, search, path, advisor, recent: [] };
+  progress.begin(pass);
+  const attempt = search.run();
+  progress.phase = "invariants";
+  // No move is certain. Unless the log is empty, neither is the initial state, if there are several.
+  const start = first ? (attempt.result.last ?? search.onlyStart) : undefined;
+  if (start) path.start(start.state);
+  path.finish();
+  return { pass, attempt };
 }
 
 /**
@@ -137,35 +156,19 @@ function follow(request: ConformanceRequest, survey: Survey, fitted: FittedModel
  * tries them one by one. Without any, it does; and when it fails also where every message may come again and again, copies are no
  * excuse.
  */
-function followWithCopies(request: ConformanceRequest, survey: Survey, fitted: FittedModel, real: ReadonlySet<string>) {
+function followWithCopies(round: Round): FinishedPass {
+  const { request, survey, fitted, real, progress } = round;
   const lean = withKeptMessages(fitted.lean);
-  if (!fitted.budgets.has("duplication") || isAlwaysTold("duplication", survey) || !lean)
-    return follow(request, survey, fitted, real);
+  if (!fitted.budgets.has("duplication") || isAlwaysTold("duplication", survey) || !lean) return follow(round);
   const budgets = new Map([...fitted.budgets].filter(([kind]) => kind !== "duplication"));
-  const without = follow(request, survey, { ...fitted, budgets }, real);
+  const without = follow(round, { ...fitted, budgets });
   const { verdict, places } = without.attempt.result;
   if (verdict === "accepted" || places > request.limits.places) return without;
+  progress.phase = "search";
   const isHopeless =
     verdict === "rejected" &&
-    searchLog(request, survey, { ...fitted, budgets, lean }, real, {}).result.verdict === verdict;
-  return isHopeless ? without : follow(request, survey, fitted, real);
-}
-
-function hold(request: ConformanceRequest, survey: Survey, fitted: FittedModel, real: ReadonlySet<string>) {
-  const { attempt, path, advisor, recent } = followWithCopies(request, survey, fitted, real);
-  const notLocal = whyNotLocal(fitted.lean);
-  const why = attempt.result.verdict === "accepted" ? undefined : rejection(attempt);
-  const rejected = why && attempt.result.verdict === "rejected" && request.seekRemedies;
-  return {
-    ...(why ? { rejection: why } : {}),
-    remedies: rejected ? remedies(request, { attempt, survey, fitted, rejection: why }) : [],
-    attempt,
-    recent,
-    result: attempt.result,
-    path: path.report(),
-    ...(notLocal === undefined ? {} : { notLocal }),
-    ...(advisor ? { advice: advisor.advice() } : {}),
-  };
+    prepareSearch(request, survey, { ...fitted, budgets, lean }, real, {}).run().result.verdict === verdict;
+  return isHopeless ? without : follow(round);
 }
 
 function noStart(
@@ -174,7 +177,7 @@ function noStart(
   { message, failure }: NoStart,
   first: ReadonlyMap<number, string>,
 ): Diagnostic {
-  const constants = Object.entries(header.constants).map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
+  const constants = Object.entries(header.constants).map(([name, value]) => `${name} = ${showJson(value)}`);
   const given = constants.length === 0 ? "" : ` with the log's constants, ${constants.join(", ")}`;
   return {
     rule: "trace-header",

@@ -4,16 +4,10 @@ export type { Advice } from "./advisor.ts";
 export { type AskedAction, isAsked, otherParameters } from "./asked-action.ts";
 export { type ConformanceRequest, defaultLimits, type Limits } from "./attempt.ts";
 export type { Difference } from "./comparison.ts";
-export {
-  type Conformance,
-  type ConformanceOutcome,
-  conform,
-  verdictOf,
-} from "./conformance.ts";
+export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
 export { spanOfLine } from "./log/damage.ts";
 export type { Item } from "./log/items.ts";
-export type { OpenLog } from "./log/lines.ts";
 export { allVariablesTold } from "./log/told.ts";
 export type { LogPosition } from "./log-position.ts";
 export type { Mismatch } from "./matcher.ts";
@@ -23,5 +17,7 @@ export { type Ignored, isIgnored, type Mapping as TraceMapping, readMapping } fr
 export { eachRead, eachStatement } from "./model/reads.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { blankOf, type Meanings, Misread, misread, modelValue, readFields } from "./model-value.ts";
+export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";
+export type { InvariantReport } from "./path-check.ts";
 export type { BlockedEvent, Prefix, Rejection } from "./rejection.ts";
 export type { Remedy } from "./remedies.ts";

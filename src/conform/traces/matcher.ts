@@ -151,7 +151,7 @@ export class Matcher {
     const refusals: Refusal[] = [];
     const comparison = new Comparison(this.machine, this.values, self, overlooked, explained);
     const before = comparison.told(told.pre, state, state, "before");
-    const keeps = told.further ? keptIn(this.model, state) : () => false;
+    const keeps = keptIn(this.model, state);
     const isForEver = ({ message }: Envelope) => this.model.networks[message.network]?.discipline === "set";
     const isNews = (envelope: Envelope) => !keeps(envelope);
     const byzantine = byzantineIn(this.model, state);

@@ -2,9 +2,11 @@
  * Messages as a log tells of them, next to those of the model: which ones a line can mean, how they are shown, and which
  * message in flight comes nearest to one that is not there.
  */
+
 import { type Envelope, equal, List, type Machine, type State, type Value } from "../../interpreter/index.ts";
 import type { Message } from "../../ir/index.ts";
 import type { MessageView } from "../../log/index.ts";
+import { showJson } from "../input/index.ts";
 import type { Mapping } from "./model/mapping.ts";
 import { Misread } from "./model-value.ts";
 import type { ValueReader } from "./values.ts";
@@ -103,7 +105,7 @@ export class MessageViews {
     const known = this.messageOf(view);
     const shown = Object.entries(view.fields).map(([name, value]) => {
       const type = known?.fields.find((field) => field.name === name)?.type;
-      return `${name}: ${type ? this.machine.show(this.values.read(type, value)) : JSON.stringify(value)}`;
+      return `${name}: ${type ? this.machine.show(this.values.read(type, value)) : showJson(value)}`;
     });
     return `${view.message}${shown.length === 0 ? "" : ` {${shown.join(", ")}}`} from ${view.from} to ${view.to}`;
   }

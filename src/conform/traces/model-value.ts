@@ -3,6 +3,7 @@
  * plain: numbers, names, lists, objects; code has collections of its library as well. Who reads them says what names mean.
  * Sizes and ranges are not looked at here: a value outside is equal to none of the model's.
  */
+
 import {
   bagValue,
   ImmutableMap,
@@ -17,6 +18,7 @@ import {
 } from "../../interpreter/index.ts";
 import { cardinality, type SymmetricType, type Type } from "../../ir/index.ts";
 import { closest, unreachable } from "../../source/index.ts";
+import { showJson } from "../input/index.ts";
 
 /** This is no value of the type. Caught by who knows where it was said. */
 export class Misread extends Error {
@@ -175,6 +177,6 @@ const isRecord = (given: unknown): given is { readonly [name: string]: unknown }
   typeof given === "object" && given !== null && !Array.isArray(given) && !isCollection(given);
 
 export function misread(given: unknown, expected: string): never {
-  const text = JSON.stringify(given) ?? "nothing";
+  const text = given === undefined ? "nothing" : showJson(given);
   throw new Misread(`${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model has ${expected}`);
 }

@@ -10,7 +10,7 @@ import type { HeaderLine } from "../../log/index.ts";
 import { byzantineIn } from "./byzantine.ts";
 import { isSameEnvelope } from "./code-steps.ts";
 import type { Overlooked } from "./comparison.ts";
-import type { Item, LogItems } from "./log/items.ts";
+import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/items.ts";
 import type { LogPosition, Move } from "./log-position.ts";
 import { type Matcher, type Matches, ownSteps } from "./matcher.ts";
 import type { Messages } from "./messages.ts";
@@ -100,7 +100,7 @@ export class Moves {
     });
     return waiting
       .filter(({ node, item }) => this.holding(place, node, item) === undefined)
-      .sort((one, other) => one.item.line - other.item.line)
+      .sort((one, other) => one.item.line - other.item.line || (one.item.index ?? 0) - (other.item.index ?? 0))
       .map(({ node }) => node);
   }
 
@@ -113,14 +113,13 @@ export class Moves {
       const late = others.find(({ name, other }) => (place.reached[other] ?? 0) < (vc[name] ?? 0));
       if (late) return late.name;
     }
-    const times = order.includes("ts") && item.kind === "event" ? item.event.ts : undefined;
+    const times = item.kind === "event" && item.time !== undefined;
     const lines = order.includes("lines");
     if (!times && !lines) return undefined;
     return others.find(({ other }) => {
       const theirs = this.next(place, other);
       if (!theirs) return false;
-      if (lines && theirs.line < item.line) return true;
-      return times && theirs.kind === "event" && theirs.event.ts && theirs.event.ts[1] < times[0];
+      return (lines && isWrittenBefore(theirs, item)) || isTimedBefore(theirs, item);
     })?.name;
   }
 

@@ -1,44 +1,59 @@
 /**
- * The whole model along the path that explains a log: what the lean model left out (ghosts) is computed again, and every
- * invariant and step invariant is evaluated. A property whose variables are the same as before needs no second look. Long
- * logs make some properties expensive, so the work is counted, and what was not looked at is told.
+ * Replays the path that explains a log in the whole model, which has the ghosts and assertions that the search leaves out, and
+ * evaluates every invariant and step invariant in every state. With a limit on the work, states are left out instead.
  */
 
 import {
-  createMachine,
   type Envelope,
   equal,
   type Failure,
+  IncrementalEvaluator,
   type Machine,
   type State,
   type Step,
   type Value,
 } from "../../interpreter/index.ts";
-import type { Model, Property, Variable } from "../../ir/index.ts";
+import type { Property } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
-import { defaultLimits } from "./attempt.ts";
+import type { ConformanceRequest, Limits } from "./attempt.ts";
+import { machineWithCheckpoints } from "./checkpoints.ts";
 import { isSameEnvelope } from "./code-steps.ts";
+import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import type { LogPosition } from "./log-position.ts";
+import type { FittedModel } from "./model/fitted-model.ts";
 import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
-import { looksFurther, variablesOf } from "./model/reads.ts";
 
-interface BrokenProperty {
-  readonly property: Property;
+/** Why an invariant is not evaluated in later states. */
+interface Ending {
+  /** `assumption ended`: it is about faults only, and the log has more of them than the model declares. */
+  readonly kind: "violated" | "assumption ended" | "given up";
   /** After which move; undefined: at the start. */
   readonly place: LogPosition | undefined;
+  /** Of a violation: the model error that its evaluation ran into. */
   readonly failure?: Failure;
+  /** When it was given up: the work that it exceeded. */
+  readonly maxWork?: number;
+}
+
+export interface InvariantReport {
+  readonly property: Property;
+  /** The number of states in which it was evaluated. */
+  readonly states: number;
+  /** Evaluations that it has cost. */
+  readonly work: number;
+  readonly ending?: Ending;
 }
 
 export interface PathReport {
   readonly states: number;
-  /** By property: states in which it was looked at. */
-  readonly looked: ReadonlyMap<string, number>;
-  /** Properties that cost too much even in the last state alone. */
-  readonly abandoned: readonly string[];
-  readonly broken?: BrokenProperty;
-  /** What the model assumes of its environment only (how many are down at once, say), and where that ended. */
-  readonly assumptions: ReadonlyMap<string, LogPosition | undefined>;
-  /** An `assert` that fails on the way. */
+  /** Whether the replay reached the last state that the search was certain of. */
+  readonly isComplete: boolean;
+  /** The number of gaps in the log that the path has passed. */
+  readonly gaps: number;
+  readonly invariants: readonly InvariantReport[];
+  /** The first violation. */
+  readonly broken?: Ending & { readonly property: Property };
+  /** An `assert` that fails on the way. The replay ends there. */
   readonly failed?: { readonly place: LogPosition; readonly failure: Failure };
   /** Evaluations that the properties have cost. */
   readonly cost: number;
@@ -48,104 +63,115 @@ export interface PathReport {
 
 interface Watched {
   readonly property: Property;
-  readonly reads: readonly Variable[];
-  readonly further: boolean;
-  /** It is about faults only, and no claim about what the system does. */
-  readonly assumed: boolean;
-  looked: number;
+  states: number;
+  ending?: Ending;
   /** Evaluations that it has cost. */
   work: number;
-  /** Whether it was looked at in the state before. */
-  current: boolean;
+  /** Whether it was evaluated in the present state. */
+  isCurrent: boolean;
 }
 
-class TooExpensive extends Error {}
+/** Under a limit on the work, the start of the log gets the share of this many states at once. */
+const headStart = 50;
+/** Under any limit on the work, an evaluation that has begun may cost this much. */
+const minWorkPerState = 10_000_000;
 
 export class PathCheck {
-  private readonly model: Model;
+  /** The number of states replayed so far. */
+  states = 0;
+  /** The number of states up to and including that of the first violation. */
+  violatedIn: number | undefined;
+  private readonly fitted: FittedModel;
   private readonly machine: Machine;
+  private readonly evaluator: IncrementalEvaluator;
+  private readonly budgets: FaultBudgets;
   private readonly watched: readonly Watched[];
   private readonly taken = new Map<number, number>();
-  private readonly mostWork: number;
-  /** For one property in the last state, and for all together in another. */
-  private readonly mostAtOnce: number;
+  private readonly limits: Limits;
   private readonly expected: number;
   private readonly real: ReadonlySet<string>;
-  private work = 0;
-  /** At so much work, the evaluation that is under way is broken off. */
-  private deadline = Infinity;
-  private readonly abandoned: string[] = [];
-  private states = 0;
   private state: State | undefined;
-  private broken: BrokenProperty | undefined;
+  /** The move that led to `state`. */
+  private place: LogPosition | undefined;
+  private isComplete = false;
+  private gaps = 0;
+  private broken: PathReport["broken"];
   private failed: PathReport["failed"];
-  private readonly assumptions = new Map<string, LogPosition | undefined>();
 
-  /** `mostWork`: evaluations of expressions, spread over `expected` states. */
-  constructor(model: Model, mostWork: number, expected: number, real: ReadonlySet<string>) {
-    this.model = model;
-    this.mostWork = mostWork;
-    this.mostAtOnce = Math.max(mostWork, defaultLimits.work);
+  /** `expected`: about how many states the path will have. */
+  constructor(
+    fitted: FittedModel,
+    { limits, checkpoint }: Pick<ConformanceRequest, "limits" | "checkpoint">,
+    expected: number,
+    real: ReadonlySet<string>,
+  ) {
+    const { whole } = fitted;
+    this.fitted = fitted;
+    this.limits = limits;
     this.expected = Math.max(1, expected);
     this.real = real;
-    const count = () => {
-      if (++this.work > this.deadline) throw new TooExpensive();
-    };
-    this.machine = createMachine(model, { evaluated: count, executed: () => {} });
-    this.watched = model.properties
-      // A refinement is a claim about the model; of a log, the bounds of what is refined would be in the way.
-      .filter(({ kind }) => kind !== "reachable" && kind !== "refinement")
-      .map((property) => ({
-        property,
-        reads: [...variablesOf(property.formula)],
-        further: looksFurther(property.formula),
-        assumed: isAssumption(property),
-        looked: 0,
-        work: 0,
-        current: false,
-      }));
+    this.machine = machineWithCheckpoints(whole, checkpoint);
+    this.evaluator = new IncrementalEvaluator(whole, { checkpoint });
+    this.budgets = new FaultBudgets(whole, fitted.declaredFaults);
+    this.watched = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
+  }
+
+  get hasViolation(): boolean {
+    return this.violatedIn !== undefined;
   }
 
   /** `lean`: where the search starts. */
-  start(lean: State, variables: readonly Variable[]): void {
-    this.state = initialStatesInBounds(this.machine, this.real).find((state) => this.same(lean, state, variables));
-    if (this.state) this.look(this.state, undefined, undefined);
+  start(lean: State): void {
+    const state = initialStatesInBounds(this.machine, this.real).find((state) => this.same(lean, state));
+    if (state) this.enter(state, undefined);
   }
 
-  follow(places: readonly LogPosition[]): void {
-    for (const place of places) for (const step of place.via?.steps ?? []) this.take(step, place);
+  follow(place: LogPosition): void {
+    if (place.via?.kind === "gap" && place.via.steps.length === 0) this.gaps += 1;
+    for (const step of place.via?.steps ?? []) this.take(step, place);
+  }
+
+  /** The last state is checked even when the work is used up. */
+  finish(): void {
+    if (!this.state) return;
+    const maxWork = Math.max(this.limits.work ?? 0, minWorkPerState);
+    for (const one of this.watched) if (!one.ending && !one.isCurrent) this.evaluateOrGiveUp(one, maxWork);
+    this.isComplete = true;
   }
 
   report(): PathReport {
-    const { states, broken, taken, failed, assumptions, abandoned } = this;
-    const looked = new Map(this.watched.map((one) => [one.property.name, one.looked]));
-    const cost = this.watched.reduce((sum, one) => sum + one.work, 0);
+    const { states, isComplete, gaps, broken, taken, failed } = this;
     return {
       states,
-      looked,
-      abandoned,
-      cost,
+      isComplete,
+      gaps,
+      invariants: this.watched.map(({ property, states, work, ending }) => ({
+        property,
+        states,
+        work,
+        ...(ending && { ending }),
+      })),
+      cost: this.evaluator.work,
       taken,
-      assumptions,
       ...(broken ? { broken } : {}),
       ...(failed ? { failed } : {}),
     };
   }
 
-  private same(lean: State, state: State, variables: readonly Variable[]): boolean {
-    return variables.every((variable) =>
-      (variable.process?.members ?? [undefined]).every((owner) => {
-        const own = this.model.variables.find((one) => one.id === variable.id);
-        return own !== undefined && equal(lean.get(variable, owner), state.get(own, owner));
-      }),
+  private same(lean: State, state: State): boolean {
+    return this.fitted.lean.variables.every((variable) =>
+      (variable.process?.members ?? [undefined]).every((owner) =>
+        equal(lean.get(variable, owner), state.get(variable, owner)),
+      ),
     );
   }
 
   private take(step: Step, place: LogPosition): void {
     const { action, self, parameters, picks, envelope } = step.label;
     this.taken.set(action.id, (this.taken.get(action.id) ?? 0) + 1);
-    const own = this.model.actions.find((one) => one.id === action.id);
-    if (!own || !this.state) return;
+    if (!this.state) return;
+    const own = this.fitted.whole.actions.find((one) => one.id === action.id);
+    assert(own, "the model with its ghosts has every action of the one without");
     const attempt = this.machine.take(this.state, {
       action: own,
       ...(self === undefined ? {} : { self }),
@@ -153,94 +179,69 @@ export class PathCheck {
       ...(envelope ? { envelope: (other: Envelope) => isSameEnvelope(other, envelope), forgeries: [envelope] } : {}),
     });
     const next = attempt.steps.find(({ label }) => samePicks(label.picks, picks));
+    if (next) {
+      this.budgets.follow(next);
+      this.enter(next.target, place);
+      return;
+    }
     const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
-    if (
-      !next &&
-      failure &&
-      (failure.rule === "range" || failure.rule === "capacity") &&
-      !this.real.has(failure.message)
-    )
+    assert(failure, "the model with its ghosts can't follow a step of the one without");
+    if ((failure.rule === "range" || failure.rule === "capacity") && !this.real.has(failure.message))
       throw new OutOfBounds(failure);
-    if (!next && failure) this.failed = { place, failure };
-    else assert(next, "the model with its ghosts can't follow a step of the one without");
-    const before = this.state;
-    this.state = next?.target;
-    if (next) this.look(next.target, before, place);
+    this.failed = { place, failure };
+    this.violatedIn ??= this.states + 1;
+    this.state = undefined;
   }
 
-  private look(state: State, before: State | undefined, place: LogPosition | undefined): void {
+  private enter(state: State, place: LogPosition | undefined): void {
+    this.state = state;
+    this.place = place;
     this.states += 1;
-    // Each has its share, so that an expensive property takes nothing from the others.
-    const share = (this.mostWork * Math.min(1, (this.states + someStates) / this.expected)) / this.watched.length;
+    this.evaluator.advance(state);
+    const { work, workPerState } = this.limits;
     for (const one of this.watched) {
-      if (this.broken) return;
-      if (this.assumptions.has(one.property.name)) continue;
-      const known = this.holdsStill(one, before, state);
-      const began = this.work;
-      one.current =
-        known || (one.work <= share && this.evaluate(one, state, before, place, this.mostAtOnce / this.watched.length));
-      one.work += this.work - began;
-      if (one.current) one.looked += 1;
+      one.isCurrent = false;
+      if (one.ending) continue;
+      if (work === undefined) this.evaluateOrGiveUp(one, workPerState);
+      else this.evaluate(one, this.allowance(one, work));
     }
   }
 
-  /** The last state is looked at also when the work is used up. */
-  finish(place: LogPosition | undefined): void {
-    for (const one of this.watched) {
-      if (!this.state || this.broken) return;
-      if (one.current || one.property.kind === "step invariant" || this.assumptions.has(one.property.name)) continue;
-      one.current = this.evaluate(one, this.state, undefined, place, this.mostAtOnce);
-      if (one.current) one.looked += 1;
-      else this.abandoned.push(one.property.name);
-    }
+  /**
+   * Each invariant has its own share of `work`, spread over the path, so that an expensive one takes nothing from the others.
+   * With an allowance of 0, it still counts as evaluated in a state in which nothing that it reads has changed.
+   */
+  private allowance(one: Watched, work: number): number {
+    const { length } = this.watched;
+    const share = (work * Math.min(1, (this.states + headStart) / this.expected)) / length;
+    return one.work < share ? Math.max(work, minWorkPerState) / length : 0;
   }
 
-  /** Nothing that it reads has changed. A step invariant holds of a step that changes nothing. */
-  private holdsStill({ property, reads, further, current }: Watched, before: State | undefined, state: State): boolean {
-    if (!before) return property.kind === "step invariant";
-    return (property.kind === "step invariant" || current) && !further && this.unchanged(reads, before, state);
+  private evaluateOrGiveUp(one: Watched, maxWork: number): void {
+    this.evaluate(one, maxWork);
+    if (!one.isCurrent) one.ending = { kind: "given up", place: this.place, maxWork };
   }
 
-  /** Whether it has come to an end: one that compares all entries of a long log with each other would take hours. */
-  private evaluate(
-    { property, assumed }: Watched,
-    state: State,
-    before: State | undefined,
-    place: LogPosition | undefined,
-    most: number,
-  ): boolean {
-    this.deadline = this.work + most;
-    try {
-      const result = this.machine.property(property, state, before);
-      if ("value" in result && result.value) return true;
-      if (assumed) this.assumptions.set(property.name, place);
-      else this.broken = { property, place, ...("failure" in result ? { failure: result.failure } : {}) };
-      return true;
-    } catch (problem) {
-      if (problem instanceof TooExpensive) return false;
-      throw problem;
-    } finally {
-      this.deadline = Infinity;
-    }
+  private evaluate(one: Watched, maxWork: number): void {
+    const { property } = one;
+    const { place } = this;
+    const began = this.evaluator.work;
+    const result = maxWork > 0 ? this.evaluator.evaluate(property, maxWork) : this.evaluator.cached(property);
+    one.work += this.evaluator.work - began;
+    if (!result) return;
+    if ("failure" in result) this.violate(one, { kind: "violated", place, failure: result.failure });
+    else if (!result.value && this.budgets.isExceeded && isAboutFaultsOnly(property))
+      one.ending = { kind: "assumption ended", place };
+    else if (!result.value) this.violate(one, { kind: "violated", place });
+    one.isCurrent = true;
+    one.states += 1;
   }
 
-  private unchanged(reads: readonly Variable[], before: State, after: State): boolean {
-    return reads.every((variable) =>
-      (variable.process?.members ?? [undefined]).every(
-        (owner) => before.get(variable, owner) === after.get(variable, owner),
-      ),
-    );
+  private violate(one: Watched, ending: Ending): void {
+    one.ending = ending;
+    this.broken ??= { ...ending, property: one.property };
+    this.violatedIn ??= this.states;
   }
-}
-
-/** At the start of a log, there is work for so many states at once. */
-const someStates = 50;
-
-const environment = new Set<Variable["role"]>(["up", "paused", "byzantine", "side", "budget"]);
-
-function isAssumption({ formula }: Property): boolean {
-  const reads = [...variablesOf(formula)];
-  return reads.length > 0 && reads.every(({ role }) => environment.has(role));
 }
 
 const samePicks = (

@@ -4,7 +4,7 @@
  */
 import { lower } from "../../ir/index.ts";
 import { readSettings } from "../../syntax/index.ts";
-import { type ConformanceRequest, type LogSearch, searchLog } from "./attempt.ts";
+import { type ConformanceRequest, type LogSearch, prepareSearch } from "./attempt.ts";
 import type { Overlooked } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
@@ -36,13 +36,13 @@ interface Rejected {
   readonly rejection: Rejection;
 }
 
-export function remedies(request: ConformanceRequest, rejected: Rejected): readonly Remedy[] {
+/** Adds each remedy to `found` at once, so that it is kept if the check is ended. */
+export function seekRemedies(request: ConformanceRequest, rejected: Rejected, found: Remedy[]): void {
   const { attempt, survey } = rejected;
   const [prefix] = rejected.rejection.prefixes;
   const [blocked] = prefix?.blocked ?? [];
-  if (!prefix || !blocked) return [];
+  if (!prefix || !blocked) return;
   const { from: stuck } = prefix;
-  const found: Remedy[] = [];
   const enter = (words: string, again: LogSearch | undefined) => {
     if (!again) return;
     const accepted = again.result.verdict === "accepted";
@@ -67,7 +67,6 @@ export function remedies(request: ConformanceRequest, rejected: Rejected): reado
   if (survey.events <= mostEvents)
     for (const { words, settings, silent } of faultsThatMayHelp(blocked.item, attempt))
       enter(words, startAgain(request, survey, settings, silent));
-  return found;
 }
 
 /** Differences that are about messages, and no variables. */
@@ -87,7 +86,7 @@ function goOn(
   start.before = undefined;
   const limited = { ...request, limits: { ...request.limits, places: mostPlaces } };
   const from = { moves: attempt.moves, starts: [start], values: attempt.values };
-  return searchLog(limited, survey, fitted, attempt.moves.around.real, assumptions, undefined, from);
+  return prepareSearch(limited, survey, fitted, attempt.moves.around.real, assumptions, undefined, from).run();
 }
 
 interface FaultAllowed {
@@ -144,7 +143,7 @@ function startAgain(
     if (!fitted) return undefined;
     const allowed = { silent: new Map(silent.map((kind) => [kind, 1])) };
     try {
-      return searchLog(limited, survey, fitted, new Set(), allowed);
+      return prepareSearch(limited, survey, fitted, new Set(), allowed).run();
     } catch (problem) {
       if (
         problem instanceof TooFewMembers

@@ -16,8 +16,8 @@ import type { Moves, Preference } from "./moves.ts";
 interface SearchSettings {
   /** More places than these are not looked at. */
   readonly mostPlaces: number;
-  /** Asked now and then: why to stop, if there is a reason. */
-  readonly stop?: () => string | undefined;
+  /** Called at every place. It may throw to end the search. */
+  readonly checkpoint: (() => void) | undefined;
   /** Whether every action touches its own process only. */
   readonly local: boolean;
   /** Takes what is certain, in order. */
@@ -38,6 +38,8 @@ export interface SearchResult {
    * far as each other stand next to each other.
    */
   readonly stuck: readonly LogPosition[];
+  /** The place with the most events explained. */
+  readonly furthest: LogPosition | undefined;
   /** Where the log ends, when it is accepted. */
   readonly last?: LogPosition;
   /** What is wrong at the end of the log. */
@@ -81,6 +83,8 @@ export class Search {
   private choices = 0;
   private stuck: LogPosition[] = [];
   private unfinished: string | undefined;
+  private furthest: LogPosition | undefined;
+  private last: LogPosition | undefined;
 
   constructor(moves: Moves, settings: SearchSettings) {
     this.moves = moves;
@@ -112,23 +116,25 @@ export class Search {
       else if (this.returned && this.seen(place)) continue;
 
       this.places += 1;
+      if (!this.furthest || place.explained > this.furthest.explained) this.furthest = place;
       if (place.depth > this.deepest) this.deepest = place.depth;
       else this.inVain += 1;
       if (this.moves.ended(place)) {
         this.unfinished = this.settings.finish(place);
         if (this.unfinished === undefined) {
+          this.last = place;
           this.commit(place);
-          return this.result("accepted", place);
+          return this.result("accepted");
         }
         this.turnBack(place);
         continue;
       }
-      const stop = this.reasonToStop();
-      if (stop !== undefined) {
+      if (this.places > this.settings.mostPlaces) {
         this.note(place);
-        this.moves.limits.add(stop);
+        this.moves.limits.add(`${this.settings.mostPlaces} places were looked at`);
         return this.result("unknown");
       }
+      this.settings.checkpoint?.();
       const { ways, node } = this.waysFrom(place);
       if (ways.length > 1) this.choices += 1;
       // A silent step may lead on. What stands against the event here is a reason all the same, and often the true one.
@@ -163,13 +169,13 @@ export class Search {
     this.returned = false;
   }
 
-  private reasonToStop(): string | undefined {
-    if (this.places > this.settings.mostPlaces) return `${this.settings.mostPlaces} places were looked at`;
-    return this.places % 64 === 0 ? this.settings.stop?.() : undefined;
+  /** What is known of a search that was ended before `run` returned. */
+  partialResult(): SearchResult {
+    return this.result(this.last ? "accepted" : "unknown");
   }
 
-  private result(verdict: SearchResult["verdict"], last?: LogPosition): SearchResult {
-    const { places, choices, stuck, unfinished } = this;
+  private result(verdict: SearchResult["verdict"]): SearchResult {
+    const { places, choices, stuck, unfinished, furthest, last } = this;
     const limits = [...this.moves.limits];
     return {
       verdict,
@@ -177,6 +183,7 @@ export class Search {
       places,
       choices,
       stuck,
+      furthest,
       ...(last ? { last } : {}),
       ...(unfinished ? { unfinished } : {}),
     };

@@ -22,6 +22,7 @@ export {
   simulatedRunsWords,
 } from "./simulated-runs.ts";
 export { firstOpenReason, stoppedWhileLoading } from "./stopped-checks.ts";
-export { type ConformanceAccount, conformanceText, conformanceWords, reasonLines } from "./trace.ts";
+export { conformanceText, conformanceWords, reasonLines } from "./trace.ts";
+export { logChecks, logVerdict, stoppedOutcome } from "./trace-checks.ts";
 export { conformanceJson } from "./trace-json.ts";
-export { itemName } from "./trace-lines.ts";
+export { type ConformanceAccount, itemName } from "./trace-lines.ts";

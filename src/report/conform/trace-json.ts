@@ -2,27 +2,34 @@
 import { type BlockedEvent, type Conformance, verdictOf } from "../../conform/index.ts";
 import { positionAt, type Span } from "../../source/index.ts";
 import type { JsonResult } from "../verdict/json.ts";
-import type { ConformanceAccount } from "./trace.ts";
-import { itemName, neverTaken, partlyLooked, takenByName, unmapped } from "./trace-lines.ts";
+import { skippedLinesJson } from "./skipped-lines.ts";
+import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
+import { type ConformanceAccount, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
 
-export function conformanceJson({ path, conformance }: ConformanceAccount): JsonResult {
-  const { survey, fitted, result, damageCount, notLocal, advice, rejection, remedies } = conformance;
+export function conformanceJson(account: ConformanceAccount): JsonResult {
+  const { path, conformance } = account;
+  const { survey, fitted, result, damageCount, notLocal, advice, rejection, remedies, stop } = conformance;
+  const limits = searchLimits(account);
   const { header } = survey;
   return {
     file: path,
     model: fitted.whole.name,
     config: "log",
     params: Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, plain(shown)])),
-    verdict: conformance.path.broken ? "violated" : verdictOf(conformance),
+    verdict: logVerdict(account),
+    search: verdictOf(conformance),
     ...(conformance.path.broken
       ? { property: conformance.path.broken.property.name, line: conformance.path.broken.place?.via?.item?.line }
       : {}),
-    ...(result.limits.length > 0 ? { limits: result.limits } : {}),
+    ...(limits.length > 0 ? { limits } : {}),
+    ...(stop ? { stopped: stop } : {}),
     whole: damageCount === 0,
     contradictsItself: conformance.isContradictory,
+    input: { ...skippedLinesJson(survey.input), notes: survey.notes },
     nodes: header.nodes,
     order: header.order,
     events: survey.events,
+    explained: result.furthest?.explained ?? 0,
     operations: survey.operations,
     faults: Object.fromEntries(survey.faults),
     places: result.places,
@@ -33,7 +40,7 @@ export function conformanceJson({ path, conformance }: ConformanceAccount): Json
     neverTaken: neverTaken(conformance),
     unmapped: unmapped(conformance),
     ...(advice ? { advice } : {}),
-    properties: properties(conformance),
+    properties: properties(account),
     ...(rejection
       ? {
           rejection: {
@@ -51,21 +58,18 @@ export function conformanceJson({ path, conformance }: ConformanceAccount): Json
   };
 }
 
-function properties(conformance: Conformance) {
-  const { path } = conformance;
-  const partly = new Map(partlyLooked(conformance).map(({ name, states }) => [name, states]));
-  return [...path.looked.keys()].map((name) => ({
-    name,
-    verdict:
-      path.broken?.property.name === name
-        ? "violated"
-        : path.assumptions.has(name)
-          ? "assumption ended"
-          : partly.has(name)
-            ? "unknown"
-            : "holds",
-    states: partly.get(name) ?? path.states,
-  }));
+function properties(account: ConformanceAccount) {
+  return account.conformance.path.invariants.map((invariant) => {
+    const { property, states, work, ending } = invariant;
+    const { verdict } = invariantOutcome(account, invariant);
+    const open = ending?.kind === "assumption ended" ? ending.kind : "unknown";
+    return {
+      name: property.name,
+      verdict: verdict === "holds" || verdict === "violated" ? verdict : open,
+      states,
+      evaluations: work,
+    };
+  });
 }
 
 function blockedJson(

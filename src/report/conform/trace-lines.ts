@@ -1,7 +1,41 @@
 /** Parts that the text and the JSON of a log's verdict share: what an item of the log is called, what was never done. */
-import type { Conformance, Item, LogPosition } from "../../conform/index.ts";
+import type {
+  Conformance,
+  ConformancePhase,
+  InvariantReport,
+  Item,
+  LogPosition,
+  Stop,
+  TraceMapping,
+} from "../../conform/index.ts";
 import type { Action } from "../../ir/index.ts";
 import { spanText } from "../../source/index.ts";
+
+export interface ConformanceAccount {
+  readonly path: string;
+  readonly conformance: Conformance;
+  readonly mapping: TraceMapping;
+  /** The time limit, in seconds. */
+  readonly maxTime?: number | undefined;
+}
+
+const phaseTexts: Readonly<Record<ConformancePhase, string>> = {
+  loading: "while loading the model",
+  reading: "while reading the log",
+  fitting: "while fitting the model's bounds to the log",
+  search: "during the search",
+  invariants: "while evaluating invariants",
+  explanation: "while explaining the rejection",
+  remedies: "while trying what would make the log acceptable",
+};
+
+/** `5 seconds were over during the search`. */
+export const stopText = ({ limit, phase }: Stop, maxTime: number | undefined): string =>
+  `${limit === "time" ? `${maxTime ?? "the"} seconds were over` : "interrupted"} ${phaseTexts[phase]}`;
+
+/** `does not hold after line 40`. */
+export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>
+  `${failure ? `can't be evaluated: ${failure.message}` : "does not hold"} after ${placeName(place)}`;
 
 /** `event 30 of s1, on Vote`. */
 export function itemName(item: Item, node: string): string {
@@ -83,7 +117,3 @@ export function unmapped({
     .filter(([action]) => !known.has(action) && !mapped.has(action))
     .map(([action, { count, line }]) => ({ action, count, line }));
 }
-
-/** Properties that were not looked at in every state of the path, with how many they were. */
-export const partlyLooked = ({ path }: Conformance): readonly { readonly name: string; readonly states: number }[] =>
-  [...path.looked].filter(([, states]) => states < path.states).map(([name, states]) => ({ name, states }));

@@ -11,21 +11,19 @@ import {
   type Prefix,
   type Rejection,
   type Remedy,
+  showJson,
   spanOfLine,
-  type TraceMapping,
 } from "../../conform/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
+import { verdictMark, verdictTone } from "../checks/conclusion.ts";
 import { excerpt, place as placeText } from "../text/diagnostics.ts";
 import { count, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { pad, wrap } from "../text/width.ts";
-import { itemName, neverTaken, partlyLooked, placeName, unmapped } from "./trace-lines.ts";
-
-export interface ConformanceAccount {
-  readonly path: string;
-  readonly conformance: Conformance;
-  readonly mapping: TraceMapping;
-}
+import { skippedLinesText } from "./skipped-lines.ts";
+import { logChecks, searchLimits, whyEmpty } from "./trace-checks.ts";
+import { type ConformanceAccount, itemName, neverTaken, placeName, unmapped, violationText } from "./trace-lines.ts";
+import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
 
 export function conformanceText(account: ConformanceAccount, paint: Paint, width: number): string {
   const { conformance } = account;
@@ -34,7 +32,9 @@ export function conformanceText(account: ConformanceAccount, paint: Paint, width
     ...brokenLines(account, paint, width),
     ...(conformance.rejection ? rejectionLines(account, conformance.rejection, paint, width) : []),
     ...noteLines(account).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
-    ...warningLines(conformance).flatMap((note) => wrap(note, width - 2).map((line) => paint.warning(`  ${line}`))),
+    ...[...undecidedNotes(account), ...warningLines(conformance)].flatMap((note) =>
+      wrap(note, width - 2).map((line) => paint.warning(`  ${line}`)),
+    ),
     ...(conformance.advice ? adviceLines(conformance, width) : []),
   ].join("\n");
 }
@@ -46,6 +46,8 @@ export function conformanceWords(account: ConformanceAccount) {
   const [prefix] = rejection?.prefixes ?? [];
   return {
     ...verdictOf(account),
+    tone: verdictTone(logChecks(account)),
+    undecided: undecidedNotes(account),
     notes: [...noteLines(account), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
     warnings: warningLines(conformance),
     broken: brokenOf(conformance),
@@ -55,7 +57,8 @@ export function conformanceWords(account: ConformanceAccount) {
   };
 }
 
-function verdictOf({ path, conformance }: ConformanceAccount) {
+function verdictOf(account: ConformanceAccount) {
+  const { path, conformance } = account;
   const { survey, result, fitted, damageCount, isContradictory } = conformance;
   const { name } = fitted.whole;
   const whole = damageCount > 0 && !isContradictory ? ", as far as it can be read" : "";
@@ -64,40 +67,41 @@ function verdictOf({ path, conformance }: ConformanceAccount) {
     plural(result.places, "place"),
     result.choices === 0 ? "no choice" : plural(result.choices, "choice"),
   ];
-  const said = (style: "good" | "bad" | "warning", sign: string, verdict: string) => ({
-    style,
-    sign,
-    verdict,
-    figures,
-  });
-  if (result.verdict === "rejected") return said("bad", "✗", `${path} is no behaviour of ${name}${whole}`);
-  if (isContradictory) return said("bad", "✗", `${path} contradicts itself: there is no such behaviour of ${name}`);
-  if (result.verdict === "unknown")
-    return said("warning", "?", `${path}: unknown whether it is a behaviour of ${name}: ${result.limits.join("; ")}`);
-  if (survey.events > 0) return said("good", "✓", `${path} is a behaviour of ${name}${whole}`);
-  return {
-    ...said("warning", "✓", `${path} says nothing that ${name} could contradict: it has no events`),
-    figures: [],
-  };
+  const said = (verdict: string) => ({ verdict, figures });
+  if (result.verdict === "rejected") return said(`${path} is no behaviour of ${name}${whole}`);
+  if (isContradictory) return said(`${path} contradicts itself: there is no such behaviour of ${name}`);
+  const violation = violationsText(conformance);
+  if (result.verdict === "unknown") {
+    const unknown = `unknown whether it is a behaviour of ${name}: ${searchLimits(account).join("; ")}`;
+    return said(violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`);
+  }
+  if (violation) return said(`${path} is a behaviour of ${name}${whole}, but ${violation}`);
+  const empty = whyEmpty(account);
+  if (empty) return { verdict: `${path} says nothing that ${name} could contradict: ${empty}`, figures: [] };
+  const isOpen = whole === "" && verdictTone(logChecks(account)) !== "good";
+  return said(`${path} is a behaviour of ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
+}
+
+function violationsText({ path }: Conformance): string | undefined {
+  const names = path.invariants.flatMap(({ property, ending }) => (ending?.kind === "violated" ? property.name : []));
+  const all = path.failed ? [...names, "an assertion"] : names;
+  return all.length === 0 ? undefined : `violates ${all.length > 3 ? `${all.length} properties` : all.join(", ")}`;
 }
 
 function headline(account: ConformanceAccount, paint: Paint): string {
-  const { style, sign, verdict, figures } = verdictOf(account);
-  return `${paint[style](sign)} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
+  const { verdict, figures } = verdictOf(account);
+  const mark = verdictMark(logChecks(account), paint);
+  return `${mark} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
 }
 
-/** A property or an assertion that fails on the way. */
-function brokenOf({ path: { broken, failed } }: Conformance) {
-  const found = [];
-  if (broken) {
-    const { kind, name, span } = broken.property;
-    const how = broken.failure ? `can't be evaluated: ${broken.failure.message}` : "does not hold";
-    found.push({
-      what: `${kind} ${name}`,
-      how: `${how} after ${placeName(broken.place)}, though the model can do all this`,
-      span,
-    });
-  }
+/** The properties and the assertion that fail on the way, the first one first. */
+function brokenOf({ path: { invariants, broken, failed } }: Conformance) {
+  const first = invariants.filter(({ property }) => property === broken?.property);
+  const found = [...new Set([...first, ...invariants])].flatMap(({ property: { kind, name, span }, ending }) =>
+    ending?.kind === "violated"
+      ? { what: `${kind} ${name}`, how: `${violationText(ending)}, though the model can do all this`, span }
+      : [],
+  );
   if (failed)
     found.push({ what: failed.failure.message, how: `after ${placeName(failed.place)}`, span: failed.failure.span });
   return found;
@@ -162,8 +166,7 @@ function blockedLines(
   const where = source ? `    ${paint.faint(placeText(source))}` : "";
   const lines = [`  ${paint.strong(`${path}:${item.line}`)} ${itemName(item, node)}${where}`];
   const told = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
-  if (told)
-    lines.push(...excerpt(spanOfLine(path, item.line, JSON.stringify(told)), paint, width, paint.faint).slice(0, 1));
+  if (told) lines.push(...excerpt(spanOfLine(path, item.line, showJson(told)), paint, width, paint.faint).slice(0, 1));
   return [...lines, ...reasonLines({ problem, nearest, refusals, mismatches }, machine, width)];
 }
 
@@ -202,43 +205,23 @@ export function reasonLines(
   return lines;
 }
 
-/** Evaluations of properties that people notice: a second, or several. */
-const muchWork = 1_000_000;
-
 /** What the verdict stands on. */
-function noteLines({ conformance, mapping }: ConformanceAccount): readonly string[] {
-  const { fitted, path, survey, notLocal, result } = conformance;
-  const notes: string[] = [];
-  if (result.verdict === "unknown") notes.push(...moreToLog(conformance));
+function noteLines(account: ConformanceAccount): readonly string[] {
+  const { conformance, mapping } = account;
+  const { fitted, survey, notLocal, result, stop } = conformance;
+  const skipped = skippedLinesText(survey.input);
+  const notes = [...(skipped ? [skipped] : []), ...survey.notes];
+  if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
+    notes.push(...moreToLog(conformance));
   if (fitted.lifted.length > 0)
     notes.push(
       `bounds made larger for this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
-  const partly = partlyLooked(conformance);
-  const looked = path.looked.size - partly.length - path.assumptions.size;
-  if (path.states > 0 && !path.broken && looked > 0)
-    notes.push(
-      `${plural(looked, "property", "properties")} ${looked === 1 ? "holds" : "hold"} in all ${plural(path.states, "state")} of the path`,
-    );
-  const rest = partly.filter(({ name }) => !path.assumptions.has(name));
-  const last =
-    path.abandoned.length === 0 ? "the last among them" : `the last among them except for ${path.abandoned.join(", ")}`;
-  if (rest.length > 0 && path.states > 0)
-    notes.push(
-      `looked at in some states only, ${last}, because --work is used up: ${rest.map(({ name, states }) => `${name} (${count(states)})`).join(", ")}`,
-    );
-  else if (path.cost > muchWork)
-    notes.push(
-      `the properties cost ${count(path.cost)} evaluations, which may be most of the time: --work 0 leaves them out`,
-    );
-  for (const [name, place] of path.assumptions)
-    notes.push(
-      `${name} is an assumption about faults, and ends after ${placeName(place)}: what the model promises under it may end there`,
-    );
+  notes.push(...pathNotes(account));
   if (notLocal !== undefined && !survey.header.order.includes("lines"))
     notes.push(`all orders were searched, because ${notLocal}`);
   const never = neverTaken(conformance);
-  if (result.verdict === "accepted" && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
+  if (result.verdict === "accepted" && !stop && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables }))
     if (isIgnored(meaning)) notes.push(`\`${name}\` is ignored: ${meaning.ignore}`);
   for (const [name, reason] of Object.entries(mapping.silent ?? {}))

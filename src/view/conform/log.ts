@@ -8,16 +8,23 @@ import {
   type Conformance,
   type LogPosition,
   type Prefix,
+  showJson,
   variablesOf,
 } from "../../conform/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
 import type { Property } from "../../ir/index.ts";
-import { type ConformanceAccount, conformanceWords, itemName, reasonLines } from "../../report/conform/index.ts";
-import { count, plural } from "../../report/index.ts";
+import {
+  type ConformanceAccount,
+  conformanceWords,
+  itemName,
+  logChecks,
+  reasonLines,
+} from "../../report/conform/index.ts";
+import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
 import { messageText, shower, stateAt } from "../../trace/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/cards.ts";
-import type { RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
+import type { AskedData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
 import { withFormula } from "../run/formula.ts";
 import { lineRange, mistakeData } from "../run/places.ts";
 import { liveTrace } from "../run/trace-run.ts";
@@ -30,10 +37,12 @@ const mostInFlight = 40;
 
 export function logData(account: ConformanceAccount): ResultData {
   const { path, conformance } = account;
-  const { style, verdict, figures, notes, warnings, broken, unfinished, explained, remedies } =
+  const { tone, verdict, figures, notes, undecided, warnings, broken, unfinished, explained, remedies } =
     conformanceWords(account);
   const { recent, rejection, damage, attempt } = conformance;
-  const own = style === "bad" || (style === "good" && damage.length === 0) ? style : "open";
+  const checks = logChecks(account);
+  /** Of the first check alone: whether the log conforms. */
+  const own = verdictTone(checks.slice(0, 1));
   const runs: RunData[] = [];
   const [wrong] = broken;
   const [prefix] = rejection?.prefixes ?? [];
@@ -50,18 +59,20 @@ export function logData(account: ConformanceAccount): ResultData {
     const run = runAlong(recent, conformance, `${wrong.what} ${wrong.how}`, conformance.path.broken?.property);
     runs.push({ ...run, tone: "bad", place: lineRange(wrong.span) });
   } else if (recent.length > 0 && !prefix)
-    runs.push({ ...runAlong(recent, conformance, verdict), kind: "witness", tone: own });
+    runs.push({ ...runAlong(recent, conformance, verdict), kind: "witness", tone });
   return {
     ...emptyResult,
     name: path,
     path: attempt.machine.model.path,
-    tone: wrong ? "bad" : own,
+    tone,
     verdict,
     figures,
     notes: [
       ...broken.map(({ what, how }) => ({ text: `${what} ${how}`, tone: "bad" as const })),
+      ...undecided.map((text) => ({ text, tone: "open" as const })),
       ...notes.map((text) => ({ text })),
     ],
+    asked: checks.map(askedData),
     warnings: [
       ...warnings.map((message) => ({ message })),
       ...damage.map(({ span, ...rest }) =>
@@ -70,6 +81,12 @@ export function logData(account: ConformanceAccount): ResultData {
     ],
     runs,
   };
+}
+
+function askedData(check: Checked): AskedData {
+  const { name, verdict, place } = check;
+  const answer = verdict === "undecided" || verdict === "not requested" ? `${verdict}: ${check.reason}` : verdict;
+  return { name, tone: verdictTone([check]), answer, ...(place && "source" in place && { place: lineRange(place) }) };
 }
 
 function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): RunData {
@@ -165,11 +182,11 @@ function refusedStep({ node, item, source }: BlockedEvent, { attempt }: Conforma
   if (item.kind !== "event") return { ...step, action: item.kind === "gap" ? "gap" : item.fault.fault };
   const { action, input, set = {}, msg: { received, sent = [] } = {} } = item.event;
   const text = ({ message, fields }: (typeof sent)[number]) =>
-    `${message}${JSON.stringify(fields ?? {}).replace(/^\{\}$/, "")}`;
+    `${message}${showJson(fields ?? {}).replace(/^\{\}$/, "")}`;
   return {
     ...step,
     action: [action ?? input ?? (received ? `on ${received.message}` : "a step")].flat().join(", "),
-    changes: Object.entries(set).map(([name, value]) => `${name} := ${JSON.stringify(value)}`),
+    changes: Object.entries(set).map(([name, value]) => `${name} := ${showJson(value)}`),
     messages: [
       ...(received ? [`received ${text(received)} from ${received.from}`] : []),
       ...sent.map((one) => `${one.from} ─${text(one)}→ ${one.to}`),

@@ -3,7 +3,15 @@
  * needs, its faults those that the log tells of. How large the bounds must be shows when a value does not fit: then they
  * grow, and the search begins again.
  */
-import { isAboutHistory, lower, type Model, type Program, settingName } from "../../../ir/index.ts";
+import {
+  isAboutHistory,
+  lower,
+  type Model,
+  type Program,
+  type Property,
+  settingName,
+  type TemporalProperty,
+} from "../../../ir/index.ts";
 import type { Json } from "../../../log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../source/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../syntax/index.ts";
@@ -14,11 +22,19 @@ import { leanModel, withoutBounds } from "./lean-model.ts";
 import type { Mapping } from "./mapping.ts";
 
 export interface FittedModel {
+  /** Its properties are the invariants and step invariants that are evaluated along the path. */
   readonly whole: Model;
   readonly lean: Model;
-  /** Those that were made larger than the model has them. */
+  /** The model's other properties. */
+  readonly unevaluated: readonly {
+    readonly property: Pick<Property | TemporalProperty, "kind" | "name" | "span">;
+    readonly isAboutHistory: boolean;
+  }[];
+  /** The faults as the model and the command line declare them, before their budgets were lifted. */
+  readonly declaredFaults: Model["faults"];
   /** Budgets of faults as the model and the command line have them, by kind; without a number there is none. */
   readonly budgets: ReadonlyMap<string, number | undefined>;
+  /** Those that were made larger than the model has them. */
   readonly lifted: readonly { readonly name: string; readonly from: number; readonly to: number }[];
 }
 
@@ -31,7 +47,7 @@ export class ModelFitter {
   private readonly fixed: readonly Setting[];
   private readonly before = new Map<string, number>();
   private readonly bounds = new Map<string, number>();
-  private readonly budgets = new Map<string, number | undefined>();
+  private readonly declaredFaults: Model["faults"];
   /** What is wrong with the header, seen from the model. */
   readonly diagnostics: readonly Diagnostic[];
 
@@ -42,9 +58,7 @@ export class ModelFitter {
     this.diagnostics = diagnostics;
     this.fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
     const set = new Set(this.fixed.map(settingName));
-    for (const { kind, total } of lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ??
-      [])
-      this.budgets.set(kind, total);
+    this.declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
     const model = lower(program, unit, this.fixed, { largeSets: true }).value;
     for (const name of boundingParameters(unit)) {
       const shown = Number(model?.parameters.find((parameter) => parameter.name === name)?.shown);
@@ -74,11 +88,22 @@ export class ModelFitter {
     }
     const grown = lifted.filter(({ from, to }) => from !== to);
     // A monitor is for a few clients and values: the operations of a log are for `check history`.
+    const needsMonitor = (one: Property | TemporalProperty) =>
+      value.histories.some((history) => isAboutHistory(one, history, value));
+    // A refinement is a claim about the model; of a log, the bounds of what is refined would be in the way.
     const properties = value.properties.filter(
-      (one) => !value.histories.some((history) => isAboutHistory(one, history, value)),
+      (one) => (one.kind === "invariant" || one.kind === "step invariant") && !needsMonitor(one),
     );
+    const unevaluated = [...value.properties, ...value.behaviours.properties]
+      .filter(({ name }) => !properties.some((one) => one.name === name))
+      .map((property) => ({ property, isAboutHistory: needsMonitor(property) }));
     const whole = withoutBounds({ ...value, properties });
-    return { value: { whole, lean: leanModel(whole), budgets: this.budgets, lifted: grown }, diagnostics };
+    const { declaredFaults } = this;
+    const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
+    return {
+      value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, lifted: grown },
+      diagnostics,
+    };
   }
 
   /** Makes the bounds larger that `limit` may come from, or all; false when there is nothing to make larger. */

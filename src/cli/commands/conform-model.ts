@@ -1,0 +1,89 @@
+/** Loads the model and the mapping that `conform` checks a log against, within the time limit. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { Watch } from "../../checker/index.ts";
+import { type ConformanceRequest, readMapping } from "../../conform/index.ts";
+import { Ended } from "../../explore/index.ts";
+import { link, lower } from "../../ir/index.ts";
+import type { Diagnostic } from "../../source/index.ts";
+import { createLibrary } from "../host/files.ts";
+import type { Host } from "../host/host.ts";
+import { type ExitCode, exitCodes } from "../invocation/exit.ts";
+import { mistakesCode } from "../invocation/mistakes.ts";
+import { parseSettings } from "../invocation/settings.ts";
+import { loadMapping } from "./mapping-file.ts";
+
+export interface ModelRequest {
+  readonly model: string;
+  readonly map?: string;
+  readonly set: readonly string[];
+  readonly fault: readonly string[];
+  readonly maxTime?: number;
+}
+
+export type LoadedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping">;
+
+interface Failed {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly exit: ExitCode;
+}
+
+const failed = (diagnostics: readonly Diagnostic[], exit: ExitCode = exitCodes.usage): Failed => ({
+  diagnostics,
+  exit,
+});
+
+export async function loadModel(
+  request: ModelRequest,
+  host: Host,
+): Promise<LoadedModel | Failed | { readonly ended: Ended["limit"] }> {
+  // A mapping may loop where it cannot be ended from outside. Without a handler, Ctrl-C then still ends the process.
+  const watch = new Watch({ ...host, onInterrupt: () => () => {} }, request);
+  try {
+    const read = watch.endable(() => readModel(request, host));
+    if ("exit" in read) return read;
+    const { model, ...loaded } = read;
+    if (request.maxTime !== undefined && watch.seconds >= request.maxTime) return { ended: "time" };
+    if (request.map === undefined) return { ...loaded, mapping: {} };
+    const loading = loadMapping(host, request.map, watch.endable);
+    const exported = await (request.maxTime === undefined ? loading : inTime(loading, watch));
+    if ("diagnostic" in exported) return failed([exported.diagnostic]);
+    const { mapping, diagnostics } = readMapping(exported.value, model);
+    return mapping ? { ...loaded, mapping } : failed(diagnostics);
+  } catch (problem) {
+    if (problem instanceof Ended) return { ended: problem.limit };
+    throw problem;
+  } finally {
+    watch.end();
+  }
+}
+
+function readModel(request: ModelRequest, host: Host) {
+  const { value: settings, diagnostics: wrongSettings } = parseSettings(request.set, request.fault);
+  if (!settings) return failed(wrongSettings);
+  if (host.kind(request.model) !== "file")
+    return failed([{ rule: "missing-file", message: `there is no file \`${request.model}\`` }]);
+  const library = createLibrary(host);
+  const { value: program, diagnostics: unlinked } = link(request.model, library);
+  const mistakes = [...library.diagnostics, ...unlinked];
+  if (!program || mistakes.length > 0) return failed(mistakes, mistakesCode(mistakes));
+  const models = program.units.filter(({ kind }) => kind === "model");
+  const [unit] = models;
+  if (!unit || models.length > 1) {
+    const message = `\`${request.model}\` has ${unit ? "several models" : "no model"}: a log is held against one`;
+    return failed([{ rule: "usage", message }]);
+  }
+  const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true });
+  return model ? { program, unit, settings, model } : failed(diagnostics);
+}
+
+const pollMilliseconds = 20;
+
+/** Throws `Ended` if the time is up before `work` settles. */
+async function inTime<T>(work: Promise<T>, watch: Watch): Promise<T> {
+  const settled = work.then((value) => ({ value }));
+  for (;;) {
+    const done = await Promise.race([settled, sleep(pollMilliseconds, undefined)]);
+    if (done) return done.value;
+    if (await watch.pause()) throw new Ended("time");
+  }
+}

@@ -1,0 +1,107 @@
+/**
+ * What a check of a log has found so far. A time limit or an interrupt can end the check at any point without unwinding it, so
+ * each result is stored here as soon as it is known, and the outcome is built from here.
+ */
+import type { Advisor } from "./advisor.ts";
+import type { LogSearch, PreparedSearch } from "./attempt.ts";
+import type { Damage } from "./log/damage.ts";
+import type { Survey } from "./log/survey.ts";
+import type { LogPosition } from "./log-position.ts";
+import type { FittedModel } from "./model/fitted-model.ts";
+import { whyNotLocal } from "./model/locality.ts";
+import type { Conformance, ConformanceOutcome, ConformancePhase, Stop } from "./outcome.ts";
+import type { PathCheck } from "./path-check.ts";
+import type { Rejection } from "./rejection.ts";
+import type { Remedy } from "./remedies.ts";
+
+/** One search from the start of the log, with the invariants along its path. Larger bounds need a new pass. */
+export interface Pass {
+  readonly survey: Survey;
+  readonly fitted: FittedModel;
+  readonly search: PreparedSearch;
+  readonly path: PathCheck;
+  readonly advisor: Advisor | undefined;
+  recent: readonly LogPosition[];
+}
+
+export interface FinishedPass {
+  readonly pass: Pass;
+  readonly attempt: LogSearch;
+}
+
+export class Progress {
+  readonly damage: Damage;
+  phase: ConformancePhase = "reading";
+  survey: Survey | undefined;
+  /** The pass whose verdict counts. */
+  decided: FinishedPass | undefined;
+  rejection: Rejection | undefined;
+  remedies: Remedy[] = [];
+  private current: Pass | undefined;
+  /** Of the earlier passes, the one that got furthest. */
+  private earlier: Pass | undefined;
+
+  constructor(damage: Damage) {
+    this.damage = damage;
+  }
+
+  begin(pass: Pass): void {
+    this.earlier = this.furthestPass();
+    this.current = pass;
+    this.phase = "search";
+  }
+
+  /** The bounds turned out to be too small, so the verdict no longer counts. */
+  retract(): void {
+    this.decided = undefined;
+    this.rejection = undefined;
+    this.remedies = [];
+  }
+
+  conformance({ pass: { survey, fitted, path, advisor, recent }, attempt }: FinishedPass): Conformance {
+    const { damage, rejection, remedies } = this;
+    const notLocal = whyNotLocal(fitted.lean);
+    return {
+      survey,
+      damage: damage.diagnostics,
+      damageCount: damage.count,
+      isContradictory: damage.isContradiction,
+      fitted,
+      attempt,
+      result: attempt.result,
+      path: path.report(),
+      recent,
+      remedies,
+      ...(rejection ? { rejection } : {}),
+      ...(notLocal === undefined ? {} : { notLocal }),
+      ...(advisor ? { advice: advisor.advice() } : {}),
+    };
+  }
+
+  stoppedBy(limit: Stop["limit"]): ConformanceOutcome {
+    const { damage, survey, phase } = this;
+    const stop = { limit, phase };
+    const pass = this.furthestPass();
+    const finished = this.decided ?? (pass && { pass, attempt: pass.search.partial() });
+    if (finished) return { kind: "held", conformance: { ...this.conformance(finished), stop } };
+    const isContradictory = survey !== undefined && damage.isContradiction;
+    return {
+      kind: "stopped",
+      stop,
+      diagnostics: damage.diagnostics,
+      isContradictory,
+      ...(survey && { events: survey.events }),
+    };
+  }
+
+  /** A violation that an earlier pass found counts until a later pass has checked that state again. */
+  private furthestPass(): Pass | undefined {
+    const { current, earlier } = this;
+    if (!current || !earlier) return current;
+    const violatedIn = earlier.path.violatedIn;
+    if (current.path.hasViolation) return current;
+    if (violatedIn !== undefined) return current.path.states > violatedIn ? current : earlier;
+    const explained = ({ search }: Pass) => search.partial().result.furthest?.explained ?? 0;
+    return explained(earlier) > explained(current) ? earlier : current;
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * The parts of a state that formulas have read, as a tree of inputs of the dependency graph: a variable, an item or field of
+ * it, its length, the outcome of comparing it with some value. When an entry is appended to a log, the cells of the older
+ * entries keep their values, and nothing that read only those is evaluated again.
+ */
+import { equal, type Value } from "../values/values.ts";
+import { type Graph, Source } from "./graph.ts";
+
+/** Derives a part from a value and an argument, such as an index. Undefined if there is no such part. */
+export type Projection = (whole: Value, argument: Value) => Value | undefined;
+
+export class Cell extends Source {
+  value: Value | undefined;
+  readonly #argument: Value;
+  #parts: Map<Projection, Map<unknown, Cell>> | undefined;
+
+  constructor(value: Value | undefined, argument: Value = 0) {
+    super();
+    this.value = value;
+    this.#argument = argument;
+  }
+
+  /** The cell of a part. `key` is equal for equal arguments only. */
+  part(graph: Graph, project: Projection, argument: Value, key: unknown = argument): Cell {
+    const known = this.#parts?.get(project)?.get(key);
+    if (known) return known;
+    const cell = new Cell(this.value === undefined ? undefined : project(this.value, argument), argument);
+    this.#parts ??= new Map();
+    this.#parts.set(project, (this.#parts.get(project) ?? new Map()).set(key, cell));
+    graph.grow();
+    return cell;
+  }
+
+  /** Takes the value of the next state, and returns the number of cells that were visited. */
+  assign(graph: Graph, value: Value | undefined): number {
+    const before = this.value;
+    if (value === before) return 1;
+    this.value = value;
+    if (value !== undefined && before !== undefined && equal(value, before)) return 1;
+    graph.change(this);
+    let visited = 1;
+    for (const [project, cells] of this.#parts ?? [])
+      for (const cell of cells.values())
+        visited += cell.assign(graph, value === undefined ? undefined : project(value, cell.#argument));
+    return visited;
+  }
+}

@@ -1,0 +1,163 @@
+/**
+ * The dependency graph of incremental evaluation. A change of an input marks everything above it as suspect. When the result
+ * of a suspect computation is needed, its sources are brought up to date in the order in which it read them, and it runs again
+ * only if one of them has really changed.
+ */
+
+/** Something that a computation can read: a part of the state, or the result of another computation. */
+export class Source {
+  /** The revision in which its value last changed. */
+  changedAt = 0;
+  /** May include duplicates, and computations that no longer read it. Those cost a verification, never a wrong result. */
+  readonly dependents: Computation[] = [];
+  /** Scratch space for removing duplicates from a list. */
+  mark = 0;
+}
+
+export abstract class Computation extends Source {
+  sources: readonly Source[] = [];
+  /** `dirty`: it has to run, because a source has changed or its last run was abandoned. */
+  status: "clean" | "suspect" | "dirty" = "dirty";
+  verifiedAt = 0;
+
+  /** Runs again, and returns whether the result differs. */
+  abstract rerun(): boolean;
+}
+
+export interface CacheSettings {
+  /** The graph stops growing at this size, which is counted in units of about 16 bytes. */
+  readonly maxSize: number;
+  /** A graph below this size is never discarded. */
+  readonly smallSize: number;
+  /** A result that took less work than this is recomputed instead of cached. */
+  readonly minWork: number;
+  /** Loops over more values than this are split into blocks, each of which is cached. */
+  readonly blockSize: number;
+}
+
+/** The approximate memory of a source without its edges, in the units of `maxSize`. */
+const sourceSize = 16;
+
+export class Graph {
+  readonly settings: CacheSettings;
+  size = 0;
+  #revision = 1;
+  #mark = 0;
+  /** What the computations under way have read so far, the innermost last. */
+  readonly #reads: Source[] = [];
+  /** Where the reads of the innermost computation begin. */
+  #start = 0;
+
+  constructor(settings: CacheSettings) {
+    this.settings = settings;
+  }
+
+  get isFull(): boolean {
+    return this.size >= this.settings.maxSize;
+  }
+
+  /** Accounts for a new source that holds `items` values of its own. */
+  grow(items = 0): void {
+    this.size += sourceSize + 2 * items;
+  }
+
+  /** To be called before the inputs of the next state are changed. */
+  nextRevision(): void {
+    this.#revision += 1;
+  }
+
+  /** Forgets the reads of the last evaluation, which may have been abandoned midway. */
+  beginEvaluation(): void {
+    this.#reads.length = 0;
+    this.#start = 0;
+  }
+
+  read(source: Source): void {
+    const reads = this.#reads;
+    if (reads.length > this.#start && reads[reads.length - 1] === source) return;
+    // A long loop that caches nothing reads the same few sources over and over.
+    if (reads.push(source) - this.#start > 2 * this.size + 1024) this.#deduplicate(reads, this.#start);
+  }
+
+  /** Starts recording the reads of a computation. The result is to be passed to `keep` or `inline`. */
+  enter(): number {
+    const outer = this.#start;
+    this.#start = this.#reads.length;
+    return outer;
+  }
+
+  /** Ends a computation that is not cached: its reads become those of the enclosing one. */
+  inline(outer: number): void {
+    this.#start = outer;
+  }
+
+  /** Ends a computation that is cached, and makes it depend on what it has read. */
+  keep(computation: Computation, outer: number): void {
+    this.#deduplicate(this.#reads, this.#start);
+    const sources = this.#reads.splice(this.#start);
+    this.#start = outer;
+    const registered = ++this.#mark;
+    for (const source of computation.sources) source.mark = registered;
+    for (const source of sources) {
+      if (source.mark === registered) continue;
+      source.dependents.push(computation);
+      this.size += 1;
+    }
+    computation.sources = sources;
+    computation.status = "clean";
+    computation.verifiedAt = this.#revision;
+  }
+
+  /** An input has a new value. */
+  change(source: Source): void {
+    source.changedAt = this.#revision;
+    this.#suspect(source);
+  }
+
+  /** Brings a computation up to date. */
+  update(computation: Computation): void {
+    if (computation.status === "clean") return;
+    if (computation.status === "suspect" && !this.#hasChangedSource(computation)) {
+      computation.status = "clean";
+      computation.verifiedAt = this.#revision;
+      return;
+    }
+    computation.status = "dirty";
+    const outer = this.enter();
+    if (computation.rerun()) computation.changedAt = this.#revision;
+    this.keep(computation, outer);
+  }
+
+  /** Stops at the first change: a new run might not read the later sources, and evaluating them might fail. */
+  #hasChangedSource({ sources, verifiedAt }: Computation): boolean {
+    for (const source of sources) {
+      if (source instanceof Computation) this.update(source);
+      if (source.changedAt > verifiedAt) return true;
+    }
+    return false;
+  }
+
+  #suspect({ dependents }: Source): void {
+    if (dependents.length > 1) this.size -= this.#deduplicate(dependents, 0);
+    for (const dependent of dependents) {
+      if (dependent.status !== "clean") continue;
+      dependent.status = "suspect";
+      this.#suspect(dependent);
+    }
+  }
+
+  /** Keeps the first occurrence of each item from `start` on, and returns how many were removed. */
+  #deduplicate(list: Source[], start: number): number {
+    const mark = ++this.#mark;
+    let end = start;
+    for (let at = start; at < list.length; at++) {
+      const source = list[at]!;
+      if (source.mark === mark) continue;
+      source.mark = mark;
+      list[end++] = source;
+    }
+    const removed = list.length - end;
+    if (removed > 0) list.length = end;
+    return removed;
+  }
+}

@@ -1,0 +1,74 @@
+/** The notes under a log's verdict that say how far the check got, and in which states the invariants were evaluated. */
+import { count, plural } from "../text/numbers.ts";
+import { assertionsName, invariantOutcome, logChecks } from "./trace-checks.ts";
+import { type ConformanceAccount, placeName, stopText } from "./trace-lines.ts";
+
+/** Evaluations that take several seconds. */
+const muchWork = 50_000_000;
+/** Properties that are not evaluated are listed by name up to this number. */
+const maxNamed = 8;
+
+/** What holds along the path, and what was not requested. */
+export function pathNotes(account: ConformanceAccount): readonly string[] {
+  const { path, fitted, result } = account.conformance;
+  const notes: string[] = [];
+  const running = path.invariants.filter(({ ending }) => !ending);
+  const whole = running.filter(({ states }) => states === path.states).length;
+  if (path.states > 0 && whole > 0 && path.isComplete)
+    notes.push(
+      `${plural(whole, "property", "properties")} ${whole === 1 ? "holds" : "hold"} in all ${plural(path.states, "state")} of the path`,
+    );
+  const partly = running.filter(({ states }) => states < path.states);
+  if (partly.length > 0 && path.isComplete) {
+    const counts = partly.map(({ property, states }) => `${property.name} (${count(path.states - states)})`);
+    notes.push(`not requested: the states that --work left out, of ${count(path.states)}: ${counts.join(", ")}`);
+  } else if (path.cost > muchWork)
+    notes.push(`the invariants cost ${count(path.cost)} evaluations: --work N checks a sample of the states`);
+  for (const { property, ending } of path.invariants)
+    if (ending?.kind === "assumption ended")
+      notes.push(
+        `${property.name} is an assumption about faults, and ends after ${placeName(ending.place)}: what the model promises under it may end there`,
+      );
+  if (result.verdict !== "accepted") return notes;
+  const names = (isAboutHistory: boolean) =>
+    fitted.unevaluated.filter((one) => one.isAboutHistory === isAboutHistory).map(({ property }) => property.name);
+  const listed = (all: readonly string[]) =>
+    all.length > maxNamed
+      ? `${all.slice(0, maxNamed - 1).join(", ")} and ${all.length - maxNamed + 1} more`
+      : all.join(", ");
+  if (names(false).length > 0)
+    notes.push(`not requested, as one finite run cannot decide them: ${listed(names(false))}`);
+  if (names(true).length > 0) notes.push(`not requested, but \`check history\` decides them: ${listed(names(true))}`);
+  if (path.gaps > 0)
+    notes.push(`not requested: the events in ${plural(path.gaps, "gap")} of the log; the path has a guess for them`);
+  return notes;
+}
+
+/** How far a stopped check got, and why each invariant that the headline does not cover is undecided. */
+export function undecidedNotes(account: ConformanceAccount): readonly string[] {
+  const { conformance, maxTime } = account;
+  const { path, result, survey, stop } = conformance;
+  const notes: string[] = [];
+  if (stop && result.verdict !== "unknown") notes.push(stopText(stop, maxTime));
+  if (stop && result.verdict === "unknown" && !conformance.rejection) {
+    const { explained = 0, reached = [] } = result.furthest ?? {};
+    const nodes = survey.header.nodes.map((node, at) => `${node} ${reached[at] ?? 0}`);
+    notes.push(`explained ${count(explained)} of ${plural(survey.events, "event")}, up to ${nodes.join(", ")}`);
+  }
+  for (const invariant of path.invariants) {
+    const outcome = invariantOutcome(account, invariant);
+    if (invariant.ending && outcome.verdict === "undecided")
+      notes.push(`undecided: ${invariant.property.name}: ${outcome.reason}`);
+  }
+  const running = path.invariants.filter(({ ending }) => !ending);
+  if (path.isComplete || path.failed) return notes;
+  if (stop && running.length > 0) {
+    const states = Math.min(...running.map((invariant) => invariant.states));
+    const names = running.map(({ property }) => property.name).join(", ");
+    notes.push(`undecided after ${plural(states, "state")} without a violation: ${names}`);
+  }
+  const assertions = logChecks(account).find(({ name }) => name === assertionsName);
+  if (!stop && result.verdict === "accepted" && assertions?.verdict === "undecided")
+    notes.push(`undecided: invariants and assertions: ${assertions.reason}`);
+  return notes;
+}
