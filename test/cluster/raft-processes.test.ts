@@ -28,7 +28,7 @@ function judge({ folder, history, befell }: RaftRun, operations: number): void {
   expect(history.filter(({ operation }) => operation === "invoke").length).toBe(operations + 3);
   expect(objections(committedLog(folder, nodes), history), befell.join(", ")).toEqual([]);
   const lines = history.map((line) => `${JSON.stringify(line)}\n`).join("");
-  const { history: read, diagnostics } = readHistory("history", Buffer.from(lines, "utf8"), { keyed: false });
+  const { history: read, diagnostics } = readHistory("history", Buffer.from(lines, "utf8"), {});
   expect(diagnostics).toEqual([]);
   const { verdict, misfits } = checkHistory(read.operations, { object: objectOf("kv", read.operations) });
   expect([verdict, misfits], befell.join(", ")).toEqual(["linearizable", []]);

@@ -3,7 +3,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { objectFiles } from "../../src/cli/invocation/objects.ts";
-import { EdnMistake, EdnReader } from "../../src/conform/histories/edn.ts";
 import { StateTable } from "../../src/conform/histories/state-table.ts";
 import { type History, isFields, likelyObject, prefixOf, prepareHistory } from "../../src/conform/index.ts";
 import type { Json } from "../../src/log/index.ts";
@@ -118,7 +117,7 @@ describe("a history", () => {
       "{:process 1, :type :invoke, :f :read, :value [:y nil]}",
       "{:process 1, :type :info, :f :read, :error :timeout}",
     ].join("\n");
-    expect(read(text, true).history.operations.map((operation) => operation.call)).toEqual([
+    expect(read(text, true).about?.operations.map((operation) => operation.call)).toEqual([
       { name: "write", key: ":x", value: 1 },
       { name: "read", key: ":y" },
     ]);
@@ -138,7 +137,7 @@ describe("a damaged history", () => {
         expect(input.history.events).toBeLessThanOrEqual(total);
         const unclosed = !whole.slice(0, length).endsWith("}") && !whole.slice(0, length).endsWith("\n");
         expect(input.diagnostics.map((item) => item.message)).toEqual(
-          unclosed ? ["the file ends in the middle of this line"] : [],
+          unclosed ? ["this line is not JSON: the file was cut off in the middle of it"] : [],
         );
       }),
     );
@@ -167,15 +166,27 @@ describe("a damaged history", () => {
   });
 
   it("has its mistakes at their lines", () => {
-    const notText = new Uint8Array([...bytes(`${whole}\n`), 0xff, 0xfe, 10]);
+    const notText = new Uint8Array([...bytes(`${whole}\n{"value": "`), 0xff, ...bytes('"}\n')]);
     const place = ({ diagnostics, cutAt }: ReturnType<typeof read>) => {
       const span = diagnostics[0]?.span;
       return [diagnostics[0]?.message, span?.source.text.slice(0, span.start).split("\n").length, cutAt];
     };
-    expect(place(prepareHistory("a.jsonl", notText, { keyed: false, specify }))).toEqual(["this is not UTF-8", 8, 8]);
+    expect(place(prepareHistory("a.jsonl", notText, { keyed: false, specify }))).toEqual([
+      "this line is not UTF-8",
+      8,
+      8,
+    ]);
     expect(place(read(`${whole}\n{"type": "invoke", "process": 9}`))).toEqual(["an operation has a name, `f`", 8, 8]);
-    expect(place(read(`${whole}\n[1, 2]`))).toEqual(["a record of a history has named fields", 8, 8]);
-    expect(place(read('[{"type": "invoke", "process": 1, "f": "read"}\n, oh]'))).toEqual(["this is not JSON", 2, 2]);
+    expect(place(read(`${whole}\n{"process": 1, "f": "read"}`))).toEqual([
+      "`type` is `invoke`, `ok`, `fail` or `info`",
+      8,
+      8,
+    ]);
+    expect(place(read('[{"type": "invoke", "process": 1, "f": "read"}\n, oh]'))).toEqual([
+      "expected a JSON object or the `]` that closes the array",
+      2,
+      2,
+    ]);
     expect(place(read(`{:type :ok, :process 1\n :f :read`))).toEqual(["`{` has no `}`", 1, 1]);
     expect(place(read("{:type :invoke, :process 1, :f :read}\n\n{:type :ok ")).slice(1)).toEqual([3, 3]);
     expect(read('[{"type": "invoke", "process": 1, "f": "read"},').diagnostics[0]?.message).toMatch(/not closed/);
@@ -186,26 +197,6 @@ describe("a damaged history", () => {
     const cut = prefixOf(history, 4);
     expect(cut.operations.map((operation) => operation.outcome)).toEqual(["pending", "ok", "pending"]);
     expect(cut.operations[2]).not.toHaveProperty("result");
-  });
-});
-
-describe("EDN", () => {
-  it.each<[string, Json]>([
-    ["nil", null],
-    ["[true false -3 4.5 1e3 7N 2.5M]", [true, false, -3, 4.5, 1000, 7, 2.5]],
-    ["12345678901234567890", "12345678901234567890"],
-    ['"a \\"b\\" \\n \\u00e9 \\\\"', 'a "b" \n é \\'],
-    ['{:a 1, "b" [x :y], 3 nil}', { a: 1, b: ["x", ":y"], 3: null }],
-    ["#{3 1 2}", [1, 2, 3]],
-    ['#inst "1985-04-12"', "1985-04-12"],
-    ["#_ ignored (1 #_[2 3] 4) ; end", [1, 4]],
-    ["^{:line 3} [\\c \\newline \\u]", ["c", "\n", "u"]],
-  ])("%s", (text, value) => {
-    expect(new EdnReader(text).read()).toEqual(value);
-  });
-
-  it.each([")", "[1", '"open', "{:a}", "", "#", `${"[".repeat(300)}`])("%s is a mistake", (text) => {
-    expect(() => new EdnReader(text).read()).toThrow(EdnMistake);
   });
 });
 

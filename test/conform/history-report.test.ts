@@ -31,8 +31,9 @@ const histories = objectNames.flatMap((object) =>
 describe("a timeline", () => {
   it("has a bar for each operation that is placed or open, inside the picture, and points in their order", () => {
     for (const { object, operations } of histories) {
-      const { result } = accountOf(operations, object);
-      const picture = readXml(historyTimeline("a <&> b.jsonl", object, result));
+      const account = accountOf(operations, object);
+      const { result } = account;
+      const picture = readXml(historyTimeline(account));
       const [width, height] = [Number(picture.attributes.width), Number(picture.attributes.height)];
       const violation = result.partitions[0]?.violation;
       const placed = violation?.order ?? result.partitions[0]?.order ?? [];
@@ -62,19 +63,13 @@ describe("a timeline", () => {
     const { operations, object } = histories.find(
       (item) => accountOf(item.operations, item.object).result.verdict === "violated",
     ) as (typeof histories)[number];
-    const picture = readXml(
-      historyTimeline("a.jsonl", object, checkHistory(operations, { object: objectOf(object, operations) })),
-    );
+    const picture = readXml(historyTimeline(accountOf(operations, object)));
     expect(all(picture, "text").filter((item) => item.text.startsWith("✗ "))).toHaveLength(2); // And the legend.
   });
 
   it("stays small for long histories", () => {
     const operations = createHistory(1, { ...smallShape("register", 1), operations: 3000, lies: 0 });
-    const picture = historyTimeline(
-      "a.jsonl",
-      "register",
-      checkHistory(operations, { object: objectOf("register", operations) }),
-    );
+    const picture = historyTimeline(accountOf(operations, "register"));
     expect(picture.length).toBeLessThan(40_000);
     expect(picture).toContain("later operations are not drawn");
   });

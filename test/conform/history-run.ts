@@ -10,11 +10,11 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { objectFiles } from "../../src/cli/invocation/objects.ts";
-import { checkHistory, likelyObject, type Operation, prepareHistory } from "../../src/conform/index.ts";
+import { guessObject, loadObject } from "../../src/cli/invocation/objects.ts";
+import { checkHistory, type Operation, prepareHistory } from "../../src/conform/index.ts";
 import { scriptOptions } from "../script-options.ts";
 import { expectations } from "./history-expectations.ts";
-import { specified } from "./objects.ts";
+import { packageFiles } from "./objects.ts";
 
 const values = scriptOptions("histories", {
   dir: { type: "string" },
@@ -36,8 +36,8 @@ for (const given of [values.dir, values.expect])
 const folder = values.dir;
 const expected = values.expect === undefined ? undefined : expectations(readFileSync(values.expect, "utf8"));
 const initial = values.initial === undefined ? {} : { initial: JSON.parse(values.initial) };
-const objects = (values.object === undefined ? objectFiles : [values.object]).map(specified);
-const specify = (operations: readonly Operation[]) => ({ value: likelyObject(objects, operations), diagnostics: [] });
+const specify = (operations: readonly Operation[]) =>
+  values.object === undefined ? guessObject(operations, packageFiles) : loadObject(values.object, packageFiles);
 
 const names = readdirSync(folder)
   .filter((name) => name.includes(values.match) && /\.(log|txt|edn|json|jsonl)$/.test(name))
@@ -47,7 +47,7 @@ let compared = 0;
 let slowest = { name: "", seconds: 0 };
 for (const name of names) {
   const start = performance.now();
-  const input = prepareHistory(name, readFileSync(path.join(folder, name)), { keyed: false, specify, ...initial });
+  const input = prepareHistory(name, readFileSync(path.join(folder, name)), { specify, ...initial });
   if (!input.about) {
     console.log(`${name}: ${input.diagnostics[0]?.message}`);
     if (expected?.has(name)) different++;
@@ -55,7 +55,7 @@ for (const name of names) {
   }
   const read = performance.now();
   const goesOn = () => performance.now() - read < Number(values["max-time"]) * 1000;
-  const result = checkHistory(input.history.operations, { object: input.about.object }, goesOn);
+  const result = checkHistory(input.about.operations, input.about, goesOn);
   const end = performance.now();
   const seconds = (end - start) / 1000;
   if (seconds > slowest.seconds) slowest = { name, seconds };

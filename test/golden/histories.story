@@ -36,6 +36,13 @@ $ check history stale.jsonl --json
 |       "file": "stale.jsonl",
 |       "object": "register",
 |       "verdict": "violated",
+|       "input": {
+|         "lines": 8,
+|         "used": 8,
+|         "skipped": 0,
+|         "damaged": 0,
+|         "skippedBecause": []
+|       },
 |       "events": 8,
 |       "operations": 4,
 |       "pending": 1,
@@ -190,6 +197,7 @@ INFO  jepsen.util - 2	:ok	:read	3
 $ check history open.edn
 | ✓ open.edn is linearizable as a register
 |   4 events · 2 operations, 1 pending · 0 configurations · 0.0 s
+|   skipped 1 of 5 lines: 1 nemesis (line 4)
 exit 0
 $ check history keyed.json --object register --keyed
 | ✓ keyed.json is linearizable as a register
@@ -198,6 +206,7 @@ exit 0
 $ check history jepsen.log
 | ✗ jepsen.log is not linearizable as a register
 |   6 events · 3 operations · 0 configurations · 0.0 s
+|   skipped 1 of 7 lines: 1 plain text (line 1)
 |   fails  read → 3 by client 2, lines 6–7: no order explains it
 |   prefix before its answer in line 7, 1 operation can be explained, in this
 |          order:
@@ -263,8 +272,8 @@ exit 12
 # A limit makes the answer unknown, which is not success.
 
 $ check history stale.jsonl --max-states 1
-| ? stale.jsonl: nobody knows yet whether it is linearizable as a register: the
-|   limit on configurations was reached
+| ? stale.jsonl is undecided as a register: the limit on configurations was
+|   reached
 |   8 events · 4 operations, 1 pending · 1 configuration · 0.0 s
 |   0 of 3 answers can be explained so far
 exit 3
@@ -303,20 +312,21 @@ Nothing here is about operations.
 --
 -- event.jsonl --
 {"node":"s1","i":1,"action":"timeout"}
-{"what":"is this"}
+{"client":"c1","id":1,"result":3}
 --
 
 $ check history cut.jsonl
-| ✓ cut.jsonl before line 3 is linearizable as a key–value store
+| ? cut.jsonl is undecided as a key–value store: only the part before line 3 was
+|   checked, and it has no violation
 |   2 events · 1 operation · 1 key · 0 configurations · 0.0 s
 ! cut.jsonl:3:1 error[log-line] this line is not JSON
 !   3 │ {"operation":"invoke","client":"c1","id":2,"call":{"kind":"put","ke
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 exit 151
 $ check history twice.edn
-| ✓ twice.edn before line 2 is linearizable as a register
+| ? twice.edn is undecided as a register: only the part before line 2 was checked,
+|   and it has no violation
 |   1 event · 1 operation, 1 pending · 0 configurations · 0.0 s
-|   nothing was answered, so nothing can be wrong
 ! twice.edn:2:1 error[history-event] client 0 begins an operation while its last one is not over
 !   2 │ {:process 0, :type :invoke, :f :read}
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
@@ -330,9 +340,9 @@ $ check history early.jsonl
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 exit 151
 $ check history other.edn
-| ✓ other.edn before line 2 is linearizable as a register
+| ? other.edn is undecided as a register: only the part before line 2 was checked,
+|   and it has no violation
 |   1 event · 1 operation, 1 pending · 0 configurations · 0.0 s
-|   nothing was answered, so nothing can be wrong
 ! other.edn:2:1 error[history-event] `write` of client 0 ends as `read`
 !   2 │ {:process 0, :type :ok, :f :read, :value 1}
 !     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
@@ -347,12 +357,13 @@ $ check history transaction.jsonl
 !   hint     the object is `register`; `--object` chooses another
 exit 151
 $ check history open-string.edn
-| ✓ open-string.edn before line 2 is linearizable as a register
+| ? open-string.edn is undecided as a register: only the part before line 2 was
+|   checked, and it has no violation
 |   1 event · 1 operation, 1 pending · 0 configurations · 0.0 s
-|   nothing was answered, so nothing can be wrong
 ! open-string.edn:2:29 error[log-line] this string is not closed
 !   2 │  {:process 0, :type :ok, :f "write}]
 !     │                             ^^^^^^^^
+!   hint     was the file cut off?
 exit 151
 $ check history no-key.jsonl --object kv
 ! no-key.jsonl:1:1 error[history-operation] the operation `get` has no value for `key`
@@ -362,13 +373,13 @@ $ check history no-key.jsonl --object kv
 exit 151
 $ check history prose.txt
 ! error[no-operations] `prose.txt` has no operations
-!   hint     it was read as Jepsen's log; a history is JSON Lines, JSON, EDN, or
-!            the text of Jepsen's log
+!   hint     a history is JSON, EDN or the text of Jepsen's log, with invocations
+!            and completions (docs/histories.md)
 exit 151
 $ check history event.jsonl
-! event.jsonl:2:1 error[log-line] this record has neither `operation` nor `type` and `process`, so it is not part of a history
-!   2 │ {"what":"is this"}
-!     │ ^^^^^^^^^^^^^^^^^^
+! event.jsonl:2:1 error[log-line] `operation` is `invoke`, `ok`, `fail` or `info`
+!   2 │ {"client":"c1","id":1,"result":3}
+!     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 exit 151
 $ check history gone.jsonl
 ! error[missing-file] cannot read `gone.jsonl`: there is no such file
@@ -376,5 +387,5 @@ exit 151
 $ check history stale.jsonl --object stack
 ! error[usage] there is no object `stack`
 !   expected a .spec file, or one of register, store, queue, lock, counter,
-!            registers, leased-lock
+!            registers, leased-lock, set, lists, mutex
 exit 151

@@ -175,7 +175,8 @@ $ check history skew.edn
 |               2]]                                   Some(1)}
 exit 12
 $ check history fenced.jsonl --initial {"newest":7}
-| ✓ fenced.jsonl before line 5 is linearizable as a lock with leases
+| ? fenced.jsonl is undecided as a lock with leases: only the part before line 5
+|   was checked, and it has no violation
 |   4 events · 2 operations · 2 configurations · 0.0 s
 ! fenced.jsonl:5:1 error[history-operation] `token` of `write` is an integer, and can't be seven
 !   5 │ {"operation":"invoke","client":"b","id":1,"call":{"kind":"write","token":…

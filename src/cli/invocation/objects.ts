@@ -1,5 +1,11 @@
 /** The object that somebody names: one of the package's files, or a file of their own. */
-import { likelyObject, type Operation, type Specification, specificationOf } from "../../conform/index.ts";
+import {
+  likelyObject,
+  type Operation,
+  objectByValues,
+  type Specification,
+  specificationOf,
+} from "../../conform/index.ts";
 import { link, objectsIn } from "../../ir/index.ts";
 import type { Protocol } from "../../lockstep/index.ts";
 import type { Diagnostic, Phase } from "../../source/index.ts";
@@ -7,7 +13,18 @@ import { createLibrary, type Files } from "../host/files.ts";
 import { pathOfModel } from "../host/model-path.ts";
 
 /** The files of `spec/objects`. A log that several of them could be about is held against the first. */
-export const objectFiles = ["register", "store", "queue", "lock", "counter", "registers", "leased-lock"];
+export const objectFiles = [
+  "register",
+  "store",
+  "queue",
+  "lock",
+  "counter",
+  "registers",
+  "leased-lock",
+  "set",
+  "lists",
+  "mutex",
+];
 
 const ownFileOf = (wanted: unknown) => objectFiles.find((name) => name === (wanted === "kv" ? "store" : wanted));
 
@@ -45,6 +62,8 @@ export function objectOfProtocol(
 
 /** The package's object that has the operations of a log. */
 export function guessObject(operations: readonly Operation[], files: Files): Phase<Specification> {
+  const byValues = objectByValues(operations);
+  if (byValues) return loadObject(byValues, files);
   const diagnostics: Diagnostic[] = [];
   function* candidates(): Generator<Specification> {
     for (const name of objectFiles) {

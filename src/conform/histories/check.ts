@@ -3,10 +3,9 @@
  * before, so that one hard key starves no other and a violation of an easy one shows early. The first violation decides.
  */
 import { canonical, type Datum } from "./datum.ts";
-import type { Operation } from "./operation.ts";
+import type { Misfit, Operation } from "./operation.ts";
 import { Partition, type PartitionResult } from "./partition.ts";
 import type { SequentialObject } from "./sequential-object.ts";
-import type { Misfit } from "./timetable.ts";
 
 export interface HistoryQuestion {
   readonly object: SequentialObject;

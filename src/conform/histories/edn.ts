@@ -1,162 +1,273 @@
 /**
- * EDN, the notation in which Jepsen writes histories (https://github.com/edn-format/edn), read into the values that JSON has:
- * keywords and symbols become strings, keywords with their colon; as the name of a field a keyword loses it. Sets and lists
- * become lists. Tags are left out, so that a record `#jepsen.history.Op{…}` is its fields.
+ * Reads EDN (https://github.com/edn-format/edn) and the other forms that Clojure prints, one line at a time. Keywords and symbols
+ * become strings, keywords with their colon; as the key of a map, a keyword loses it. Lists, vectors and sets become lists, a set
+ * in sorted order. Tags and metadata are dropped, so a record `#jepsen.history.Op{…}` is its fields.
  */
-import { canonical, type Datum } from "./datum.ts";
+import { inputLimits, type Line, recordTooLong, stripDecoration, tooDeep } from "../input/index.ts";
+import { canonical, type Datum, type Fields, setOf, shown } from "./datum.ts";
+import { ednCharacter, ednNumber, symbolicValues } from "./edn-atoms.ts";
 
-/** A mistake in the text, at an offset. */
-export class EdnMistake {
-  readonly offset: number;
-  readonly message: string;
+export interface Position {
+  readonly line: Line;
+  readonly column: number;
+}
 
-  constructor(offset: number, message: string) {
-    this.offset = offset;
-    this.message = message;
+export class EdnError extends Error {
+  override readonly name = "EdnError";
+  readonly position: Position;
+  /** The input ends inside a form. */
+  readonly truncated: boolean;
+
+  constructor(position: Position, message: string, truncated = false) {
+    super(message);
+    this.position = position;
+    this.truncated = truncated;
   }
 }
 
-const space = /[\s,]*(?:;[^\n]*[\s,]*)*/y;
-const token = /[^\s,;"()[\]{}\\]+/y;
-const closers: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
-const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", '"': '"', "\\": "\\" };
-const characters: Readonly<Record<string, string>> = { newline: "\n", return: "\r", space: " ", tab: "\t" };
-const deepest = 200;
+const space = /[\s,]*/y;
+const token = /[^\s,;"()[\]{}\\]*/y;
+const plainCharacters = /[^"\\]*/y;
+const codeEscape = /u([\da-fA-F]{4})|([0-7]{1,3})/y;
+const quotes = "'`~@";
+export const closers: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
+const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", b: "\b", f: "\f", '"': '"', "\\": "\\" };
 
 export class EdnReader {
-  private readonly text: string;
-  private at = 0;
+  line: Line = { number: 0, text: "", terminated: true };
+  column = 0;
+  private readonly lines: Iterator<Line>;
   private depth = 0;
+  /** Characters in the lines before the current one. */
+  private passed = 0;
+  /** Where the outermost form began. */
+  private firstLine = 0;
+  private firstOffset = 0;
 
-  constructor(text: string) {
-    this.text = text;
+  constructor(lines: Iterable<Line>) {
+    this.lines = lines[Symbol.iterator]();
   }
 
-  /** Where the next form starts; at the end of the text its length. */
-  next(): number {
-    for (;;) {
-      space.lastIndex = this.at;
-      this.at += space.exec(this.text)?.[0].length ?? 0;
-      if (!this.text.startsWith("#_", this.at)) return this.at;
-      this.at += 2;
-      this.read();
-    }
+  get position(): Position {
+    return { line: this.line, column: this.column };
   }
 
-  /** Goes into a list that starts here: its items follow, until `leaves` is true. */
-  enters(opening: string): boolean {
-    if (this.text[this.next()] !== opening) return false;
-    this.at++;
+  /** Moves to the start of the next line. False at the end of the input. */
+  nextLine(isInString = false): boolean {
+    const next = this.lines.next();
+    if (next.done) return false;
+    this.passed += this.line.text.length + 1;
+    this.line = isInString ? next.value : { ...next.value, text: stripDecoration(next.value.text) };
+    this.column = 0;
+    if (this.line.problem !== undefined) throw new EdnError(this.position, this.line.problem);
     return true;
   }
 
-  leaves(closing: string): boolean {
-    if (this.text[this.next()] !== closing) return false;
-    this.at++;
-    return true;
+  /** Skips white space and a comment in the current line. Returns the next character, or `undefined` at the end of the line. */
+  peekInLine(): string | undefined {
+    this.skip(space);
+    const { text } = this.line;
+    if (text[this.column] === ";" || text.startsWith("#!", this.column)) this.column = text.length;
+    return text[this.column];
   }
 
-  /** The form that comes next. Throws an `EdnMistake`, which readers of files catch. */
+  /** Reads the next form. Throws `EdnError`, or `InputError` for a form beyond the limits. */
   read(): Datum {
-    const start = this.next();
-    const sign = this.text[start];
-    if (sign === undefined) throw new EdnMistake(start, "the text ends where a value is expected");
-    if (++this.depth > deepest) throw new EdnMistake(start, "values nest too deeply");
-    const value = this.form(sign, start);
+    if (this.depth === 0) {
+      this.firstLine = this.line.number;
+      this.firstOffset = this.passed + this.column;
+    }
+    this.descend();
+    const before = this.position;
+    const character = this.peek();
+    if (character === undefined) throw new EdnError(before, "the text ends where a value is expected", true);
+    const value = this.form(character, this.position);
+    this.checkLength();
     this.depth--;
     return value;
   }
 
-  private form(sign: string, start: number): Datum {
-    switch (sign) {
+  /** A scalar inside the deepest permitted collection is one level further down. */
+  private descend(): void {
+    if (++this.depth > inputLimits.depth + 1) throw tooDeep(this.firstLine);
+  }
+
+  private checkLength(): void {
+    if (this.passed + this.column - this.firstOffset > inputLimits.recordLength) throw recordTooLong(this.firstLine);
+  }
+
+  private skip(pattern: RegExp): void {
+    pattern.lastIndex = this.column;
+    if (pattern.test(this.line.text)) this.column = pattern.lastIndex;
+  }
+
+  private take(pattern: RegExp): string {
+    const start = this.column;
+    this.skip(pattern);
+    this.checkLength();
+    return this.line.text.slice(start, this.column);
+  }
+
+  /** The first character of the next form, on this line or a later one. Forms after `#_` are discarded. */
+  private peek(): string | undefined {
+    for (;;) {
+      const character = this.peekInLine();
+      if (character === undefined) {
+        if (!this.nextLine()) return undefined;
+        this.checkLength();
+      } else if (character === "#" && this.line.text[this.column + 1] === "_") {
+        this.column += 2;
+        this.read();
+      } else return character;
+    }
+  }
+
+  private form(character: string, start: Position): Datum {
+    switch (character) {
       case '"':
-        return this.string(start);
+        return this.string(start, false);
       case "(":
       case "[":
-        return this.items(sign, start);
+        return this.items(character, start);
       case "{":
-        return this.fields(this.items(sign, start), start);
-      case "^": // What is said about a value, and then the value.
-        this.at++;
+        return fieldsOf(this.items(character, start), start);
+      case "^":
+        this.column++;
         this.read();
         return this.read();
       case "\\":
         return this.character(start);
       case "#":
-        this.at++;
-        if (this.text[this.at] === "{") return this.sorted(this.items("{", start));
-        this.read();
-        return this.read();
+        this.column++;
+        return this.dispatch(start);
       default:
-        return this.atom(start);
+        if (!quotes.includes(character)) return this.atom(start);
+        this.column++;
+        return this.read();
     }
   }
 
-  private items(opening: string, start: number): readonly Datum[] {
-    const closing = closers[opening] ?? "";
+  /** What follows `#`. */
+  private dispatch(start: Position): Datum {
+    const character = this.line.text[this.column] ?? "";
+    if (character === "{") return setOf(this.items("{", start));
+    if (character === '"') return this.string(start, true);
+    if (character === "(" || character === "^") return this.form(character, start);
+    if (character === "<") return this.unreadable(start);
+    const name = this.take(token);
+    if (character === "'") return `#${name}`;
+    if (character === "#") {
+      const value = symbolicValues.get(name.slice(1));
+      if (value === undefined) throw new EdnError(start, "`##` is followed by `Inf`, `-Inf` or `NaN`");
+      return value;
+    }
+    if (character === ":") {
+      if (this.peek() !== "{") throw new EdnError(start, "a namespace `#:name` is followed by a map");
+      return fieldsOf(this.items("{", start), start, name.replace(/^:+/, ""));
+    }
+    if (!/^[\p{L}=?]/u.test(name)) throw new EdnError(start, "`#` is followed by the name of a tag, or by `{`");
+    const value = this.read();
+    return name === "uuid" && typeof value === "string" ? value.toLowerCase() : value;
+  }
+
+  private items(opening: string, start: Position): Datum[] {
+    const closing = closers[opening];
     const items: Datum[] = [];
-    this.at++;
-    while (!this.leaves(closing)) {
-      if (this.at >= this.text.length) throw new EdnMistake(start, `\`${opening}\` has no \`${closing}\``);
+    this.column++;
+    for (let next = this.peek(); next !== closing; next = this.peek()) {
+      if (next === undefined) throw new EdnError(start, `\`${opening}\` has no \`${closing}\``, true);
       items.push(this.read());
     }
+    this.column++;
     return items;
   }
 
-  private sorted(items: readonly Datum[]): Datum {
-    return [...items].sort((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
-  }
-
-  private fields(items: readonly Datum[], start: number): Datum {
-    if (items.length % 2 !== 0) throw new EdnMistake(start, "a name in this map has no value");
-    const found: [string, Datum][] = [];
-    for (let at = 0; at < items.length; at += 2) {
-      const name = items[at] ?? null;
-      found.push([typeof name === "string" ? name.replace(/^:/, "") : canonical(name), items[at + 1] ?? null]);
-    }
-    return Object.fromEntries(found);
-  }
-
-  private string(start: number): string {
+  /** A regular expression keeps its backslashes. */
+  private string(start: Position, isRegex: boolean): string {
     let value = "";
-    for (let at = start + 1; at < this.text.length; at++) {
-      const sign = this.text[at] ?? "";
-      if (sign === '"') {
-        this.at = at + 1;
-        return value;
-      }
-      if (sign !== "\\") {
-        value += sign;
-        continue;
-      }
-      at++;
-      const code = /^u[0-9a-fA-F]{4}/.exec(this.text.slice(at, at + 5))?.[0];
-      if (code) at += 4;
-      value += code ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (escapes[this.text[at] ?? ""] ?? "");
+    this.column++;
+    for (;;) {
+      value += this.take(plainCharacters);
+      const character = this.line.text[this.column++];
+      if (character === '"') return value;
+      if (character === undefined) {
+        if (!this.nextLine(true)) throw new EdnError(start, "this string is not closed", true);
+        value += "\n";
+      } else if (this.column < this.line.text.length)
+        value += isRegex ? `\\${this.line.text[this.column++]}` : this.escape();
+      else if (!isRegex && this.line.terminated) throw new EdnError(start, "a line of this string ends with `\\`");
     }
-    throw new EdnMistake(start, "this string is not closed");
   }
 
-  /** `\\c`, `\\newline`. */
-  private character(start: number): string {
-    token.lastIndex = start + 2;
-    const rest = token.exec(this.text)?.[0] ?? "";
-    const word = this.text.slice(start + 1, start + 2) + rest;
-    this.at = start + 1 + word.length;
-    return characters[word] ?? word;
+  private escape(): string {
+    const { text } = this.line;
+    codeEscape.lastIndex = this.column;
+    const [all, hex, octal = ""] = codeEscape.exec(text) ?? [];
+    if (all !== undefined) {
+      this.column += all.length;
+      return String.fromCharCode(hex === undefined ? Number.parseInt(octal, 8) : Number.parseInt(hex, 16));
+    }
+    const escaped = escapes[text[this.column] ?? ""];
+    if (escaped === undefined)
+      throw new EdnError(this.position, `\`\\${text[this.column]}\` is not an escape sequence`);
+    this.column++;
+    return escaped;
   }
 
-  private atom(start: number): Datum {
-    token.lastIndex = start;
-    const word = token.exec(this.text)?.[0];
-    if (word === undefined) throw new EdnMistake(start, `\`${this.text[start]}\` can't stand here`);
-    this.at = start + word.length;
+  /** `#<Foo bar>`, as Clojure printed Java objects before version 1.7. */
+  private unreadable(start: Position): string {
+    const { text } = this.line;
+    for (let open = 0; this.column < text.length; ) {
+      const character = text[this.column++];
+      if (character === "<") open++;
+      else if (character === ">" && --open === 0) return text.slice(start.column, this.column);
+    }
+    throw new EdnError(start, "`#<` has no `>`");
+  }
+
+  private character(start: Position): string {
+    const first = this.line.text[start.column + 1] ?? "";
+    this.column += 1 + first.length;
+    const value = ednCharacter(first + (/[\s,;"()[\]{}\\]/.test(first) ? "" : this.take(token)));
+    if (value === undefined) throw new EdnError(start, "this is not a character");
+    return value;
+  }
+
+  private atom(start: Position): Datum {
+    const word = this.take(token);
+    if (word[0] === ":" && word.length > 1) return word;
+    if (word === "" || word === ":") throw new EdnError(start, `unexpected \`${start.line.text[start.column]}\``);
     if (word === "nil") return null;
     if (word === "true" || word === "false") return word === "true";
-    if (/^[+-]?\d+(\.\d+)?([eE][+-]?\d+)?[NM]?$/.test(word)) {
-      const number = Number(word.replace(/[NM]$/, ""));
-      return Number.isInteger(number) && !Number.isSafeInteger(number) ? word : number;
-    }
-    return word;
+    if (word === "...") throw new EdnError(start, "`...` stands for items that were not printed (`*print-length*`)");
+    if (!/^[+-]?\d/.test(word)) return word;
+    const number = ednNumber(word);
+    if (number === undefined) throw new EdnError(start, `\`${shown(word)}\` is not a number that can be read`);
+    return number;
   }
+}
+
+/** `namespace` qualifies the keywords of a map written as `#:namespace{…}`. */
+function fieldsOf(items: readonly Datum[], start: Position, namespace = ""): Fields {
+  if (items.length % 2 !== 0) throw new EdnError(start, "a key in this map has no value");
+  const fields = new Map<string, Datum>();
+  let keys: Set<string> | undefined;
+  for (let at = 0; at < items.length; at += 2) {
+    const key = items[at] ?? null;
+    let name = fieldName(key, namespace);
+    // Different keys can have one name: `:a` and "a", or 1 and "1".
+    if (fields.has(name)) keys ??= new Set(items.filter((_, one) => one < at && one % 2 === 0).map(canonical));
+    if (keys?.has(canonical(key))) throw new EdnError(start, `this map has the key ${shown(key)} twice`);
+    keys?.add(canonical(key));
+    while (fields.has(name)) name += "'";
+    fields.set(name, items[at + 1] ?? null);
+  }
+  return Object.fromEntries(fields);
+}
+
+function fieldName(key: Datum, namespace: string): string {
+  if (typeof key !== "string") return canonical(key);
+  if (key[0] !== ":") return key;
+  if (namespace === "") return key.slice(1);
+  return key.includes("/") ? key.slice(1).replace(/^_\//, "") : `${namespace}/${key.slice(1)}`;
 }

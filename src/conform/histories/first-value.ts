@@ -3,10 +3,10 @@
  * probably right, and what was assumed about its beginning wrong.
  */
 
-import { checkHistory } from "./check.ts";
+import { HistoryCheck } from "./check.ts";
 import { canonical, type Datum, sameDatum } from "./datum.ts";
 import type { Operation } from "./operation.ts";
-import type { Specification } from "./sequential-object.ts";
+import type { Conventions, Specification } from "./sequential-object.ts";
 
 export interface FirstValue {
   readonly value: Datum;
@@ -18,7 +18,11 @@ const reads = new Set(["read", "get"]);
 /** Configurations that may be spent on a hint. */
 const mostConfigurations = 200_000;
 
-export function firstValue(operations: readonly Operation[], specification: Specification): FirstValue | undefined {
+export function firstValue(
+  operations: readonly Operation[],
+  specification: Specification,
+  conventions?: Conventions,
+): FirstValue | undefined {
   const keys = new Map<string, Operation[]>();
   for (const operation of operations) {
     const key = canonical(operation.call.key ?? null);
@@ -37,10 +41,15 @@ export function firstValue(operations: readonly Operation[], specification: Spec
   const value = unknown[0]?.result;
   if (value === undefined || value === null) return undefined;
   if (!unknown.every(({ result = null }) => sameDatum(result, value))) return undefined;
-  const [usual, object] = [specification.objectFor(operations), specification.objectFor(operations, value)];
+  const [usual, object] = [
+    specification.objectFor(operations, undefined, conventions),
+    specification.objectFor(operations, value, conventions),
+  ];
   if (typeof usual === "string" || typeof object === "string" || sameDatum(usual.initial, object.initial))
     return undefined;
-  const { verdict } = checkHistory(operations, { object, maxConfigurations: mostConfigurations });
+  const check = new HistoryCheck(operations, { object, maxConfigurations: mostConfigurations });
+  check.advance(Number.POSITIVE_INFINITY);
+  const { verdict } = check;
   return { value, explains: verdict === "unknown" ? undefined : verdict === "linearizable" };
 }
 

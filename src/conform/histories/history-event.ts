@@ -1,95 +1,178 @@
 /**
- * Begins and ends of operations as logs tell them. Three kinds of records are known: the `operation` lines of our traces
- * (`docs/traces.md`), maps as Jepsen writes them in EDN and JSON, and the lines of Jepsen's log, which have the same fields.
+ * Reads a record as the invocation or completion of an operation. A record is an `operation` line of a trace (`docs/traces.md`),
+ * or a map as Jepsen writes it in EDN, JSON and text.
  */
-import { type Datum, isFields, isList } from "./datum.ts";
-import type { Call } from "./operation.ts";
+import { type Interpretation, parseTimestamp } from "../input/index.ts";
+import { canonical, type Datum, type Fields, isFields, isInteger, isList, wordOf } from "./datum.ts";
+import type { Call, Time } from "./operation.ts";
 
 export interface HistoryEvent {
   readonly kind: "invoke" | "ok" | "fail" | "info";
   readonly client: string;
-  /** Tells operations of one client apart; without it, a client has one at a time. */
+  /** Tells operations of one client apart. Jepsen's events have none: a process has one operation at a time. */
   readonly id?: string;
   readonly name?: string;
-  /** Of a begin. */
+  /** Of an invocation. */
   readonly call?: Call;
-  /** Of an end. */
+  /** Of a completion, as in `Operation`. */
   readonly result?: Datum;
-  /** Why it failed, or why nobody knows. */
-  readonly error?: Datum;
-  readonly line: number;
+  readonly taggedResult?: Fields;
+  /** It happened between these two times. */
+  readonly from?: Time;
+  readonly to?: Time;
+  /** Jepsen's `:index`. */
+  readonly index?: number;
 }
 
-type Fields = { readonly [name: string]: Datum };
-/** An event; a mistake; nothing for records that say nothing about operations. */
-type EventOrMistake = HistoryEvent | { readonly mistake: string } | undefined;
-
-export interface Reading {
-  /** Values are pairs of a key and the value itself, as `jepsen.independent` makes them. */
-  readonly keyed: boolean;
+export interface EventOptions {
+  /** The argument that names the key, instead of `key`. */
+  readonly keyField?: string;
+  /** Fields of calls and results that have no meaning. */
+  readonly ignoredFields?: readonly string[];
 }
+
+export const nemesisReason = "nemesis";
 
 const kinds = ["invoke", "ok", "fail", "info"] as const;
-const otherLines = ["trace", "action", "fault", "gap", "end"];
+const traceFields = ["trace", "action", "fault", "gap", "end"];
+const ownFields = ["operation", "client", "id", "call", "result"];
+const jepsenFields = ["process", "type", "f", "value"];
+const loggerFields = ["msg", "message", "level", "event", "severity"];
+/** The fields whose value decides what an operation is. */
+export const operationFields: readonly string[] = [...ownFields, ...jepsenFields, "key"];
+const jepsenBookkeeping = new Set([...jepsenFields, "key", "time", "index", "error", "exception"]);
+/** Jepsen tests add fields of their own. These are taken for arguments, so an operation that has no use for one is refused. */
+const argumentLike = new Set(
+  `k keys path register reg object obj resource name variable var cell slot address table row column document doc account bucket
+  shard partition namespace topic queue lock counter set by delta amount step expected from to old new v val values item element
+  arg args ttl`.split(/\s+/),
+);
 
-export function eventOf(record: Datum, line: number, reading: Reading): EventOrMistake {
-  if (!isFields(record)) return { mistake: "a record of a history has named fields" };
-  if ("operation" in record) return traceEvent(record, line);
-  if ("type" in record && "process" in record) return jepsenEvent(record, line, reading);
-  if (otherLines.some((name) => name in record)) return undefined;
-  return { mistake: "this record has neither `operation` nor `type` and `process`, so it is not part of a history" };
+export class EventReader {
+  /** Fields of Jepsen's invocations that were taken for annotations. */
+  readonly annotations = new Set<string>();
+  private readonly options: EventOptions;
+
+  constructor(options: EventOptions = {}) {
+    this.options = options;
+  }
+
+  read(record: Fields): Interpretation<HistoryEvent> {
+    const ownKind = kinds.find((kind) => kind === record.operation);
+    if (ownKind) return this.traceEvent(record, ownKind);
+    if (wordOf(record.process) === "nemesis") return { skip: nemesisReason };
+    const type = wordOf(record.type);
+    const jepsenKind = kinds.find((kind) => kind === type);
+    if (jepsenKind && (jepsenKind !== "info" || "process" in record)) return this.jepsenEvent(record, jepsenKind);
+    return otherRecord(record);
+  }
+
+  private traceEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
+    const { call, result } = record;
+    const [client, id] = [nameOf(record.client), nameOf(record.id)];
+    if (client === undefined) return { problem: "an operation has a `client`" };
+    if (id === undefined) return { problem: "an operation has an `id`" };
+    const [from, to] = timesOf(record.ts ?? record.time ?? record.timestamp);
+    if (kind !== "invoke") {
+      const isTagged = isFields(result) && typeof result.kind === "string";
+      const taggedResult = isTagged && !isStandardResult(result) ? result : undefined;
+      return { value: { kind, client, id, from, to, result: isTagged ? untagged(result) : result, taggedResult } };
+    }
+    if (!isFields(call) || typeof call.kind !== "string")
+      return { problem: "an operation begins with a `call` that has a `kind`" };
+    const { kind: word, ...given }: Record<string, Datum> = call;
+    const name = wordOf(word);
+    const { keyField = "key" } = this.options;
+    const outer = record[keyField] ?? undefined;
+    if (outer !== undefined) given[keyField] ??= outer;
+    return { value: { kind, client, id, from, to, name, call: this.callOf(name, given) } };
+  }
+
+  private jepsenEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
+    const { process = null, f = null, value } = record;
+    if (process === null) return { problem: "an operation has a `process`" };
+    const client = typeof process === "string" ? wordOf(process) : canonical(process);
+    const [from, to] = timesOf(record.time);
+    const index = typeof record.index === "number" ? record.index : undefined;
+    const name = wordOf(f);
+    if (kind !== "invoke") return { value: { kind, client, name: name || undefined, from, to, index, result: value } };
+    // Elle's transactions need no name.
+    if (name === "" && !(f === null && isList(value))) return { problem: "an operation has a name, `f`" };
+    const given: Record<string, Datum | undefined> = {
+      key: record.key,
+      // `nil` can be written; elsewhere it only holds the place of the result.
+      value: name === "write" || name === "put" ? value : (value ?? undefined),
+    };
+    for (const field in record) {
+      if (jepsenBookkeeping.has(field)) continue;
+      if (argumentLike.has(field) || field === this.options.keyField) given[field] = record[field];
+      else if (!this.options.ignoredFields?.includes(field)) this.annotations.add(field);
+    }
+    const call = this.callOf(name || "txn", given);
+    return { value: { kind, client, name: call.name, from, to, index, call } };
+  }
+
+  private callOf(name: string, given: Record<string, Datum | undefined>): Call {
+    const { keyField = "key", ignoredFields } = this.options;
+    const { [keyField]: key, ...rest } = given;
+    const { value, expected, ...more } = rest;
+    if (more.key === undefined) delete more.key;
+    return {
+      name,
+      key: ignoredFields?.includes(keyField) ? undefined : key,
+      value,
+      expected,
+      more: Object.keys(more).length > 0 ? (more as Fields) : undefined,
+    };
+  }
 }
 
-function traceEvent(record: Fields, line: number): EventOrMistake {
-  const { operation, client, id, call, result } = record;
-  const kind = kinds.find((name) => name === operation);
-  if (!kind) return { mistake: "`operation` is `invoke`, `ok`, `fail` or `info`" };
-  if (typeof client !== "string" && typeof client !== "number") return { mistake: "an operation has a `client`" };
-  if (typeof id !== "string" && typeof id !== "number") return { mistake: "an operation has an `id`" };
-  const event = { kind, client: String(client), id: String(id), line };
-  if (kind !== "invoke") return { ...event, result: plainResult(result) };
-  if (!isFields(call) || typeof call.kind !== "string")
-    return { mistake: "an operation begins with a `call` that has a `kind`" };
-  const { kind: word, key, value, expected, ...more } = call;
-  const name = plainName(word);
-  return {
-    ...event,
-    name,
-    call: { name, key, value, expected, ...(Object.keys(more).length > 0 && { more }) },
-  };
+/** A record that is not an event is skipped, unless it could be a damaged event or contain events. */
+function otherRecord(record: Fields): Interpretation<HistoryEvent> {
+  const countOf = (names: readonly string[]) => names.filter((name) => name in record).length;
+  const hasKindField = "operation" in record || ("type" in record && "process" in record);
+  if (!hasKindField && countOf(traceFields) > 0) return { skip: "trace event" };
+  const isLogged = countOf(loggerFields) > 0;
+  if (countOf(ownFields) >= (isLogged ? 3 : 2) || ("operation" in record && !isLogged))
+    return { problem: "`operation` is `invoke`, `ok`, `fail` or `info`" };
+  if (countOf(jepsenFields) >= (isLogged ? 3 : 2)) {
+    const lacksProcess = wordOf(record.type) === "info";
+    return { problem: lacksProcess ? "an operation has a `process`" : "`type` is `invoke`, `ok`, `fail` or `info`" };
+  }
+  const holder = Object.keys(record).find((name) => !loggerFields.includes(name) && holdsEvents(record[name]));
+  if (holder === undefined) return { skip: "unrelated record" };
+  return { problem: `the operations are inside the field \`${holder}\``, hint: "give the operations by themselves" };
+}
+
+function holdsEvents(value: Datum | undefined): boolean {
+  const first = isList(value) ? value[0] : value;
+  if (!isFields(first)) return false;
+  return kinds.some((kind) => first.operation === kind || ("process" in first && wordOf(first.type) === kind));
+}
+
+const nameOf = (value: Datum | undefined): string | undefined =>
+  typeof value === "string" || typeof value === "number" || typeof value === "bigint" ? String(value) : undefined;
+
+/** A time, or an interval `[from, to]`. */
+function timesOf(value: Datum | undefined): readonly (Time | undefined)[] {
+  if (isList(value)) return value.length === 2 ? value.map(timeOf) : [];
+  const time = timeOf(value);
+  return [time, time];
+}
+
+function timeOf(value: Datum | undefined): Time | undefined {
+  if (typeof value === "string") return /^\d{1,40}$/.test(value) ? BigInt(value) : parseTimestamp(value);
+  return isInteger(value) || Number.isFinite(value) ? (value as Time) : undefined;
+}
+
+function isStandardResult(result: Fields): boolean {
+  const size = Object.keys(result).length;
+  return (result.kind === "written" && size === 1) || (result.kind === "value" && "value" in result && size === 2);
 }
 
 /** `{"kind": "value", "value": 3}` is 3, `{"kind": "written"}` nothing, `{"kind": "empty"}` the absence of a value. */
-function plainResult(result: Datum | undefined): Datum | undefined {
-  if (!isFields(result) || typeof result.kind !== "string") return result;
-  const { kind, ...rest } = result;
+function untagged({ kind, ...rest }: Fields): Datum | undefined {
   const names = Object.keys(rest);
   if (names.length === 1) return rest[names[0] ?? ""];
   return names.length > 0 ? rest : kind === "empty" || kind === "missing" ? null : undefined;
 }
-
-function jepsenEvent(record: Fields, line: number, reading: Reading): EventOrMistake {
-  const { process, error } = record;
-  const type = plainName(record.type);
-  const kind = kinds.find((name) => name === type);
-  if (!kind) return { mistake: "`type` is `invoke`, `ok`, `fail` or `info`" };
-  if (typeof process !== "number") return undefined; // The nemesis, which is no client.
-  const name = plainName(record.f);
-  if (name === "") return { mistake: "an operation has a name, `f`" };
-  const client = String(process);
-  let { key, value } = record;
-  if (reading.keyed) {
-    if (!isList(value) || value.length !== 2) {
-      // What went wrong may stand where the value was.
-      if (kind === "info" || kind === "fail") return { kind, client, name, line, error };
-      return { mistake: "with `--keyed`, a value is a pair of a key and a value" };
-    }
-    [key, value] = value as [Datum, Datum];
-  }
-  if (kind !== "invoke") return { kind, client, name, line, error, result: value };
-  // An absence can be written; elsewhere it is only the place of the result to come.
-  const written = name === "write" || name === "put" ? value : (value ?? undefined);
-  return { kind, client, name, line, call: { name, key, value: written } };
-}
-
-const plainName = (name: Datum | undefined): string => (typeof name === "string" ? name.replace(/^:/, "") : "");

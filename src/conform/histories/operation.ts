@@ -2,7 +2,7 @@
  * What clients did to a shared object: for each operation what was asked, what came back, and when it began and ended. Readers
  * of logs make operations, objects say what they mean, and the search asks whether one order explains them all.
  */
-import type { Datum } from "./datum.ts";
+import type { Datum, Fields } from "./datum.ts";
 
 /** What was asked for: `{ name: "cas", key: "x", expected: 1, value: 2 }`. */
 export interface Call {
@@ -24,17 +24,40 @@ export interface Operation {
   readonly client: string;
   readonly call: Call;
   readonly result?: Datum;
-  /** The result repeats the argument, as Jepsen's does where there is none. */
-  readonly isEchoed?: boolean;
+  /** The result as it was logged, if it is a record with a `kind` other than the two standard ones. `result` is it without the `kind`. */
+  readonly taggedResult?: Fields;
+  /** It is in one of Jepsen's formats, where a completion without a result repeats the argument. */
+  readonly isJepsen?: boolean;
   readonly outcome: OperationEnd;
   /** Places among all events of the history. An operation without an end has `Infinity`. */
   readonly begin: number;
   readonly end: number;
   /** Completed operations with the same chain number take effect in the order in which they are listed, though they overlap. */
   readonly chain?: number;
+  /** The timestamps of its invocation and completion, and their `:index` in Jepsen's formats. */
+  readonly beginTime?: Time;
+  readonly endTime?: Time;
+  readonly beginIndex?: number;
+  readonly endIndex?: number;
   /** Lines of the file, for people. */
   readonly firstLine: number;
   readonly lastLine?: number;
+}
+
+/** In any unit. `<` compares numbers with bigints exactly. */
+export type Time = number | bigint;
+
+/** Why an operation cannot be checked. */
+export interface Problem {
+  readonly problem: string;
+  readonly hint?: string;
+  /** The problem is in the completion, not in the invocation. */
+  readonly isInResult?: boolean;
+}
+
+/** An operation that cannot be checked. */
+export interface Misfit extends Problem {
+  readonly operation: Operation;
 }
 
 export interface History {

@@ -1,90 +1,88 @@
 /**
- * Begins and ends are put together to operations. An operation without an end is pending. The first event that does not fit
- * ends the history: a prefix of a linearizable history is linearizable, so what comes before it can be checked.
+ * Pairs invocations with completions. An operation without a completion is pending. The first event that does not fit ends the
+ * history: a prefix of a linearizable history is linearizable, so the part before it can be checked.
  */
 import type { HistoryEvent } from "./history-event.ts";
 import type { History, Operation } from "./operation.ts";
 
-interface Unfitting {
-  readonly line: number;
+interface PairingError {
   readonly message: string;
-  /** Another line that matters. */
-  readonly related?: { readonly line: number; readonly message: string };
+  /** The line of the invocation that the event conflicts with. */
+  readonly begunAt?: number;
 }
 
-interface Pairing {
-  readonly history: History;
-  readonly unfitting?: Unfitting;
-}
+type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
-export function pairEvents(events: Iterable<HistoryEvent>): Pairing {
-  const operations: (Operation | undefined)[] = [];
-  const open = new Map<string, { readonly event: HistoryEvent; readonly begin: number; readonly at: number }>();
-  let count = 0;
-  let unfitting: Unfitting | undefined;
-  for (const event of events) {
-    const name = event.id === undefined ? event.client : `${event.client} ${event.id}`;
-    const begun = open.get(name);
-    unfitting = misplaced(event, begun?.event);
-    if (unfitting) break;
-    const place = count++;
-    if (!begun) {
-      open.set(name, { event, begin: place, at: operations.push(undefined) - 1 });
-      continue;
+export class Pairing {
+  private readonly operations: Operation[] = [];
+  private readonly open = new Map<string, Mutable<Operation>>();
+  private events = 0;
+
+  /** An event that does not fit is not added. */
+  add(event: HistoryEvent, line: number): PairingError | undefined {
+    const { kind, client, id } = event;
+    const name = `${client.length} ${client} ${id ?? ""}`;
+    const operation = this.open.get(name);
+    const error = misplaced(event, operation);
+    if (error) return error;
+    const place = this.events++;
+    if (!operation) {
+      const begun: Operation = {
+        client,
+        call: event.call ?? { name: "" },
+        outcome: "pending",
+        result: undefined,
+        begin: place,
+        end: Number.POSITIVE_INFINITY,
+        firstLine: line,
+        lastLine: undefined,
+        ...(id === undefined && { isJepsen: true }),
+        ...(event.from !== undefined && { beginTime: event.from }),
+        ...(event.index !== undefined && { beginIndex: event.index }),
+      };
+      this.operations.push(begun);
+      this.open.set(name, begun);
+      return undefined;
     }
-    open.delete(name);
-    operations[begun.at] = finish(begun.event, event, begun.begin, place);
+    this.open.delete(name);
+    operation.lastLine = line;
+    if (kind === "info") return undefined;
+    operation.outcome = kind === "fail" ? "fail" : "ok";
+    operation.end = place;
+    if (event.to !== undefined) operation.endTime = event.to;
+    if (event.index !== undefined) operation.endIndex = event.index;
+    if (kind === "ok") operation.result = event.result;
+    if (kind === "ok" && event.taggedResult) operation.taggedResult = event.taggedResult;
+    return undefined;
   }
-  for (const { event, begin, at } of open.values()) operations[at] = pending(event, begin);
-  const history = { operations: operations.filter((operation) => operation !== undefined), events: count };
-  return { history, ...(unfitting ? { unfitting } : {}) };
+
+  history(): History {
+    return { operations: this.operations, events: this.events };
+  }
 }
 
-function misplaced(event: HistoryEvent, begun: HistoryEvent | undefined): Unfitting | undefined {
-  const { line, client } = event;
-  if (event.kind === "invoke") {
+function misplaced({ kind, client, id, name }: HistoryEvent, begun: Operation | undefined): PairingError | undefined {
+  if (kind === "invoke") {
     if (!begun) return undefined;
-    const related = { line: begun.line, message: "it began here" };
     const message =
-      event.id === undefined
+      id === undefined
         ? `client ${client} begins an operation while its last one is not over`
-        : `client ${client} begins operation ${event.id} a second time`;
-    return { line, message, related };
+        : `client ${client} begins operation ${id} a second time`;
+    return { message, begunAt: begun.firstLine };
   }
-  if (!begun) return { line, message: `an operation of client ${client} ends here and has not begun` };
-  if (event.name === undefined || event.name === begun.name) return undefined;
-  const related = { line: begun.line, message: "it began here" };
-  return { line, message: `\`${begun.name}\` of client ${client} ends as \`${event.name}\``, related };
+  if (!begun) return { message: `an operation of client ${client} ends here and has not begun` };
+  if (name === undefined || name === begun.call.name) return undefined;
+  return { message: `\`${begun.call.name}\` of client ${client} ends as \`${name}\``, begunAt: begun.firstLine };
 }
 
-function finish(begun: HistoryEvent, end: HistoryEvent, begin: number, place: number): Operation {
-  const operation = pending(begun, begin);
-  if (end.kind === "info") return { ...operation, lastLine: end.line };
-  const { client, call, firstLine } = operation;
-  const outcome = end.kind === "fail" ? "fail" : "ok";
-  const result = outcome === "ok" ? end.result : undefined;
-  const isEchoed = end.id === undefined && result === call.value;
-  return { client, call, outcome, result, isEchoed, begin, end: place, firstLine, lastLine: end.line };
-}
-
-function pending({ client, call, line }: HistoryEvent, begin: number): Operation {
-  return {
-    client,
-    call: call ?? { name: "" },
-    outcome: "pending",
-    begin,
-    end: Number.POSITIVE_INFINITY,
-    firstLine: line,
-  };
+/** The same operation, had its completion not been logged. */
+export function asPending({ result, taggedResult, endTime, endIndex, lastLine, ...operation }: Operation): Operation {
+  return { ...operation, outcome: "pending", end: Number.POSITIVE_INFINITY };
 }
 
 /** The history up to the event `place`, without it: what ended later is pending. */
 export function prefixOf({ operations }: History, place: number): History {
   const begun = operations.filter((operation) => operation.begin < place);
-  const kept = begun.map((operation): Operation => {
-    if (operation.end < place || operation.outcome === "pending") return operation;
-    const { client, call, begin, firstLine } = operation;
-    return { client, call, outcome: "pending", begin, end: Number.POSITIVE_INFINITY, firstLine };
-  });
+  const kept = begun.map((one) => (one.end < place || one.outcome === "pending" ? one : asPending(one)));
   return { operations: kept, events: place };
 }

@@ -6,10 +6,10 @@
 import { assert } from "../../source/index.ts";
 import { type Anomaly, anomalyOf } from "./anomaly.ts";
 import type { Datum } from "./datum.ts";
-import type { Operation } from "./operation.ts";
+import type { Misfit, Operation } from "./operation.ts";
 import { type Linearization, LinearizationSearch } from "./search.ts";
 import { type Effect, isEffect, type SequentialObject } from "./sequential-object.ts";
-import { layOutOperations, type Misfit, type Timetable } from "./timetable.ts";
+import { layOutOperations, type Timetable } from "./timetable.ts";
 
 /** One object of the history. */
 export interface PartitionResult {

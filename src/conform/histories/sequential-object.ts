@@ -4,7 +4,7 @@
  */
 import type { Type, TypedObject } from "../../ir/index.ts";
 import type { Datum } from "./datum.ts";
-import type { Operation } from "./operation.ts";
+import type { Operation, Problem } from "./operation.ts";
 
 export interface Effect {
   /** `write 3`, `read → 2`. */
@@ -37,7 +37,17 @@ export interface Stay {
 }
 
 /** The effect of an operation, or why it is not one of this object's. */
-export type Meaning = Effect | { readonly problem: string };
+export type Meaning = Effect | Problem;
+
+/** What the user says about the fields and results of a log. */
+export interface Conventions {
+  /** Arguments that no parameter takes, and fields of results, that have no meaning. */
+  readonly ignoredFields?: readonly string[];
+  /** The field that holds the result, where a result is a record. */
+  readonly resultField?: string;
+  /** Operations whose results have no meaning. */
+  readonly ignoredResults?: readonly string[];
+}
 
 /** The objects of a file. */
 export interface Specification {
@@ -46,12 +56,16 @@ export interface Specification {
   /** The first object, with the types that its theory does not define. */
   readonly first: { readonly object: TypedObject; readonly open: ReadonlySet<Type> };
   /** For these operations, and no others. `initial`: what it holds at first instead; a text says why it can't. */
-  objectFor(operations: readonly Operation[], initial?: Datum): SequentialObject | string;
+  objectFor(operations: readonly Operation[], initial?: Datum, conventions?: Conventions): SequentialObject | string;
 }
 
 export interface SequentialObject extends ObjectBehaviour {
   /** Operations with different keys are on different objects. */
   readonly isOnePerKey: boolean;
+  /** Why the meaning of an operation is only a guess: it has an unused argument, or a result of an unexpected shape. */
+  ambiguity(operation: Operation): Problem | undefined;
+  /** Whether the operation's `value` was taken for the name of the caller, and is not that name. */
+  takesValueAsClient(operation: Operation): boolean;
 }
 
 export interface ObjectBehaviour {
@@ -59,6 +73,8 @@ export interface ObjectBehaviour {
   meaning(operation: Operation): Meaning;
   /** What more is known once all operations are. It may only leave out what no explanation needs. */
   narrow?(operations: readonly Operation[]): Narrowing | undefined;
+  /** Set once the object has computed an integer that it cannot hold exactly. A violation then proves nothing. */
+  overflow?(): string | undefined;
   /** The state as a sentence: `it holds 3`. */
   describe(state: Datum): string;
 }

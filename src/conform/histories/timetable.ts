@@ -5,7 +5,7 @@
  * Only operations that overlap have to be told apart in a set, so each has a slot: a bit that another operation takes over
  * when this one has ended. A set of linearised operations is then the number of ends that have passed and a few bits.
  */
-import type { Operation } from "./operation.ts";
+import type { Misfit, Operation } from "./operation.ts";
 import { type Effect, isEffect, type Narrowing, type SequentialObject } from "./sequential-object.ts";
 
 export interface Timetable {
@@ -46,12 +46,6 @@ export interface Timetable {
 export const noSource = -1;
 /** Only what was there at first fits. */
 export const fromStart = -2;
-
-/** An operation that means nothing to the object. */
-export interface Misfit {
-  readonly operation: Operation;
-  readonly problem: string;
-}
 
 export function layOutOperations(
   operations: readonly Operation[],

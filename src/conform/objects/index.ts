@@ -1,3 +1,4 @@
 /** The objects of `.spec` files, as the operations of a log are held against them. */
-export { isCalled } from "./logged-call.ts";
-export { likelyObject, specificationOf } from "./specification.ts";
+export { likelyObject, objectByValues } from "./likely-object.ts";
+export { isCalled } from "./logged-arguments.ts";
+export { specificationOf } from "./specification.ts";

@@ -9,8 +9,10 @@ import type { Operation } from "../histories/operation.ts";
 import type { Meaning, ObjectBehaviour } from "../histories/sequential-object.ts";
 import { type LoggedCall, onlyLooks } from "./logged-call.ts";
 import type { LoggedValues } from "./logged-values.ts";
+import { partsIn } from "./written-values.ts";
 
 const longest = 120;
+const exactRange = `this object computes with integers up to ${Number.MAX_SAFE_INTEGER}`;
 
 /** A text says what is wrong with the first state. Reading all values, it also lets `values` meet them. */
 export function interpretedObject(
@@ -20,6 +22,7 @@ export function interpretedObject(
   first: Datum | undefined,
 ): ObjectBehaviour | string {
   const runner = createObjectRunner(object);
+  let overflow: string | undefined;
   const states = new Map<Datum, readonly Value[]>();
   const stateOf = (fields: readonly Value[]): string => {
     const text = object.fields.map(({ name }, at) => `${name} = ${runner.show(fields[at]!)}`).join(", ");
@@ -35,6 +38,9 @@ export function interpretedObject(
     const answer = call.answer === undefined ? undefined : values.value(operation.result!.type, call.answer);
     const wrong = given.indexOf(undefined);
     const parameter = operation.parameters[wrong];
+    const refused = parameter ? call.given[wrong] : answer === undefined ? call.answer : undefined;
+    if (refused !== undefined && [...partsIn(refused)].some((part) => typeof part === "bigint"))
+      return { problem: `${shown(refused)} is too large: ${exactRange}`, isInResult: !parameter };
     if (parameter)
       return {
         problem: `\`${parameter.name}\` of \`${operation.name}\` is ${showType(parameter.type)}, and can't be ${shown(call.given[wrong]!)}`,
@@ -46,7 +52,10 @@ export function interpretedObject(
       observes: onlyLooks(operation),
       apply(state) {
         const after = perform(state);
-        if ("refusal" in after) return undefined;
+        if ("refusal" in after) {
+          if (after.refusal.endsWith("is too large a number")) overflow = `${after.refusal}: ${exactRange}`;
+          return undefined;
+        }
         const fits = call.answer === undefined || (answer !== undefined && equal(answer, after.result!));
         return fits ? stateOf(after.fields) : undefined;
       },
@@ -69,5 +78,5 @@ export function interpretedObject(
   if (wrong) return `\`${wrong.name}\` is ${showType(wrong.type)}`;
   if ("refusal" in runner.initial) return runner.initial.refusal;
   const initial = stateOf(runner.initial.fields.map((value, at) => instead[at] ?? value));
-  return { initial, describe, meaning: (operation) => meanings.get(calls.get(operation)!)! };
+  return { initial, describe, overflow: () => overflow, meaning: (operation) => meanings.get(calls.get(operation)!)! };
 }

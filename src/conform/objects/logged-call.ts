@@ -1,8 +1,10 @@
 /** Which operation of an object a line of a log means, with which arguments and which answer. */
-import { type Local, showType, type TypedObject, type TypedOperation } from "../../ir/index.ts";
-import { canonical, type Datum, isList } from "../histories/datum.ts";
-import type { Call, Operation } from "../histories/operation.ts";
+import type { TypedObject, TypedOperation } from "../../ir/index.ts";
+import { canonical, type Datum, isFields, isInteger, isList, sameDatum, shown, wordOf } from "../histories/datum.ts";
+import type { Operation, Problem } from "../histories/operation.ts";
 import { eachStatement } from "../traces/model/reads.ts";
+import { argumentsOf, isCalled } from "./logged-arguments.ts";
+import { meaningOfResult, type ResultContext, repeatsArgument, resultOf } from "./logged-result.ts";
 
 export interface LoggedCall {
   readonly operation: TypedOperation;
@@ -42,7 +44,8 @@ export const nameFor = (word: string, names: readonly string[]): string | undefi
 /** A value whole, and unlike every other one. */
 export function wholeText(value: Datum): string {
   if (isList(value)) return `[${value.map(wholeText).join(" ")}]`;
-  const isWord = typeof value === "string" && /^[\w.:-]+$/.test(value) && !/^(null|true|false|-?\d.*)$/.test(value);
+  const isWord =
+    typeof value === "string" && /^[\w.:-]+$/.test(value) && !/^(null|true|false|NaN|-?Infinity|-?\d.*)$/.test(value);
   return isWord ? value : canonical(value);
 }
 
@@ -54,72 +57,93 @@ export function onlyLooks({ body, result }: TypedOperation): boolean {
   return !changes;
 }
 
-/** `takesKey`: a `key` is an argument, and not the name of one of many objects. A text says what is wrong. */
-export function loggedCall(
-  logged: Operation,
-  { name: title, operations }: TypedObject,
-  takesKey: boolean,
-): LoggedCall | string {
-  const { call, result } = logged;
-  const names = operations.map(({ name }) => name);
-  const plain = operations[names.indexOf(nameFor(call.name, names) ?? "")];
-  if (!plain) return `${title} has no operation \`${call.name}\`, only ${names.join(", ")}`;
-  const other = plain.result || logged.isEchoed ? undefined : answering.get(`${plain.name} ${typeof result}`);
-  const operation = operations.find(({ name }) => name === other) ?? plain;
+export interface CallContext extends ResultContext {
+  readonly object: TypedObject;
+  /** A `key` is an argument, and not the name of one of many objects. */
+  readonly takesKey: boolean;
+  /** Some `add` returns a number other than its argument, so one that returns its argument is a sum too. */
+  readonly addsReturnSums: boolean;
+}
 
-  const said = argumentsOf(plain.name === "add" ? { ...call, value: call.value ?? 1 } : call, operation, takesKey);
-  const given = operation.parameters.map((parameter, at) =>
-    said[at] === undefined && isCalled("Client", parameter) ? logged.client : said[at],
-  );
+/** A call, and why it is only a guess, if it is. */
+export interface CallReading {
+  readonly call: LoggedCall;
+  readonly ambiguity?: Problem;
+  readonly takesValueAsClient: boolean;
+}
+
+/** The operation of the object that has this name, or a synonym of it. */
+export function operationNamed(word: string, { operations }: TypedObject): TypedOperation | undefined {
+  return operations.find(({ name }) => name === word) ?? operations.find(({ name }) => name === synonyms.get(word));
+}
+
+/** The variant of an operation without a result that returns one, if the log gives such a result. */
+function answeringVariant(logged: Operation, plain: TypedOperation, context: CallContext): TypedOperation | undefined {
+  if (plain.result || context.ignoredResults?.includes(logged.call.name)) return undefined;
+  const whole = resultOf(logged, context);
+  const result = !isFields(whole)
+    ? whole
+    : (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result);
+  const name = answering.get(`${plain.name} ${isInteger(result) ? "number" : typeof result}`);
+  if (name === undefined) return undefined;
+  if (logged.isJepsen && repeatsArgument(logged, result ?? null) && !context.addsReturnSums) return undefined;
+  return context.object.operations.find((operation) => operation.name === name);
+}
+
+export function loggedCall(logged: Operation, context: CallContext): CallReading | Problem {
+  const { call, result } = logged;
+  const { object, takesKey, ignoredFields = [] } = context;
+  const plain = operationNamed(call.name, object);
+  if (!plain) {
+    const names = object.operations.map(({ name }) => name);
+    return { problem: `${object.name} has no operation \`${call.name}\`, only ${names.join(", ")}` };
+  }
+  const other = answeringVariant(logged, plain, context);
+  const operation = other ?? plain;
+
+  const { said, unused, takesValueAsClient } = argumentsOf(call, operation, takesKey, ignoredFields);
+  const isComplete = !said.includes(undefined);
+  const given = isComplete
+    ? said
+    : operation.parameters.map((parameter, at) =>
+        said[at] === undefined && isCalled("Client", parameter) ? logged.client : said[at],
+      );
   const lacking = operation.parameters[given.indexOf(undefined)];
-  if (lacking) return `the operation \`${call.name}\` has no value for \`${lacking.name}\``;
+  if (lacking) return { problem: `the operation \`${call.name}\` has no value for \`${lacking.name}\`` };
   const asked = [call.name, ...said.filter((value) => value !== undefined).map(wholeText)].join(" ");
   const isAnswered = logged.outcome === "ok";
   const type = isAnswered ? operation.result?.type : undefined;
   // Of an attempt, logs say that it failed, or nothing.
   const isAttempt = type?.kind === "bool" && !onlyLooks(operation);
-  const answer = type && (isAttempt ? result !== false : result);
-  if (type && answer === undefined) return `the operation \`${call.name}\` has no result`;
+  const meaning = isAnswered ? meaningOfResult(logged, operation, isAttempt, context) : {};
+  const isUnclear = "problem" in meaning;
+  const answer = isUnclear ? type && (isAttempt ? result !== false : result) : meaning.answer;
+  if (type && answer === undefined && !context.ignoredResults?.includes(call.name))
+    return isUnclear ? meaning : { problem: `the operation \`${call.name}\` has no result`, isInResult: true };
   const told = answer === undefined || (isAttempt && answer && !other) ? "" : ` → ${wholeText(answer)}`;
-  const identity = `${isAnswered} ${asked}${told}${said.includes(undefined) ? ` by ${logged.client}` : ""}`;
+  const identity = `${isAnswered} ${asked}${told}${isComplete ? "" : ` by ${logged.client}`}`;
   const text = isList(answer) && said.length === 1 && fillsIn(answer, said[0]) ? `${call.name}${told}` : asked + told;
-  return { operation, given: given as Datum[], answer, isAnswered, text, identity };
+  return {
+    call: { operation, given: given as Datum[], answer, isAnswered, text, identity },
+    ambiguity: unusedArgument(logged, unused) ?? (isUnclear ? meaning : undefined),
+    takesValueAsClient: takesValueAsClient && wordOf(shown(call.value ?? null)) !== logged.client,
+  };
+}
+
+function unusedArgument({ call, outcome, result, isJepsen }: Operation, name: string | undefined): Problem | undefined {
+  if (name === undefined || outcome === "fail") return undefined;
+  // Knossos copies the result of a read into its invocation.
+  const isCopy = isJepsen && name === "value" && (call.name === "read" || call.name === "dequeue");
+  if (isCopy && (outcome === "pending" || sameDatum(call.value ?? null, result ?? null))) return undefined;
+  const keyed = name === "value" && isList(call.value) ? "`--keyed` reads values as [key value], " : "";
+  return {
+    problem: `\`${call.name}\` has no use for the argument \`${name}\``,
+    hint: `${keyed}\`--key-field ${name}\` takes it for the key, \`--ignore-field ${name}\` drops it, and \`--object\` chooses another object`,
+  };
 }
 
 /** Whether an answer repeats the question, with values in place of `null`: then it says all. */
 function fillsIn(answer: Datum | undefined, question: Datum | undefined): boolean {
   if (!isList(answer) || !isList(question)) return question === null || answer === question;
   return answer.length === question.length && answer.every((item, at) => fillsIn(item, question[at]));
-}
-
-/** By its own name or that of its type. */
-export const isCalled = (word: "Key" | "Client", { name, type }: Local): boolean =>
-  name === word.toLowerCase() || showType(type) === word;
-
-/** By name; the other parameters get `key`, `expected` and `value` in this order, or the items of a `value` that lists them all. */
-function argumentsOf(
-  { key, expected, value, more }: Call,
-  { parameters }: TypedOperation,
-  takesKey: boolean,
-): readonly (Datum | undefined)[] {
-  const usual = { key: takesKey ? key : undefined, expected, value };
-  const fields: Readonly<Record<string, Datum | undefined>> = more ? { ...more, ...usual } : usual;
-  const isNamed = ({ name }: Local) => Object.hasOwn(fields, name) && fields[name] !== undefined;
-  const spare = Object.entries(usual).flatMap(([name, one]) =>
-    one === undefined || parameters.some((parameter) => parameter.name === name) ? [] : [one],
-  );
-  const unnamed = parameters.filter((parameter) => !isNamed(parameter));
-  const wanted =
-    spare.length >= unnamed.length ? unnamed : unnamed.filter((parameter) => !isCalled("Client", parameter));
-  const isListed = wanted.length > 1 && spare.length === 1 && isList(value) && value.length === wanted.length;
-  const values = isListed ? value : spare;
-  // Counted from the end: `value` is the last argument, whatever else is there or lacks.
-  const offset = value === undefined ? 0 : values.length - wanted.length;
-  return parameters.map((parameter) =>
-    isNamed(parameter)
-      ? fields[parameter.name]
-      : wanted.includes(parameter)
-        ? values[offset + wanted.indexOf(parameter)]
-        : undefined,
-  );
 }

@@ -4,14 +4,18 @@
  */
 import { type DeclaredObject, lowerObject, type Type, type TypedObject } from "../../ir/index.ts";
 import { assert, type Phase } from "../../source/index.ts";
-import { type Datum, isList } from "../histories/datum.ts";
-import type { Operation } from "../histories/operation.ts";
-import type { SequentialObject, Specification } from "../histories/sequential-object.ts";
+import { type Datum, isInteger, isList } from "../histories/datum.ts";
+import type { Operation, Problem } from "../histories/operation.ts";
+import type { Conventions, SequentialObject, Specification } from "../histories/sequential-object.ts";
 import { interpretedObject } from "./interpreted-object.ts";
-import { isCalled, type LoggedCall, loggedCall, nameFor } from "./logged-call.ts";
+import { likelyObject } from "./likely-object.ts";
+import { argumentsOf, isCalled } from "./logged-arguments.ts";
+import { type CallContext, type LoggedCall, loggedCall, operationNamed } from "./logged-call.ts";
+import { repeatsArgument } from "./logged-result.ts";
 import { LoggedValues } from "./logged-values.ts";
 import { objectOfOneKey } from "./per-key.ts";
 import { primitiveObject } from "./primitive-object.ts";
+import { partsIn, WrittenValues } from "./written-values.ts";
 
 interface Lowered {
   readonly declared: DeclaredObject;
@@ -34,31 +38,15 @@ export function specificationOf(name: string, objects: readonly DeclaredObject[]
     name,
     operations: candidates.flatMap(({ operations }) => operations),
     first: candidates[0]!.whole,
-    objectFor(operations, initial) {
+    objectFor(operations, initial, conventions = {}) {
       const { whole, single } = likelyObject(candidates, operations)!;
       if (single && operations.every(({ call }) => call.key !== undefined))
-        return objectFor(single, operations, initial, false);
+        return objectFor(single, operations, initial, false, conventions);
       const takesKey = whole.object.operations.some(({ parameters }) => parameters.some((one) => isCalled("Key", one)));
-      return objectFor(whole, operations, initial, takesKey || single !== undefined);
+      return objectFor(whole, operations, initial, takesKey || single !== undefined, conventions);
     },
   };
   return { value, diagnostics };
-}
-
-/** The first that knows most of the log's words, by their own names rather than by others. Those behind a perfect one are not asked for. */
-export function likelyObject<Candidate extends Pick<Specification, "operations">>(
-  candidates: Iterable<Candidate>,
-  operations: readonly Operation[],
-): Candidate | undefined {
-  const words = [...new Set(operations.map(({ call }) => call.name))];
-  let best: { readonly candidate: Candidate; readonly lacks: number } | undefined;
-  for (const candidate of candidates) {
-    const others = words.filter((word) => !candidate.operations.includes(word));
-    const lacks = others.length + words.length * others.filter((word) => !nameFor(word, candidate.operations)).length;
-    if (!best || lacks < best.lacks) best = { candidate, lacks };
-    if (lacks === 0) break;
-  }
-  return best?.candidate;
 }
 
 /** Before a log is read, open types have two members, as in every theory. */
@@ -83,15 +71,35 @@ function objectFor(
   operations: readonly Operation[],
   initial: Datum | undefined,
   takesKey: boolean,
+  conventions: Conventions,
 ): SequentialObject | string {
+  const written = new WrittenValues(() => writtenIn(operations, initial, context));
+  const addsReturnSums = operations.some(
+    (one) =>
+      operationNamed(one.call.name, object)?.name === "add" &&
+      isInteger(one.result) &&
+      !repeatsArgument(one, one.result),
+  );
+  const context: CallContext = { ...conventions, object, open, takesKey, written, addsReturnSums };
+  const hasKeys = !takesKey && operations.some(({ call }) => (call.key ?? null) !== null);
   const calls = new Map<Operation, LoggedCall>();
-  const problems = new Map<Operation, { readonly problem: string }>();
+  const problems = new Map<Operation, Problem>();
+  const ambiguities = new Map<Operation, Problem>();
+  const withValueAsClient = new Set<Operation>();
   // Calls that are alike are worked out once.
   const alike = new Map<string, LoggedCall>();
   for (const operation of operations) {
-    const call = loggedCall(operation, object, takesKey);
-    if (typeof call === "string") problems.set(operation, { problem: call });
-    else calls.set(operation, alike.get(call.identity) ?? alike.set(call.identity, call).get(call.identity)!);
+    const reading = loggedCall(operation, context);
+    if ("problem" in reading) {
+      problems.set(operation, reading);
+      continue;
+    }
+    const { call } = reading;
+    calls.set(operation, alike.get(call.identity) ?? alike.set(call.identity, call).get(call.identity)!);
+    const lacksKey = hasKeys && operation.call.key === undefined && operation.outcome !== "fail";
+    const ambiguity = lacksKey ? missingKey : reading.ambiguity;
+    if (ambiguity) ambiguities.set(operation, ambiguity);
+    if (reading.takesValueAsClient) withValueAsClient.add(operation);
   }
   const values = new LoggedValues(open, hasTexts(object, [...alike.values()], initial));
   const interpreted = () => {
@@ -107,7 +115,33 @@ function objectFor(
     ...behaviour,
     isOnePerKey: !takesKey,
     meaning: (operation) => problems.get(operation) ?? behaviour.meaning(operation),
+    ambiguity: (operation) => ambiguities.get(operation),
+    takesValueAsClient: (operation) => withValueAsClient.has(operation),
   };
+}
+
+const missingKey: Problem = {
+  problem: "this operation has no key, though others have one",
+  hint: "`--ignore-field key` takes all operations for those of one object",
+};
+
+/** The values that a result of an open type could come from. */
+function* writtenIn(
+  operations: readonly Operation[],
+  initial: Datum | undefined,
+  context: CallContext,
+): Generator<Datum> {
+  if (initial !== undefined) yield* partsIn(initial);
+  for (const { call } of operations) {
+    const operation = operationNamed(call.name, context.object);
+    if (!operation) continue;
+    const { said } = argumentsOf(call, operation, context.takesKey, context.ignoredFields ?? []);
+    for (const [at, { type }] of operation.parameters.entries()) {
+      const value = said[at] ?? null;
+      if (context.open.has(type.kind === "option" ? type.item : type)) yield value;
+      else yield* partsIn(value);
+    }
+  }
 }
 
 /** Whether the log writes sequences as strings, and never as lists. */

@@ -1,11 +1,12 @@
 /** What came of a history, for programs: one result with its keys, and the violation in full. */
 
-import type { Operation, PartitionResult } from "../../conform/index.ts";
+import { jsonOf, type Operation, type PartitionResult } from "../../conform/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { type Conclusion, checkItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/foreign.ts";
 import { jsonDiagnostic } from "../verdict/json.ts";
-import type { HistoryAccount } from "./history.ts";
+import { type HistoryAccount, historyVerdict } from "./history-outcome.ts";
+import { skippedLinesJson } from "./skipped-lines.ts";
 
 const historySchema = "lockstep/history/1";
 
@@ -25,14 +26,17 @@ export function historyJson(
   return `${jsonText(document, 2)}\n`;
 }
 
-function resultOf({ path, object, events, result, seconds, limit, cutAt, firstValue }: HistoryAccount) {
+function resultOf(account: HistoryAccount) {
+  const { path, object, events, result, seconds, limit, cutAt, firstValue, input, notes = [] } = account;
   return {
     file: path,
     object,
-    verdict: result.verdict,
+    verdict: historyVerdict(account),
     ...(limit === undefined ? {} : { limit }),
     ...(cutAt === undefined ? {} : { cutAtLine: cutAt }),
-    ...(firstValue ? { firstValue } : {}),
+    ...(firstValue ? { firstValue: { ...firstValue, value: jsonOf(firstValue.value) } } : {}),
+    ...(input ? { input: skippedLinesJson(input) } : {}),
+    ...(notes.length > 0 ? { notes } : {}),
     events,
     operations: result.partitions.reduce((sum, item) => sum + item.operations, 0),
     pending: result.partitions.reduce((sum, item) => sum + item.pending, 0),
@@ -47,7 +51,7 @@ const verdicts = { explained: "linearizable", unexplainable: "violated", unfinis
 function partitionOf(partition: PartitionResult) {
   const { key, outcome, operations, pending, configurations, reached, ends, violation } = partition;
   return {
-    ...(key === undefined ? {} : { key }),
+    ...(key === undefined ? {} : { key: jsonOf(key) }),
     verdict: verdicts[outcome],
     operations,
     pending,

@@ -4,9 +4,10 @@
  * what could be placed, what could not, what was open. Colours work on light and dark grounds, and nothing is said by colour
  * alone.
  */
-import { type HistoryResult, type Operation, type PartitionResult, shown } from "../../conform/index.ts";
+import { type Operation, type PartitionResult, shown } from "../../conform/index.ts";
 import { escapeXml } from "../text/foreign.ts";
 import { linesText, objectTitle } from "./history.ts";
+import { type HistoryAccount, historyVerdict } from "./history-outcome.ts";
 
 /** At most this many operations of an object are drawn: the last ones before a violation, else the first ones. */
 const mostDrawn = 40;
@@ -36,7 +37,8 @@ interface Section {
   readonly note: string;
 }
 
-export function historyTimeline(path: string, object: string, result: HistoryResult): string {
+export function historyTimeline(account: HistoryAccount): string {
+  const { path, object, result } = account;
   const violated = result.partitions.find((item) => item.violation);
   const chosen = violated ? [violated] : result.partitions.slice(0, mostSections);
   const parts: string[] = [];
@@ -49,7 +51,7 @@ export function historyTimeline(path: string, object: string, result: HistoryRes
     width = Math.max(width, drawn.width);
   }
   const verdict = { linearizable: "is linearizable", violated: "is not linearizable", unknown: "is not decided" };
-  const title = `${path} ${verdict[result.verdict]} as a ${objectTitle(object)}`;
+  const title = `${path} ${verdict[historyVerdict(account)]} as a ${objectTitle(object)}`;
   const left = result.partitions.length - chosen.length;
   const more = violated || left === 0 ? "" : ` (${left} more keys are not drawn)`;
   return [

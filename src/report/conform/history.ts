@@ -4,8 +4,9 @@
  */
 import {
   type Anomaly,
+  canonical,
   type FirstValue,
-  type HistoryResult,
+  isNilRead,
   type Operation,
   type PartitionResult,
   shown,
@@ -14,22 +15,8 @@ import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
-
-/** A history with its verdict, and what is said about it. */
-export interface HistoryAccount {
-  readonly path: string;
-  readonly object: string;
-  /** Begins and ends. */
-  readonly events: number;
-  readonly result: HistoryResult;
-  readonly seconds: number;
-  /** What the object may have held at first. */
-  readonly firstValue?: FirstValue;
-  /** What ended the check, when it was no answer. */
-  readonly limit?: string;
-  /** With mistakes in the file: the history is what stands before this line. */
-  readonly cutAt?: number;
-}
+import { type HistoryAccount, historyOutcome, historyVerdict } from "./history-outcome.ts";
+import { skippedLinesText } from "./skipped-lines.ts";
 
 const lastShown = 12;
 const mostStates = 4;
@@ -39,63 +26,67 @@ const titles = new Map([
   ["kv", "key–value store"],
   ["store", "key–value store"],
   ["registers", "set of registers"],
+  ["lists", "set of lists"],
   ["leased-lock", "lock with leases"],
 ]);
 
 export const objectTitle = (object: string): string => titles.get(object) ?? object;
 
-/** What it says, before that is laid out. */
+/** What it says, before that is laid out. `remarks` are about the input. */
 export function historyWords(account: HistoryAccount) {
-  const { path, cutAt, result, limit = "unfinished", firstValue } = account;
-  const name = cutAt === undefined ? path : `${path} before line ${cutAt}`;
+  const { path, cutAt, result, limit, input, notes = [] } = account;
   const claim = `linearizable as a ${objectTitle(account.object)}`;
+  const outcome = historyOutcome(account);
+  const skipped = input && skippedLinesText(input);
+  const common = { size: figures(account), remarks: [...(skipped ? [skipped] : []), ...notes], hint: hintOf(account) };
+  if (outcome.verdict === "holds") return { ...common, verdict: `${path} is ${claim}`, notes: [] };
+  if (outcome.verdict === "violated") {
+    const isExplained = result.partitions.some(({ violation }) => violation);
+    return {
+      ...common,
+      verdict: `${cutAt === undefined ? path : `${path} before line ${cutAt}`} is not ${claim}`,
+      notes: isExplained ? [] : [`the violation was not located: ${limit}`],
+    };
+  }
   const open = result.partitions.filter((item) => item.outcome === "unfinished");
-  const answered = result.partitions.some((item) => item.ends > 0);
-  const said = {
-    linearizable: {
-      verdict: `${name} is ${claim}`,
-      notes: answered ? [] : ["nothing was answered, so nothing can be wrong"],
-    },
-    violated: { verdict: `${name} is not ${claim}`, notes: [] },
-    unknown: {
-      verdict: `${name}: nobody knows yet whether it is ${claim}: ${limit}`,
-      notes: [
-        ...open.slice(0, lastShown).map((item) => `${keyText(item)}${standing(item)}`),
-        ...(open.length > lastShown ? [`… and ${plural(open.length - lastShown, "more key")}`] : []),
-      ],
-    },
+  return {
+    ...common,
+    verdict: `${path} is undecided as a ${objectTitle(account.object)}: ${outcome.reason}`,
+    notes: [
+      ...open.slice(0, lastShown).map((item) => `${keyText(item)}${standing(item)}`),
+      ...(open.length > lastShown ? [`… and ${plural(open.length - lastShown, "more key")}`] : []),
+    ],
   };
-  return { ...said[result.verdict], size: figures(account), hint: firstValue && beginning(firstValue) };
 }
 
 export function historyText(account: HistoryAccount, paint: Paint, width: number): string {
-  const { result } = account;
-  const { verdict, size, notes, hint } = historyWords(account);
-  switch (result.verdict) {
-    case "linearizable":
-      return [
-        ...spread(`✓ ${verdict}`, paint.good, size, paint, width),
-        ...notes.map((note) => `  ${paint.warning(note)}`),
-      ].join("\n");
-    case "violated": {
-      const partition = result.partitions.find((item) => item.violation);
-      const lines = [...spread(`✗ ${verdict}`, paint.bad, size, paint, width)];
-      if (partition?.violation) lines.push(...violationLines(partition, partition.violation, paint, width));
-      if (hint) lines.push(...labelled("hint", hint, width, paint.strong));
-      return lines.join("\n");
-    }
-    case "unknown":
-      return [
-        ...wrap(`? ${verdict}`, width, "  ").map((line) => paint.warning(line)),
-        ...wrap(size, width - 2).map((line) => `  ${paint.faint(line)}`),
-        ...notes.map((note) => `  ${note}`),
-      ].join("\n");
-  }
+  const { verdict, size, notes, remarks, hint } = historyWords(account);
+  const [mark, color] = {
+    linearizable: ["✓", paint.good] as const,
+    violated: ["✗", paint.bad] as const,
+    unknown: ["?", paint.warning] as const,
+  }[historyVerdict(account)];
+  const indented = (text: string) => wrap(text, width - 2, "  ").map((line) => `  ${line}`);
+  const partition = account.result.partitions.find((item) => item.violation);
+  return [
+    ...spread(`${mark} ${verdict}`, color, size, paint, width),
+    ...remarks.flatMap(indented).map((line) => paint.faint(line)),
+    ...notes.flatMap(indented),
+    ...(partition?.violation ? violationLines(partition, partition.violation, paint, width) : []),
+    ...(hint ? labelled("hint", hint, width, paint.strong) : []),
+  ].join("\n");
+}
+
+function hintOf({ firstValue, result }: HistoryAccount): string | undefined {
+  if (firstValue) return beginning(firstValue);
+  const operation = result.partitions.find((item) => item.violation)?.violation?.operation;
+  if (!operation?.isJepsen || !isNilRead(operation)) return undefined;
+  return "a read of nil found no value. If nil means that the value is not known, as in Knossos, give --ignore-nil-reads";
 }
 
 /** What to try when every first read saw what nobody wrote. */
 function beginning({ value, explains }: FirstValue): string {
-  const text = JSON.stringify(value);
+  const text = canonical(value);
   const option = `--initial '${text.replaceAll("'", "'\\''")}'`;
   const outcome = {
     true: "the history is linearizable",

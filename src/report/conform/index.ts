@@ -9,8 +9,10 @@ export {
   comparisonText,
   comparisonWords,
 } from "./comparison.ts";
-export { anomalyWords, type HistoryAccount, historyText, historyWords, objectTitle } from "./history.ts";
+export { anomalyWords, historyText, historyWords, objectTitle } from "./history.ts";
+export { historyChecks } from "./history-checks.ts";
 export { historyJson } from "./history-json.ts";
+export type { HistoryAccount } from "./history-outcome.ts";
 export { historyTimeline, mostSections, sectionOf } from "./history-timeline.ts";
 export { partingExtent, repairWords } from "./parting.ts";
 export { simulatedChecks } from "./simulated-checks.ts";

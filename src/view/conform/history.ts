@@ -3,20 +3,19 @@ import type { PartitionResult } from "../../conform/index.ts";
 import {
   anomalyWords,
   type HistoryAccount,
+  historyChecks,
   historyWords,
   mostSections,
   sectionOf,
 } from "../../report/conform/index.ts";
-import { plural } from "../../report/index.ts";
+import { plural, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/cards.ts";
 import type { RemarkData, ResultData, RunData, StepData } from "../run/data.ts";
 
-const tones = { linearizable: "good", violated: "bad", unknown: "open" } as const;
-
 export function historyData(account: HistoryAccount): ResultData {
   const { path, result } = account;
-  const { verdict, size, notes, hint } = historyWords(account);
+  const { verdict, size, notes, remarks, hint } = historyWords(account);
   const violated = result.partitions.find(({ violation }) => violation);
   const all = violated
     ? [violated]
@@ -25,11 +24,12 @@ export function historyData(account: HistoryAccount): ResultData {
   return {
     ...emptyResult,
     name: path,
-    tone: tones[result.verdict],
+    tone: verdictTone(historyChecks(account)),
     verdict,
     figures: size.split(" · "),
     notes: [
       ...notes.map((text) => ({ text, tone: "open" as const })),
+      ...remarks.map((text) => ({ text })),
       ...(left > 0 ? [{ text: `${plural(left, "more key")} not drawn` }] : []),
     ],
     runs: all.slice(0, mostSections).map((partition) => runOf(partition, account.object, hint)),

@@ -1,0 +1,40 @@
+/** What the reader of each format yields, and how operations are recognised in text that cannot be parsed. */
+import type { Interpretation, Ledger } from "../input/index.ts";
+import type { HistoryEvent } from "./history-event.ts";
+
+/** An event, or what is wrong at a line. */
+export type HistoryEntry = { readonly line: number } & (
+  | { readonly value: HistoryEvent }
+  | {
+      readonly problem: string;
+      readonly hint?: string;
+      /** The text of the line, where the reader has it, and where in it the problem begins. */
+      readonly text?: string;
+      readonly column?: number;
+    }
+);
+
+/** Enters a record into the ledger. Returns its entry, unless it is skipped. */
+export function entryOf(
+  found: Interpretation<HistoryEvent>,
+  ledger: Ledger,
+  line: number,
+  last = line,
+): HistoryEntry | undefined {
+  if ("skip" in found) {
+    ledger.skip(found.skip, line, last);
+    return undefined;
+  }
+  if ("problem" in found) ledger.reject(line, last);
+  else ledger.use(line, last);
+  return { line, ...found };
+}
+
+export const ednOperation = /:type\s+:(?:invoke|ok|fail|info)\b/;
+export const jsonOperation = /"(?:operation|type)\\?"\s*:\s*\\?":?(?:invoke|ok|fail|info)\\?"/;
+const textOperation = /(?:^|\s):(?:invoke|ok|fail|info)\s+(?::|nil\b)/;
+const operationField = /"(?:operation|client|call|result|process|type|f|value)"\s*:|:(?:process|type|f|value)\s/;
+
+/** Whether text that could not be parsed may be an operation, or a part of one, in any format. */
+export const resemblesOperation = (text: string): boolean =>
+  operationField.test(text) || textOperation.test(text) || (text.trimEnd().endsWith("}") && /^[^\s{]*":/.test(text));

@@ -1,0 +1,31 @@
+/** Tells the format of a history from its first lines that are not banners or other output. */
+import { type ByteSource, readLines, stripDecoration } from "../input/index.ts";
+import { ednOperation, jsonOperation } from "./history-entry.ts";
+import { isJepsenTextOperation } from "./jepsen-text.ts";
+
+export type HistoryFormat = "JSON" | "EDN" | "Jepsen's log";
+
+const ednStart = /^[\s[(]*(?:;|#_|#:|\^|(?:#[\w.]+\s*)?\{\s*:)/;
+const jsonStart = /^[\s[]*\{\s*"/;
+/** Brackets alone, which may be followed by either notation. */
+const brackets = /^[\s[\](){,]*$/;
+const maxExamined = 4096;
+
+export function formatOf(open: ByteSource): HistoryFormat {
+  let start: string | undefined = "";
+  let likely: HistoryFormat | undefined;
+  for (const line of readLines(open)) {
+    const text = stripDecoration(line.text.slice(0, maxExamined));
+    if (start !== undefined) {
+      start = (start + text).slice(-maxExamined);
+      if (ednStart.test(start)) likely = "EDN";
+      else if (jsonStart.test(start)) likely = "JSON";
+      if (!brackets.test(start)) start = undefined;
+    }
+    if (likely !== "EDN" && jsonOperation.test(text)) return "JSON";
+    if (isJepsenTextOperation(text) && (likely === undefined || text.includes("\t:"))) return "Jepsen's log";
+    if (ednOperation.test(text) && likely !== "JSON") return "EDN";
+    if (likely === "EDN" && jsonOperation.test(text) && jsonStart.test(text)) return "JSON";
+  }
+  return likely ?? "JSON";
+}

@@ -1,0 +1,88 @@
+/**
+ * The timestamps of a history: whether they contradict the order of its lines, and the history in the order of its timestamps.
+ * Jepsen's `:index` counts as a timestamp where the times have no contradiction.
+ */
+import type { HistoryEvent } from "./history-event.ts";
+import type { Misfit, Operation, Time } from "./operation.ts";
+
+export type Clock = "time" | "index";
+
+/** An invocation and a completion whose timestamps are in the opposite order of their lines. */
+export interface TimeConflict {
+  readonly clock: Clock;
+  readonly line: number;
+  readonly earlierLine: number;
+}
+
+/** Only the order between an invocation and a completion affects a verdict, so only that is compared. */
+class ClockCheck {
+  conflict: Omit<TimeConflict, "clock"> | undefined;
+  /** The latest completion and the latest invocation so far. */
+  private readonly latest: ({ readonly time: Time; readonly line: number } | undefined)[] = [];
+
+  add(isInvocation: boolean, from: Time | undefined, to: Time | undefined, line: number): void {
+    if (this.conflict || from === undefined || to === undefined) return;
+    const [own, other] = [this.latest[Number(isInvocation)], this.latest[Number(!isInvocation)]];
+    if (other && to < other.time) this.conflict = { line, earlierLine: other.line };
+    if (!own || from > own.time) this.latest[Number(isInvocation)] = { time: from, line };
+  }
+}
+
+export class TimeCheck {
+  private readonly times = new ClockCheck();
+  private readonly indexes = new ClockCheck();
+  private readonly seenIndexes = new Set<number>();
+  /** Indexes that restart, as in concatenated files, do not define an order. */
+  private repeatsIndex = false;
+
+  add({ kind, from, to, index }: HistoryEvent, line: number): void {
+    if (kind === "info") return;
+    this.times.add(kind === "invoke", from, to, line);
+    if (index === undefined || this.repeatsIndex) return;
+    this.repeatsIndex = this.seenIndexes.has(index);
+    this.seenIndexes.add(index);
+    this.indexes.add(kind === "invoke", index, index, line);
+  }
+
+  get conflict(): TimeConflict | undefined {
+    if (this.times.conflict) return { clock: "time", ...this.times.conflict };
+    return this.indexes.conflict && !this.repeatsIndex ? { clock: "index", ...this.indexes.conflict } : undefined;
+  }
+}
+
+/**
+ * The operations with their places renumbered by a clock. An operation that ends at the time at which another begins overlaps
+ * it, unless both are of one client and the lines show that it ended first.
+ */
+export function inTimeOrder(operations: readonly Operation[], clock: Clock): readonly Operation[] | Misfit {
+  const moments: { readonly time: Time; readonly at: number; readonly isEnd: boolean }[] = [];
+  const beginOf = (operation: Operation) => (clock === "time" ? operation.beginTime : operation.beginIndex);
+  const endOf = (operation: Operation) => (clock === "time" ? operation.endTime : operation.endIndex);
+  for (const [at, operation] of operations.entries()) {
+    const begin = beginOf(operation);
+    const end = operation.outcome === "pending" ? Number.POSITIVE_INFINITY : endOf(operation);
+    if (begin === undefined || end === undefined)
+      return { operation, problem: `this operation lacks a ${nouns[clock]}` };
+    if (end < begin) return { operation, problem: `by its ${nouns[clock]}, this operation ends before it begins` };
+    moments.push({ time: begin, at, isEnd: false });
+    if (operation.outcome !== "pending") moments.push({ time: end, at, isEnd: true });
+  }
+  moments.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : Number(a.isEnd) - Number(b.isEnd)));
+  const ordered = operations.map((operation) => ({ ...operation }));
+  for (const [place, { at, isEnd }] of moments.entries()) ordered[at]![isEnd ? "end" : "begin"] = place;
+
+  const lastOfClient = new Map<string, number>();
+  for (const [at, operation] of operations.entries()) {
+    if (operation.outcome !== "ok") continue;
+    const before = lastOfClient.get(operation.client);
+    lastOfClient.set(operation.client, at);
+    if (before === undefined || operations[before]!.end > operation.begin) continue;
+    const [end, begin] = [endOf(operations[before]!)!, beginOf(operation)!];
+    if (end < begin || end > begin) continue;
+    ordered[before]!.chain ??= ordered[before]!.begin;
+    ordered[at]!.chain = ordered[before]!.chain;
+  }
+  return ordered;
+}
+
+const nouns = { time: "timestamp", index: "`index`" } as const;

@@ -1,0 +1,56 @@
+/** Transactions as Elle, Knossos and Maelstrom write them: lists of micro-operations such as `[:r :x nil]` and `[:append 1 5]`. */
+import { type Datum, isList, sameDatum, wordOf } from "./datum.ts";
+import type { Misfit, Operation } from "./operation.ts";
+
+export type MicroOperation = readonly [mode: Datum, key: Datum, value: Datum];
+
+const modes = new Map([
+  ["r", "r"],
+  ["read", "r"],
+  ["w", "w"],
+  ["write", "w"],
+  ["append", "append"],
+]);
+
+/** `r`, `w` or `append`. */
+export const modeOf = ([mode]: readonly Datum[]): string | undefined => modes.get(wordOf(mode).toLowerCase());
+
+export const isTransaction = (value: Datum | undefined): value is readonly MicroOperation[] =>
+  isList(value) && value.length > 0 && value.every((item) => isList(item) && item.length === 3 && modeOf(item));
+
+const shortened = (micro: MicroOperation): MicroOperation =>
+  /^(?:read|write)$/.test(wordOf(micro[0])) ? [`:${modeOf(micro)}`, micro[1], micro[2]] : micro;
+
+/** Gives Jepsen's transactions the name `txn` and the modes `r` and `w`. Some workloads call them `read` and `write`. */
+export function normalizeTransactions(operations: readonly Operation[]): readonly Operation[] {
+  const areAll = operations.every(({ call }) => isTransaction(call.value));
+  const isRenamed = areAll && operations.some(({ call }) => call.name === "read");
+  return operations.map((operation) => {
+    const { call, result, isJepsen } = operation;
+    if (!isJepsen || !isTransaction(call.value) || !(isRenamed || call.name === "txn")) return operation;
+    return {
+      ...operation,
+      call: { ...call, name: "txn", value: call.value.map(shortened) },
+      result: isTransaction(result) ? result.map(shortened) : result,
+    };
+  });
+}
+
+/** The completion of a transaction repeats its invocation, with the values of its reads filled in. */
+export function transactionMisfit(operation: Operation): Misfit | undefined {
+  const { call, result, outcome, isJepsen } = operation;
+  const asked = call.value;
+  if (!isJepsen || call.name !== "txn" || outcome !== "ok" || !isTransaction(asked)) return undefined;
+  const matches = (micro: MicroOperation, other: MicroOperation) =>
+    modeOf(micro) === modeOf(other) &&
+    sameDatum(micro[1], other[1]) &&
+    (modeOf(micro) === "r" || sameDatum(micro[2], other[2]));
+  if (
+    isTransaction(result) &&
+    result.length === asked.length &&
+    asked.every((micro, at) => matches(micro, result[at]!))
+  )
+    return undefined;
+  const hint = "a completion repeats the invocation, with the values of the reads filled in";
+  return { operation, problem: "this transaction completes with other micro-operations than it began with", hint };
+}
