@@ -61,6 +61,7 @@ function lowerUnit(
   unmonitored: readonly string[],
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener);
+  for (const warning of program.deprecations) context.deprecate(warning);
   const mayChange = adjustable(context, unit.declarations);
   const chosen = applySettings(context, mayChange, settings);
   const declared = declare(context, unit, chosen, given);
@@ -84,9 +85,11 @@ function lowerUnit(
   // What another model refines is asked for its steps and for what is fair, not for its own claims.
   if (given) claims.fairness.push(...lowerFairnessOf(context, unit, declared.names));
   else {
-    lowerClaims(context, program, unit, declared, claims, exceptions, (abstract, own, types) =>
-      lower(program, abstract, own, { largeSets, given: types, listener }),
-    );
+    lowerClaims(context, program, unit, declared, claims, exceptions, (abstract, own, types) => {
+      const lowered = lower(program, abstract, own, { largeSets, given: types, listener });
+      for (const warning of lowered.value?.deprecations ?? []) context.deprecate(warning);
+      return lowered;
+    });
   }
   const variant = program.variants.get(unit.name.text);
   const ofBase = () => lower(program, program.models.get(variant?.base ?? "") ?? unit, []).diagnostics;
@@ -117,6 +120,7 @@ function lowerUnit(
     removed: removals(variant?.passages ?? []),
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
     runs: given ? [] : lowerRuns(context, program, unit, declared, settings),
+    deprecations: context.deprecations,
     query: (node) => lowerQuery(context, declared.names, node),
   };
   elaborateUnused(context, declared);
@@ -199,7 +203,7 @@ function lowerActions(
     }),
   ];
   names.actions.push(...drafts.map((draft, id) => ({ ...draft, id })));
-  refuseNamesOfEnvironment(context, names);
+  refuseNamesOfEnvironment(context, unit, names);
   checkReceivers(context, names.actions, code.sent, names.networks);
   checkOffers(context, names);
   return names.actions;

@@ -38,6 +38,8 @@ export class FileAnalysis {
   namesakes: readonly Namesake[] = [];
   /** What `check` says; where it says nothing, what is wrong with the settings of other configurations. */
   mistakes: readonly Diagnostic[] = [];
+  /** Of this text and of those that it uses. */
+  deprecations: readonly Diagnostic[] = [];
   private readonly byStart = new Map<number, readonly NameOccurrence[]>();
   private readonly library: Library;
 
@@ -67,11 +69,13 @@ export class FileAnalysis {
     this.program = linked.value;
     const suspects: Suspect[] = linked.diagnostics.length > 0 ? [{}] : [];
     const resolved = [];
+    const deprecations: Diagnostic[] = [];
     for (const [at, unit] of (this.program?.units ?? []).entries()) {
       const facts = new TypeFacts(this.ties);
-      suspects.push(...(yield* learn(this.program!, unit, facts)));
+      suspects.push(...(yield* learn(this.program!, unit, facts, deprecations)));
       resolved.push(new UnitResolver(this.program!, unit, facts).unit(this.file!.units[at]!, unit.declarations));
     }
+    this.deprecations = onceEach(deprecations);
     this.occurrences = resolved.flatMap(({ occurrences }, at) => {
       const { start, end } = this.file!.units[at]!.span;
       return occurrences.filter(
@@ -121,10 +125,16 @@ interface Suspect {
 const mostSuspects = 3;
 
 /** Lowers the standard configuration, and of the others as much as their settings need. */
-function* learn(program: Program, unit: Unit, listener: TypeFacts): Sliced<readonly Suspect[]> {
+function* learn(
+  program: Program,
+  unit: Unit,
+  listener: TypeFacts,
+  deprecations: Diagnostic[],
+): Sliced<readonly Suspect[]> {
   const all = configurations(unit);
   const standard = standardOf(all);
-  const isWrong = !lower(program, unit, standard.settings, { listener }).value;
+  const model = lower(program, unit, standard.settings, { listener }).value;
+  deprecations.push(...(model?.deprecations ?? []));
   yield;
   const plain = { ...program, variants: new Map() };
   // The values in the declarations, for which scenarios are written.
@@ -147,7 +157,7 @@ function* learn(program: Program, unit: Unit, listener: TypeFacts): Sliced<reado
     if (diagnostics.some(({ span }) => !one.family || (span && encloses(one.span, span)))) others.push(one);
     yield;
   }
-  return isWrong ? [{}] : others.map(({ name }) => ({ model: unit.name.text, config: name }));
+  return !model ? [{}] : others.map(({ name }) => ({ model: unit.name.text, config: name }));
 }
 
 /** `for p in S where P` is typed like `p in S` and `P`. */

@@ -3,3 +3,4 @@ export type * from "./answers.ts";
 export { classify } from "./colours.ts";
 export { openDocument } from "./document.ts";
 export { meaningsOf } from "./glossary.ts";
+export { modernizeSources } from "./legacy.ts";

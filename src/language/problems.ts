@@ -54,5 +54,5 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
   );
   const errors = [...unreadable, ...mistakes].map((one) => problem(one, "error"));
   const warnings = program?.units.flatMap(({ name }) => program.variants.get(name.text)?.warnings ?? []) ?? [];
-  return errors.length > 0 ? errors : warnings.map((one) => problem(one, "warning"));
+  return errors.length > 0 ? errors : [...warnings, ...analysis.deprecations].map((one) => problem(one, "warning"));
 }

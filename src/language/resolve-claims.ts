@@ -44,7 +44,7 @@ export class ClaimResolver extends StatementResolver {
   protected inside(process: SpecSymbol | undefined): LexicalScope {
     return {
       process,
-      values: [...withRole(process?.parts, "variable", "timer", "define"), ...builtIn.self, ...this.top.values],
+      values: [...builtIn.self, ...withRole(process?.parts, "variable", "timer", "define"), ...this.top.values],
     };
   }
 
@@ -56,7 +56,9 @@ export class ClaimResolver extends StatementResolver {
       .flatMap((atom) => {
         const process = atom.kind !== "deliver" && atom.process && this.refer(atom.process, processes);
         if (atom.kind !== "name") return this.referToAll(atom.message, this.messages);
-        const own = process ? actionsAmong(process.parts) : [...processes, ...all, ...builtIn.model];
+        // A process wins over an action of the same name.
+        const actions = all.filter(({ name }) => !symbolNamed(processes, name, "process"));
+        const own = process ? actionsAmong(process.parts) : [...processes, ...actions, ...builtIn.model];
         return this.referToAll(atom.name, [...own, ...builtIn.steps]).flatMap((one) =>
           one.parts ? actionsAmong(one.parts) : one,
         );

@@ -70,7 +70,11 @@ export class ExpressionResolver {
     this.messages = withRole(this.symbols, "message");
     this.types = [...withRole(this.symbols, "type", "process"), ...builtIn.bool];
     const hasRounds = whole.declarations.some((node) => node.kind === "network" && node.discipline === "synchronous");
-    const own = withRole(this.symbols, "variable", "timer", "define", "param", "member", "members", "case");
+    // In the order in which they win, where a deprecated name hides another.
+    const own = [
+      ...withRole(this.symbols, "variable", "timer", "define", "param"),
+      ...withRole(this.symbols, "member", "members", "case"),
+    ];
     this.top = {
       values: [...own, ...(hasRounds ? builtIn.round : []), ...builtIn.options, ...this.types, ...builtIn.functions],
     };

@@ -4,8 +4,8 @@ export { assert, InternalError, isLackOfMemory, unreachable } from "./assert.ts"
 export { cached } from "./cached.ts";
 export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
 export { applyEdits, before, behind, type Fix, replace, type SourceEdit, withLineEndsOf } from "./fix.ts";
-export { formerHint } from "./former-words.ts";
 export { habitAdvice, habitHint } from "./habits.ts";
+export { deprecation, formerHint } from "./legacy.ts";
 export type { Rule } from "./rule.ts";
 export { mistakesOfSize, type RuleId, rules } from "./rules.ts";
 export { closest, didYouMean } from "./suggest.ts";

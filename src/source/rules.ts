@@ -24,6 +24,11 @@ export const rules = {
     title: "The text does not follow the grammar",
     explanation: "The parser met a word or a sign that can't stand here. The message says which ones can.",
   },
+  deprecated: {
+    title: "A form of an earlier release",
+    explanation:
+      "It still has the meaning that it had, and the warning changes the exit code only under `--strict`. `fmt --write` rewrites it to today's syntax. docs/deprecated.md lists all such forms.\n\n    liveness axiom Done: ◇ done     // deprecated\n    axiom Done: ◇ done",
+  },
   "operator-order": {
     title: "An operator stands where it needs parentheses",
     explanation:

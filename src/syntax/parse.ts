@@ -7,6 +7,7 @@ import { type Diagnostic, type Phase, type Source, spanText } from "../source/in
 import { explainException } from "./grammar/complaint.ts";
 import { NestingError } from "./grammar/cursor.ts";
 import { Grammar } from "./grammar/grammar.ts";
+import { modernize } from "./legacy/modernize.ts";
 import { hiddenCharacters } from "./lexer/hidden.ts";
 import { mistakenSigns } from "./lexer/mistakes.ts";
 import { type Tokens, tokenize } from "./lexer/tokenize.ts";
@@ -143,6 +144,8 @@ export function parse(source: Source): Phase<File> {
   const complaints = grammar.complaints.slice(0, mostDiagnostics);
   diagnostics.push(...withoutEchoes(tokens, [...lonelyErrors(tokens, errors), ...complaints]));
   diagnostics.push(...lonelyExtras(tokens, diagnostics));
+  const { units, deprecations, errors: unrewritable } = modernize(file?.units ?? [], grammar.legacyForms);
+  diagnostics.push(...unrewritable);
   diagnostics.sort(byPlace);
   diagnostics.splice(mostDiagnostics);
   if (!file || file.units.length === 0) {
@@ -153,5 +156,6 @@ export function parse(source: Source): Phase<File> {
   const names = tokens.tokens.filter(({ image }) => /^[\p{L}_]/u.test(image));
   const guessed = () => names.map((token) => ({ text: token.image, span: tokenSpan(source, token) }));
   const unread = torn ? guessed() : errors.length === 0 ? undefined : [...grammar.skipped];
-  return { value: { ...file, comments: tokens.comments, ...(unread && { unread }) }, diagnostics };
+  const optional = { ...(unread && { unread }), ...(deprecations.length > 0 && { deprecations }) };
+  return { value: { ...file, units, comments: tokens.comments, ...optional }, diagnostics };
 }

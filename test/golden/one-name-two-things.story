@@ -1,4 +1,4 @@
-# A name that two things could have is told. Nothing is chosen silently.
+# A name that two things could have is an error or a warning. Nothing is chosen silently.
 
 # Without a synchronous network, `round` is the model's own action, and that is what is fair.
 
@@ -59,16 +59,13 @@ terminal when True
 --
 
 $ check twice.spec
-! twice.spec:5:11 error[duplicate-name] `Work` is a process and an action
-!   5 │ fair weak Work
-!     │           ^^^^
-!   hint     give one of them another name, so that it can be said which one is
-!            fair
-!   twice.spec:4:1: the action
-!   4 │ action Work when y = 0 { y := 1 }
-!     │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-! twice.spec:6:1 error[duplicate-name] `deadlock` is what `--only` and `checks` call the absence of deadlocks
-!   6 │ invariant deadlock: y < 2
-!     │ ^^^^^^^^^^^^^^^^^^^^^^^^^
-!   hint     give the property another name
-exit 150
+| ✓ Twice holds  18 states · 34 transitions · depth 6 · 0.0 s · P(missed) < 1e-9
+| twice.spec:4:8 warning[deprecated] `fair` means the process `Work`, and an action has its name, which is deprecated
+|   4 │ action Work when y = 0 { y := 1 }
+|     │        ^^^^
+|   hint     choose another name. `fmt --write` rewrites it
+| twice.spec:6:11 warning[deprecated] a property is called `deadlock`, like the absence of deadlocks in `--only` and `checks`, which is deprecated
+|   6 │ invariant deadlock: y < 2
+|     │           ^^^^^^^^
+|   hint     choose another name. `fmt --write` rewrites it
+exit 0

@@ -123,6 +123,7 @@ export const model = (parts: Partial<Model>): Model => ({
   constraints: [],
   initially: [],
   histories: [],
+  deprecations: [],
   exceptions: [],
   removed: [],
   runs: [],

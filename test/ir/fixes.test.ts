@@ -41,7 +41,7 @@ it.each([
   ["volatile peer", "var peer"],
   ["action", "acton"],
   ["¬busy ∧ count != len", "!busy && cuont <> size"],
-  ["let rest = count mod 2", "var rest := count%2"],
+  ["let rest = count mod 2", "let rest := count%2"],
   ["count += 1", "count++"],
   ["rest = 0 { busy :=", "rest == 0 { busy' ="],
   ["else if", "elif"],

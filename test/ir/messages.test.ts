@@ -27,9 +27,7 @@ it.each([
   ["state v: Map<1..2, Bool> = { [1]: True, [3]: True }", "`3` is no key of this map"],
   ["process P as p { on restart bound True { } } fault crash", "`on restart` has no bound"],
   [`${task} action a(o in P) when o at s { } }`, "`shared task t`"],
-  [`${task} define here = self at s action a(o in P) when o.here { } }`, "`shared task t`"],
   ["action a when enabled(a) { }", "depends on whether it is"],
-  ["action model { } fair weak model", "`model` is the whole model and an action"],
 ])("%s", (text, said) => {
   expect(diagnose(frame + text).map(({ message, hint }) => `${message}; ${hint}`)).toEqual([
     expect.stringContaining(said),

@@ -38,28 +38,6 @@ const cases: Readonly<Record<string, string>> = {
     define f(x: Bool) = x                                   //! duplicate-name
     process P as p[1..2] { durable x: 0..1 = 0  durable x: 0..1 = 1 }   //! duplicate-name`,
 
-  "names that would hide another meaning": `
-    model M
-    type Phase = Idle | Busy
-    type Colour = symmetric { red, green }
-    param red = 1                                           //! shadowed-name
-    state phase: Phase = Idle
-    state Busy: Bool = False                                //! shadowed-name
-    state None: 0..1 = 0                                    //! shadowed-name
-    state Colour: 0..1 = 0                                  //! shadowed-name
-    procedure go() { phase := Idle }
-    process Node as n[1..2] {
-      durable mood: Good | Bad = Good
-      volatile Idle: 0..1 = 0                               //! shadowed-name
-      define Bad = 3                                        //! shadowed-name
-      procedure go() { mood := Good }                       //! shadowed-name
-      action a(Good in 0..1) when Good = 1 { }              //! shadowed-name
-      action b { let Some = 1 }                             //! shadowed-name
-    }
-    invariant V: ∀ Phase ∈ Node: True                       //! shadowed-name
-    process Calm as calm { }                                //! shadowed-name
-    type Weather = Calm | Storm`,
-
   "names that look the same": `
     model M
     param λ = 1

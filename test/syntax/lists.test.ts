@@ -1,9 +1,10 @@
 /**
  * Lists of `∧` and `∨` group by column: a formula means what its layout shows, still does when it is formatted or moved as
- * a whole, and a line that slips by a column or two is refused unless nothing changes.
+ * a whole, and a line that slips by a column or two gets an error or a deprecation warning unless nothing changes.
  */
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
+import { positionAt } from "../../src/source/index.ts";
 import { type File, parse, print } from "../../src/syntax/index.ts";
 import type { Expression } from "../../src/syntax/tree.ts";
 import { complaintsOf, parseCleanly, source, withoutPlaces } from "./compare.ts";
@@ -69,7 +70,7 @@ describe("random formulas with lists", () => {
     }
   }, 600_000);
 
-  it("mean the same or are refused when one line moves by one or two columns", () => {
+  it("mean the same or are reported when one line moves by one or two columns", () => {
     const seen = { same: 0, refused: 0, unread: 0 };
     for (let seed = 0; seed < count; seed++) {
       const dice = seeded(seed);
@@ -78,7 +79,7 @@ describe("random formulas with lists", () => {
       const laidOut = layOut(dice, meant);
       const tree = parse(source(laidOut));
       // Now and then a random layout is one that is refused as it stands: there is nothing to move.
-      if (tree.diagnostics.length > 0 || !tree.value) {
+      if (tree.diagnostics.length > 0 || !tree.value || tree.value.deprecations) {
         seen.unread++;
         continue;
       }
@@ -90,7 +91,8 @@ describe("random formulas with lists", () => {
       const line = lines[at] ?? "";
       const by = dice.one([-2, -1, 1, 2]);
       lines[at] = by > 0 ? " ".repeat(by) + line : line.replace(/^ {1,2}/, (space) => space.slice(-by));
-      const { diagnostics } = parse(source(lines.join("\n")));
+      const moved = parse(source(lines.join("\n")));
+      const diagnostics = [...moved.diagnostics, ...(moved.value?.deprecations ?? [])];
       seen[diagnostics.length > 0 ? "refused" : "same"]++;
       if (diagnostics.length === 0) {
         demandSame(meaning(formulaOf(lines.join("\n"))), meaning(meant), seed, lines.join("\n"));
@@ -107,6 +109,16 @@ function reading(text: string): string {
   const whole = `model M\ninvariant I:${lines.join("\n")}\n`;
   const complaints = complaintsOf(whole);
   if (complaints.length > 0) return complaints.join("\n");
+  const [warning] = parseCleanly(whole).deprecations ?? [];
+  if (warning?.span) {
+    const { line, column } = positionAt(warning.span.source, warning.span.start);
+    const read = /as `(.*)`\. /.exec(warning.hint ?? "")?.[1];
+    // What `fmt` writes has that meaning by today's rules.
+    const formatted = parseCleanly(print(parseCleanly(whole)));
+    expect(formatted.deprecations).toBeUndefined();
+    expect(meaning(formulaIn(formatted))).toEqual(meaning(formulaOf(`model M\ninvariant I: ${read}`)));
+    return `${line}:${column} ${warning.message.replace("deprecated grouping: ", "")} | read as ${read}`;
+  }
   const bare = JSON.stringify(meaning(formulaOf(whole)));
   const same = (other: string) => JSON.stringify(meaning(formulaOf(`model M\ninvariant I: ${other}`))) === bare;
   return readings.find(same) ?? bare;
@@ -226,20 +238,19 @@ describe("a list", () => {
     expect(reading(text)).toBe(meant);
   });
 
-  const parentheses = "hint: put parentheses around what belongs together, or start that part on a line of its own";
   it.each([
     [
       "one column off",
       `
       ∧ ∀ x ∈ S: p(x)
        ∧ q`,
-      "4:2 misleading-layout: this `∧` is not in the column of its list | hint: put them below each other; what belongs to the item above needs parentheses or a list of its own",
+      "4:2 this `∧` is not in the column of its list | read as ∀ x ∈ S: p(x) ∧ q",
     ],
     [
       "pasted behind a colon",
       ` ∧ a
          ∧ b`,
-      "3:4 misleading-layout: this `∧` stands in column 4, the list's in column 14 | hint: put them below each other",
+      "3:4 this `∧` stands in column 4, the list's in column 14 | read as a ∧ b",
     ],
     [
       "with another operator below",
@@ -247,28 +258,28 @@ describe("a list", () => {
       ∧ a
       ∧ b
       ⇒ c`,
-      "5:1 misleading-layout: `⇒` follows the list above | hint: put the list in parentheses, or move `⇒` right, into its last item",
+      "5:1 `⇒` follows the list above | read as a ∧ b ⇒ c",
     ],
     [
       "that is none",
       `
       a ∨ b
       ∧ c`,
-      `4:1 misleading-layout: \`∧\` begins a line, but continues only \`b\` | ${parentheses}`,
+      "4:1 `∧` begins a line, but continues only `b` | read as a ∨ (b ∧ c)",
     ],
     [
       "below a quantifier",
       `
       ∀ x ∈ S: p(x)
       ∧ q`,
-      `4:1 misleading-layout: \`∧\` begins a line, but continues only \`p(x)\` | ${parentheses}`,
+      "4:1 `∧` begins a line, but continues only `p(x)` | read as ∀ x ∈ S: p(x) ∧ q",
     ],
     [
       "below a choice",
       `
       a = choose x in S where p(x)
       ∧ q`,
-      `4:1 misleading-layout: \`∧\` begins a line, but continues only \`p(x)\` | ${parentheses}`,
+      "4:1 `∧` begins a line, but continues only `p(x)` | read as a = choose x in S where p(x) ∧ q",
     ],
     [
       "of which one operator seems to continue a part",
@@ -276,7 +287,7 @@ describe("a list", () => {
       a
       ∧ b
         ∨ c`,
-      "5:3 misleading-layout: `∨` begins a line, but continues more than the line above | hint: put parentheses around what belongs together",
+      "5:3 `∨` begins a line, but continues more than the line above | read as (a ∧ b) ∨ c",
     ],
     [
       "with an item that stands left of it",
@@ -284,36 +295,52 @@ describe("a list", () => {
         ∧ a =
       b
         ∧ c`,
-      "4:1 misleading-layout: this belongs to the item of the `∧` above, but does not stand right of that `∧` | hint: move it right",
+      "4:1 this belongs to the item of the `∧` above, but does not stand right of that `∧` | read as a = b ∧ c",
     ],
     [
       "with half an item",
       `
       ∧ a ⇒
       ∧ b`,
-      "4:1 syntax: `∧` can't stand here | expected an expression | found `∧`",
+      "3:3 this list is not laid out in columns | read as a ⇒ b",
     ],
     [
       "indented with spaces and tabs",
       `
           ∧ a
       \t∧ b`,
-      "4:2 misleading-layout: how this line stands to the `∧` above depends on how wide a tab is | hint: indent all lines of a list alike, with spaces or with tabs",
+      "4:2 how this line stands to the `∧` above depends on how wide a tab is | read as a ∧ b",
     ],
-  ])("%s is refused", (_, text, complaint) => {
+  ])("%s is deprecated", (_, text, complaint) => {
     expect(reading(text)).toBe(complaint);
   });
 });
 
 describe("`⇒ ⇔ ⇝ until` have no order among each other", () => {
+  const message = "side by side need parentheses: languages differ in which comes first";
+
   it.each([
-    ["a ⇒ b ⇝ c", "(a ⇒ b) ⇝ c` or `a ⇒ (b ⇝ c)"],
-    ["a => b <=> c", "(a => b) <=> c` or `a => (b <=> c)"],
-    ["a ⇝ b until c", "(a ⇝ b) until c` or `a ⇝ (b until c)"],
-  ])("%s", (text, replacements) => {
-    const [complaint, ...others] = complaintsOf(`model M\nassume ${text}`);
-    expect(others).toEqual([]);
-    expect(complaint).toContain("side by side need parentheses: languages differ in which comes first");
-    expect(complaint).toContain(`write \`${replacements}\``);
+    ["a ⇒ b ⇝ c", "(a ⇒ b) ⇝ c"],
+    ["a => b <=> c", "(a => b) <=> c"],
+    ["a ⇔ b until c ⇒ d", "a ⇔ (b until (c ⇒ d))"],
+  ])("%s is deprecated", (text, read) => {
+    expect(reading(` ${text}`)).toContain(`${message} | read as ${read}`);
   });
+
+  it("is refused where they never had one", () => {
+    const [complaint, ...others] = complaintsOf("model M\nassume a ⇝ b until c");
+    expect(others).toEqual([]);
+    expect(complaint).toContain(message);
+    expect(complaint).toContain("write `(a ⇝ b) until c` or `a ⇝ (b until c)`");
+  });
+});
+
+it("a list that neither today's nor the earlier rules read is refused", () => {
+  expect(reading(" ¬∧ a\n   ∧ b")).toMatch(/^3:4 misleading-layout: this `∧` stands in column 4/);
+});
+
+it("a deprecated expression does not change how the next one is read", () => {
+  const file = parseCleanly("model M\ninvariant I:\n  ∧ a ⇒ b\n  ∧ c\nassume a ⇒ b ⇔ c");
+  expect(file.deprecations).toHaveLength(1);
+  expect(meaning(formulaIn(file))).toEqual(meaning(formulaOf("model M\ninvariant I: (a ⇒ b) ∧ c")));
 });

@@ -155,26 +155,6 @@ const single: readonly (readonly [declaration: string, complaint: string])[] = [
     'remove a because "b"',
     "variant: there is nothing to remove: this is no variant of another model | hint: `model B from A` has all that A has, and may replace and remove some of it",
   ],
-  [
-    "liveness axiom A: ◇ x",
-    "syntax: `liveness` can't stand here | expected a declaration | found `liveness` | hint: leave it out: the formula of an `axiom` shows that it is about behaviours",
-  ],
-  [
-    "satisfies T with { } assuming x",
-    "syntax: `assuming` can't stand here | expected a declaration | found `assuming` | hint: put the condition into the mapping: where it is false, let a symbol be what the axioms say nothing about",
-  ],
-  [
-    "check a { } expect bounded",
-    "syntax: `bounded` can't stand here | expected `holds`, `deadlocks`, `violates`, `states` or `transitions` | found `bounded` | hint: write `holds`: the verdict says what the bounds have cut",
-  ],
-  [
-    "network fifo capacity 1 overflow error",
-    "syntax: `error` can't stand here | expected `drop`, `block` or `bound` | found `error` | hint: leave out `overflow error`: it is the default",
-  ],
-  [
-    "action a { var sum = 0 }",
-    "syntax: there is no `var` | hint: `let` names a value; what changes on the way is a `count(…)`, a `sum(…)`, a comprehension or a field",
-  ],
   ["process P { }", "syntax: `{` can't stand here | expected `as` | found `{`"],
 ]; // prettier-ignore
 

@@ -71,7 +71,8 @@ describe("comments anywhere", () => {
           const column = at - commented.lastIndexOf("\n", at - 1) - 1;
           commented = `${commented.slice(0, at)}${comment}\n${" ".repeat(column)}${commented.slice(at)}`;
         }
-        const { diagnostics } = parse(source(commented));
+        const { value, diagnostics } = parse(source(commented));
+        fc.pre(!value?.deprecations);
         fc.pre(!diagnostics.some(({ rule }) => rule === "misleading-layout"));
         const tree = parseCleanly(commented);
         const printed = print(tree);

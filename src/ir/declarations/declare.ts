@@ -23,6 +23,7 @@ import { never, type ProcessKind, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { Names } from "../names/names.ts";
 import { constantRange, resolveType } from "../names/type-nodes.ts";
+import { collidingName, redefinableBuiltins } from "../program/legacy.ts";
 import { declaredTwice } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { declareMessages } from "./declare-messages.ts";
@@ -307,7 +308,9 @@ function declareDefine(context: Context, names: Names, node: DefineDeclaration, 
   const table = (kind && names.processDefines.get(kind)) ?? names.defines;
   if (table.has(text) || names.fieldOf(kind, text) || names.isTaken(text, undefined))
     declaredTwice(context, node.name, table.get(text)?.node.name.span);
-  if (builtinNames.has(text))
+  if (redefinableBuiltins.has(text))
+    context.deprecate(collidingName(node.name, `\`${text}\` hides a built-in function`));
+  else if (builtinNames.has(text))
     context.report("duplicate-name", node.name.span, `\`${text}\` is a built-in function`, {
       hint: "choose another name",
     });

@@ -1,10 +1,11 @@
 /**
  * Names of a unit that would silently win over another meaning of the same word: a variable over a variant's case, a
- * parameter over a member, anything over `None`. Nothing is shadowed, so each is told.
+ * parameter over a member, anything over `None`. Each gets a deprecation warning.
  */
 import type { Declaration, Name, Unit } from "../../syntax/tree.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { collidingName } from "../program/legacy.ts";
 
 interface Claim {
   readonly name: Name;
@@ -24,9 +25,7 @@ function claimsOf(declarations: readonly Declaration[], owner?: string): readonl
 /** After every declaration of `unit` has entered `names`. */
 export function reportHidden(context: Context, unit: Unit, names: Names): void {
   const report = (name: Name, what: string, hidden: string) =>
-    context.report("shadowed-name", name.span, `\`${name.text}\` is ${what} here, and ${hidden} too`, {
-      hint: "choose another name: nothing is shadowed",
-    });
+    context.deprecate(collidingName(name, `\`${name.text}\` is ${what} here, and ${hidden} too`));
   for (const { name, what } of claimsOf(unit.declarations)) {
     const hidden = names.constructed(name.text) ?? (what === "a parameter" ? names.memberOf(name.text) : undefined);
     if (hidden !== undefined) report(name, what, hidden);

@@ -3,9 +3,11 @@
  * such steps can't give their name to an action as well: `fair weak restart` would mean one of the two, and nobody could tell which.
  */
 
+import type { Unit } from "../../syntax/tree.ts";
 import type { Action } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { collidingName, nameDeclaredAt, usesAmbiguously } from "../program/legacy.ts";
 import type { FaultKind } from "../program/settings.ts";
 
 /** Of each fault, also where its budget is 0: the next configuration may have another. */
@@ -23,7 +25,7 @@ const stepsOfFaults: Readonly<Record<FaultKind, readonly string[]>> = {
 /** Steps that a model writes itself. */
 export const ownKinds: ReadonlySet<Action["kind"]> = new Set<Action["kind"]>(["action", "step", "handler"]);
 
-export function refuseNamesOfEnvironment(context: Context, names: Names): void {
+export function refuseNamesOfEnvironment(context: Context, unit: Unit, names: Names): void {
   const causes = new Map<string, string>();
   for (const [fault, steps] of Object.entries(stepsOfFaults))
     if (names.faults.has(fault)) for (const step of steps) causes.set(step, `the model has \`fault ${fault}\``);
@@ -34,8 +36,14 @@ export function refuseNamesOfEnvironment(context: Context, names: Names): void {
   for (const { kind, name, span } of names.actions) {
     const cause = ownKinds.has(kind) ? causes.get(name) : undefined;
     if (cause === undefined) continue;
-    context.report("duplicate-name", span, `\`${name}\` is a step of the environment already: ${cause}`, {
-      hint: "give the action another name, so that `fair`, `taken` and the cards can tell them apart",
-    });
+    const message = `\`${name}\` is a step of the environment already: ${cause}`;
+    const declared = nameDeclaredAt(unit, span);
+    const hasProcess = !/^(?:tick|round|partition|heal|drift)$/.test(name);
+    if (declared && !usesAmbiguously(unit, name, hasProcess))
+      context.deprecate(collidingName(declared, `an action is called \`${name}\`, like a step of the environment`));
+    else
+      context.report("duplicate-name", span, message, {
+        hint: "give the action another name, so that `fair`, `taken` and the cards can tell them apart",
+      });
   }
 }

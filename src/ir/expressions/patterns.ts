@@ -11,6 +11,7 @@ import { placesOfCases } from "../model/type-facts.ts";
 import { never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { bindHidden, declareLocal, type Scope } from "../names/scope.ts";
+import { capitalizedName, isUnnested, redundantArm, type Arm as WrittenArm } from "../program/legacy.ts";
 import { expression, mismatchKind } from "./expected.ts";
 
 /** The subject, or an argument of a case of a part. It has one local for all arms, whatever they call it. */
@@ -39,15 +40,16 @@ interface Builder<Arm, Body> {
   readonly match: (subject: Expr, arms: readonly MatchArm<Body>[]) => Body;
 }
 
-export function lowerMatch<Arm extends { readonly pattern: Pattern }, Body>(
+export function lowerMatch<Arm extends WrittenArm, Body>(
   context: Context,
   scope: Scope,
   node: { readonly subject: Expression; readonly arms: readonly Arm[]; readonly span: Span },
   build: Builder<Arm, Body>,
 ): Body {
   const subject: Part = { value: expression(context, scope, node.subject), arguments: [] };
+  const mayBeLegacy = isUnnested(node.arms);
   const rows = node.arms.map((arm) => {
-    const { inner, ...read } = readPattern(context, scope, subject, arm.pattern);
+    const { inner, ...read } = readPattern(context, scope, subject, arm, mayBeLegacy);
     return { ...read, body: build.body(arm, inner), span: arm.pattern.span };
   });
   const first = rows[0]!;
@@ -63,17 +65,20 @@ export function lowerMatch<Arm extends { readonly pattern: Pattern }, Body>(
       hint: "a `match` needs an arm for each value, or `_` for the rest",
     });
   }
-  for (const row of rows)
-    if (!taken.has(row))
+  for (const [at, row] of rows.entries()) {
+    if (taken.has(row)) continue;
+    if (mayBeLegacy && rows.every(({ wanted }) => wanted.size <= 1)) context.deprecate(redundantArm(node.arms, at));
+    else
       context.report("match-cases", row.span, "nothing is left for this arm", {
         hint: "the first pattern that fits counts: remove this one, or move it up",
       });
+  }
   // Also where nothing is asked of the subject, it is evaluated.
   return first.wanted.size === 0 ? undecided() : tree;
 }
 
 /** What a pattern asks of the subject, and the scope with its names. */
-function readPattern(context: Context, scope: Scope, subject: Part, whole: Pattern) {
+function readPattern(context: Context, scope: Scope, subject: Part, arm: WrittenArm, mayBeLegacy: boolean) {
   const wanted = new Map<Part, number>();
   let inner = scope;
   let isWrong = false;
@@ -105,7 +110,11 @@ function readPattern(context: Context, scope: Scope, subject: Part, whole: Patte
     const { type } = part.local;
     context.listener?.case(name.span, type);
     const cases = placesOfCases(type);
-    if (!pattern.arguments && !cases?.has(name.text) && !/^\p{Lu}/u.test(name.text)) {
+    const isNew = !pattern.arguments && !cases?.has(name.text);
+    const isCapitalized = /^\p{Lu}/u.test(name.text);
+    const legacy = isNew && isCapitalized && mayBeLegacy && capitalizedName(name, arm, cases?.keys() ?? []);
+    if (legacy) context.deprecate(legacy);
+    if (isNew && (!isCapitalized || legacy)) {
       inner = declareLocal(context, inner, name, { ...part.local, name: name.text });
       return;
     }
@@ -118,7 +127,7 @@ function readPattern(context: Context, scope: Scope, subject: Part, whole: Patte
     if (!pattern.arguments) inner = bindHidden(inner, name.text, context.local(name.text, never));
     readCase({ value: context.poison(name.span), arguments: [] }, pattern);
   };
-  if (!isWildcard(whole)) readCase(subject, whole);
+  if (!isWildcard(arm.pattern)) readCase(subject, arm.pattern);
   return { wanted, inner, isWrong };
 }
 

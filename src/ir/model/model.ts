@@ -9,7 +9,7 @@
  * `body` completes; each completed branch is one step. Statements run in order on the branch's own copy of the state.
  */
 
-import type { Phase, Span } from "../../source/index.ts";
+import type { Diagnostic, Phase, Span } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Behaviours } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
@@ -57,8 +57,15 @@ export interface Model {
   readonly removed: readonly Removed[];
   readonly histories: readonly ModelHistory[];
   readonly runs: readonly Run[];
+  /** Warnings about the deprecated forms in it, and in the files that it uses. */
+  readonly deprecations: readonly Deprecation[];
   /** Types an expression that is not in the text: what somebody wants to know of a state or a step. */
   readonly query?: (expression: Expression) => Phase<Expr>;
+}
+
+export interface Deprecation extends Diagnostic {
+  /** Present if the remedy is to rename what is declared at `span`: to this, with a number if it is taken. */
+  readonly rename?: string;
 }
 
 export interface Parameter {

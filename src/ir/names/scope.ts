@@ -6,6 +6,7 @@ import { Map as ImmutableMap } from "immutable";
 import type { Name } from "../../syntax/tree.ts";
 import type { Local, Message } from "../model/model.ts";
 import type { ProcessKind } from "../model/types.ts";
+import { collidingName } from "../program/legacy.ts";
 import type { Reporter } from "../program/reporter.ts";
 import type { LoweringListener } from "./listener.ts";
 import type { Names } from "./names.ts";
@@ -48,9 +49,9 @@ export function declareLocal(
   local: Local,
 ): Scope {
   reporter.listener?.typed(name.span, local.type);
-  const meaning = findLocal(scope, name.text)
-    ? "a name here"
-    : (scope.names.meaningOf(name.text, scope.self) ?? scope.names.constructed(name.text));
+  const meaning = findLocal(scope, name.text) ? "a name here" : scope.names.meaningOf(name.text, scope.self);
+  const hidden = meaning === undefined ? scope.names.constructed(name.text) : undefined;
+  if (hidden !== undefined) reporter.deprecate(collidingName(name, `\`${name.text}\` hides ${hidden}`));
   if (name.text !== "_" && meaning !== undefined) {
     reporter.report("shadowed-name", name.span, `\`${name.text}\` already is ${meaning}`, {
       hint: "choose another name: nothing is shadowed",

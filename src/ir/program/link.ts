@@ -61,5 +61,9 @@ export function link(path: string, library: Library): Phase<Program> {
   );
   const variants = deriveVariants(reporter, models, theories, unread);
   const units = entry.file.units.map((unit) => (unit.variant ? (models.get(unit.name.text) ?? unit) : unit));
-  return { value: { path, units, theories, models, variants, unread }, diagnostics: reporter.diagnostics };
+  const deprecations = [...done.values()].flatMap((file) => file?.deprecations ?? []);
+  return {
+    value: { path, units, theories, models, variants, unread, deprecations },
+    diagnostics: reporter.diagnostics,
+  };
 }

@@ -2,7 +2,7 @@
  * A program: one file with everything that it uses, before parameters have values. `link` makes it, `lower` turns one of
  * its models and a set of settings into a typed `Model`.
  */
-import type { Span } from "../../source/index.ts";
+import type { Diagnostic, Span } from "../../source/index.ts";
 import type { Comprehension, ExpectedOutcome, File, Setting, Unit } from "../../syntax/tree.ts";
 import type { Derivation } from "./variant-parts.ts";
 
@@ -18,6 +18,8 @@ export interface Program {
   readonly variants: ReadonlyMap<string, Derivation>;
   /** Names in what was left out of these files, because of mistakes in their syntax. */
   readonly unread: ReadonlySet<string>;
+  /** Warnings about deprecated syntax in these files. */
+  readonly deprecations: readonly Diagnostic[];
 }
 
 /** One `check NAME { … } expect …` of a model. A model without any has one called `default`, with no settings. */

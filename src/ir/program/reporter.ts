@@ -1,6 +1,7 @@
 /** Collects the mistakes that one phase finds, each told once. */
 import type { Diagnostic, RuleId, Span } from "../../source/index.ts";
 import type { Name } from "../../syntax/tree.ts";
+import type { Deprecation } from "../model/model.ts";
 
 const mostSuggestions = 100;
 
@@ -9,6 +10,7 @@ const placeOf = ({ rule, span, message }: Diagnostic): string =>
 
 export class Reporter {
   readonly diagnostics: Diagnostic[] = [];
+  readonly deprecations: Deprecation[] = [];
   /** The same mistake is told once. */
   private readonly reported = new Set<string>();
 
@@ -22,6 +24,13 @@ export class Reporter {
     if (this.reported.has(placeOf(found))) return;
     this.reported.add(placeOf(found));
     this.diagnostics.push(found);
+  }
+
+  /** A warning, which leaves the model valid. */
+  deprecate(warning: Deprecation): void {
+    if (this.reported.has(placeOf(warning))) return;
+    this.reported.add(placeOf(warning));
+    this.deprecations.push(warning);
   }
 
   /** Takes back what was reported after the first `count`. */

@@ -5,6 +5,7 @@ import type { Declared } from "../declarations/declare.ts";
 import type { Exception, Fairness } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { ambiguousFairTargets, propertyCalledDeadlock } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
 import { fairTime, lowerFairness } from "./fairness.ts";
 import { type Claims, lowerProperty, lowerSatisfies } from "./properties.ts";
@@ -43,15 +44,7 @@ export function lowerClaims(
   claims.fairness.push(...lowerFairnessOf(context, unit, names));
   const seen = new Map<string, { readonly span: Span }>();
   for (const claim of [...claims.properties, ...claims.temporal.properties]) {
-    if (claim.name === "deadlock")
-      context.report(
-        "duplicate-name",
-        claim.span,
-        "`deadlock` is what `--only` and `checks` call the absence of deadlocks",
-        {
-          hint: "give the property another name",
-        },
-      );
+    if (claim.name === "deadlock") context.deprecate(propertyCalledDeadlock(unit, claim.span));
     const first = seen.get(claim.name);
     if (first)
       context.report("duplicate-name", claim.span, `there are two properties \`${claim.name}\``, {
@@ -63,6 +56,7 @@ export function lowerClaims(
 
 /** What `unit` says is fair, and that time goes on. */
 export function lowerFairnessOf(context: Context, unit: Unit, names: Names): readonly Fairness[] {
+  for (const warning of ambiguousFairTargets(unit)) context.deprecate(warning);
   const own = unit.declarations.flatMap((node) => (node.kind === "fair" ? lowerFairness(context, names, node) : []));
   return [...own, ...fairTime(names, own)];
 }

@@ -51,7 +51,13 @@ export function fairTime(names: Names, declared: readonly Fairness[]): readonly 
   ];
 }
 
-const isModel = (atom: FairAtom): boolean => atom.kind === "name" && !atom.process && atom.name.text === "model";
+/** `model` is the whole model, unless a process or an action has that (deprecated) name. */
+const isModel = (names: Names, atom: FairAtom): boolean =>
+  atom.kind === "name" &&
+  !atom.process &&
+  atom.name.text === "model" &&
+  !names.kinds.has("model") &&
+  names.actionsNamed("model").length === 0;
 
 function conditionsOf(context: Context, names: Names, node: FairDeclaration, target: FairTarget): readonly Fairness[] {
   const atoms = target.atoms.map((atom) => ({ atom, actions: actionsOf(context, names, atom) }));
@@ -59,7 +65,7 @@ function conditionsOf(context: Context, names: Names, node: FairDeclaration, tar
   if (actions.length === 0) return [];
   const isDelivery = atoms.some(({ atom }) => atom.kind === "deliver");
   const name = target.as?.text ?? spanText(target.span).replace(/\s+/g, " ");
-  if (target.atoms.some(isModel))
+  if (target.atoms.some((atom) => isModel(names, atom)))
     return instancesOf(context, node, target.span, actions, undefined, name).map((one) => ({ ...one, ofModel: true }));
   const kinds = [...new Set(actions.map(({ process }) => process))];
   // A group of steps of one kind of process is a condition for each of its members; of several kinds, one for all.
@@ -169,25 +175,8 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
   if (atom.kind === "name" && !atom.process) {
     const kind = names.kinds.get(name.text);
     const action = names.actionsNamed(name.text).find((candidate) => ownKinds.has(candidate.kind));
-    if (isModel(atom)) {
-      if (kind || action)
-        context.report(
-          "duplicate-name",
-          name.span,
-          `\`model\` is the whole model and ${kind ? "a process" : "an action"}`,
-          {
-            hint: "give that another name, so that it can be said which one is fair",
-          },
-        );
+    if (isModel(names, atom))
       return names.actions.filter((one) => ownKinds.has(one.kind) || one.kind === "tick" || one.kind === "round");
-    }
-    if (kind && action) {
-      context.report("duplicate-name", name.span, `\`${name.text}\` is a process and an action`, {
-        hint: "give one of them another name, so that it can be said which one is fair",
-        related: [{ span: action.span, message: "the action" }],
-      });
-      return [];
-    }
     if (kind) return names.actions.filter((candidate) => candidate.process === kind && ownKinds.has(candidate.kind));
     // Where the environment has such steps, no action has their name.
     const environment = action || !Object.hasOwn(environmentKinds, name.text) ? undefined : environmentKinds[name.text];

@@ -14,6 +14,7 @@ import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
 import { constantRange, resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
+import { earlierTheory } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
 import type { Collection } from "./temporal.ts";
 
@@ -94,7 +95,9 @@ export function lowerSatisfies(
   node: MappingDeclaration,
   claims: Claims,
 ): void {
-  const theory = program.theories.get(node.target.text);
+  const earlier = earlierTheory(program, node);
+  if (earlier) context.deprecate(earlier.warning);
+  const theory = earlier?.theory ?? program.theories.get(node.target.text);
   if (!theory) {
     context.report("unknown-name", node.target.span, `there is no theory \`${node.target.text}\``, {
       expected: [...program.theories.keys()].join(", ") || "a theory from a file that is used",

@@ -22,11 +22,13 @@ export type InfixPart =
 
 type OperatorItem = Extract<InfixPart, { kind: "operator" }>;
 
-class Arrangement {
-  private at = 0;
+/** The tree of a flat line of operands and operators, which has at least one operand and ends with one or with a test. */
+export class Arrangement {
+  protected at = 0;
 
   constructor(
-    private readonly items: readonly InfixPart[],
+    protected readonly items: readonly InfixPart[],
+    /** Where a reader sees the expression start: at the quantifier, for its body. */
     private readonly head: number,
     private readonly columns: Columns,
     private readonly complain: (diagnostic: Diagnostic) => void,
@@ -44,14 +46,14 @@ class Arrangement {
   }
 
   /** The operator at hand, if it is one of `wanted` level; it is then behind us. */
-  private take(wanted: number): OperatorItem | undefined {
+  protected take(wanted: number): OperatorItem | undefined {
     const item = this.items[this.at];
     if (item?.kind !== "operator" || item.operator.level !== wanted) return undefined;
     this.at++;
     return item;
   }
 
-  private binary(operator: OperatorItem, left: Expression, right: Expression): Expression {
+  protected binary(operator: OperatorItem, left: Expression, right: Expression): Expression {
     this.checkLine(operator, left);
     return {
       kind: "binary",
@@ -85,7 +87,7 @@ class Arrangement {
     return left;
   }
 
-  private connected(): Expression {
+  protected connected(): Expression {
     const parts = [this.disjunction()];
     const signs: OperatorItem[] = [];
     for (let sign = this.take(level.connective); sign; sign = this.take(level.connective)) {
@@ -101,7 +103,7 @@ class Arrangement {
     });
   }
 
-  private disjunction(): Expression {
+  protected disjunction(): Expression {
     return this.junction("or", level.or, this.conjunction);
   }
 
@@ -109,7 +111,7 @@ class Arrangement {
     return this.junction("and", level.and, this.test);
   }
 
-  private junction(operator: "and" | "or", wanted: number, next: () => Expression): Expression {
+  protected junction(operator: "and" | "or", wanted: number, next: () => Expression): Expression {
     const first = next.call(this);
     const items = [first];
     let symbol: string | undefined;
@@ -190,7 +192,7 @@ class Arrangement {
    * allowed to start there in the middle of a line, unless the whole expression does; and `∨` does not stand right of an
    * `∧` that it continues.
    */
-  private checkLine({ operator, span, symbol }: OperatorItem, left: Expression): void {
+  protected checkLine({ operator, span, symbol }: OperatorItem, left: Expression): void {
     const { source, start } = span;
     const from = left.span.start;
     if (!startsLine(source, start)) return;
@@ -264,17 +266,4 @@ function shorten(e: Expression): string {
 
 function isRelation(item: InfixPart): boolean {
   return item.kind === "operator" && item.operator.level === level.relation;
-}
-
-/**
- * The tree of a flat line of operands and operators, which has at least one operand and ends with one or with a test.
- * `head` is where a reader sees the expression start: that of a quantifier, for its body.
- */
-export function arrange(
-  items: readonly InfixPart[],
-  head: number,
-  columns: Columns,
-  complain: (diagnostic: Diagnostic) => void,
-): Expression {
-  return new Arrangement(items, head, columns, complain).whole();
 }

@@ -149,11 +149,6 @@ export function explainException(source: Source, exception: Raised): Diagnostic 
   const advice =
     foreignWord(source, token, previous, expected) ??
     adviceFor(source, token, previous, expected, exception.context.ruleStack);
-  // It was read as a name, so the parser has stumbled one word late.
-  if (previous.image === "var" && formerHint("var", expected)) {
-    const span = tokenSpan(source, previous);
-    return { rule: "syntax", span, message: "there is no `var`", ...advice, fix: replace(span, "let") };
-  }
   const message = atEnd ? `the file ends where ${expected} should follow` : `${found} can't stand here`;
   return { rule: "syntax", span: tokenSpan(source, atEnd ? previous : token), message, expected, found, ...advice };
 }

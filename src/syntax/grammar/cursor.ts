@@ -236,6 +236,16 @@ export class Cursor extends EmbeddedActionsParser {
     this.complaints.push(diagnostic);
   }
 
+  /** Gives a function that returns to this token, and takes back the mistakes that were found since. */
+  protected checkpoint(): () => void {
+    const { currIdx, nesting, list, errors } = this;
+    const known = this.complaints.length;
+    return () => {
+      Object.assign(this, { currIdx, nesting, list, errors: [...errors] });
+      for (const { span } of this.complaints.splice(known)) this.misplaced.delete(span?.start ?? 0);
+    };
+  }
+
   /** Runs `parse`; after a mistake skips to where `resumes` says, and gives nothing. */
   protected recover<T>(parse: () => T, resumes: () => boolean): T | undefined {
     const first = this.currIdx;

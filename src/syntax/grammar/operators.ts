@@ -7,13 +7,15 @@ import { compareColumns } from "../lexer/columns.ts";
 import { operatorSpelt } from "../lexer/operators.ts";
 import { InfixOperator, ListSign, PrefixOperator, RangeOperator, RelationTest, tokenSpan } from "../lexer/tokens.ts";
 import type { Expression } from "../tree/index.ts";
-import { arrange, type InfixPart } from "./arrange.ts";
-import { Cursor, type OpenList } from "./cursor.ts";
+import { Arrangement, type InfixPart } from "./arrange.ts";
+import type { OpenList } from "./cursor.ts";
+import { LegacyCursor } from "./legacy.ts";
+import { LegacyArrangement } from "./legacy-arrange.ts";
 
 /** More operands than a person writes in one expression; the tree is as deep as they are many. */
 export const longestChain = 500;
 
-export abstract class OperatorGrammar extends Cursor {
+export abstract class OperatorGrammar extends LegacyCursor {
   protected abstract readonly operand: ParserMethod<[], Expression>;
   /** Where the expression at hand starts, as a reader sees it. */
   private head = 0;
@@ -22,7 +24,12 @@ export abstract class OperatorGrammar extends Cursor {
    * Any expression. One that is the open end of another (a quantifier's body, what follows `else`) says so: a line below
    * may seem to continue the whole of it.
    */
-  readonly expression = this.RULE("expression", (isEnd?: boolean): Expression => {
+  readonly expression = this.RULE(
+    "expression",
+    (isEnd?: boolean): Expression => this.withLegacyLayout(() => this.operandsAndOperators(isEnd)),
+  );
+
+  private operandsAndOperators(isEnd?: boolean): Expression {
     const items: InfixPart[] = [];
     const around = this.head;
     if (!isEnd) this.head = this.LA(1).startOffset;
@@ -53,7 +60,7 @@ export abstract class OperatorGrammar extends Cursor {
       this.head = around;
       return expression;
     });
-  });
+  }
 
   /** An expression of arithmetic and `..` only: a binder's domain, a bound of a type. */
   readonly range = this.RULE("range", (isEnd?: boolean): Expression => {
@@ -73,11 +80,15 @@ export abstract class OperatorGrammar extends Cursor {
   });
 
   protected readonly operandWithPrefixes = this.RULE("operandWithPrefixes", (items: InfixPart[]) => {
+    while (this.ignoresLayout && this.sees(1, ListSign)) {
+      this.noteOperator(items, this.LA(1));
+      this.SKIP_TOKEN();
+    }
     this.MANY(() => this.noteOperator(items, this.CONSUME(PrefixOperator)));
     const operand = this.OR<Expression>({
       ERR_MSG: "an expression",
       DEF: [
-        { GATE: () => this.isRightOfList(), ALT: () => this.SUBRULE(this.bullets) },
+        { GATE: () => !this.ignoresLayout && this.isRightOfList(), ALT: () => this.SUBRULE(this.bullets) },
         { ALT: () => this.SUBRULE(this.operand) },
       ],
     });
@@ -164,6 +175,7 @@ export abstract class OperatorGrammar extends Cursor {
   }
 
   private arrange(items: readonly InfixPart[]): Expression {
-    return this.ACTION(() => arrange(items, this.head, this.columns, (diagnostic) => this.complain(diagnostic)));
+    const Rules = this.ignoresLayout ? LegacyArrangement : Arrangement;
+    return this.ACTION(() => new Rules(items, this.head, this.columns, (mistake) => this.complain(mistake)).whole());
   }
 }

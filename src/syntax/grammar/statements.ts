@@ -43,6 +43,7 @@ export class StatementGrammar extends TypeGrammar {
   });
 
   private readonly statement = this.RULE("statement", (): Statement => {
+    this.acceptVar();
     const first = this.LA(1);
     const span = () => this.spanFrom(first);
     // `start := 3` assigns to a field of that name, `start(x)` calls a procedure.

@@ -3,7 +3,7 @@
  * makes text of it again, and `ir/` gives it meaning. Nodes are plain immutable data. `symbol` fields keep the spelling
  * that was found (`∧` or `and`), so that the formatter keeps it too; two trees are the same when they differ only in spans.
  */
-import type { Span } from "../../source/index.ts";
+import type { Diagnostic, Span } from "../../source/index.ts";
 import type { Declaration } from "./declarations.ts";
 import type { Cites, Comment, Name, Text } from "./names.ts";
 import type { VariantEdits } from "./variants.ts";
@@ -24,6 +24,8 @@ export interface File {
    * left out, about which nothing should be said (they may be declared there).
    */
   readonly unread?: readonly Name[];
+  /** Warnings about deprecated syntax, if there is any. The tree has today's forms in its place. */
+  readonly deprecations?: readonly Diagnostic[];
   readonly span: Span;
 }
 

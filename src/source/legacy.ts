@@ -1,4 +1,13 @@
-/** Words that this language once had, and what says the same now. Enters: a word where it stood. Leaves: a hint. */
+/** Warnings about deprecated forms of the language, and hints for the forms that stay refused. */
+import type { Diagnostic } from "./diagnostic.ts";
+import type { Span } from "./text.ts";
+
+export const deprecation = (span: Span, message: string, replacement: string): Diagnostic => ({
+  rule: "deprecated",
+  span,
+  message,
+  hint: `${replacement}. \`fmt --write\` rewrites it`,
+});
 
 interface Former {
   /** What is expected at the places where the word was allowed. */
@@ -7,14 +16,6 @@ interface Former {
 }
 
 const formerWords: Readonly<Record<string, Former>> = {
-  liveness: {
-    place: /^a declaration$/,
-    hint: "leave it out: the formula of an `axiom` shows that it is about behaviours",
-  },
-  assuming: {
-    place: /^a declaration$/,
-    hint: "put the condition into the mapping: where it is false, let a symbol be what the axioms say nothing about",
-  },
   family: {
     place: /^a declaration$/,
     hint: "a check goes through the values: `check NAME for p in S { } expect holds`",
@@ -27,14 +28,6 @@ const formerWords: Readonly<Record<string, Former>> = {
     place: /^a declaration$|`\)`/,
     hint: "settings stand in a check: `check NAME { partition.total = 1 } expect …`",
   },
-  at: { place: /^a declaration$/, hint: "leave out `at most`: a history needs no limit, and `bound` limits an action" },
-  bounded: { place: /`holds`/, hint: "write `holds`: the verdict says what the bounds have cut" },
-  // Read as a name that is assigned: what is noticed is the one behind it.
-  var: {
-    place: /`:=`/,
-    hint: "`let` names a value; what changes on the way is a `count(…)`, a `sum(…)`, a comprehension or a field",
-  },
-  error: { place: /`drop`/, hint: "leave out `overflow error`: it is the default" },
 };
 
 /** What to write for `word`, if it was a word of the language where `expected` is wanted now. */

@@ -1,0 +1,38 @@
+/**
+ * The deprecated precedence rules, for expressions that `arrange.ts` refuses. Layout means nothing, a leading `∧` or `∨` is
+ * ignored, and the connectives have an order: `⇔`, then `⇝` and `until`, then `⇒`. The tree gets the parentheses that
+ * today's rules need to read it the same way.
+ */
+import { level } from "../lexer/operators.ts";
+import type { Expression } from "../tree/index.ts";
+import { Arrangement } from "./arrange.ts";
+
+const connectives = [["iff"], ["leadsto", "until"], ["implies"]];
+
+const parenthesized = (inner: Expression): Expression => ({ kind: "paren", inner, span: inner.span });
+
+export class LegacyArrangement extends Arrangement {
+  protected override connected(rank = 0): Expression {
+    const names = connectives[rank];
+    if (!names) return this.disjunction();
+    const left = this.connected(rank + 1);
+    const next = this.items[this.at];
+    const sign = next?.kind === "operator" && names.includes(next.operator.name) && this.take(level.connective);
+    if (!sign) return left;
+    const right = this.connected(sign.operator.chains ? rank : rank + 1);
+    const grouped = (part: Expression) =>
+      part.kind === "binary" && part.operator !== sign.operator.name && connectives.flat().includes(part.operator)
+        ? parenthesized(part)
+        : part;
+    return this.binary(sign, grouped(left), grouped(right));
+  }
+
+  protected override junction(operator: "and" | "or", wanted: number, next: () => Expression): Expression {
+    this.take(wanted);
+    const whole = super.junction(operator, wanted, next);
+    if (whole.kind !== "junction" || whole.operator !== "or") return whole;
+    return { ...whole, items: whole.items.map((item) => (item.kind === "junction" ? parenthesized(item) : item)) };
+  }
+
+  protected override checkLine(): void {}
+}
