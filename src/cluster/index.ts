@@ -31,5 +31,5 @@ export { attempt, type Failure, failureOf, isFailure } from "./outside/failure.t
 export * from "./outside/shape.ts";
 export { Cluster, type ClusterSettings } from "./processes.ts";
 export { ClientRecords } from "./traces/client-records.ts";
-export { type Merged, mergeTraces } from "./traces/merge-traces.ts";
+export { type Merged, mergeTraces, type SourceLine, type TraceSource } from "./traces/merge-traces.ts";
 export { NodeTrace, type Past } from "./traces/node-trace.ts";

@@ -4,9 +4,10 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { openFile } from "../../src/cluster/disk/storage.ts";
-import { ClientRecords, mergeTraces } from "../../src/cluster/index.ts";
+import { ClientRecords } from "../../src/cluster/index.ts";
 import { NodeTrace, type Past } from "../../src/cluster/traces/node-trace.ts";
 import type { EventLine, HeaderLine, TraceLine } from "../../src/log/index.ts";
+import { mergeTraces } from "./merge-files.ts";
 import { readTrace } from "./witness.ts";
 
 const header: HeaderLine = {
@@ -241,7 +242,7 @@ describe("traces that are joined", () => {
       [a, write("a3", [header, event("a", 1, { a: 1 })])],
       [a, write("b2", [{ ...header, constants: { N: 3 } }, event("b", 1, { b: 1 })])],
       [a, write("b3", [event("b", 1, { b: 1 })])],
-      [a, write("b4", [header, "no json", event("b", 1, { b: 1 })])],
+      [a, write("b4", [header, '{"node":"b"', event("b", 1, { b: 1 })])],
       [a, write("ba", [header, event("b", 1, { b: 1 }), event("a", 2, { a: 2 })])],
       [path.join(folder, "nowhere")],
     ];
@@ -254,9 +255,9 @@ describe("traces that are joined", () => {
       "`a2` and `a3` are both of a",
       "`b2` is not of the same system as `a2`: their constants differ",
       "`b3` is no trace: it has no header",
-      "line 2 of `b4` is no JSON",
+      "line 2 of `b4`: this line is not JSON",
       "line 3 of `ba`: one file is of one node, this one of b",
-      "`nowhere`: there is no such file or folder",
+      "cannot read `nowhere`: there is no such file",
     ]);
   });
 

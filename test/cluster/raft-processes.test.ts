@@ -6,11 +6,12 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isFailure, mergeTraces } from "../../src/cluster/index.ts";
+import { isFailure } from "../../src/cluster/index.ts";
 import { checkHistory, readHistory } from "../../src/conform/index.ts";
 import type { EventLine } from "../../src/log/index.ts";
 import { objectOf } from "../conform/objects.ts";
 import { isFull } from "../sample.ts";
+import { mergeTraces } from "./merge-files.ts";
 import { bundleProgram, type Program } from "./program.ts";
 import { nodes, type RaftRun, runRaft } from "./raft-run.ts";
 import { committedLog, objections, readTrace, storedLog, tracedValue } from "./witness.ts";

@@ -14,7 +14,6 @@ import {
   type Failure,
   findFreeAddresses,
   isFailure,
-  mergeTraces,
   type ProcessNode,
   type Shell,
   type System,
@@ -24,6 +23,7 @@ import {
 import { ClientRecords } from "../../src/cluster/traces/client-records.ts";
 import type { Protocol } from "../../src/index.ts";
 import { hold, verdictOf } from "../conform/logs.ts";
+import { mergeTraces } from "./merge-files.ts";
 
 const key = new Uint8Array(32);
 

@@ -4,10 +4,12 @@ import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
 import type { Snapshot } from "../host/spool.ts";
 
+export type InputHost = Pick<Host, "kind" | "read" | "snapshot">;
+
 export type OpenedInput = Snapshot | { readonly diagnostic: Diagnostic } | { readonly stopped: string };
 
 /** `stop` is polled while the input is read, also while a pipe is silent. The caller closes the snapshot. */
-export async function openInput(host: Host, path: string, stop?: StopCheck): Promise<OpenedInput> {
+export async function openInput(host: InputHost, path: string, stop?: StopCheck): Promise<OpenedInput> {
   const unreadable = (failure: string) => ({ diagnostic: new InputError("unreadable-file", failure).diagnostic(path) });
   if (path !== "-" && host.kind(path) === "folder") return unreadable("it is a folder");
   try {

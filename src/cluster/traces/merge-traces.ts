@@ -3,10 +3,8 @@
  * so that their size does not matter. Events come after those that happened before them, by their vector clocks or times;
  * what that order means is what the header promises (`joined-header.ts`).
  */
-import { once } from "node:events";
-import { closeSync, createReadStream, openSync, renameSync, rmSync } from "node:fs";
-import { createInterface } from "node:readline";
-import type { EventLine, HeaderLine, TraceLine } from "../../log/index.ts";
+import { closeSync, openSync, renameSync, rmSync } from "node:fs";
+import type { EndLine, HeaderLine, TraceLine } from "../../log/index.ts";
 import { writeWhole } from "../disk/storage.ts";
 import { codeOf, type Failure, failureOf } from "../outside/failure.ts";
 import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
@@ -20,27 +18,36 @@ export interface Merged {
   readonly dropped: readonly string[];
 }
 
-export async function mergeTraces(from: readonly string[], to: string): Promise<Merged | Failure> {
-  const inputs = from.map((path) => new TraceInput(path));
+/** A line of one of the files, which the caller has read and checked. */
+export interface SourceLine {
+  readonly number: number;
+  /** As JSON on one line. */
+  readonly text: string;
+  readonly line: TraceLine;
+  /** When its event began, by `ts`. */
+  readonly begin?: bigint;
+}
+
+/** `lines` starts a new pass at each call. What it throws passes through `mergeTraces`, and nothing is written. */
+export interface TraceSource {
+  readonly path: string;
+  lines(): Iterable<SourceLine>;
+}
+
+export function mergeTraces(from: readonly TraceSource[], to: string): Merged | Failure {
   try {
-    for (const input of inputs) await input.open();
-    return await merge(inputs, to);
+    return merge(from, to);
   } catch (error) {
     if (error instanceof Unmergeable) return { about: "trace", failure: error.message };
     if (codeOf(error) === "") throw error;
     const path = error instanceof Error && "path" in error ? String(error.path) : to;
     return failureOf("trace", `\`${path}\``, error);
-  } finally {
-    for (const input of inputs) input.close();
   }
 }
 
-async function merge(inputs: readonly TraceInput[], to: string): Promise<Merged | Failure> {
-  const parts: Part[] = [];
-  for (const { path, header } of inputs) {
-    const node = await firstNode(path);
-    if (header) parts.push({ path, header, ...(node === undefined ? {} : { node }) });
-  }
+function merge(sources: readonly TraceSource[], to: string): Merged {
+  const parts = sources.map(partOf);
+  const inputs = sources.map((source) => new TraceInput(source));
   const { header, dropped } = joinHeaders(parts);
   // Nobody else's events come between those of a file that is the only one with any.
   const alone = parts.filter(({ node }) => node !== undefined).length < 2;
@@ -48,7 +55,7 @@ async function merge(inputs: readonly TraceInput[], to: string): Promise<Merged 
     input.isOfMany = alone;
     // Where silence means something, the order matters beyond the clocks, and `check conform` tries that of the lines first.
     input.clock = header.order.includes("vc") && !header.watched ? "vc" : "ts";
-    await input.advance();
+    input.advance();
   }
   checkOwners(inputs);
   const partial = `${to}.part`;
@@ -58,7 +65,7 @@ async function merge(inputs: readonly TraceInput[], to: string): Promise<Merged 
       output.put(JSON.stringify(header));
       for (let next = earliest(inputs); next; next = earliest(inputs)) {
         output.put(next.text);
-        await next.advance();
+        next.advance();
         if (next.fresh) checkOwners(inputs);
       }
       for (const line of lastCrashes(header, inputs)) output.put(JSON.stringify(line));
@@ -125,31 +132,23 @@ function checkOwners(inputs: readonly TraceInput[]): void {
   }
 }
 
-/** The node that a file is of, if it is of any: a history of clients is not. */
-async function firstNode(path: string): Promise<string | undefined> {
-  const input = new TraceInput(path);
-  try {
-    await input.open();
-    do await input.advance();
-    while (input.text !== "" && input.node === undefined);
-    return input.node;
-  } finally {
-    input.close();
-  }
+/** The header of a file, and the node that it is of, if it is of any: a history of clients is not. */
+function partOf(source: TraceSource): Part {
+  const input = new TraceInput(source);
+  do input.advance();
+  while (input.text !== "" && input.node === undefined);
+  const { path, header, node } = input;
+  return { path, header, ...(node === undefined ? {} : { node }) };
 }
-
-/** An event may be without a name. */
-const isEvent = (line: TraceLine): line is EventLine =>
-  "action" in line || ("node" in line && "i" in line && !("fault" in line));
 
 /** One of the files, with the line that comes next. */
 class TraceInput {
   readonly path: string;
-  header: HeaderLine | undefined;
+  readonly header: HeaderLine;
   /** The next line; empty after the last one. */
   text = "";
   /** Grows along whatever happened before what: the sum of the vector clock, or the time at which an event began. */
-  weight = 0;
+  weight: number | bigint = 0;
   /** What the weight is taken from. */
   clock: "vc" | "ts" = "vc";
   /** The node of its first event. */
@@ -166,49 +165,58 @@ class TraceInput {
   /** It has just shown for the first time whose it is. */
   fresh = false;
   private number = 0;
-  private lines: AsyncIterator<string> | undefined;
-  private release: () => void = () => {};
+  private readonly lines: Iterator<SourceLine, undefined>;
 
-  constructor(path: string) {
-    this.path = path;
-  }
-
-  async open(): Promise<void> {
-    const stream = createReadStream(this.path);
-    await once(stream, "open");
-    const reader = createInterface({ input: stream, crlfDelay: Number.POSITIVE_INFINITY });
-    this.lines = reader[Symbol.asyncIterator]();
-    this.release = () => {
-      reader.close();
-      stream.destroy();
-    };
-    const header = await this.read();
+  constructor(source: TraceSource) {
+    this.path = source.path;
+    this.lines = source.lines()[Symbol.iterator]();
+    const header = this.lines.next().value?.line;
     if (!header || !("trace" in header)) throw new Unmergeable(`\`${this.path}\` is no trace: it has no header`);
     this.header = header;
   }
 
-  close(): void {
-    this.release();
-  }
-
   /** Goes to the next line that belongs into the whole. */
-  async advance(): Promise<void> {
-    const line = await this.read();
-    if (!line || "end" in line) {
-      this.ended = line !== undefined;
-      this.text = "";
-    } else this.take(line);
+  advance(): void {
+    const next = this.lines.next().value;
+    this.text = "";
+    if (!next) return;
+    const { line } = next;
+    this.number = next.number;
+    if ("trace" in line) throw this.problem("a second header; give each trace as a file of its own");
+    if ("end" in line) this.finish(line.end);
+    else {
+      this.text = next.text;
+      this.take(line, next.begin);
+    }
   }
 
-  private take(line: TraceLine): void {
+  /** The whole gets a new `end`, which must not hide that lines of this file are missing or left over. */
+  private finish(end: EndLine["end"]): void {
+    this.ended = true;
+    for (const node of new Set([...Object.keys(end), ...this.counts.keys()])) {
+      const [stated, found] = [end[node] ?? 0, this.counts.get(node) ?? 0];
+      if (stated !== found && stated !== this.last.get(node)?.i)
+        throw this.problem(`\`end\` counts ${stated} events of ${node}, and the file has ${found}`);
+    }
+    const after = this.lines.next().value;
+    if (!after) return;
+    this.number = after.number;
+    throw this.problem("there is a line after `end`; give each trace as a file of its own");
+  }
+
+  private problem(message: string): Unmergeable {
+    return new Unmergeable(`line ${this.number} of \`${this.path}\`: ${message}`);
+  }
+
+  private take(line: TraceLine, begin: bigint | undefined): void {
     this.fresh = false;
     if ("i" in line) this.last.set(line.node, { i: line.i, isDown: "fault" in line && line.fault === "crash" });
-    if (isEvent(line)) {
+    if ("action" in line) {
       this.claim(line.node);
       this.events++;
       this.counts.set(line.node, (this.counts.get(line.node) ?? 0) + 1);
       const clock = Object.values(line.vc ?? {});
-      if (this.clock === "ts" && line.ts) this.weight = line.ts[0];
+      if (this.clock === "ts" && begin !== undefined) this.weight = begin;
       else if (line.vc) this.weight = clock.reduce((sum, count) => sum + count, 0);
     } else if ("operation" in line) this.fresh = this.operations++ === 0;
     else if ("gap" in line) this.claim(line.gap);
@@ -218,24 +226,8 @@ class TraceInput {
   private claim(node: string): void {
     if (!this.counts.has(node)) this.counts.set(node, 0);
     if (this.node !== undefined && this.node !== node && !this.isOfMany)
-      throw new Unmergeable(
-        `line ${this.number} of \`${this.path}\`: one file is of one node, this one of ${this.node}`,
-      );
+      throw this.problem(`one file is of one node, this one of ${this.node}`);
     this.fresh = this.node === undefined;
     this.node ??= node;
-  }
-
-  /** A last line that was torn is as good as not written. */
-  private async read(): Promise<TraceLine | undefined> {
-    const next = await this.lines?.next();
-    if (!next || next.done) return undefined;
-    this.number++;
-    this.text = next.value;
-    try {
-      return JSON.parse(next.value) as TraceLine;
-    } catch {
-      if ((await this.lines?.next())?.done) return undefined;
-      throw new Unmergeable(`line ${this.number} of \`${this.path}\` is no JSON`);
-    }
   }
 }

@@ -7,7 +7,7 @@ import { BracketScanner } from "./brackets.ts";
 import { stripDecoration } from "./decoration.ts";
 import { interpretRecord, type JsonFormat } from "./json-format.ts";
 import { type Ledger, skipReasons } from "./ledger.ts";
-import { inputLimits, recordTooLong } from "./limits.ts";
+import { inputLimits, recordTooLong, tooDeep } from "./limits.ts";
 import { type Line, readLines } from "./lines.ts";
 import { type ParsedJson, parseJson } from "./parse-json.ts";
 import type { ByteSource } from "./source.ts";
@@ -43,13 +43,15 @@ export function* readJson<T>(open: ByteSource, format: JsonFormat<T>, ledger: Le
 interface OpenRecord {
   readonly scanner: BracketScanner;
   readonly lines: Line[];
+  /** It begins behind other text. */
+  readonly embedded: boolean;
   length: number;
 }
 
 /** Longer lines are scanned before they are parsed, which checks the limits in constant memory. */
 const maxUnscanned = 64 * 1024;
 const separators = /[\s,]*/y;
-const arrayStart = /\[\s*(?:[{\]]|$)/y;
+const arrayStart = /\[[\s[]*(?:[{\]]|$)/y;
 const objectStart = /\{\s*(?:["}]|$)/y;
 /** A field as Node or Python prints it. */
 const unquotedField = /^\s*(?:[\w$]+|'[^']*'): /;
@@ -63,8 +65,10 @@ class RecordReader<T> {
   private readonly format: JsonFormat<T>;
   private readonly ledger: Ledger;
   private record: OpenRecord | undefined;
-  /** The outermost array that is open. */
-  private array: { readonly line: Line; isEmpty: boolean } | undefined;
+  /** The outermost array that is open. Arrays inside it are flattened. */
+  private array: { readonly line: number; depth: number; isEmpty: boolean } | undefined;
+  /** Records of the format were found behind a logger's prefix. */
+  private hasPrefixes = false;
   private lastLine = 0;
 
   constructor(format: JsonFormat<T>, ledger: Ledger) {
@@ -100,7 +104,7 @@ class RecordReader<T> {
   *finish(): Generator<JsonEntry<T>> {
     if (this.record) yield* this.abandon(true);
     else if (this.array) {
-      const problem = `the array that begins at line ${this.array.line.number} is not closed: the file was cut off`;
+      const problem = `the array that begins at line ${this.array.line} is not closed: the file was cut off`;
       this.ledger.reject(this.lastLine);
       yield { line: this.lastLine, text: "", problem, truncated: true };
     }
@@ -108,63 +112,71 @@ class RecordReader<T> {
 
   /** Reads the records and array brackets of a line from `start` on. */
   private *readFrom(line: Line, start: number): Generator<JsonEntry<T>> {
-    const { text, number } = line;
-    let embedded = false;
-    for (let at = start; ; ) {
+    const { text } = line;
+    for (let at: number | undefined = start; at !== undefined; ) {
       const isFirst = at === 0;
       matchesAt(separators, text, at);
       at = separators.lastIndex;
       if (at >= text.length) {
-        if (isFirst) this.ledger.skip(skipReasons.text, number);
+        if (isFirst) this.ledger.skip(skipReasons.text, line.number);
         return;
       }
-      if (this.array ? text[at] === "]" : matchesAt(arrayStart, text, at)) {
-        this.array = this.array ? undefined : { line, isEmpty: true };
-        this.ledger.use(number);
-        at += 1;
-        continue;
+      if (this.readBracket(line, at)) at += 1;
+      else if (matchesAt(objectStart, text, at)) at = yield* this.readObject(line, at);
+      else {
+        const brace = this.objectAfterText(text, at);
+        if (brace === undefined) return yield* this.readText(line, at, isFirst);
+        at = yield* this.readObject(line, brace, at);
       }
-      if (!matchesAt(objectStart, text, at)) {
-        const next = this.recordAfterText(text, at);
-        if (next === undefined) return yield* this.readText(line, at, isFirst);
-        at = next;
-        embedded = true;
-      }
-      if (this.array) this.array.isEmpty = false;
-      const scanner = new BracketScanner(number);
-      const end = scanner.scan(text, at);
-      if ((typeof end === "number" ? end : text.length) - at > inputLimits.recordLength) throw recordTooLong(number);
-      if (end === "open" && !embedded) {
-        this.record = { scanner, lines: [{ ...line, text: text.slice(at) }], length: text.length - at };
-        return;
-      }
-      const source = typeof end === "number" ? text.slice(at, end) : "";
-      const parsed = parseJson(source);
-      if ("problem" in parsed || typeof end !== "number") {
-        if (embedded) yield* this.readText(line, start, start === 0);
-        else yield this.notJson(line, "problem" in parsed ? parsed.problem : undefined);
-        return;
-      }
-      const entry = this.entry(parsed, source, number, number, embedded);
-      if (entry) yield entry;
-      at = end;
     }
   }
 
+  /** False if no array opens or closes here. */
+  private readBracket({ text, number }: Line, at: number): boolean {
+    if (!this.array && matchesAt(arrayStart, text, at)) this.array = { line: number, depth: 0, isEmpty: true };
+    if (!this.array || (text[at] !== "[" && text[at] !== "]")) return false;
+    this.array.depth += text[at] === "[" ? 1 : -1;
+    if (this.array.depth > inputLimits.depth) throw tooDeep(this.array.line);
+    if (this.array.depth === 0) this.array = undefined;
+    this.ledger.use(number);
+    return true;
+  }
+
+  /** Reads the object at `at`, behind text that begins at `prefix`. Returns its end, if the line can be read further. */
+  private *readObject(line: Line, at: number, prefix = at): Generator<JsonEntry<T>, number | undefined> {
+    const { text, number } = line;
+    const embedded = prefix < at;
+    if (this.array) this.array.isEmpty = false;
+    const scanner = new BracketScanner(number);
+    const end = scanner.scan(text, at);
+    const source = text.slice(at, typeof end === "number" ? end : undefined);
+    if (source.length > inputLimits.recordLength) throw recordTooLong(number);
+    if (end === "open" && (!embedded || source.trim() === "{")) {
+      this.record = { scanner, lines: [{ ...line, text: source }], embedded, length: source.length };
+      return undefined;
+    }
+    const parsed = typeof end === "number" ? parseJson(source) : { problem: "is not JSON" };
+    if ("problem" in parsed) {
+      if (embedded && line.terminated && !this.hasPrefixes) yield* this.readText(line, prefix, prefix === 0);
+      else yield this.notJson(line, parsed.problem);
+      return undefined;
+    }
+    const entry = this.entry(parsed, source, number, number, embedded);
+    if (entry) yield entry;
+    return at + source.length;
+  }
+
   /** Where an object begins behind a logger's own prefix, such as `12:00:01 INFO trace {…}`. */
-  private recordAfterText(text: string, at: number): number | undefined {
-    if (this.array) return undefined;
-    const brace = text.indexOf("{", at);
+  private objectAfterText(text: string, at: number): number | undefined {
+    const brace = this.array ? -1 : text.indexOf("{", at);
     if (brace < 0 || !matchesAt(objectStart, text, brace)) return undefined;
-    const prefix = text.slice(at, brace);
-    if (prefix.startsWith("[[")) new BracketScanner(this.lastLine).scan(text, at);
-    return prefix.includes('":') || this.format.resembles(prefix) ? undefined : brace;
+    return this.format.resembles(text.slice(at, brace)) ? undefined : brace;
   }
 
   /** The rest of a line is not a record. */
   private *readText(line: Line, at: number, isWholeLine: boolean): Generator<JsonEntry<T>> {
     const rest = line.text.slice(at);
-    if (rest.startsWith("[[")) new BracketScanner(line.number).scan(rest, 0);
+    if (rest.startsWith("[")) new BracketScanner(line.number).scan(rest, 0);
     if (this.array?.isEmpty) this.array = undefined;
     if (this.array) yield this.damaged(line, "expected a JSON object or the `]` that closes the array");
     else if (this.format.resembles(rest) || (!isWholeLine && /^["\]}:]/.test(rest) && this.format.resembles(line.text)))
@@ -179,7 +191,8 @@ class RecordReader<T> {
   private *continueRecord(record: OpenRecord, line: Line): Generator<JsonEntry<T>> {
     const { lines } = record;
     const first = lines[0] as Line;
-    if (lines.length === 1 && first.text.trim() === "{" && unquotedField.test(line.text)) {
+    const isOtherNotation = record.embedded ? !/^\s*"/.test(line.text) : unquotedField.test(line.text);
+    if (isOtherNotation && lines.length === 1 && first.text.trim() === "{") {
       this.record = undefined;
       yield* this.readText(first, 0, true);
       return yield* this.readFrom(line, 0);
@@ -199,7 +212,7 @@ class RecordReader<T> {
       return yield* this.abandon();
     }
     this.record = undefined;
-    const entry = this.entry(parsed, source, first.number, line.number, false);
+    const entry = this.entry(parsed, source, first.number, line.number, record.embedded);
     if (entry) yield entry;
     yield* this.readFrom(line, end);
   }
@@ -242,6 +255,7 @@ class RecordReader<T> {
       return { line, text, ...found };
     }
     this.ledger.use(line, last);
+    this.hasPrefixes ||= embedded;
     return { line, text: found.unwrapped ?? text, value: found.value, embedded: embedded || "unwrapped" in found };
   }
 

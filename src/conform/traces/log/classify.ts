@@ -77,7 +77,6 @@ function isOneEditApart(one: string, other: string): boolean {
 }
 
 const jsonField = /"(?:node|i|action|set|pre|vc|fault|gap|operation|end|trace|logged|sent|received)\\?"\s*:/;
-const tornTail = /"\s*:.*\}\s*$/;
 /** `node=s1`, `node: 's1'` or `'node': 's1'`, as logfmt, Node and Python print a record. */
 const printedField = (name: string, value = ""): RegExp => new RegExp(`(?:^|[\\s{,])'?${name}'?(?:=|: ?)${value}`);
 const printedNode = printedField("node");
@@ -86,6 +85,14 @@ const printedFault = printedField("fault", `['"]?(?:crash|restart|pause|resume|l
 
 /** Whether text that is not JSON could be a torn line of the log, or one that was printed in another notation. */
 export function resemblesLogLine(text: string): boolean {
-  if (jsonField.test(text) || (text.trimEnd().endsWith("}") && tornTail.test(text.slice(-200)))) return true;
+  if (jsonField.test(text) || isEndOfObject(text)) return true;
   return (printedNode.test(text) && printedNumber.test(text)) || printedFault.test(text);
+}
+
+/** Whether the text has a key, and ends by closing more objects than it has opened. */
+function isEndOfObject(text: string): boolean {
+  if (!text.trimEnd().endsWith("}") || !text.includes('":')) return false;
+  let depth = 0;
+  for (let at = 0; at < text.length; at++) depth += text[at] === "{" ? 1 : text[at] === "}" ? -1 : 0;
+  return depth < 0;
 }

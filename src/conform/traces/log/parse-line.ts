@@ -154,8 +154,11 @@ function ownMessages(msg: JsonObject, ignored: string[]): Json {
   return own;
 }
 
-const ownMessage = (message: Json, ignored: string[]): Json =>
-  ownFields(message as JsonObject, messageFields, "a message", ignored);
+const ownMessage = (message: Json, ignored: string[]): Json => {
+  const own = ownFields(message as JsonObject, messageFields, "a message", ignored);
+  own.fields ??= {};
+  return own;
+};
 
 function checkFault(line: Record<string, Json>, ignored: string[]): void {
   const { fault, msg } = line;
