@@ -44,12 +44,15 @@ export interface Field {
   readonly optional: boolean;
 }
 
-export type Fields = ReadonlyMap<string, Field>;
+export type Fields = ReadonlyMap<string, Field> & { readonly required: readonly string[] };
 export type Kind = "trace" | "action" | "fault" | "gap" | "operation" | "end";
 
 const required = (shape: Shape, words: string): Field => ({ shape, words, optional: false });
 const optional = (shape: Shape, words: string): Field => ({ shape, words, optional: true });
-const fields = (byName: Readonly<Record<string, Field>>): Fields => new Map(Object.entries(byName));
+const fields = (byName: Readonly<Record<string, Field>>): Fields =>
+  Object.assign(new Map(Object.entries(byName)), {
+    required: Object.keys(byName).filter((key) => !byName[key]?.optional),
+  });
 const name = required(isText, "a name");
 const interval = optional(isInterval, "[from, to], with numbers or ISO 8601 times");
 

@@ -76,7 +76,7 @@ class LogFormat implements JsonFormat<ParsedLine> {
 
   private parse(record: JsonObject, kind: Kind): ParsedLine {
     const ignored: string[] = [];
-    const line = ownFields(record, kinds[kind], `this line (\`${kind}\`)`, ignored);
+    const line = ownFields(record, kinds[kind], kind, ignored);
     if (kind === "fault") checkFault(line, ignored);
     else if (kind === "action") {
       line.action ??= null;
@@ -124,29 +124,41 @@ function refuseDuplicates(duplicates: ReadonlyMap<string, readonly Json[]>, fiel
       throw new LineProblem(`the field \`${key}\` occurs twice, with different values`);
 }
 
-/** The given fields of the record, checked. The names of unknown fields are added to `ignored`. */
-function ownFields(record: JsonObject, fields: Fields, subject: string, ignored: string[]): Record<string, Json> {
-  const own: Record<string, Json> = {};
+/**
+ * The given fields of the record, checked: the record itself if it has no others. The names of unknown fields are added to
+ * `ignored`.
+ */
+function ownFields(record: JsonObject, fields: Fields, kind: string, ignored: string[]): Record<string, Json> {
+  let required = 0;
+  let hasOthers = false;
   for (const key in record) {
     const value = record[key] as Json;
     const field = fields.get(key);
-    if (!field) {
-      if (value === null || loggerFields.has(key)) continue;
-      const meant = intendedField(key, record, fields);
-      if (meant !== undefined) throw misspelt(key, meant);
-      ignored.push(key);
-    } else if (field.shape(value)) own[key] = value;
-    else if (!field.optional || !(value === null || isLoggersValue(key, value)))
+    if (field?.shape(value)) {
+      if (!field.optional) required += 1;
+      continue;
+    }
+    hasOthers = true;
+    if (field && !(field.optional && (value === null || isLoggersValue(key, value))))
       throw new LineProblem(`\`${key}\` must be ${field.words}`);
+    if (field || value === null || loggerFields.has(key)) continue;
+    const meant = intendedField(key, record, fields);
+    if (meant !== undefined) throw misspelt(key, meant);
+    ignored.push(key);
   }
-  for (const [name, { optional }] of fields)
-    if (!optional && own[name] === undefined) throw new LineProblem(`${subject} has no field \`${name}\``);
+  if (required < fields.required.length) {
+    const missing = fields.required.find((name) => record[name] === undefined);
+    throw new LineProblem(`this line (\`${kind}\`) has no field \`${missing}\``);
+  }
+  if (!hasOthers) return record;
+  const own: Record<string, Json> = {};
+  for (const key in record) if (fields.get(key)?.shape(record[key])) own[key] = record[key] as Json;
   return own;
 }
 
 function ownMessages(msg: JsonObject, ignored: string[]): Json {
   const before = ignored.length;
-  const own = ownFields(msg, messagesFields, "`msg`", ignored);
+  const own = ownFields(msg, messagesFields, "msg", ignored);
   const stray = ignored.length > before && ignored.slice(before).find((key) => [msg[key]].flat().some(isMessage));
   if (stray || isMessage(msg)) throw new LineProblem("a message in `msg` must be under `received` or `sent`");
   if (own.received) own.received = ownMessage(own.received, ignored);
@@ -155,7 +167,7 @@ function ownMessages(msg: JsonObject, ignored: string[]): Json {
 }
 
 const ownMessage = (message: Json, ignored: string[]): Json => {
-  const own = ownFields(message as JsonObject, messageFields, "a message", ignored);
+  const own = ownFields(message as JsonObject, messageFields, "msg", ignored);
   own.fields ??= {};
   return own;
 };
