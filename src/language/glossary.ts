@@ -125,7 +125,7 @@ const keywords = `
   ghost # ghost x: T = e # Remembered for properties; code can't read it.
   durable # durable x: T = e # A field that survives a crash.
   volatile # volatile x: T = e # A field that starts anew after a crash.
-  shared # shared x: T = e # Other processes may read and change it.
+  shared # shared x: T = e # Other processes may read and change it. It replaces \`durable\` or \`volatile\`, and survives a crash.
   timer # volatile timer t: 0..K # Holds a number of ticks, or is stopped.
   process # process P as p[1..N] { … } # A kind of process, with its fields and its code.
   as # process P as p · fair weak (a | b) as Name # What the members, or the group, are called.
@@ -133,7 +133,7 @@ const keywords = `
   action # action a(x in S) when … { … } # An atomic step, for each value of its parameters.
   urgent # urgent action a … # No time passes while it is enabled.
   when # when P # Only where P holds.
-  bound # bound P # Limits what is explored: a step beyond it is cut, which is no deadlock.
+  bound # bound P · overflow bound # Limits what is explored: a step beyond it is cut, which is no deadlock.
   task # task t { step a { … } … } # Code that waits between its steps.
   step # step a { … } · step invariant I: P # An atomic part of a task; or a claim about every step that changes something.
   goto # goto step # Ends this step; the task goes on at that one.
@@ -207,6 +207,11 @@ const keywords = `
   union # A union B · ∪ # What is in either.
   intersect # A intersect B · ∩ # What is in both.
   minus # A minus B · ∖ # What is in A and not in B.
+  = != # a = b · a != b · ≠ # Whether two values of one type are equal. Assignment is \`:=\`.
+  < <= > >= # a < b · a <= b · ≤ · a > b · a >= b · ≥ # Compares integers, or members of an ordered type.
+  .. # low..high # The integers from low to high, both included: a type, or a set.
+  + - * # a + b · a - b · a * b # Integer arithmetic; \`+\` also joins two sequences.
+  := += -= # x := e · x += e · x -= e # Assigns a variable, or a part of one.
   div mod # a div b · a mod b # Euclidean: the remainder is never negative.
   always # always P · □ # From now on.
   eventually # eventually P · ◇ # Now or later.
@@ -220,12 +225,20 @@ export const keywordEntries = new Map<string, { readonly usage?: string; readonl
   ),
 ]);
 
-/** How a keyword or a built-in name is written and what it does, a line for each meaning. */
-export function meaningsOf(word: string): readonly string[] {
+/** Every keyword, operator and built-in name that has an entry. */
+export const languageWords = (): readonly string[] => [
+  ...new Set([
+    ...keywordEntries.keys(),
+    ...Object.values(builtIn).flatMap((symbols) => symbols.map(({ name }) => name)),
+  ]),
+];
+
+/** How a keyword or a built-in name is written and what it does, for each of its meanings. */
+export function meaningsOf(word: string): readonly { readonly usage: string; readonly doc: string }[] {
   const symbols = Object.values(builtIn)
     .flat()
     .filter(({ name }) => name === word);
   return [...new Set([keywordEntries.get(word), ...symbols])].flatMap((one) =>
-    one ? `${one.usage}  // ${one.doc}` : [],
+    one?.usage && one.doc ? { usage: one.usage, doc: one.doc } : [],
   );
 }

@@ -145,7 +145,7 @@ export const rulesOfMeaning = {
   "private-field": {
     title: "Code looks into another process",
     explanation:
-      "In a distributed system a process knows its own fields and what it is told. Send the value in a message; if the processes do share memory, declare the field, or the task, `shared`. Properties and ghosts may read everything.",
+      "In a distributed system a process knows its own fields and what it is told. Send the value in a message; if the processes do share memory, write `shared` in place of `durable` or `volatile` (a shared field survives a crash), or `shared task` in place of `task`. Properties and ghosts may read everything.",
   },
   "property-form": {
     title: "A property is declared in a form that does not exist",

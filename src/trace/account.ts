@@ -11,8 +11,10 @@ import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behavio
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { explain, type Reason } from "./explain.ts";
+import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
 import { type ImageAccount, imageOf } from "./image.ts";
 import { failedRow, type Row, type Story, tell } from "./story.ts";
+import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { oneLine } from "./text/expressions.ts";
 import { shower } from "./text/show.ts";
 import { type Unexplained, unexplainedIn, withoutMonitor } from "./unexplained.ts";
@@ -30,6 +32,8 @@ export interface Account {
   readonly steps?: number;
   readonly story?: Story;
   readonly reason?: Reason;
+  /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
+  readonly timedReasons?: readonly TimedReason[];
   /** Why a history that the property is about is not linearizable. */
   readonly unexplained?: Unexplained;
   /** How the step looks to the model that is refined. */
@@ -42,6 +46,7 @@ export interface Account {
   readonly isBeginning?: boolean;
   readonly blocked: readonly BlockedAction[];
   readonly failure?: { readonly message: string; readonly span: Span; readonly values: readonly string[] };
+  readonly fullNetwork?: FullNetwork;
   /** What somebody who sees this for the first time may want to know. */
   readonly advice?: string;
   /** The formula that no state satisfies, or no behaviour, or not this state. */
@@ -99,6 +104,9 @@ export function account(finding: Finding, machine: Machine): Account {
         ...(finding.owed
           ? { owed: owedOn(finding.trace, finding.owed.refinement, finding.owed.condition, machine) }
           : {}),
+        ...(finding.property.kind === "possible"
+          ? {}
+          : { timedReasons: whyViolated(finding.property, finding.trace, machine) }),
         blocked: [],
       };
     case "impossible":
@@ -144,6 +152,7 @@ export function account(finding: Finding, machine: Machine): Account {
             .filter(({ text, shown }) => text !== shown)
             .map(({ text, value, shown }) => `${text} ${typeof value === "boolean" ? "is" : "="} ${shown}`),
         },
+        fullNetwork: fullNetworkOf(failure, machine.model),
         ...(failure.kind === "error" &&
           failure.rule === "order" && {
             advice: "`pick` one of them, collect first and assign once, or declare the members `ordered`",

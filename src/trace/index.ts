@@ -20,6 +20,7 @@ export { type Coverage, CoverageCounter, type CoveredPoint, coverageOf, type Gap
 export { watched } from "./coverage-marks.ts";
 export { executedOn } from "./executed.ts";
 export { culprits, explain } from "./explain.ts";
+export { type FullNetwork, fullNetworkHint, fullNetworkOf } from "./full-network.ts";
 export type { ImageAccount } from "./image.ts";
 export { encodeTrace, type ItfDocument, type TraceOrigin } from "./itf/document.ts";
 export { readDocument, storedDocument } from "./itf/file.ts";

@@ -67,7 +67,7 @@ test("fifo is per sender and receiver, and across messages", async () => {
 test("overflow: an error, a cut, a wait, or a loss", async () => {
   const full = (overflow: string) => line(`network unordered capacity 1 overflow ${overflow}`);
   expect(await verdict(line("network unordered capacity 1"))).toBe(
-    "overflow at depth 3: no room for Item: the network holds 1",
+    "overflow at depth 3: the network is full: no room for Item (capacity 1)",
   );
   expect(await verdict(full("bound"))).toBe("5 states, 5 transitions, depth 5, 1 cut");
   expect(await verdict(full("block"))).toBe("5 states, 5 transitions, depth 5");
@@ -99,10 +99,10 @@ test("capacity each: per message, sender and receiver", async () => {
   // Two receivers and two messages share a capacity of 4, or have one each.
   expect(await verdict(text("network unordered capacity 4 each"))).not.toContain("overflow");
   expect(await verdict(text("network unordered capacity 1 each"))).toBe(
-    "overflow at depth 3: no room for X: the network holds 1 of it",
+    "overflow at depth 3: the network is full: no room for X (capacity 1 for each message, sender and receiver)",
   );
   expect(await verdict(text("network unordered capacity 4"))).toBe(
-    "overflow at depth 3: no room for Y: the network holds 4",
+    "overflow at depth 3: the network is full: no room for Y (capacity 4)",
   );
 });
 

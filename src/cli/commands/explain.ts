@@ -1,47 +1,57 @@
-/** `explain WORD`: what a rule means and what to write instead, or a figure of a verdict; without a word, the list of both. */
+/** `explain WORD`: what a rule, a keyword, a built-in function or a figure of a verdict means; without a word, a list. */
 import { pad, verdictWords } from "../../report/index.ts";
-import { closest, type Rule, rules } from "../../source/index.ts";
+import { type Rule, rules } from "../../source/index.ts";
 import { whereabouts } from "../host/whereabouts.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
+import { closestTopic, explanationOf } from "../invocation/topics.ts";
 
 export const explainCommand: Subcommand = {
   declare(command, call) {
     command
-      .description("says what a rule or a figure of a verdict means; lists them without one")
-      .argument("[word]", "a rule, as it stands in brackets in a message, or a word of a verdict: orbits")
-      .action((word: string | undefined) => call((context) => explainWord(word, context)));
+      .description("says what a rule, a keyword or a figure of a verdict means; lists the rules without one")
+      .argument("[word]", "a rule, as it stands in brackets in a message; a keyword: fair; a word of a verdict: orbits")
+      .action((word: string | undefined) =>
+        call((context) => (word === undefined ? listRules(context) : explainWord(word, context))),
+      );
   },
 };
 
-const entries: Readonly<Record<string, Rule>> = { ...rules, ...verdictWords };
+function listRules({ host, print, paint }: CommandContext): ExitCode {
+  const width = Math.max(...Object.keys(rules).map((id) => id.length)) + 2;
+  const list = (entries: Readonly<Record<string, Rule>>, names: readonly string[]) => {
+    for (const name of names) print(`${paint.strong(pad(name, width))}${entries[name]?.title}`);
+  };
+  list(rules, Object.keys(rules).sort());
+  print("\nFigures of a verdict:");
+  list(verdictWords, Object.keys(verdictWords));
+  print(
+    `\n\`${host.command} explain RULE\` says more about one of them. It also knows keywords and built-in functions.`,
+  );
+  return exitCodes.holds;
+}
 
-function explainWord(name: string | undefined, { host, print, paint, tell }: CommandContext): ExitCode {
-  const ids = Object.keys(rules).sort();
-  const words = Object.keys(verdictWords);
-  if (name === undefined) {
-    const width = Math.max(...ids.map((id) => id.length)) + 2;
-    const list = (names: readonly string[]) => {
-      for (const each of names) print(`${paint.strong(pad(each, width))}${entries[each]?.title}`);
-    };
-    list(ids);
-    print("\nFigures of a verdict:");
-    list(words);
-    print(`\n\`${host.command} explain RULE\` says more about one of them.`);
-    return exitCodes.holds;
-  }
-  // `missed` for `P(missed)`, since a shell wants quotes around the brackets; one `orbit` is explained as several are.
-  const plain = name.replace(/^\[|\]$/g, "");
-  const wanted = [plain, `${plain}s`, `P(${plain})`].find((each) => Object.hasOwn(entries, each));
-  const entry = wanted && entries[wanted];
-  if (!entry) {
-    const near = closest(plain, [...ids, ...words]);
+function explainWord(word: string, { host, print, paint, tell }: CommandContext): ExitCode {
+  const found = explanationOf(word, host);
+  if (!found) {
+    const near = closestTopic(word, host);
     const hint = near ? `did you mean \`${near}\`?` : `\`${host.command} explain\` lists the rules`;
-    tell([{ rule: "usage", message: `there is no rule \`${plain}\``, hint }]);
+    tell([{ rule: "usage", message: `there is no rule, keyword or function \`${word}\``, hint }]);
     return exitCodes.usage;
   }
-  print(`${paint.strong(wanted)}: ${entry.title}\n\n${entry.explanation}`);
-  host.output.write(whereabouts(entry.explanation, host).replace(/^./, "\n$&"));
+  const { rule, meanings, page } = found;
+  const paragraphs = [
+    ...(rule ? [`${paint.strong(rule.name)}: ${rule.title}`, rule.explanation] : []),
+    ...meanings.map(({ usage, doc }) => `${paint.strong(usage)}\n    ${doc}`),
+  ];
+  if (page && paragraphs.length === 0) {
+    print(page.text().trimEnd());
+    return exitCodes.holds;
+  }
+  if (meanings.length > 0) paragraphs.push("docs/language.md has the details, with examples.");
+  const text = paragraphs.join("\n\n");
+  print(text);
+  host.output.write(whereabouts(text, host).replace(/^./, "\n$&"));
   return exitCodes.holds;
 }

@@ -15,7 +15,7 @@ import {
   within,
 } from "../../report/index.ts";
 import { positionAt } from "../../source/index.ts";
-import { account, verdictKind } from "../../trace/index.ts";
+import { account, fullNetworkHint, fullNetworkOf, verdictKind } from "../../trace/index.ts";
 import type { ModelOptions } from "../invocation/jobs.ts";
 import { callerOf } from "./caller.ts";
 import { jobOf, type Mistake, type ModelText, paint, refusal, width } from "./model-file.ts";
@@ -118,6 +118,7 @@ function resultData(result: JobResult): CheckResult {
   const { states, transitions, depth, seconds } = statistics;
   const found = new Map(verdict.properties.map((one) => [one.name, one.verdict]));
   const failure = first?.kind === "error" ? first.failure : undefined;
+  const network = failure && fullNetworkOf(failure, model);
   return {
     model: model.name,
     config: configuration.name,
@@ -128,6 +129,7 @@ function resultData(result: JobResult): CheckResult {
           error: {
             rule: failure.rule,
             message: failure.message,
+            ...(network && { hint: fullNetworkHint(network) }),
             file: failure.span.source.path,
             ...positionAt(failure.span.source, failure.span.start),
           },

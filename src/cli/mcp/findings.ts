@@ -1,10 +1,11 @@
 /** What a command has found, as the fields of an answer. */
 import { verdictOf } from "../../conform/index.ts";
+import type { Model } from "../../ir/index.ts";
 import type { PartingAccount } from "../../lockstep/index.ts";
 import { suspectsOf } from "../../repair/index.ts";
 import { failureTitle } from "../../report/conform/index.ts";
 import { allHold, jsonDiagnostic, plural, within } from "../../report/index.ts";
-import { verdictKind } from "../../trace/index.ts";
+import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../trace/index.ts";
 import type { CommandNews } from "../invocation/listener.ts";
 import { answerPlace, type ToolAnswer } from "./answer.ts";
 
@@ -23,6 +24,12 @@ const adviceFor = {
   impossible: "No fair behaviour is as the `possible` says: look for a guard that is too strict (`places`).",
   error: "Guard what fails (`places`), or widen its type; `bound` cuts off what grows without end.",
 };
+
+function adviceOn(finding: Finding, model: Model): string {
+  const network = finding.kind === "error" && fullNetworkOf(finding.failure, model);
+  if (!network) return adviceFor[finding.kind];
+  return `The network is full. Unless the messages pile up by mistake (\`report\`), ${fullNetworkHint(network)}.`;
+}
 
 const differencesOf = (account: PartingAccount | undefined) =>
   account?.differences.map(({ what, code, model }) => ({ field: what, code, model }));
@@ -58,7 +65,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
       };
       const wrong = !isFine && {
         places: suspectsOf(news.result).map(answerPlace),
-        next: finding ? adviceFor[finding.kind] : simulation && nothingFound,
+        next: finding ? adviceOn(finding, job.model) : simulation && nothingFound,
       };
       return { results: [result], warnings: warnings.map(jsonDiagnostic), ...wrong };
     }

@@ -12,9 +12,10 @@ import {
 import * as z from "zod/v4";
 import type { Host } from "../host/host.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
+import { skillText } from "../invocation/topics.ts";
 import { compacted, listFields, type ToolAnswer, withinBound } from "./answer.ts";
 import { CallQueue, type ToolCall } from "./call.ts";
-import { explainTopic, skillText } from "./explain.ts";
+import { explainTopic } from "./explain.ts";
 import { type AgentTool, agentTool, commandTools } from "./tools.ts";
 
 const instructions = `Lockstep checks models of concurrent and distributed systems (.spec files), and holds code and logs against them. \

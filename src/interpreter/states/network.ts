@@ -9,7 +9,7 @@ import type { Message, Model, Network } from "../../ir/index.ts";
 import { assert, type Span } from "../../source/index.ts";
 import { misfit } from "../values/domains.ts";
 import { equal, type Value } from "../values/values.ts";
-import { fail } from "./failure.ts";
+import { fail, ModelFailure } from "./failure.ts";
 import { type Branch, type Parcel, parcel, partitionPoint, type View } from "./state.ts";
 import type { Envelope } from "./steps.ts";
 import { membersOf, type Universe } from "./universe.ts";
@@ -60,19 +60,27 @@ export function send(
         if (network.overflow === "bound") return "cut";
         if (network.handshake)
           fail("overflow", `${message.name} is a second handshake in this step: send it in a step of its own`, span);
-        const shown = { text: `${message.name} to ${item.envelope.to}`, value: fields };
-        fail(
-          "overflow",
-          `no room for ${message.name}: the network holds ${network.capacity}${network.each ? " of it" : ""}`,
-          span,
-          [shown],
-        );
+        failFull(network, branch, item.envelope, span);
       }
       insert(universe, network, branch, item, span);
     }
     branch.sent.push({ envelope: item.envelope, dropped: lost });
   }
   return "next";
+}
+
+function failFull(network: Network, view: View, refused: Envelope, span: Span): never {
+  const per = network.discipline === "fifo" ? "sender and receiver" : "message, sender and receiver";
+  const capacity = `capacity ${network.capacity}${network.each ? ` for each ${per}` : ""}`;
+  const held = view.networks[network.id]!.filter(({ envelope }) => sharesCapacity(network, refused, envelope));
+  throw new ModelFailure({
+    kind: "error",
+    rule: "overflow",
+    message: `the network is full: no room for ${refused.message.name} (${capacity})`,
+    span,
+    values: [],
+    overflow: { network, refused, held },
+  });
 }
 
 /**
@@ -108,11 +116,11 @@ function inFlight(network: Network, view: View, counts: (envelope: Envelope) => 
 function hasRoom(network: Network, view: View, item: Parcel, slack = 0): boolean {
   if (network.capacity === undefined || network.discipline === "synchronous" || !takesRoom(network, view, item))
     return true;
-  const { message, from, to } = item.envelope;
-  const alike = (other: Envelope) =>
-    other.from === from && other.to === to && (network.discipline === "fifo" || other.message === message);
-  return inFlight(network, view, network.each ? alike : undefined) < network.capacity + slack;
+  return inFlight(network, view, (other) => sharesCapacity(network, item.envelope, other)) < network.capacity + slack;
 }
+
+const sharesCapacity = ({ each, discipline }: Network, one: Envelope, other: Envelope): boolean =>
+  !each || (sameChannel(one, other) && (discipline === "fifo" || one.message === other.message));
 
 const sameChannel = (left: Envelope, right: Envelope): boolean => left.from === right.from && left.to === right.to;
 

@@ -3,7 +3,7 @@
  * why. Nobody outside of this room looks inside of a state.
  */
 import type { List } from "immutable";
-import type { Action, Expr, Message, Type, Variable } from "../../ir/index.ts";
+import type { Action, Expr, Message, Network, Type, Variable } from "../../ir/index.ts";
 import type { Span } from "../../source/index.ts";
 import type { Value } from "../values/values.ts";
 
@@ -74,6 +74,12 @@ export interface Failure {
   readonly span: Span;
   /** The values that went into it: sub-expressions' source text and value. */
   readonly values: readonly { readonly text: string; readonly value: Value; readonly type?: Type }[];
+  /** A message was sent to a full network; `held` are the envelopes that use up its capacity. */
+  readonly overflow?: {
+    readonly network: Network;
+    readonly refused: Envelope;
+    readonly held: readonly { readonly envelope: Envelope; readonly count: number }[];
+  };
 }
 
 /** Everything that can happen in a state. */

@@ -4,6 +4,7 @@ import type { Expression, Statement } from "../../syntax/tree.ts";
 import { stepInto } from "../expressions/access.ts";
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { interval } from "../expressions/operators.ts";
+import { howToShare } from "../expressions/sharing.ts";
 import { literalOf } from "../model/builders.ts";
 import type { Builtin, Expr, PathStep, Place, Stmt } from "../model/model.ts";
 import { includes, join } from "../model/relations.ts";
@@ -91,7 +92,7 @@ function rootOf(context: Context, scope: Scope, node: Expression): { root: Place
   }
   if (variable.process && owner?.kind !== "self" && variable.storage !== "shared" && variable.storage !== "ghost") {
     context.report("private-field", node.span, `code can't change \`${variable.name}\` of another process`, {
-      hint: "send a message, or declare the field `shared`",
+      hint: `send a message, or ${howToShare(variable)}`,
     });
   }
   return { root: { variable, owner }, type: variable.type };

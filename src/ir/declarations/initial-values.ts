@@ -1,5 +1,6 @@
 /** What variables start with: a value, or any of a set; and the order in which their initialisers are evaluated. */
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
+import { missingSomeHint } from "../expressions/option-hints.ts";
 import type { Expr, Variable } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
@@ -66,7 +67,12 @@ export function initializers(
     } else {
       const value = expression(context, scope, valueNode, { kind: "set", item: variable.type });
       if (value.type.kind !== "set" || !context.fits(variable.type, value.type.item))
-        mismatchKind(context, value, "a set of initial values");
+        mismatchKind(
+          context,
+          value,
+          "a set of initial values",
+          missingSomeHint(value, { kind: "set", item: variable.type }),
+        );
       else if (!includes(variable.type, value.type.item)) {
         const local = context.local(variable.name, value.type.item);
         const item: Expr = { kind: "local", local, type: local.type, span: value.span };

@@ -7,9 +7,11 @@ import type { Context } from "../names/context.ts";
 import type { DefineEntry, Names } from "../names/names.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
-import { noUsage } from "../names/usage.ts";
+import { noUsage, worstPrivate } from "../names/usage.ts";
+import { privateTask } from "../program/legacy.ts";
 import { coerce, expression, typed } from "./expected.ts";
 import { reportInFlightOutsideProperty } from "./messages.ts";
+import { howToShare } from "./sharing.ts";
 
 /** The define behind `entry`, elaborated; undefined when it is in the middle of that (it calls itself). */
 export function elaborateDefine(context: Context, names: Names, entry: DefineEntry, span: Span): Define | undefined {
@@ -112,14 +114,12 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
   const name = entry.node.name.text;
   if (!usage) return;
   const other = owner !== undefined && owner.kind !== "self";
-  const readsOthers = usage.otherPrivate ?? (other ? usage.ownPrivate : undefined);
+  const readsOthers = worstPrivate(usage.otherPrivate, other ? usage.ownPrivate : undefined);
   if (readsOthers?.role === "control" && scope.reads === "own") {
-    context.report("private-field", span, `\`${name}\` asks where another process stands, which code can't`, {
-      hint: `use it in properties only, or declare \`shared task ${readsOthers.name}\``,
-    });
+    context.deprecate(privateTask(span, name, readsOthers));
   } else if (readsOthers && scope.reads === "own") {
     context.report("private-field", span, `\`${name}\` reads fields of other processes, which code can't`, {
-      hint: "use it in properties only, or make the fields `shared`",
+      hint: `use it in properties only, or ${howToShare(readsOthers)}`,
     });
   }
   if (usage.ghosts && !scope.ghosts)
@@ -137,7 +137,7 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
   scope.usage.old ||= usage.old;
   scope.usage.temporal ||= usage.temporal;
   scope.usage.reaching ||= usage.reaching;
-  scope.usage.otherPrivate ??= readsOthers;
-  if (!other) scope.usage.ownPrivate ??= usage.ownPrivate;
+  scope.usage.otherPrivate = worstPrivate(scope.usage.otherPrivate, readsOthers);
+  if (!other) scope.usage.ownPrivate = worstPrivate(scope.usage.ownPrivate, usage.ownPrivate);
   for (const variable of usage.variables) scope.usage.variables.add(variable);
 }

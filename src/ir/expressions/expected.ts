@@ -2,14 +2,15 @@
  * An expression with what is expected of it. Every form lowers its parts with these functions: `expression` goes by way of
  * the context, so that nobody here needs to know the other forms.
  */
-import { type Fix, replace, type Span, spanText } from "../../source/index.ts";
+import { type Guidance, type Span, spanText } from "../../source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Expr } from "../model/model.ts";
-import { compatible, join, showType } from "../model/relations.ts";
+import { join, showType } from "../model/relations.ts";
 import { bool, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
+import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
 
 /** The typed form of `node` in `scope`; `expected` is what its surroundings would like it to be. */
 export function expression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
@@ -30,46 +31,47 @@ export function condition(context: Context, scope: Scope, node: Expression): Exp
 }
 
 /** An expression that must be of a type, ranges aside. `what` names its place in the message. */
-export function typed(context: Context, scope: Scope, node: Expression, type: Type, what: string): Expr {
+export function typed(context: Context, scope: Scope, node: Expression, type: Type, what: string, prefix = ""): Expr {
   const result = expression(context, scope, node, type);
   if (!context.fits(type, result.type)) {
-    mismatch(context, result, type, what);
+    mismatch(context, result, type, what, prefix);
     return context.poison(result.span);
   }
   return result;
 }
 
-export function mismatch(context: Context, found: Expr, expected: Type, what: string): void {
+/** `prefix` is what a replacement of `found` must begin with. */
+export function mismatch(context: Context, found: Expr, expected: Type, what: string, prefix = ""): void {
   context.report("type-mismatch", found.span, `${what} has the wrong type`, {
     // Operands of arithmetic are expected to be integers, whichever.
     expected: showType(expected, expected.kind !== "int" || expected.high > expected.low),
     found: `${showType(found.type, false)}: \`${shorten(spanText(found.span))}\``,
-    fix: wrapped(found, expected),
+    ...(missingSomeHint(found, expected, prefix) ?? optionAsValueHint(found, expected)),
   });
 }
 
-/** A value where an option of it is wanted. */
-const wrapped = ({ type, span }: Expr, expected: Type): Fix | undefined =>
-  expected.kind === "option" && compatible(expected.item, type) ? replace(span, `Some(${spanText(span)})`) : undefined;
-
-export function mismatchKind(context: Context, found: Expr, expected: string): void {
+export function mismatchKind(context: Context, found: Expr, expected: string, guidance?: Guidance): void {
   if (found.type.kind === "never") return;
   context.report("type-mismatch", found.span, "this has the wrong type", {
     expected,
     found: `${showType(found.type, false)}: \`${shorten(spanText(found.span))}\``,
+    ...guidance,
   });
 }
 
 const shorten = (text: string) => (text.length > 60 ? `${text.slice(0, 57)}…` : text).replace(/\s+/g, " ");
 
 /** Reports when two expressions that stand side by side can't have a common type. */
-export function meet(context: Context, left: Expr, right: Expr, what: string, span: Span): boolean {
+export function meet(context: Context, left: Expr, right: Expr, what: string, span: Span, needsOrder = false): boolean {
   if (context.fits(left.type, right.type)) return true;
+  // Options have no order, so `Some(…)` would not help there.
+  const hintFor = needsOrder ? optionAsValueHint : missingSomeHint;
+  const guidance = hintFor(right, left.type) ?? hintFor(left, right.type);
   const [one, other] = [showType(left.type, false), showType(right.type, false)];
   context.report("type-mismatch", span, `${what} have different types`, {
     expected: `two of one type; left: ${one}`,
     found: `right: ${other}`,
-    fix: wrapped(right, left.type) ?? wrapped(left, right.type),
+    ...guidance,
     ...(one === other && {
       hint: `two types are called so, in two models or places: say which value is which, \`match x { A: B, … }\``,
     }),

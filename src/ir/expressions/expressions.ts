@@ -63,7 +63,7 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
     case "if": {
       const test = condition(context, scope, node.condition);
       const [then, otherwise] = pair(context, scope, node.then, node.otherwise, expected);
-      meet(context, then, otherwise, "the two branches of `if`", span);
+      if (!meet(context, then, otherwise, "the two branches of `if`", span)) return context.poison(span);
       return { kind: "if", condition: test, then, otherwise, type: join(then.type, otherwise.type), span };
     }
     case "match":

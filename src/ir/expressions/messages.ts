@@ -44,7 +44,7 @@ export function messageFields(
     }
     if (fields[index]) context.report("duplicate-name", span, `the field \`${text}\` is given twice`);
     const node: Expression = given.value ?? { kind: "name", name: text, span };
-    const item = typed(context, scope, node, type, `the field \`${text}\``);
+    const item = typed(context, scope, node, type, `the field \`${text}\``, given.value ? "" : `${text}: `);
     fields[index] = coerce(context, item, type, `the field \`${text}\``, includes(type, item.type));
   }
   return fields;

@@ -8,7 +8,9 @@ import type { Expr, Variable } from "../model/model.ts";
 import { bool, never, type ProcessKind, type Type, type VariantType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { findLocal, localNames, type Scope } from "../names/scope.ts";
+import { worstPrivate } from "../names/usage.ts";
 import { defineExpression } from "./defines.ts";
+import { howToShare } from "./sharing.ts";
 
 export function nameExpression(context: Context, scope: Scope, name: string, span: Span, expected?: Type): Expr {
   const local = findLocal(scope, name);
@@ -106,21 +108,15 @@ export function variableExpression(context: Context, scope: Scope, variable: Var
     }
   } else if (variable.process && variable.storage !== "shared") {
     const own = owner?.kind === "self";
-    if (usage) usage[own ? "ownPrivate" : "otherPrivate"] ??= variable;
+    const whose = own ? "ownPrivate" : "otherPrivate";
+    if (usage) usage[whose] = worstPrivate(usage[whose], variable);
     if (!own && scope.reads === "own") {
       context.report("private-field", span, `code can't read \`${variable.name}\` of another process`, {
-        hint: privateFieldHint(variable),
+        hint: `send it in a message, or ${howToShare(variable)}`,
       });
     }
   }
   return { kind: "read", variable, owner, type: variable.type, span };
-}
-
-/** `shared` replaces `durable` or `volatile`, and a timer cannot be shared. */
-export function privateFieldHint({ name, role, storage }: Variable): string {
-  if (role === "timer") return "send it in a message: a process can see only its own timers";
-  const crash = storage === "volatile" ? " (it then survives a crash)" : "";
-  return `send it in a message, or replace \`${storage} ${name}\` with \`shared ${name}\`${crash}`;
 }
 
 function memberExpression(context: Context, scope: Scope, name: string, type: Type, span: Span): Expr {

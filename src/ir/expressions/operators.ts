@@ -10,6 +10,7 @@ import type { Scope } from "../names/scope.ts";
 import { euclidean } from "../program/constants.ts";
 import { condition, expression, meet, mismatch, mismatchKind, pair, typed } from "./expected.ts";
 import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
+import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
 
 type Binary = Extract<Expression, { kind: "binary" }>;
 
@@ -64,8 +65,9 @@ export function binaryExpression(context: Context, scope: Scope, node: Binary, e
 function comparison(context: Context, scope: Scope, node: Binary, operator: ComparisonOperator): Expr {
   const { span } = node;
   const [left, right] = pair(context, scope, node.left, node.right);
-  if (!meet(context, left, right, `the two sides of \`${node.symbol}\``, span)) return context.poison(span);
-  if (operator !== "=" && operator !== "!=") {
+  const needsOrder = operator !== "=" && operator !== "!=";
+  if (!meet(context, left, right, `the two sides of \`${node.symbol}\``, span, needsOrder)) return context.poison(span);
+  if (needsOrder) {
     for (const side of [left, right]) {
       if (!isOrdered(side.type)) {
         context.report(
@@ -111,6 +113,9 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
     context.report("type-mismatch", span, `the two sides of \`${node.symbol}\` do not fit`, {
       expected: `on the left an item of the right: ${showType(right.type.item, false)}`,
       found: showType(left.type, false),
+      ...(missingSomeHint(left, right.type.item) ??
+        (right.kind === "set" ? missingSomeHint(right, { kind: "set", item: left.type }) : undefined) ??
+        optionAsValueHint(left, right.type.item)),
     });
     return context.poison(span);
   }

@@ -23,3 +23,7 @@ export const noUsage = (): Usage => ({
   reaching: false,
   variables: new Set(),
 });
+
+/** The first field among `reads`, else the first task: reading a field is an error, reading a task is only deprecated. */
+export const worstPrivate = (...reads: readonly (Variable | undefined)[]): Variable | undefined =>
+  reads.find((one) => one && one.role !== "control") ?? reads.find(Boolean);

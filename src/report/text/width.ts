@@ -153,11 +153,24 @@ export function wrap(text: string, width: number, indent = ""): readonly string[
       line += word;
       continue;
     }
-    for (const character of word) {
-      if (displayWidth(line) + characterWidth(character) > limit) push();
-      line += character;
+    for (const piece of piecesOf(word, limit - displayWidth(indent))) {
+      if (displayWidth(line) + displayWidth(piece.trimEnd()) > limit && line.trim() !== "") push();
+      line += piece;
     }
   }
   if (line.trim() !== "" || lines.length === 0) lines.push(line.trimEnd());
   return lines;
+}
+
+/**
+ * Where a word that is longer than a line may be broken: after an opening bracket, and otherwise between characters. A closing
+ * bracket or a comma stays with what precedes it, and an opening bracket too.
+ */
+function piecesOf(word: string, room: number): readonly string[] {
+  const fits = (piece: string) => displayWidth(piece.trimEnd()) <= room;
+  const split = (piece: string, at: RegExp): readonly string[] => (fits(piece) ? [piece] : piece.split(at));
+  return word
+    .split(/(?<=[([{])(?![)\]}])/u)
+    .flatMap((piece) => split(piece, /(?![()[\]{}, ])/u))
+    .flatMap((piece) => split(piece, /(?! )/u));
 }

@@ -67,7 +67,7 @@ function steps(story: Story, options: CardOptions): readonly string[] {
     const start: Line = [
       { pieces: [String(row.number)], paint: paint.faint },
       { pieces: [row.process] },
-      { pieces: [row.action], paint: paint.strong, most: width < 110 ? 22 : 60 },
+      { pieces: [row.action], paint: paint.strong, most: width < 110 ? narrowLabelWidth(row.action) : 60 },
       ...(withHistory ? [{ pieces: row.history ?? [], stacked: true, most: width < 110 ? 20 : 40 }] : []),
     ];
     return beside
@@ -112,6 +112,10 @@ function steps(story: Story, options: CardOptions): readonly string[] {
   texts.push(...skipped(story.rows.length - before - shown.length));
   return texts;
 }
+
+/** On a narrow terminal a step's label wraps at 22 columns, but it may take 32 so that a word such as `timeout(job1)` stays whole. */
+const narrowLabelWidth = (label: string): number =>
+  Math.min(32, Math.max(22, ...label.split(" ").map((word, at) => displayWidth(word) + (at > 0 ? 2 : 0))));
 
 const loopMark = (paint: Paint): string => `  ${paint.warning("↻ from here on, for ever:")}`;
 

@@ -3,9 +3,17 @@
  * wrong with the input. Numbers are TLC's: `states` distinct, `transitions` with initial states counted, `depth` counting
  * the initial state as 1.
  */
+import type { Failure } from "../../interpreter/index.ts";
 import { type Model, namedOrders } from "../../ir/index.ts";
 import { commandLinePath, type Diagnostic, type Fix, positionAt, type Span, spanText } from "../../source/index.ts";
-import { type ItfDocument, type SymmetryUse, type Verdict, verdictKind } from "../../trace/index.ts";
+import {
+  fullNetworkHint,
+  fullNetworkOf,
+  type ItfDocument,
+  type SymmetryUse,
+  type Verdict,
+  verdictKind,
+} from "../../trace/index.ts";
 import { type Conclusion, checkItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/foreign.ts";
 import type { ExpectationText } from "./expectation.ts";
@@ -46,6 +54,12 @@ interface JsonExtras {
   readonly runs: readonly { readonly name: string; readonly passed: boolean }[];
 }
 
+function errorJson(failure: Failure, model: Model): Readonly<Record<string, unknown>> {
+  const network = fullNetworkOf(failure, model);
+  const { rule, message, span } = failure;
+  return { rule, message, ...position(span), ...(network && { hint: fullNetworkHint(network), network }) };
+}
+
 export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): JsonResult {
   const { statistics } = verdict;
   const orders = namedOrders(model);
@@ -65,9 +79,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(verdict.limit === undefined ? {} : { limit: verdict.limit }),
     ...(verdict.outOfMemoryAt === undefined ? {} : { restart: { reason: "memory", states: verdict.outOfMemoryAt } }),
     ...(verdict.found ? { found: verdict.found } : {}),
-    ...(first?.kind === "error"
-      ? { error: { rule: first.failure.rule, message: first.failure.message, ...position(first.failure.span) } }
-      : {}),
+    ...(first?.kind === "error" ? { error: errorJson(first.failure, model) } : {}),
     ...(verdict.isRetraced ? { retraced: true } : {}),
     states: statistics.states,
     transitions: statistics.transitions,

@@ -1,6 +1,6 @@
 /** What a card says below its steps, before it is laid out for a terminal or a page. */
 import { positionAt, type Span } from "../../source/index.ts";
-import type { Account, ImageAccount, OwedAccount, Snapshot } from "../../trace/index.ts";
+import type { Account, FullNetwork, ImageAccount, OwedAccount, Snapshot } from "../../trace/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 
@@ -50,6 +50,7 @@ export function remarksOf(account: Account, path: string): readonly Remark[] {
   if (owed) remarks.push(...onOwed(owed, path));
   if (failure)
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
+  if (account.fullNetwork) remarks.push(...onFullNetwork(account.fullNetwork));
   if (unexplained) remarks.push(strong("why", unexplained.why), ...faint("before", [unexplained.before]));
   else if (reason) {
     const { facts, bindings, span, values } = reason;
@@ -119,4 +120,14 @@ const sideBySide = (before: Snapshot | undefined, after: Snapshot, alone: string
     const old = before?.groups[at]?.values;
     return [[owner === "" ? "model" : owner], ...(old ? [old] : []), values];
   }),
+];
+
+/** Which network is full, what it holds, and the `overflow` clauses that the model can choose from. */
+const onFullNetwork = ({ declaration, line, inFlight, refused, remedy, choices }: FullNetwork): readonly Remark[] => [
+  { label: "full", style: "faint", text: declaration, aside: line === undefined ? "(the default)" : `(line ${line})` },
+  { label: "holds", style: "faint", text: "these messages in flight:", values: inFlight },
+  ...faint("next", [`${refused} does not fit`]),
+  ...faint("hint", ["raise the capacity, or say what a full network does:"]),
+  ...faint("", [remedy]),
+  ...Object.entries(choices).flatMap(([word, meaning]) => faint("", [`${word}: ${meaning}`])),
 ];
