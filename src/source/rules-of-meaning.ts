@@ -74,7 +74,7 @@ export const rulesOfMeaning = {
     explanation:
       "On a network of `capacity 0` the step that sends ends with the receiver's handler. So a step has one such message, to one receiver, and its handler answers in a step of its own. The step is the sender's: fairness, `enabled`, `taken` and scenarios name the action that sends. Code and logs can't be held against such a model: their steps are those of one node.",
   },
-  "in-flight-outside-property": {
+  "in-flight-read": {
     title: "Code inspects the network",
     explanation:
       "No process can see which messages are in flight, so `inFlight` is not allowed in guards, statements, initial values or parameters, nor in a define that they use. Use it in invariants, temporal properties, `reachable`, `terminal`, `constraint`, mappings and scenarios. In code, keep what the process has sent and received in a field.",

@@ -76,7 +76,7 @@ describe("where it may be used", () => {
     "state busy: Bool = inFlight(Ping)",
     "param busy = { now: inFlight(Ping) }",
   ])("refused: %s", (text) => {
-    expect(() => machineOf(model(text))).toThrow(/^not a model:\nin-flight-outside-property: [^\n]*$/);
+    expect(() => machineOf(model(text))).toThrow(/^not a model:\nin-flight-read: [^\n]*$/);
   });
 
   test("a constraint can read it, through a define", async () => {

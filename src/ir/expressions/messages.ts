@@ -107,7 +107,7 @@ export function inFlightCall(context: Context, scope: Scope, node: Extract<Expre
 }
 
 export function reportInFlightOutsideProperty(context: Context, span: Span, subject: string): void {
-  context.report("in-flight-outside-property", span, `${subject} inspects the network, which only properties may do`, {
+  context.report("in-flight-read", span, `${subject} inspects the network, which only properties may do`, {
     hint: "a process knows only what it has sent and received: keep that in a field",
   });
 }
