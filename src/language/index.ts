@@ -2,5 +2,5 @@
 export type * from "./answers.ts";
 export { classify } from "./colours.ts";
 export { openDocument } from "./document.ts";
-export { modernizeSources } from "./legacy.ts";
 export { languageWords, meaningsOf } from "./glossary.ts";
+export { modernizeSources } from "./legacy.ts";
