@@ -11,6 +11,8 @@ import { Values } from "./code/values.ts";
 import type { Protocol } from "./definition/protocol.ts";
 import { ModelSide } from "./model-side.ts";
 import type { Stop } from "./pausable.ts";
+import { guardProtocol } from "./purity/guard.ts";
+import type { HiddenState } from "./purity/hidden-state.ts";
 import { wayOf } from "./replay.ts";
 import { type PartingScene, sceneOfParting } from "./scene.ts";
 import { type Compared, type Exploration, explorePairs } from "./search.ts";
@@ -40,26 +42,25 @@ const standardPairs = 100_000;
 
 /** Only a `Stop` when a limit is reached before the search can begin. */
 export async function compareWithModel(question: CodeAndModel): Promise<ComparisonOutcome | Stop> {
+  const guard = guardProtocol(question.protocol, { inspects: true });
   try {
-    return await compare(question);
+    const outcome = await compare({ ...question, protocol: guard.protocol }, guard.hiddenState);
+    return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
   } finally {
+    guard.close();
     abandonPrograms(Object.values(question.protocol.processes));
   }
 }
 
-async function compare({
-  protocol,
-  model,
-  larger,
-  replay,
-  runner,
-  legacy,
-}: CodeAndModel): Promise<ComparisonOutcome | Stop> {
+async function compare(
+  { protocol, model, larger, replay, runner, legacy }: CodeAndModel,
+  hiddenState: HiddenState | undefined,
+): Promise<ComparisonOutcome | Stop> {
   const { processes, within, pairs = standardPairs } = protocol;
   const values = new Values(protocol.values, protocol.messages);
   const members = nodesOf(model, processes);
   const prepared = runner.runBriefly(() => {
-    const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values));
+    const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, hiddenState));
     return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes) };
   });
   if ("stop" in prepared) return prepared.stop;

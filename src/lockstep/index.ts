@@ -33,6 +33,8 @@ export type { Sides, Successor } from "./outcome.ts";
 export { askersOf, OutsideInputs } from "./outside-input.ts";
 export type { Happening, Parting, Share, StatePair } from "./pairs.ts";
 export { type Pausable, pollingRunner, type Runner, type RunResult, runToEnd, type Stop } from "./pausable.ts";
+export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
+export { loadingWithHooks } from "./purity/interception.ts";
 export { problemWithReplayFormat, savedTestText } from "./saved-test.ts";
 export type { PartingScene } from "./scene.ts";
 export { Successors } from "./successors.ts";

@@ -2,8 +2,7 @@
  * Some calls before anything is explored: all that may come to a node, whether it can come now or not, and again in the states that
  * this leads to. Whoever keeps something outside of the state is told so first, and not of differences that come from it.
  */
-import { Complaint } from "../runtime/index.ts";
-import { NoFunction } from "./code/core.ts";
+import { Complaint, NoFunction } from "../runtime/index.ts";
 import { actionInputs } from "./code/inputs.ts";
 import type { CodeNode, Input } from "./code/node.ts";
 import type { Sides } from "./outcome.ts";

@@ -2,7 +2,7 @@
  * A node that runs: the code of a process with its memory and its disk. It carries out what steps ask for, in their order,
  * and has no disk, network or clock itself: those are of its ground, a simulation or a process.
  */
-import { Complaint, complaintOf, dataText, isRecord } from "./plain-data.ts";
+import { Complaint, complaintOf, dataText, isRecord, refuseDeferred } from "./plain-data.ts";
 import { diskAfter, partsOfStep, type StepPart, stepsOf, type TypedData } from "./step-parts.ts";
 import { type ModelNames, notesOfStep, type Outgoing, type TraceNote } from "./trace-note.ts";
 
@@ -210,7 +210,9 @@ export class LiveNode {
 
   private guarded<Answer>(name: "recover" | "step", given: object, call: () => Answer): Answer {
     try {
-      return call();
+      const answer = call();
+      refuseDeferred(answer, name === "step" ? "what `step` returns" : "what `recover` returns");
+      return answer;
     } catch (problem) {
       throw complaintOf(this.me.name, problem, `${name}(${dataText(given, `an argument of \`${name}\``)})`);
     }

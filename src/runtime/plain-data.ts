@@ -15,6 +15,9 @@ export class Complaint extends Error {
   }
 }
 
+/** The code is not a pure function, so nothing that was found with it can be trusted. */
+export class NoFunction extends Complaint {}
+
 /** What the code of a node throws when it is called. A program that plays it complains by itself, with what it was asked. */
 export const complaintOf = (node: string, thrown: unknown, call: string): Complaint =>
   thrown instanceof Complaint
@@ -30,17 +33,35 @@ const needsEscape = /[^ !#-[\]-~]/;
 /** Where something lies in data: written out only for a complaint. */
 type Place = string | { readonly within: Place; readonly at: unknown };
 
-const placeText = (place: Place): string =>
-  typeof place === "string" ? place : `${placeText(place.within)}.${String(place.at)}`;
+/** "`log.0.lock` in what `recover` returns". */
+function placeText(place: Place): string {
+  const path: string[] = [];
+  let outer = place;
+  for (; typeof outer !== "string"; outer = outer.within) path.unshift(String(outer.at));
+  const shown = path.length > maxPathLength ? `${path.slice(0, maxPathLength).join(".")}…` : path.join(".");
+  return path.length === 0 ? outer : `\`${shown}\` in ${outer}`;
+}
+
+const maxPathLength = 8;
+
+/** Throws if `result` is a promise or a generator, which would count as true or be dropped. `what`: "what `step` returns". */
+export function refuseDeferred(result: unknown, what: string): void {
+  if (typeof result !== "object" || result === null) return;
+  const { then, [Symbol.toStringTag]: tag } = result as { then?: unknown; [Symbol.toStringTag]?: unknown };
+  const isPromise = typeof then === "function";
+  if (!isPromise && tag !== "Generator" && tag !== "AsyncGenerator") return;
+  // The complaint reports the cause; a later rejection must not end the process.
+  if (isPromise) then.call(result, undefined, () => {});
+  throw new Complaint(`${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`, [
+    'see    "When there is no such core" in docs/your-code.md',
+  ]);
+}
 
 /** Equal for equal data, different for different; `what` it is, for the complaint about what is no data. */
-export const dataText = (data: unknown, what: string): string => textOf(data, what, 0, true);
+export const dataText = (data: unknown, what: string): string => textOf(data, what, 0);
 
-/** With everything in the order in which it was written, for those who can tell. */
-export const writtenText = (data: unknown, what: string): string => textOf(data, what, 0, false);
-
-/** `isSorted`: what has no order (fields, entries of maps, members of sets) comes in that of the texts. */
-function textOf(data: unknown, place: Place, depth: number, isSorted: boolean): string {
+/** Fields, entries of maps and members of sets are sorted by their texts. */
+function textOf(data: unknown, place: Place, depth: number): string {
   switch (typeof data) {
     case "string":
       return needsEscape.test(data) ? JSON.stringify(data) : `"${data}"`;
@@ -52,33 +73,32 @@ function textOf(data: unknown, place: Place, depth: number, isSorted: boolean): 
     case "undefined":
       return String(data);
     case "object":
-      return data === null ? "null" : objectText(data, place, depth + 1, isSorted);
+      return data === null ? "null" : objectText(data, place, depth + 1);
     default:
       throw new Complaint(`${placeText(place)} is a ${typeof data}, and no plain data`);
   }
 }
 
-function objectText(data: object, place: Place, depth: number, isSorted: boolean): string {
+function objectText(data: object, place: Place, depth: number): string {
   if (depth > mostDepth) throw new Complaint(`${placeText(place)} contains itself, and is no plain data`);
-  const text = (item: unknown, at: unknown) => textOf(item, { within: place, at }, depth, isSorted);
-  const listed = (texts: readonly string[]) => (isSorted ? texts.toSorted() : texts).join(", ");
+  const text = (item: unknown, at: unknown) => textOf(item, { within: place, at }, depth);
+  const listed = (texts: readonly string[]) => texts.toSorted().join(", ");
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
-  if (isPlain(data)) return fieldsText(data, place, depth, isSorted);
+  if (isPlain(data)) return fieldsText(data, place, depth);
   if (data instanceof Set) return `Set {${listed([...data].map(text))}}`;
   if (data instanceof Map || isPersistentMap(data))
     return `Map {${listed([...data].map(([key, item]) => `${text(key, "key")}: ${text(item, key)}`))}}`;
-  if (data instanceof Promise)
-    throw new Complaint(`${placeText(place)} is a promise: a step says at once what it does`);
-  return instanceText(data, place, depth, isSorted);
+  if ("then" in data || "next" in data) refuseDeferred(data, placeText(place));
+  return instanceText(data, place, depth);
 }
 
-function fieldsText(data: object, place: Place, depth: number, isSorted: boolean): string {
+function fieldsText(data: object, place: Place, depth: number): string {
   const names = Object.keys(data);
   let fields = "";
-  for (const name of isSorted ? sorted(names) : names) {
+  for (const name of sorted(names)) {
     const item = (data as { readonly [name: string]: unknown })[name];
     if (item !== undefined)
-      fields += `${fields === "" ? "" : ", "}${name}: ${textOf(item, { within: place, at: name }, depth, isSorted)}`;
+      fields += `${fields === "" ? "" : ", "}${name}: ${textOf(item, { within: place, at: name }, depth)}`;
   }
   return fields === "" ? "{}" : `{ ${fields} }`;
 }
@@ -109,11 +129,11 @@ export const isPersistentMap = (data: object): data is ImmutableMap<unknown, unk
   "@@__IMMUTABLE_MAP__@@" in data;
 
 /** What private fields hold, nobody sees: two instances that differ in them must not be taken for equal. */
-function instanceText(data: object, place: Place, depth: number, isSorted: boolean): string {
+function instanceText(data: object, place: Place, depth: number): string {
   const { name } = data.constructor;
   if (ArrayBuffer.isView(data) && !(data instanceof DataView)) return `${name} [${(data as Uint8Array).join(", ")}]`;
   const { toJSON } = data as { readonly toJSON?: unknown };
-  if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), place, depth, isSorted)}`;
+  if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), place, depth)}`;
   throw new Complaint(`${placeText(place)} is an instance of ${name}, and no plain data`, [
     `instead  an object, or a \`toJSON\` of ${name} that tells all that it holds`,
   ]);

@@ -77,6 +77,7 @@ export function playWith(protocol: Protocol, { model, larger }: Models): Play {
   const nodes = nodesOf(model, protocol.processes).map(
     (one) => new CodeNode(protocol.processes[one.code]!, one, model, values),
   );
+  for (const node of nodes) node.keepExactStates();
   let huge: ModelSide | undefined;
   const sideOf = (least: number) => new ModelSide(createMachine(withoutGhosts(withoutBounds(larger(least)))), nodes);
   const unbounded = () => {

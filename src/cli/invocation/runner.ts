@@ -1,7 +1,7 @@
 /** Runs user code under `--max-time` and Ctrl-C: the `Runner` of `lockstep` and `simulate`, as commands and as functions. */
 import { Watch, type World } from "../../checker/index.ts";
 import { Ended } from "../../explore/index.ts";
-import type { Pausable, Runner, RunResult } from "../../lockstep/index.ts";
+import { type Pausable, type Runner, type RunResult, restoreGlobals } from "../../lockstep/index.ts";
 import { count, createProgressLine } from "../../report/index.ts";
 import type { Host } from "../host/host.ts";
 
@@ -38,13 +38,11 @@ export class LimitedRunner implements Runner {
   }
 
   runBriefly<T>(work: () => T): RunResult<T> {
-    const [date, random] = [globalThis.Date, Math.random];
     try {
       return { value: this.watch.endable(work) };
     } catch (problem) {
       if (!(problem instanceof Ended)) throw problem;
-      // The purity check replaces these, and its `finally` block has not run.
-      [globalThis.Date, Math.random] = [date, random];
+      restoreGlobals();
       return { stop: { limit: problem.limit, isForced: true } };
     }
   }

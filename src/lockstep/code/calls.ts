@@ -35,7 +35,7 @@ export class Calls {
 
   /** A node that is down recovers first. `shared`: what comes with the input, because others may have changed it. */
   take(node: CodeNode, state: NodeState, input: Input, shared?: object): Taken {
-    const ownText = cached(this.texts, input, () => dataText(input, "an input"));
+    const ownText = cached(this.texts, input, () => node.keyOf(input));
     const text = shared ? `${ownText} ${dataText(shared, "shared memory")}` : ownText;
     const known = cached(this.known, state, () => new Map<string, Taken>());
     return cached(known, text, () => this.call(node, state, input, shared));
@@ -55,6 +55,17 @@ export class Calls {
     return this.breachOf({ me, steps: [], after: memory });
   }
 
+  /** The first rule that a step does not keep. The contract must say the same of every variant of its arguments. */
+  breachOfStep(node: CodeNode, call: Call): Breach | undefined {
+    if (this.contract.length === 0) return undefined;
+    const breach = this.breachOf(call);
+    node.requireOfVariants(call.before, call.input, (before, input, steps) => {
+      const { state: after = before } = steps.findLast(({ state }) => state !== undefined) ?? {};
+      return this.breachOf({ me: call.me, before, input, steps, after })?.rule === breach?.rule;
+    });
+    return breach;
+  }
+
   private call(node: CodeNode, state: NodeState, plain: Input, shared: object | undefined): Taken {
     const before = ready(node, state, plain);
     const input = shared ? { ...plain, shared } : plain;
@@ -62,8 +73,8 @@ export class Calls {
     const { steps, after, sent, writes } = whole;
     const breach =
       (state.up ? undefined : this.recovery(node, before)) ??
-      this.breachOf({ me: node.me, before: before.memory, input, steps, after: after.memory });
-    const isIdle = after === before && sent.length + writes.size === 0;
+      this.breachOfStep(node, { me: node.me, before: before.memory, input, steps, after: after.memory });
+    const isIdle = node.isUnchanged(before, after) && sent.length + writes.size === 0;
     return { whole, parts, isIdle, ...(breach ? { breach } : {}) };
   }
 }
@@ -73,6 +84,7 @@ function checked(rule: string, check: () => unknown): string | undefined {
   try {
     why = check();
   } catch (problem) {
+    if (problem instanceof Complaint) throw problem;
     throw new Complaint(`the contract can't be held against this step: \`${rule}\` throws ${String(problem)}`);
   }
   if (why === undefined || typeof why === "string") return why;

@@ -3,6 +3,7 @@ import type { Envelope, State } from "../../interpreter/index.ts";
 import { Complaint } from "../../runtime/index.ts";
 import { cached } from "../../source/index.ts";
 import type { Mail } from "../model/mail.ts";
+import { exactText } from "../purity/exact-text.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content, SentEnvelope } from "./sender.ts";
 
@@ -18,10 +19,11 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
     if (!content) continue;
     const text = mail.textOf(envelope);
     const other = cargo.get(text) ?? content;
-    if (other.text !== content.text)
+    const shown = ({ text, fields }: Content) => (other.text === content.text ? exactText(fields) : text);
+    if (other.key !== content.key)
       throw new Complaint(`${from} has two ${message.name} in flight that differ, and are the same to the model`, [
-        `one    ${other.text}`,
-        `other  ${content.text}`,
+        `one    ${shown(other)}`,
+        `other  ${shown(content)}`,
         "why    the model says which one arrives: it needs a field that tells them apart",
       ]);
     if (!cargo.has(text) && !mail.byzantine(state).has(envelope.to)) cargo = new Map(cargo).set(text, content);
@@ -50,7 +52,7 @@ export class CargoKeys {
   /** A content belongs to one message. */
   private numberOf(message: string, content: Content): number {
     const { numbers } = this;
-    return cached(numbers, content, () => cached(numbers, `${message}\n${content.text}`, () => numbers.size));
+    return cached(numbers, content, () => cached(numbers, `${message}\n${content.key}`, () => numbers.size));
   }
 }
 

@@ -1,64 +1,103 @@
 /**
- * The calls of the user's functions. They are functions indeed, or the search would be about nothing: each call is made twice, at
- * another time and with equal data written otherwise, and again whenever something is to be told of them; it may not change its
- * arguments. What is known is not asked again.
+ * The calls of the user's functions. They must be pure, or the search would be about nothing: each call is made twice, again on
+ * every variant of its arguments, and again before a result is reported; it may not change its arguments. What is known is not
+ * asked again.
  */
 import {
-  Complaint,
   complaintOf,
   dataText,
+  diskAfter,
+  NoFunction,
   partsOfStep,
   type StepPart,
   stepsOf,
-  writtenText,
 } from "../../runtime/index.ts";
 import { cached } from "../../source/index.ts";
 import type { Me, Processes, Step } from "../definition/process.ts";
+import { exactText } from "../purity/exact-text.ts";
+import type { HiddenState, RepeatableCall } from "../purity/hidden-state.ts";
+import { Prober } from "../purity/probes.ts";
+import { Domain, type Variant } from "../purity/variants.ts";
 import { Imprint } from "./imprint.ts";
-import { endProgram } from "./program.ts";
-import { elsewhere, rearranged } from "./surroundings.ts";
+import { withPayload } from "./payloads.ts";
+import { endProgram, isProgram } from "./program.ts";
+import type { Values } from "./values.ts";
 
 /** Calls that are repeated in the end: enough to notice what is kept between them. */
 const mostRepeated = 2000;
 /** Of few calls, each several times: it may matter which came before. */
 const mostRounds = 8;
+/** A child program is started anew before each of the first rounds, so that its variables have their initial values. */
+const freshRounds = 2;
 
-/** What answers the same call differently, or changes its arguments. */
-export class NoFunction extends Complaint {}
+type Disk = Parameters<typeof diskAfter>[0];
+type Store = StepPart & { readonly kind: "store" };
 
-interface Repeatable {
+interface Repeatable extends RepeatableCall {
   /** `intact`: arguments that have just been looked at, as those of other calls. */
   refuseChanges(intact: Set<Imprint>): void;
-  again(turn: number): void;
 }
+
+/** What the model makes of a message or of a write to shared memory, as a text. */
+export type ModelView = (part: StepPart & { readonly kind: "send" | "share" }) => string;
 
 export class Core {
   readonly process: Processes[string];
   readonly me: Me;
-  /**
-   * Whether the code can tell equal data from each other by the order in which they were written, as whoever takes the first
-   * member of a set for the oldest. Then they are not equal.
-   */
-  tellsOrder = false;
-  /** Answers by what was given: to `recover` one thing, to `step` two. */
-  private readonly known = new Map<string, Map<string, unknown>>();
+  /** Of its memory and its disk. */
+  readonly domain: Domain;
+  private readonly values: Values;
+  private readonly modelView: ModelView;
+  private readonly hiddenState: HiddenState | undefined;
+  /** Answers by the classes of what was given. */
+  private readonly known = new Map<string, unknown>();
+  private readonly writes = new Set<string>();
   private readonly imprints = new WeakMap<object, Imprint>();
-  /** A state is given with many inputs, and has most of its parts in common with others. */
-  private readonly rearrangements = new Map<object, object>();
+  private readonly prober = new Prober();
   private readonly calls: Repeatable[] = [];
 
-  constructor(process: Processes[string], me: Me) {
+  constructor(process: Processes[string], me: Me, values: Values, modelView: ModelView, hiddenState?: HiddenState) {
     this.process = process;
     this.me = me;
+    this.values = values;
+    this.modelView = modelView;
+    this.hiddenState = hiddenState;
+    this.domain = new Domain(values.variants);
+    if (hiddenState) values.variants.constants = hiddenState.constants;
   }
 
   recover(disk: object): unknown {
-    return this.call("recover", [disk]);
+    const variant = this.domain.variantOf(disk, "the disk");
+    const key = `${variant.of.id}`;
+    if (this.known.has(key)) return this.known.get(key);
+    return this.call("recover", key, [variant], (...data) => data);
   }
 
   /** As the code says them: none, one or several. */
   steps(state: unknown, input: object): readonly Step[] {
-    return stepsOf(this.call("step", [state, input])) as readonly Step[];
+    const memory = this.domain.variantOf(state, `the state of ${this.me.name}`);
+    const payload = this.values.payloads.of(input);
+    const key = `${memory.of.id} ${payload.key}`;
+    const answer = this.known.has(key)
+      ? this.known.get(key)
+      : this.call("step", key, [memory, payload.variant], (data, other) => [
+          data,
+          other === payload.variant.data ? input : withPayload(input, other),
+        ]);
+    return stepsOf(answer) as readonly Step[];
+  }
+
+  /** Requires `holds` of what the step does with every other variant of its arguments. */
+  requireOfVariants(
+    state: unknown,
+    input: object,
+    holds: (state: unknown, input: object, steps: readonly Step[]) => boolean,
+  ): void {
+    const given = [this.domain.variantOf(state, "a state"), this.values.payloads.of(input).variant];
+    this.values.variants.require(given, (data, payload) => {
+      const other = withPayload(input, payload);
+      return holds(data, other, stepsOf(this.ask("step", [data, other])) as readonly Step[]);
+    });
   }
 
   /** What they do, one after the other. */
@@ -66,79 +105,150 @@ export class Core {
     return steps.flatMap((step) => partsOfStep(step, this.me.name));
   }
 
+  /** The disk after a write. */
+  stored(disk: Disk, write: Store): Disk {
+    const after = diskAfter(disk, write);
+    const given = [this.domain.variantOf(disk, "the disk"), this.domain.variantOf(write, "a write")];
+    const key = given.map(({ of }) => of.id).join();
+    if (!this.writes.has(key)) {
+      this.writes.add(key);
+      this.values.variants.require(
+        given,
+        (one, other) => this.idOf(diskAfter(one as Disk, other as Store), "the disk") === this.idOf(after, "the disk"),
+      );
+    }
+    return after;
+  }
+
   /** If it is a program, it need not run any longer. */
   end(): void {
     endProgram(this.process);
   }
 
-  /** All calls again, in several orders: whoever keeps something elsewhere answers otherwise by now. */
+  /** All calls again, in several orders: code that keeps something elsewhere answers differently by now. */
   repeat(): void {
+    const isChild = isProgram(this.process);
     const rounds = Math.min(mostRounds, Math.ceil(mostRepeated / (this.calls.length + 1)));
     for (let round = 1; round <= rounds; round++) {
-      for (const call of shuffled(this.calls, round)) call.again(round);
+      if (isChild && round <= freshRounds) endProgram(this.process);
+      // In reverse, each call comes before all those that it first came after.
+      for (const call of round === 1 ? this.calls.toReversed() : shuffled(this.calls, round)) call.again();
       // Another call may have changed what one was given.
       const intact = new Set<Imprint>();
       for (const call of this.calls) call.refuseChanges(intact);
     }
+    this.hiddenState?.check();
   }
 
-  /** Equal for data that are the same to the code. */
-  textOf(data: unknown, what: string): string {
-    const text = this.imprintOf(data, what).text;
-    return this.tellsOrder ? `${text} ${writtenText(data, what)}` : text;
+  /** Equal for data that may count as the same. */
+  idOf(data: unknown, what: string): number {
+    return this.domain.variantOf(data, what).of.id;
+  }
+
+  /** Whether two answers of `step` do the same, apart from variants. */
+  isEquivalent(one: unknown, other: unknown): boolean {
+    return this.effectsText(one) === this.effectsText(other);
+  }
+
+  private effectsText(answer: unknown): string {
+    const { payloads } = this.values;
+    const partText = (part: StepPart): string => {
+      switch (part.kind) {
+        case "state":
+          return `${this.idOf(part.state, "a state")}`;
+        case "store":
+          return `${this.idOf(part, "a write")}`;
+        case "share":
+          return `${dataText(part.writes, "a write")} ${this.modelView(part)}`;
+        case "send":
+          return `${payloads.of(part.message).key} ${this.modelView(part)}`;
+        case "later":
+          return `${payloads.of(part.input).key} ${dataText(part.after, "`after`")}`;
+      }
+    };
+    const steps = stepsOf(answer) as readonly Step[];
+    const parts = this.partsOf(steps).map((part) => `${part.kind} ${partText(part)}`);
+    return [...parts, ...steps.flatMap(({ action }) => action ?? [])].join("\n");
   }
 
   /** The same objects come again and again. Each call makes sure that they have not been changed since. */
-  private imprintOf(data: unknown, what: string): Imprint {
-    if (typeof data !== "object" || data === null) return new Imprint(data, what);
-    return cached(this.imprints, data, () => new Imprint(data, what));
+  private imprintOf(data: unknown): Imprint {
+    if (typeof data !== "object" || data === null) return new Imprint(data, "an argument");
+    return cached(this.imprints, data, () => new Imprint(data, "an argument"));
   }
 
-  private call(name: "recover" | "step", given: readonly unknown[]): unknown {
-    const [first = "", second = ""] = given.map((argument) => this.textOf(argument, `an argument of \`${name}\``));
-    // Texts are long, and the same ones come again and again: together they would be another one each time.
-    const known = cached(this.known, first, () => new Map<string, unknown>());
-    if (known.has(second)) return known.get(second);
+  /** One call, which is repeated with other values if it reads a clock or a random source. */
+  private ask(name: "recover" | "step", given: readonly unknown[], describe = () => name as string): unknown {
     const { process, me } = this;
-    const imprints = given.map((one) => this.imprintOf(one, "an argument"));
-    const texts = imprints.map(({ text }) => text);
+    const call = () => (process[name] as (...all: readonly unknown[]) => unknown)(...given, me);
+    return this.prober.call(call, me.name, describe);
+  }
+
+  /** `argumentsOf`: what the function is given, for the data of any variants. */
+  private call(
+    name: "recover" | "step",
+    key: string,
+    variants: readonly Variant[],
+    argumentsOf: (...data: readonly unknown[]) => readonly unknown[],
+  ): unknown {
+    const { process, me, values } = this;
+    const given = argumentsOf(...variants.map(({ data }) => data));
+    const imprints = given.map((one) => this.imprintOf(one));
     const textOf = (all: readonly string[]) => `${name}(${all.join(", ")})`;
-    const ask = (data: readonly unknown[]): unknown => {
+    const callText = () => textOf(imprints.map(({ text }) => text));
+    const ask = (): unknown => {
       try {
-        return (process[name] as (...all: readonly unknown[]) => unknown)(...data, me);
+        return this.ask(name, given, callText);
       } catch (problem) {
-        throw complaintOf(me.name, problem, textOf(texts));
+        throw problem instanceof NoFunction ? problem : complaintOf(me.name, problem, callText());
       }
     };
-    const answer = ask(given);
     const refuseChanges = (intact?: Set<Imprint>) => {
       if (!imprints.every((imprint, at) => intact?.has(imprint) || imprint.fits(given[at])))
         throw new NoFunction(`${me.name} changes its arguments, where it has to return something new`, [
-          `call   ${textOf(texts)}`,
-          `after  ${textOf(given.map((one) => dataText(one, "an argument")))}`,
+          `call   ${callText()}`,
+          `after  ${textOf(given.map((one) => exactText(one, { aliases: false })))}`,
         ]);
       for (const imprint of imprints) intact?.add(imprint);
     };
+    let answer: unknown;
+    try {
+      answer = ask();
+    } catch (problem) {
+      if (!(problem instanceof NoFunction)) values.variants.separate(variants);
+      throw problem;
+    }
     refuseChanges();
     const what = `what \`${name}\` returns`;
     const answered = new Imprint(answer, what);
-    const again = (turn: number) => {
-      const other = elsewhere(turn, () => ask(given));
+    const isEquivalent = (other: unknown) =>
+      name === "step" ? this.isEquivalent(answer, other) : this.idOf(answer, what) === this.idOf(other, what);
+    const again = (why = "it reads a clock or a random number, or keeps something outside of its state") => {
+      const other = ask();
       if (answered.fits(other)) return;
+      const text = dataText(other, what);
+      // A program may write a hash table in another order each time: that is one more variant.
+      if (text === answered.text && answered.fits(answer) && isEquivalent(other)) return;
       refuseChanges();
+      const shown = text === answered.text ? [exactText(answer), exactText(other)] : [answered.text, text];
       throw new NoFunction(`${me.name} is no function: it answers the same call differently`, [
-        `call   ${textOf(texts)}`,
-        `first  ${answered.text}`,
-        `then   ${dataText(other, what)}`,
-        "why    it reads a clock or a random number, or keeps something outside of its state",
+        `call   ${callText()}`,
+        `first  ${shown[0]}`,
+        `then   ${shown[1]}`,
+        `why    ${why}`,
       ]);
     };
-    again(0);
-    this.tellsOrder ||= !answered.fits(ask(given.map((one) => rearranged(one, this.rearrangements))));
-    if (this.calls.length < mostRepeated) this.calls.push({ refuseChanges, again });
-    known.set(second, answer);
+    again();
+    const repeatable = { refuseChanges, again, start: name === "step" ? this.start : undefined };
+    if (this.calls.length < mostRepeated) this.calls.push(repeatable);
+    if (!isProgram(process)) this.hiddenState?.record(repeatable);
+    this.known.set(key, answer);
+    values.variants.require(variants, (...data) => isEquivalent(this.ask(name, argumentsOf(...data))));
     return answer;
   }
+
+  /** What a node has always done before its first step. */
+  private readonly start = (): void => void this.process.recover({}, this.me);
 }
 
 /** In another order in each round, and always the same one. */

@@ -6,18 +6,18 @@ import { type AskedAction, Misread } from "../../conform/index.ts";
 import { type Envelope, equal, is, type Value } from "../../interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind } from "../../ir/index.ts";
 
-import { Complaint, dataText, diskAfter, type StepPart, shownBy, type TypedData } from "../../runtime/index.ts";
+import { Complaint, dataText, fieldsSeen, type StepPart, shownBy, type TypedData } from "../../runtime/index.ts";
 import { cached } from "../../source/index.ts";
 import type { Me, Processes, Step } from "../definition/process.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
+import type { HiddenState } from "../purity/hidden-state.ts";
 import { type ComparedFields, comparedFields } from "./compared-fields.ts";
-import { Core } from "./core.ts";
+import { Core, type ModelView } from "./core.ts";
 import { askedBy, comesAnyway } from "./inputs.ts";
 import type { Membership } from "./membership.ts";
 import { NeedlessTimers } from "./needless-timers.ts";
 import { isProgram } from "./program.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
-import { rearranged } from "./surroundings.ts";
 import type { Values } from "./values.ts";
 
 /** A node in one of its states. */
@@ -84,9 +84,12 @@ export class CodeNode {
   private readonly sender: Sender;
   /** Equal states are one object. */
   private readonly known = new Map<string, NodeState>();
+  /** What the model sees, by the class of a memory. */
+  private readonly looks = new Map<number, NodeState["shown"]>();
+  private isWalked = false;
 
-  constructor(process: Processes[string], { me }: Membership, model: Model, values: Values) {
-    this.core = new Core(process, me);
+  constructor(process: Processes[string], { me }: Membership, model: Model, values: Values, hiddenState?: HiddenState) {
+    this.core = new Core(process, me, values, (part) => this.modelView(part), hiddenState);
     this.name = me.name;
     this.parts = Object.entries(me.names).map(([kind, name]) => ({
       name: name as string,
@@ -105,7 +108,7 @@ export class CodeNode {
       (timer) => own?.includes(textOf(timer)) ?? comesAnyway(timer, this.actions, values),
       (memory, input) => {
         const [one, other] = [input, { ...input, from: this.name }].map((each) => this.core.steps(memory, each));
-        return dataText(one, "a step") === dataText(other, "a step");
+        return dataText(one, "a step") === dataText(other, "a step") && this.core.isEquivalent(one, other);
       },
     );
   }
@@ -124,7 +127,32 @@ export class CodeNode {
 
   /** How much has turned out that the states reached before do not take into account. */
   get lessons(): number {
-    return this.needless.toldApart.size + Number(this.core.tellsOrder) + Number(this.startsLater);
+    const exact = Number(this.core.domain.isExact) + Number(this.values.payloads.domain.isExact);
+    return this.needless.toldApart.size + exact + Number(this.startsLater);
+  }
+
+  /** For a walk, which cannot start again when variants turn out to differ, and gains nothing by merging them. */
+  keepExactStates(): void {
+    this.isWalked = true;
+    this.core.domain.makeExact();
+  }
+
+  /** Whether a step has left the node as it was. In a walk, rewriting the same data in another order does not count. */
+  isUnchanged(before: NodeState, after: NodeState): boolean {
+    if (before === after || !this.isWalked) return before === after;
+    const textOf = ({ memory, disk, timers, told }: NodeState) =>
+      `${dataText([memory, disk, timers], "a state")}${this.toldText(told)}`;
+    return textOf(before) === textOf(after);
+  }
+
+  /** Equal for inputs that may count as the same. */
+  keyOf(input: object): string {
+    return this.values.payloads.of(input).key;
+  }
+
+  /** Requires `holds` of what a step does with every other variant of its arguments. */
+  requireOfVariants(...given: Parameters<Core["requireOfVariants"]>): void {
+    this.core.requireOfVariants(...given);
   }
 
   isCalled(name: string): boolean {
@@ -141,7 +169,7 @@ export class CodeNode {
   }
 
   crashed({ disk, told }: Pick<NodeState, "disk" | "told">): NodeState {
-    return this.once(`down ${this.core.textOf(disk, "the disk")}${this.toldText(told)}`, () => {
+    return this.once(`down ${this.core.idOf(disk, "the disk")}${this.toldText(told)}`, () => {
       const { shown } = this.recovered({ disk, told });
       return { up: false, memory: undefined, disk, timers: [], told, shown, kept: shown };
     });
@@ -180,7 +208,7 @@ export class CodeNode {
       if (effect.kind === "state") memory = effect.state;
       else if (effect.kind === "later") timers = this.timersAfter(timers, effect);
       else {
-        if (effect.kind === "store") disk = diskAfter(disk, effect);
+        if (effect.kind === "store") disk = this.core.stored(disk, effect);
         else if (effect.kind === "share") writes = new Map([...writes, ...this.writesOf(effect.writes)]);
         else {
           const envelopes = this.sender.envelopesOf(effect.message);
@@ -257,8 +285,8 @@ export class CodeNode {
     this.core.end();
   }
 
-  /** Of a memory. */
-  textOf = (memory: unknown): string => this.core.textOf(memory, `the state of ${this.name}`);
+  /** Equal for memories that may count as the same. */
+  textOf = (memory: unknown): string => `${this.core.idOf(memory, `the state of ${this.name}`)}`;
 
   private state(
     memory: unknown,
@@ -266,13 +294,11 @@ export class CodeNode {
     timers: readonly object[],
     told: readonly Envelope[],
   ): NodeState {
-    const own = `${this.textOf(memory)} ${this.core.textOf(disk, "the disk")}`;
-    const text = `${own} ${dataText(timers, "the timers")}${this.toldText(told)}`;
+    const own = `${this.textOf(memory)} ${this.core.idOf(disk, "the disk")}`;
+    const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.toldText(told)}`;
     return this.once(text, () => {
       const kept = this.look(this.core.recover(disk));
-      const [shown, other] = [memory, rearranged(memory)].map((data) => this.look(data));
-      if (shown!.some((value, at) => !is(value, other![at]))) this.core.tellsOrder = true;
-      return { up: true, memory, disk, timers, told, shown: shown!, kept };
+      return { up: true, memory, disk, timers, told, shown: this.look(memory), kept };
     });
   }
 
@@ -295,7 +321,45 @@ export class CodeNode {
     return texts.length === 0 ? "" : ` ${texts.sort().join(" ")}`;
   }
 
-  private look(memory: unknown): readonly (Value | undefined)[] {
+  /** Every variant of the memory must look the same. */
+  private look(memory: unknown): NodeState["shown"] {
+    const variant = this.core.domain.variantOf(memory, `the state of ${this.name}`);
+    return cached(this.looks, variant.of.id, () => {
+      const { variants } = this.values;
+      try {
+        const shown = this.variablesOf(memory);
+        variants.require([variant], (other) => this.variablesOf(other).every((value, at) => is(value, shown[at])));
+        return shown;
+      } catch (problem) {
+        variants.separate([variant]);
+        throw problem;
+      }
+    });
+  }
+
+  /** A set that the model reads as a sequence, for example, makes a difference between variants. */
+  private modelView(part: Parameters<ModelView>[0]): string {
+    try {
+      if (part.kind === "share") {
+        const writes = this.writesOf(part.writes);
+        const written = this.memory.places.filter(({ name }) => writes.has(name));
+        return dataText(
+          written.map(({ name, variable }) => this.values.write(variable.type, writes.get(name)!)),
+          "a write",
+        );
+      }
+      const { type, to: _receivers, ...given } = part.message;
+      const message = this.model.messages.find(({ name }) => name === type);
+      if (!message) return "";
+      const seen = fieldsSeen(this.values.views, type, this.sender.sent(message, given).fields);
+      return dataText(this.values.writeFields(message.fields, this.values.readFields(message.fields, seen)), type);
+    } catch (problem) {
+      if (problem instanceof Misread || problem instanceof Complaint) return "no value of the model";
+      throw problem;
+    }
+  }
+
+  private variablesOf(memory: unknown): NodeState["shown"] {
     return this.compared.map((_field, at) => {
       const value = this.lookAt(memory, at);
       return value instanceof Misread ? undefined : value;

@@ -12,6 +12,8 @@ export interface Content {
   readonly from: string;
   readonly fields: object;
   readonly text: string;
+  /** Equal for contents that may count as the same. */
+  readonly key: string;
 }
 
 export type SentEnvelope = Envelope & { readonly content?: Content };
@@ -47,9 +49,10 @@ export class Sender {
         throw new Complaint(`${what}; in the model it goes from ${kindsOf(message.from)} to ${kindsOf(message.to)}`);
       try {
         const envelope = { message, from, to: receiver, fields: this.values.readFields(message.fields, seen) };
-        return seen === fields
-          ? envelope
-          : { ...envelope, content: { type, from, fields, text: dataText(fields, type) } };
+        if (seen === fields) return envelope;
+        const text = dataText(fields, type);
+        const { key } = this.values.payloads.of({ type, ...fields });
+        return { ...envelope, content: { type, from, fields, text, key } };
       } catch (problem) {
         if (problem instanceof Misread) throw new Complaint(`${what} with a wrong value: ${problem.message}`);
         throw problem;

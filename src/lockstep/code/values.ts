@@ -14,9 +14,14 @@ import {
 import type { Field, Type } from "../../ir/index.ts";
 import { dataText, type Projections } from "../../runtime/index.ts";
 import type { Options } from "../definition/process.ts";
+import { Variants } from "../purity/variants.ts";
+import { Payloads } from "./payloads.ts";
 
 export class Values {
   readonly views: Projections;
+  /** Of the data of all nodes. */
+  readonly variants = new Variants();
+  readonly payloads = new Payloads(this.variants);
   private readonly given: Options["values"];
   private readonly meanings: Meanings;
 

@@ -7,6 +7,7 @@ import type { Protocol } from "./protocol.ts";
 const isText = (value: unknown) => typeof value === "string";
 const isUrl = (value: unknown) => value instanceof URL;
 const isFunction = (value: unknown) => typeof value === "function";
+const isCount = (value: unknown) => Number.isSafeInteger(value) && Number(value) > 0;
 const functions = (value: unknown) => isRecord(value) && Object.values(value).every(isFunction);
 
 interface Part {
@@ -38,10 +39,14 @@ export const protocolParts: { readonly [name in keyof Required<Protocol>]: Part 
   messages: { isRight: functions, what: "an object of functions, by type of message" },
   forgery: { isRight: isFunction, what: "a function" },
   within: { isRight: isFunction, what: "a function" },
-  pairs: { isRight: (value) => Number.isSafeInteger(value) && Number(value) > 0, what: "a whole number" },
+  pairs: { isRight: isCount, what: "a whole number" },
   partial: { isRight: (value) => typeof value === "boolean", what: "true or false" },
   contract: { isRight: functions, what: "an object of functions, by rule" },
-  goal: { isRight: (value) => isRecord(value) && isFunction(value.missing), what: "an object with `missing`" },
+  goal: {
+    isRight: (value) =>
+      isRecord(value) && isFunction(value.missing) && (value.maxSteps === undefined || isCount(value.maxSteps)),
+    what: "an object with a function `missing` and, optionally, a positive integer `maxSteps`",
+  },
   workload: { isRight: isFunction, what: "a generator function" },
   object: { isRight: (value) => isText(value) || isUrl(value), what: "the name of an object, or its file" },
   linearizable: { isRight: isFunction, what: "a function of the model's parameters" },

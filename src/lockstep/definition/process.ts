@@ -62,6 +62,10 @@ export interface Options {
   readonly partial?: boolean;
   /** This one way only, a text for each thing that happens: what `check lockstep --test-out` has written. */
   readonly replay?: readonly string[];
+  /** The format of `replay`, as `--test-out` writes it. */
+  readonly replayFormat?: string;
+  /** Seconds. If the limit is reached, the result is inconclusive and the promise rejects. */
+  readonly maxTime?: number;
   /** Ends the search: then the promise rejects with its reason. */
   readonly signal?: AbortSignal;
 }
@@ -78,6 +82,18 @@ export interface Report {
   readonly unsent: number;
   /** Actions of the model that the code never takes. */
   readonly never: readonly string[];
+  /** Calls of clocks, random sources and timers that did not affect any result. Absent if there were none. */
+  readonly warnings?: readonly CodeWarning[];
+}
+
+/** Something that the code under test does and a pure function would not. */
+export interface CodeWarning {
+  /** A whole sentence, which includes the location. */
+  readonly message: string;
+  /** The function that was called, such as `Math.random`, or the variable that was changed. */
+  readonly call: string;
+  readonly file?: string;
+  readonly line?: number;
 }
 
 /** The names of a kind of process in its model. */

@@ -6,7 +6,7 @@ import type { Anything, Me, Options, Step } from "./process.ts";
 import type { Loose, Model, ProcessesOf } from "./typed-model.ts";
 
 /** One definition of a protocol: the default export of its folder, which every use takes. */
-export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "signal"> {
+export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
   /** The file of the model, beside the definition or in a folder above it; or what `check types` has written of it. */
   readonly model: string | URL | Model<Kinds>;
   readonly processes: ProcessesOf<NoInfer<Kinds>>;
@@ -66,6 +66,8 @@ export interface Goal {
   readonly requests?: readonly { readonly type: string; readonly to?: string; readonly once?: boolean }[];
   /** Whether a message is what the client waits for: `notLeader` may not be. Without this, all that is sent to no process is. */
   isAnswer?(message: Anything, request: Anything): boolean;
+  /** Maximum number of steps in one fault-free run of the lock-step goal check (default 3,000). If it is reached, the goal is undecided. */
+  readonly maxSteps?: number;
   /** What the nodes still lack. `shared`: the memory that they share, if there is any. */
   missing(states: ReadonlyMap<string, Anything>, shared?: Anything): string | undefined;
 }

@@ -48,10 +48,36 @@ export function rules<K extends Kind = Untyped, O extends Own = object>(table: R
   return (state, input, me) => {
     const rule = known.get(input.type) as ((turn: Turn<K, O>, input: InputOf<K, O>) => void) | undefined;
     if (!rule) return undefined;
-    const gathered = new Gathered<K, O>(state);
-    rule(turnOf(gathered, me), input);
+    // An async rule is not started, because nothing could stop what it does after its first `await`.
+    if (Symbol.toStringTag in Object(rule)) throw notSynchronous(input.type, rule);
+    const gathered = new Gathered<K, O>(state, input.type);
+    let result: unknown;
+    try {
+      result = rule(turnOf(gathered, me), input);
+    } finally {
+      gathered.isClosed = true;
+    }
+    if (isDeferred(result)) throw notSynchronous(input.type, result);
     return gathered.steps();
   };
+}
+
+/** A promise or a generator: work that has not been done yet. */
+const isDeferred = (result: unknown): result is object =>
+  typeof result === "object" &&
+  result !== null &&
+  (typeof (result as PromiseLike<unknown>).then === "function" || /Generator/.test(tagOf(result)));
+
+const tagOf = (value: object): string => Object.prototype.toString.call(value);
+
+/** `deferred`: the rule itself, or its result. */
+function notSynchronous(rule: string, deferred: object): TypeError {
+  // The promise rejects as soon as the rule goes on with its turn, and this error already reports the cause.
+  (deferred as Partial<PromiseLike<unknown>>).then?.(undefined, () => {});
+  const what = /Generator/.test(tagOf(deferred)) ? "a generator" : "a promise";
+  return new TypeError(
+    `the rule \`${rule}\` returns ${what}, but rules must be synchronous: send a message or start a timer, and continue in the rule for that input`,
+  );
 }
 
 /** `state` is no getter: an object that has one of its own is slow to make. */
@@ -70,8 +96,8 @@ function turnOf<K extends Kind, O extends Own>(gathered: Gathered<K, O>, me: Me<
     },
     append: (items) => gathered.write({ append: items }),
     send: (...messages) => gathered.send(messages),
-    later: (...timers) => gathered.timers.push(...timers),
-    action: (name) => gathered.actions.push(name),
+    later: (...timers) => gathered.later(timers),
+    action: (name) => gathered.action(name),
   };
   return turn;
 }
@@ -89,21 +115,27 @@ interface Draft {
  */
 class Gathered<K extends Kind, O extends Own> {
   state: StateOf<K, O>;
-  readonly timers: LaterOf<InputOf<K, O>>[] = [];
-  readonly actions: K["actions"][] = [];
+  /** Whether the rule has returned. */
+  isClosed = false;
+  private readonly rule: string;
+  private readonly timers: LaterOf<InputOf<K, O>>[] = [];
+  private readonly actions: K["actions"][] = [];
   private readonly drafts: Draft[] = [{}];
   private isChanged = false;
 
-  constructor(state: StateOf<K, O>) {
+  constructor(state: StateOf<K, O>, rule: string) {
     this.state = state;
+    this.rule = rule;
   }
 
   update(changes: Partial<StateOf<K, O>>): void {
+    this.requireOpen();
     this.state = Object.assign({}, this.state, changes);
     this.isChanged = true;
   }
 
   write({ store = {}, append = {} }: { readonly store?: object; readonly append?: object }): void {
+    this.requireOpen();
     const last = this.drafts.at(-1)!;
     // A step writes before it sends, and replaces fields before it adds to them.
     const isLate = last.send || Object.keys(store).some((field) => last.append && field in last.append);
@@ -114,8 +146,19 @@ class Gathered<K extends Kind, O extends Own> {
   }
 
   send(messages: readonly unknown[]): void {
+    this.requireOpen();
     const last = this.drafts.at(-1)!;
     if (messages.length > 0) last.send = [...(last.send ?? []), ...messages];
+  }
+
+  later(timers: readonly LaterOf<InputOf<K, O>>[]): void {
+    this.requireOpen();
+    this.timers.push(...timers);
+  }
+
+  action(name: K["actions"]): void {
+    this.requireOpen();
+    this.actions.push(name);
   }
 
   steps(): Some<Step<K, O>> | undefined {
@@ -127,6 +170,13 @@ class Gathered<K extends Kind, O extends Own> {
     const [first] = steps;
     if (steps.length > 1) return steps;
     return Object.keys(first!).length > 0 ? first : undefined;
+  }
+
+  private requireOpen(): void {
+    if (this.isClosed)
+      throw new TypeError(
+        `the turn of the rule \`${this.rule}\` is used after the rule has returned: do everything before it returns`,
+      );
   }
 
   private another(): Draft {

@@ -2,7 +2,7 @@
  * The code when nothing fails any more: its calls, kept by what a node has in its memory and what it is given. Nothing is compared
  * with the model here, so that calls may lead beyond its bounds; the contract has none.
  */
-import { dataText, isRecord, type Wait, waitOf } from "../../runtime/index.ts";
+import { isRecord, type Wait, waitOf } from "../../runtime/index.ts";
 import { cached } from "../../source/index.ts";
 import type { Breach, Calls } from "../code/calls.ts";
 import type { CodeNode, Input, NodeState } from "../code/node.ts";
@@ -56,7 +56,7 @@ export class CalmCalls {
   }
 
   letter(to: number, input: Input): Letter {
-    const text = `${to} ${dataText(input, "a message")}`;
+    const text = `${to} ${this.nodes[to]!.keyOf(input)}`;
     return cached(this.letters, text, () => ({ id: this.letters.size, to, receiver: this.nodes[to]!.name, input }));
   }
 
@@ -95,7 +95,7 @@ export class CalmCalls {
         else answers.push({ ...message, to: name });
       }
     }
-    const breach = this.contract.breachOf({ me: node.me, before, input, steps, after });
+    const breach = this.contract.breachOfStep(node, { me: node.me, before, input, steps, after });
     const timers = timersOf(node, steps);
     return { after: this.node(node, after), sent, shared, timers, answers, ...(breach ? { breach } : {}) };
   }

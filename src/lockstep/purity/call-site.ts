@@ -1,0 +1,52 @@
+/** Where user code has called an intercepted function, from the stack. */
+import { builtin } from "./builtins.ts";
+
+export interface CallSite {
+  readonly file?: string;
+  readonly line?: number;
+}
+
+/** Enough to get from inside a logging library back to the step. */
+const maxFrames = 30;
+
+/** The stack above `hook`, without formatting it. */
+export function framesAbove(hook: (...given: never[]) => unknown): readonly NodeJS.CallSite[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Error.prepareStackTrace = (_error, frames) => frames;
+  Error.stackTraceLimit = maxFrames;
+  const holder: { stack?: unknown } = {};
+  Error.captureStackTrace(holder, hook);
+  const { stack } = holder;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  return Array.isArray(stack) ? stack : [];
+}
+
+const fileOf = (frame: NodeJS.CallSite | undefined): string => frame?.getFileName() ?? "";
+
+/** `console.log` and `require` use clocks and callbacks for their own purposes, and must keep working. */
+export const isOfRuntime = (frames: readonly NodeJS.CallSite[], isTimer: boolean): boolean =>
+  (isTimer && fileOf(frames[0]).startsWith("node:")) ||
+  frames.some((frame) => /^node:internal\/(?:console|modules\/cjs)\//.test(fileOf(frame)));
+
+/** The innermost frame in the user's own files, or else in a package. */
+export function userFrame(frames: readonly NodeJS.CallSite[]): NodeJS.CallSite | undefined {
+  const named = frames.filter((frame) => !/^(?:node:|$)/.test(fileOf(frame)));
+  return named.find((frame) => !/[\\/]node_modules[\\/]/.test(fileOf(frame))) ?? named[0];
+}
+
+/** Test runners and loaders map positions back to the source when they format a stack, so the frame is formatted by them. */
+export function siteOf(frame: NodeJS.CallSite | undefined): CallSite {
+  if (!frame) return {};
+  const formatted: unknown = Error.prepareStackTrace?.(new Error(), [frame]);
+  const mapped = /(?:\(|at )((?:file:|\/|[A-Za-z]:\\).*?):(\d+):\d+\)?$/.exec(String(formatted).trimEnd());
+  const file = mapped?.[1] ?? fileOf(frame);
+  const line = mapped ? Number(mapped[2]) : frame.getLineNumber();
+  return { file: shortPath(file), ...(line === null ? {} : { line }) };
+}
+
+/** Relative to the working directory, if the file is inside it. */
+function shortPath(file: string): string {
+  const path = file.startsWith("file:") ? (builtin("node:url")?.fileURLToPath(file) ?? file) : file;
+  const folder = process.cwd();
+  return path.startsWith(folder) && /[\\/]/.test(path.charAt(folder.length)) ? path.slice(folder.length + 1) : path;
+}

@@ -1,0 +1,160 @@
+/** What JavaScript hides from a program and V8's inspector shows: the variables of a closure, bound functions, private fields. */
+import type { Debugger, Runtime, Session } from "node:inspector";
+import { builtin } from "./builtins.ts";
+import type { AnyFunction } from "./interception.ts";
+
+/** A copy of the variables of one scope. */
+export interface Scope {
+  readonly description: string;
+  readonly object: { readonly [name: string]: unknown };
+}
+
+export interface Internals {
+  /** Innermost first, without the global scope. */
+  readonly scopes: readonly Scope[];
+  /** Of a bound function. */
+  readonly bound?: { readonly target: AnyFunction; readonly self: unknown; readonly given: readonly unknown[] };
+}
+
+/** A function that has just been entered. */
+export interface Entry {
+  evaluate(expression: string): unknown;
+  /** Also of a `const`. Does nothing unless the variable has the value `expected`. */
+  replace(name: string, expected: unknown, value: object): void;
+}
+
+type Properties = Runtime.GetPropertiesReturnType & {
+  readonly privateProperties?: readonly Runtime.PropertyDescriptor[];
+};
+
+const boxName = "lockstep.inspector";
+
+/** A session in this thread, where every request is answered before `post` returns. */
+export class Inspector {
+  private readonly session: Session;
+  /** Carries values between this program and the inspector. */
+  private readonly box: { value?: unknown } = {};
+  private readonly boxId: string;
+  private readonly breakpoints = new Map<string, { fn: AnyFunction; handlers: ((entry: Entry) => void)[] }>();
+  private isDebugging = false;
+
+  /** Undefined where there is no inspector, as under Node's permission model. */
+  static open(): Inspector | undefined {
+    try {
+      return new Inspector();
+    } catch {
+      return undefined;
+    }
+  }
+
+  private constructor() {
+    this.session = new (builtin("node:inspector")!.Session)();
+    this.session.connect();
+    const key = Symbol.for(boxName);
+    Reflect.set(globalThis, key, this.box);
+    const expression = `globalThis[Symbol.for("${boxName}")]`;
+    const { objectId } = this.post<Runtime.EvaluateReturnType>("Runtime.evaluate", { expression }).result;
+    Reflect.deleteProperty(globalThis, key);
+    if (objectId === undefined) {
+      this.close();
+      throw new Error("this program runs in another context than its inspector");
+    }
+    this.boxId = objectId;
+    this.session.on("Debugger.paused", ({ params }) => this.paused(params));
+  }
+
+  close(): void {
+    this.session.disconnect();
+  }
+
+  internalsOf(fn: AnyFunction): Internals {
+    const { internalProperties = [] } = this.propertiesOf(fn);
+    const read = (name: string) => this.valueOf(internalProperties.find((one) => one.name === name)?.value);
+    const target = read("[[TargetFunction]]") as AnyFunction | undefined;
+    if (target)
+      return { scopes: [], bound: { target, self: read("[[BoundThis]]"), given: read("[[BoundArgs]]") as [] } };
+    const scopes = Array.from((read("[[Scopes]]") ?? []) as readonly Scope[]);
+    return { scopes: scopes.filter(({ description }) => description !== "Global") };
+  }
+
+  privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {
+    const { privateProperties = [] } = this.propertiesOf(instance);
+    return privateProperties.flatMap(({ name, value }) => (value ? [[name, this.valueOf(value)] as const] : []));
+  }
+
+  /** Calls `handler` when `fn` is next entered. */
+  onEntry(fn: AnyFunction, handler: (entry: Entry) => void): void {
+    const known = [...this.breakpoints.values()].find((breakpoint) => breakpoint.fn === fn);
+    if (known) {
+      known.handlers.push(handler);
+      return;
+    }
+    if (!this.isDebugging) this.post("Debugger.enable", {});
+    this.isDebugging = true;
+    try {
+      const request = { objectId: this.idOf(fn) };
+      const { breakpointId } = this.post<{ breakpointId: string }>("Debugger.setBreakpointOnFunctionCall", request);
+      this.breakpoints.set(breakpointId, { fn, handlers: [handler] });
+    } catch {
+      // V8 cannot stop in it: the caller sees that `handler` was never called.
+    }
+  }
+
+  private paused({ callFrames: [frame], hitBreakpoints = [] }: Debugger.PausedEventDataType): void {
+    try {
+      for (const breakpointId of hitBreakpoints) {
+        for (const handler of this.breakpoints.get(breakpointId)?.handlers ?? []) handler(this.entryOf(frame!));
+        if (this.breakpoints.delete(breakpointId)) this.post("Debugger.removeBreakpoint", { breakpointId });
+      }
+    } finally {
+      this.post("Debugger.resume", {});
+    }
+  }
+
+  private entryOf({ callFrameId, scopeChain }: Debugger.CallFrame): Entry {
+    return {
+      evaluate: (expression) => {
+        const request = { callFrameId, expression, silent: true };
+        const answer = this.post<Debugger.EvaluateOnCallFrameReturnType>("Debugger.evaluateOnCallFrame", request);
+        return answer.exceptionDetails ? undefined : this.valueOf(answer.result);
+      },
+      replace: (variableName, expected, value) => {
+        const scopeNumber = scopeChain.findIndex(
+          ({ type, object }) =>
+            type !== "global" && (this.valueOf(object) as Scope["object"])[variableName] === expected,
+        );
+        const request = { callFrameId, scopeNumber, variableName, newValue: { objectId: this.idOf(value) } };
+        if (scopeNumber >= 0) this.session.post("Debugger.setVariableValue", request);
+      },
+    };
+  }
+
+  private propertiesOf(object: object): Properties {
+    return this.post("Runtime.getProperties", { objectId: this.idOf(object), ownProperties: true });
+  }
+
+  private idOf(value: object): string {
+    this.box.value = value;
+    const request = { objectId: this.boxId, functionDeclaration: "function () { return this.value; }" };
+    return this.post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", request).result.objectId!;
+  }
+
+  private valueOf(remote: Runtime.RemoteObject | undefined): unknown {
+    if (remote?.objectId === undefined) return remote?.value;
+    this.post("Runtime.callFunctionOn", {
+      objectId: this.boxId,
+      functionDeclaration: "function (value) { this.value = value; }",
+      arguments: [{ objectId: remote.objectId }],
+    });
+    return this.box.value;
+  }
+
+  private post<Result>(method: string, request: object): Result {
+    let answer: { readonly error: Error | null; readonly result: unknown } | undefined;
+    this.session.post(method, request, (error, result) => {
+      answer = { error, result };
+    });
+    if (!answer || answer.error) throw answer?.error ?? new Error(`the inspector did not answer ${method}`);
+    return answer.result as Result;
+  }
+}

@@ -1,0 +1,177 @@
+/**
+ * Everything that the user's functions can reach without their arguments: the variables that they name in enclosing scopes, the
+ * objects and functions in those, and so on. Breadth first, so that the limits cut off large libraries and not the user's code.
+ */
+import { isPersistentMap, isPlain, isSame, persistentMap } from "../../runtime/index.ts";
+import { effectsOf } from "../definition/effects.ts";
+import { builtin } from "./builtins.ts";
+import type { Inspector, Scope } from "./inspector.ts";
+import { type AnyFunction, isHook } from "./interception.ts";
+import { Snapshot } from "./snapshot.ts";
+import { currentSources, type Source } from "./sources.ts";
+
+const maxFunctions = 500;
+/** Properties and entries of all objects together. */
+const maxValues = 200_000;
+
+/** A variable of an enclosing scope that a function names. */
+export interface Variable {
+  readonly name: string;
+  readonly value: unknown;
+  /** The place of its scope among those of the function. */
+  readonly depth: number;
+}
+
+/** A reference to a clock, a random source or a timer that replacing the global function does not affect. */
+export interface Capture {
+  readonly source: Source;
+  readonly value: AnyFunction;
+  readonly name: string;
+  /** The object that has it as a property, or the function that names it as a variable. */
+  readonly holder: object;
+  readonly isVariable: boolean;
+}
+
+export class Reachable {
+  readonly variables = new Map<AnyFunction, readonly Variable[]>();
+  /** With the name by which each object was first found. */
+  readonly objects = new Map<Snapshot, string>();
+  readonly captures: Capture[] = [];
+  /** Whether there is a `WeakMap` or a `WeakSet`, whose contents cannot be restored. */
+  hasWeakCollections = false;
+  /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
+  mayImportSources = false;
+  private readonly inspector: Inspector;
+  private readonly sources = new Map<unknown, Source>();
+  /** From the start: Lockstep's own functions, and the runtime's objects, whose state must never be reset. */
+  private readonly seen = new Set<unknown>([persistentMap, isSame, effectsOf, globalThis, console, process]);
+  private readonly queue: (readonly [value: object, name: string])[] = [];
+  private readonly globals = new Set<string>();
+  private size = 0;
+
+  /** `roots`: by name. */
+  constructor(inspector: Inspector, roots: object) {
+    this.inspector = inspector;
+    for (const source of currentSources()) this.sources.set(Reflect.get(source.owner, source.key), source);
+    for (const { owner } of this.sources.values()) this.seen.add(owner);
+    for (const [name, root] of Object.entries(roots)) this.add(root, name);
+    for (const [value, name] of this.queue) {
+      if (this.size >= maxValues || this.variables.size >= maxFunctions) {
+        this.mayImportSources = true;
+        break;
+      }
+      if (typeof value === "function") this.visitFunction(value as AnyFunction, name);
+      else this.visitObject(value, name);
+    }
+    if (this.globals.size > 0) this.objects.set(new Snapshot(globalThis, [...this.globals]), "globalThis");
+  }
+
+  private add(value: unknown, name: string): void {
+    if (Object(value) !== value || this.seen.has(value) || this.sources.has(value)) return;
+    this.seen.add(value);
+    if (!builtin("node:util")?.types.isProxy(value)) this.queue.push([value as object, name]);
+  }
+
+  private visitFunction(fn: AnyFunction, name: string): void {
+    const { scopes, bound } = this.inspector.internalsOf(fn);
+    if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.add(part, name);
+    const text = Function.prototype.toString.call(fn);
+    if (text.endsWith("{ [native code] }")) return;
+    const words = new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
+    // A name after a dot is a property, unless the dot is part of a spread.
+    const names = new Set(text.match(/(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
+    const variables = variablesIn(scopes, names);
+    this.variables.set(fn, variables);
+    for (const variable of variables) {
+      if (isModule(variable.value)) this.visitModule(variable.value, words);
+      else this.follow(variable.value, variable.name, fn, true);
+    }
+    for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {
+      if (typeof Reflect.get(globalThis, global!) === "function") continue;
+      this.globals.add(global!);
+      this.add(Reflect.getOwnPropertyDescriptor(globalThis, global!)?.value, global!);
+    }
+    this.keep(fn, name);
+  }
+
+  /** Compilers turn imports into properties of the module: only those that the function names are followed. */
+  private visitModule(module: object, words: ReadonlySet<string>): void {
+    for (const name of Object.keys(module).filter((key) => words.has(key))) {
+      const value = valueIn(module, name);
+      if (this.sources.has(value)) this.mayImportSources = true;
+      this.follow(value, name, module, false);
+    }
+  }
+
+  private visitObject(object: object, name: string): void {
+    if (object instanceof WeakMap || object instanceof WeakSet) this.hasWeakCollections = true;
+    if (isModule(object) || isOfRuntime(object)) return;
+    const prototype = Object.getPrototypeOf(object) as object | null;
+    if (!isPlain(object) && prototype && isUserClass(prototype)) {
+      const fields = this.inspector.privateFieldsOf(object);
+      // A private number or flag cannot be reset, and resetting only the rest could break a harmless cache.
+      if (fields.some(([, value]) => Object(value) !== value)) return;
+      for (const [field, value] of fields) this.add(value, `${name}.${field}`);
+    }
+    if (prototype && isUserClass(prototype)) this.add(prototype, name);
+    this.keep(object, name);
+  }
+
+  private keep(object: object, name: string): void {
+    const snapshot = new Snapshot(object);
+    this.objects.set(snapshot, name);
+    this.size += 1 + snapshot.size;
+    for (const [key, value] of snapshot.properties)
+      if (typeof key === "string") this.follow(value, key, object, false, `${name}.${key}`);
+    for (const entry of snapshot.entries) for (const part of entry) this.add(part, name);
+    if (ArrayBuffer.isView(object) || Array.isArray(object)) return;
+    for (const { get } of Object.values(Object.getOwnPropertyDescriptors(object))) this.add(get, name);
+  }
+
+  private follow(value: unknown, name: string, holder: object, isVariable: boolean, path = name): void {
+    const fn = value as AnyFunction;
+    const source = typeof value === "function" ? this.sourceOf(fn) : undefined;
+    if (source) this.captures.push({ source, value: fn, name, holder, isVariable });
+    else this.add(value, path);
+  }
+
+  private sourceOf(fn: AnyFunction): Source | undefined {
+    if (isHook(fn)) return undefined;
+    const isBound = Reflect.getOwnPropertyDescriptor(fn, "name")?.value?.startsWith?.("bound ");
+    return this.sources.get(isBound ? this.inspector.internalsOf(fn).bound?.target : fn);
+  }
+}
+
+/** Each name from the innermost scope that has it. */
+export function variablesIn(scopes: readonly Scope[], names: Iterable<string>): readonly Variable[] {
+  return [...names].flatMap((name) => {
+    const depth = scopes.findIndex(({ object }) => Object.hasOwn(object, name));
+    return depth < 0 ? [] : [{ name, depth, value: valueIn(scopes[depth]!.object, name) }];
+  });
+}
+
+/** Reading a binding throws before it is initialised. */
+function valueIn(object: object, name: string): unknown {
+  try {
+    return Reflect.get(object, name);
+  } catch {
+    return undefined;
+  }
+}
+
+const isModule = (value: unknown): value is object =>
+  typeof value === "object" &&
+  value !== null &&
+  !builtin("node:util")?.types.isProxy(value) &&
+  (valueIn(value, "__esModule") === true || Object.prototype.toString.call(value) === "[object Module]");
+
+/** Streams, sockets and the like; and persistent collections, which only cache their hashes. */
+const isOfRuntime = (object: object): boolean =>
+  isPersistentMap(object) ||
+  "@@__IMMUTABLE_ITERABLE__@@" in object ||
+  (object instanceof builtin("node:events")! && ("pipe" in object || "_handle" in object));
+
+function isUserClass(prototype: object): boolean {
+  const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
+  return typeof made !== "function" || !Function.prototype.toString.call(made).endsWith("{ [native code] }");
+}

@@ -1,0 +1,67 @@
+/** The contents of one object, without those of the objects in it, so that changes can be noticed and undone. */
+
+type Collection = Map<unknown, unknown> | Set<unknown>;
+
+export class Snapshot {
+  readonly object: object;
+  /** Data properties only: a getter is never called. */
+  readonly properties = new Map<string | symbol, unknown>();
+  /** Of a `Map` or a `Set`. */
+  readonly entries: readonly (readonly [unknown, unknown])[];
+  private readonly bytes: Uint8Array | undefined;
+  private readonly only: readonly string[] | undefined;
+
+  /** `only`: the properties that count, if not all do. */
+  constructor(object: object, only?: readonly string[]) {
+    this.object = object;
+    this.only = only;
+    this.bytes = bytesOf(object)?.slice();
+    this.entries = isCollection(object) ? [...object.entries()] : [];
+    if (this.bytes) return;
+    for (const key of only ?? Reflect.ownKeys(object)) {
+      const descriptor = Reflect.getOwnPropertyDescriptor(object, key);
+      if (descriptor && "value" in descriptor) this.properties.set(key, descriptor.value);
+    }
+  }
+
+  get size(): number {
+    return this.properties.size + this.entries.length + (this.bytes?.length ?? 0) / 64;
+  }
+
+  /** Of the same object, now. */
+  retake(): Snapshot {
+    return new Snapshot(this.object, this.only);
+  }
+
+  equals(other: Snapshot): boolean {
+    return (
+      isSameList([...this.properties], [...other.properties]) &&
+      isSameList(this.entries, other.entries) &&
+      (this.bytes?.every((byte, at) => byte === other.bytes?.[at]) ?? true)
+    );
+  }
+
+  restore(): void {
+    const { object, properties, entries, bytes } = this;
+    if (bytes) bytesOf(object)?.set(bytes);
+    if (Array.isArray(object)) Reflect.set(object, "length", properties.get("length"));
+    for (const key of this.retake().properties.keys()) if (!properties.has(key)) Reflect.deleteProperty(object, key);
+    for (const [key, value] of properties) Reflect.set(object, key, value);
+    if (object instanceof Map) {
+      Map.prototype.clear.call(object);
+      for (const [key, value] of entries) Map.prototype.set.call(object, key, value);
+    } else if (object instanceof Set) {
+      Set.prototype.clear.call(object);
+      for (const [member] of entries) Set.prototype.add.call(object, member);
+    }
+  }
+}
+
+const isCollection = (object: object): object is Collection => object instanceof Map || object instanceof Set;
+
+const bytesOf = (object: object): Uint8Array | undefined =>
+  ArrayBuffer.isView(object) ? new Uint8Array(object.buffer, object.byteOffset, object.byteLength) : undefined;
+
+const isSameList = (one: Snapshot["entries"], other: Snapshot["entries"]): boolean =>
+  one.length === other.length &&
+  one.every(([key, value], at) => Object.is(key, other[at]![0]) && Object.is(value, other[at]![1]));
