@@ -1,0 +1,54 @@
+/**
+ * JSON to and from a child program, without the losses of JavaScript's own. `JSON.parse` sorts keys that are integers, rounds
+ * large numbers and reads `1.0` as `1`, all of which another language can tell apart. An object or a list that is affected is
+ * given back to the program as the program wrote it.
+ */
+import { sourceTexts } from "../purity/exact-text.ts";
+
+const mayLose = /"\d+"\s*:|\d[.eE]|\d{16}|-0/;
+const tokenPattern = /"(?:[^"\\]|\\.)*"|[^\s"{}[\],:]+|[{}[\]]/g;
+
+interface Container {
+  readonly value: unknown;
+  readonly start: number;
+  /** Of an object, as they were written. */
+  readonly keys: string[] | undefined;
+  /** Keys and values so far. */
+  count: number;
+  isLossy: boolean;
+}
+
+/** Throws what `JSON.parse` throws. */
+export function parseAnswer(text: string): unknown {
+  const parsed: unknown = JSON.parse(text);
+  if (!mayLose.test(text)) return parsed;
+  const open: Container[] = [];
+  for (const { 0: token, index } of text.matchAll(tokenPattern)) {
+    const parent = open.at(-1);
+    if (token === "}" || token === "]") {
+      const { value, start, keys, isLossy } = open.pop()!;
+      // With a key that is there twice, the earlier value is gone.
+      if (typeof value !== "object" || value === null) continue;
+      const isReordered = keys && Object.keys(value).some((key, at) => key !== keys[at]);
+      if (isLossy || isReordered) sourceTexts.set(value, text.slice(start, index + 1));
+    } else if (parent?.keys && parent.count++ % 2 === 0) parent.keys.push(JSON.parse(token));
+    else {
+      const key = parent?.keys?.at(-1) ?? (parent && parent.count++);
+      const value = parent ? (parent.value as Record<string, unknown> | undefined)?.[key!] : parsed;
+      if (token === "{" || token === "[")
+        open.push({ value, start: index, keys: token === "{" ? [] : undefined, count: 0, isLossy: false });
+      else if (parent && typeof value === "number" && String(value) !== token) parent.isLossy = true;
+    }
+  }
+  return parsed;
+}
+
+/** `replacer`: as that of `JSON.stringify`. */
+export function questionText(question: object, replacer: (name: string, data: unknown) => unknown): string {
+  const sources: string[] = [];
+  const text = JSON.stringify(question, (name, data: unknown) => {
+    const source = typeof data === "object" && data !== null ? sourceTexts.get(data) : undefined;
+    return source === undefined ? replacer(name, data) : `\0source ${sources.push(source) - 1}\0`;
+  });
+  return sources.length === 0 ? text : text.replace(/"\\u0000source (\d+)\\u0000"/g, (all, at) => sources[at] ?? all);
+}

@@ -1,0 +1,194 @@
+/** State in a module or a closure is an error if an answer depends on it, and no error if it is a cache or a test's counter. */
+import { lockstep, type Process, program, rules } from "lockstep";
+import { expect, it, vi } from "vitest";
+import { failureOf } from "./failure.ts";
+import { server } from "./lock.ts";
+
+/** Grants the lock although it is held, if `isWrong`. That is asked for every request. */
+const serverThat = (isWrong: (client: string, node: string) => boolean): Process => ({
+  ...server,
+  step: (state, input, me) =>
+    server.step(input.type === "Request" && isWrong(input.from, me.name) ? { holder: null } : state, input, me),
+});
+
+class Registry {
+  readonly #names = new Set<string>();
+
+  isNew(name: string): boolean {
+    return this.#names.size < this.#names.add(name).size;
+  }
+}
+
+const hidden: { readonly [what: string]: readonly [name: string, make: () => Process] } = {
+  "a set that the first calls fill": [
+    "met",
+    () => {
+      const met = new Set<string>();
+      return serverThat((client) => met.size < met.add(client).size);
+    },
+  ],
+  "an object deep inside another": [
+    "tables.visits",
+    () => {
+      const tables = { visits: {} as Record<string, boolean> };
+      return serverThat((client) => !tables.visits[client] && Reflect.set(tables.visits, client, true));
+    },
+  ],
+  "a list that is replaced": [
+    "met",
+    () => {
+      let met: readonly string[] = [];
+      return serverThat((client) => {
+        const isNew = !met.includes(client);
+        if (isNew) met = [...met, client];
+        return isNew;
+      });
+    },
+  ],
+  "a flag that the first call sets": [
+    "isWarm",
+    () => {
+      let isWarm = false;
+      const warmUp = () => {
+        isWarm = true;
+        return true;
+      };
+      return serverThat(() => !isWarm && warmUp());
+    },
+  ],
+  "a private field": [
+    "registry.#names",
+    () => {
+      const registry = new Registry();
+      return serverThat((client) => registry.isNew(client));
+    },
+  ],
+  "a property of `this`": [
+    "Server.step.met",
+    () => ({
+      ...server,
+      step: Object.assign(
+        function (this: Process, ...[state, input, me]: Parameters<Process["step"]>) {
+          const { met } = this.step as unknown as { met: Set<string> };
+          const isNew = input.type === "Request" && met.size < met.add(input.from).size;
+          return server.step(isNew ? { holder: null } : state, input, me);
+        },
+        { met: new Set() },
+      ),
+    }),
+  ],
+  "a set behind `rules`": [
+    "met",
+    () => {
+      const met = new Set<string>();
+      const step = rules({
+        Request({ state, keep, send }, { from }) {
+          if (met.size === met.add(from).size && state.holder) return send({ type: "Refuse", to: from });
+          keep({ holder: from });
+          send({ type: "Grant", to: from });
+        },
+        Release: ({ keep }) => keep({ holder: null }),
+      });
+      return { ...server, step };
+    },
+  ],
+  "a counter that matters late": [
+    "count",
+    () => {
+      let count = 0;
+      return serverThat(() => ++count > 50_000_000);
+    },
+  ],
+  "a counter that matters at round numbers": [
+    "stats.count",
+    () => {
+      const stats = { count: 1 };
+      return serverThat(() => stats.count++ % 1_000_000 === 0);
+    },
+  ],
+  "a countdown": [
+    "fuel",
+    () => {
+      let fuel = 3_000_000;
+      return serverThat(() => --fuel < 0);
+    },
+  ],
+};
+
+it.each(Object.entries(hidden))("finds %s", async (_what, [name, make]) => {
+  const card = await failureOf("lock.spec", { Server: make() });
+  expect(card).toContain("server is no function");
+  expect(card).toContain(`\`${name}\``);
+});
+
+const harmless: { readonly [what: string]: () => Process } = {
+  "a memo table": () => {
+    const lengths = new Map<string, number>();
+    return serverThat((client) => (lengths.get(client) ?? lengths.set(client, client.length).get(client)) !== 2);
+  },
+  "a memo of the last argument": () => {
+    let [lastDigit, lastSquare] = [0, 0];
+    return serverThat((client) => {
+      const digit = Number(client[1]);
+      if (digit !== lastDigit) [lastDigit, lastSquare] = [digit, digit * digit];
+      return lastSquare !== digit * digit;
+    });
+  },
+  "names that are interned": () => {
+    const [ids, names] = [new Map<string, number>(), [] as string[]];
+    let next = 0;
+    return serverThat((client) => {
+      if (!ids.has(client)) names[ids.set(client, next++).get(client)!] = client;
+      return names[ids.get(client)!] !== client;
+    });
+  },
+  "marks with an epoch": () => {
+    const marks: Record<string, number> = {};
+    let epoch = 0;
+    return serverThat((client) => {
+      const isMarked = marks[client] === ++epoch;
+      marks[client] = epoch;
+      return isMarked;
+    });
+  },
+  "a table that `recover` builds": () => {
+    let table: { readonly isWrong: boolean };
+    return {
+      ...serverThat(() => table.isWrong),
+      recover(disk, me) {
+        table ??= { isWrong: false };
+        return server.recover(disk, me);
+      },
+    };
+  },
+  "a spy": () => ({ ...server, step: vi.fn(server.step) }),
+};
+
+it.each(Object.entries(harmless))("accepts %s", async (_what, make) => {
+  expect(await lockstep("lock.spec", { Server: make() })).toEqual(await lockstep("lock.spec", { Server: server }));
+});
+
+it("leaves a test's counter and log as the search left them", async () => {
+  let calls = 0;
+  const log: string[] = [];
+  await lockstep("lock.spec", { Server: serverThat((client) => log.push(client) < 0 || ++calls < 0) });
+  expect(calls).toBeGreaterThan(0);
+  expect(calls).toBe(log.length);
+});
+
+it("finds a set in a child program, by starting it again", async () => {
+  const script = `
+    const met = new Set();
+    require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
+      const { disk, state, input } = JSON.parse(line);
+      const write = (answer) => console.log(JSON.stringify(answer));
+      if (!input) return write({ holder: disk.holder ?? null });
+      if (input.type === "Release") return write({ state: { holder: null }, store: { holder: null } });
+      if (input.type !== "Request") return write(null);
+      if (met.size === met.add(input.from).size && state.holder) return write({ send: { type: "Refuse", to: input.from } });
+      const won = { holder: input.from };
+      write({ state: won, store: won, send: { type: "Grant", to: input.from } });
+    });`;
+  const Server = program(`"${process.execPath}" -e '${script.replaceAll("\n", " ")}'`);
+  expect(await failureOf("lock.spec", { Server })).toContain("server is no function");
+});
