@@ -3,6 +3,7 @@
  * this leads to. Whoever keeps something outside of the state is told so first, and not of differences that come from it.
  */
 import { Complaint, NoFunction } from "../runtime/index.ts";
+import type { Core } from "./code/core.ts";
 import { actionInputs } from "./code/inputs.ts";
 import type { CodeNode, Input } from "./code/node.ts";
 import type { Sides } from "./outcome.ts";
@@ -18,16 +19,17 @@ export function rehearse(node: CodeNode, { model, values }: Pick<Sides, "model" 
     ...((node.ownInputs() ?? actionInputs(model, state!, node, values)) as readonly Input[]),
     ...model.mail.examples(state!, names).map((envelope) => node.inputOf(envelope)),
   ];
-  const memories = [node.first().memory];
+  const core = node.separateCore();
+  const memories = [core.recover({})];
   let calls = 0;
   for (const memory of memories)
-    for (const input of inputs) if (calls++ < mostCalls) memories.push(...memoriesAfter(node, memory, input));
-  node.repeat();
+    for (const input of inputs) if (calls++ < mostCalls) memories.push(...memoriesAfter(core, memory, input));
+  core.repeat();
 }
 
-function memoriesAfter(node: CodeNode, memory: unknown, input: Input): readonly unknown[] {
+function memoriesAfter(core: Core, memory: unknown, input: Input): readonly unknown[] {
   try {
-    return node.ask(memory, input).effects.flatMap((effect) => (effect.kind === "state" ? [effect.state] : []));
+    return core.partsOf(core.steps(memory, input)).flatMap((effect) => (effect.kind === "state" ? [effect.state] : []));
   } catch (problem) {
     // What can't come may be too much for it.
     if (problem instanceof NoFunction || !(problem instanceof Complaint)) throw problem;

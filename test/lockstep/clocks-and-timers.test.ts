@@ -20,7 +20,9 @@ const clock = { now: Date.now };
 const serverThat = (isWrong: () => unknown): Process => ({
   ...server,
   step: (state, input, me) =>
-    input.type === "Request" && isWrong() ? { send: { type: "Refuse", to: input.from } } : server.step(state, input, me),
+    input.type === "Request" && isWrong()
+      ? { send: { type: "Refuse", to: input.from } }
+      : server.step(state, input, me),
 });
 
 beforeEach(() => void vi.spyOn(process, "emitWarning").mockImplementation(() => {}));
@@ -92,7 +94,11 @@ it("checks `recover`, `shows`, `within` and the contract, too", async () => {
   const processes = { Server: server };
   const definitions = [
     { processes: { Server: { ...server, recover: () => ({ holder: isLate() ? "c1" : null }) } } },
-    { processes: { Server: { ...server, shows: { holder: (state: { holder: string }) => (isLate() ? "c1" : state.holder) } } } },
+    {
+      processes: {
+        Server: { ...server, shows: { holder: (state: { holder: string }) => (isLate() ? "c1" : state.holder) } },
+      },
+    },
     { processes, within: () => !isLate() },
     { processes, contract: { early: () => (isLate() ? "late" : undefined) } },
   ];
@@ -100,7 +106,16 @@ it("checks `recover`, `shows`, `within` and the contract, too", async () => {
     await expect(lockstep({ model: "lock.spec", set, ...definition })).rejects.toThrow("depends on `Date.now()`");
 });
 
-const globals = () => [Date, Date.now, Math.random, performance.now, setTimeout, process.nextTick, crypto.randomUUID, randomUUID];
+const globals = () => [
+  Date,
+  Date.now,
+  Math.random,
+  performance.now,
+  setTimeout,
+  process.nextTick,
+  crypto.randomUUID,
+  randomUUID,
+];
 
 it("leaves the globals as they were, after a pass and after a failure", async () => {
   const before = globals();
@@ -125,7 +140,9 @@ it("works with fake timers, and leaves them in place", async () => {
   const real = globals();
   vi.useFakeTimers({ now: 5000, toFake: ["Date", "setTimeout", "performance"] });
   const fake = globals();
-  expect(await failureOf("lock.spec", { Server: serverThat(() => Date.now() > 4e12) }, { set })).toContain("depends on");
+  expect(await failureOf("lock.spec", { Server: serverThat(() => Date.now() > 4e12) }, { set })).toContain(
+    "depends on",
+  );
   const Server = serverThat(() => void setTimeout(() => randomUUID(), 1));
   expect(await lockstep("lock.spec", { Server }, { set })).toMatchObject({ warnings: [{ call: "setTimeout" }] });
   expect([globals(), Date.now(), vi.getTimerCount()]).toEqual([fake, 5000, 0]);

@@ -30,7 +30,9 @@ it.each(["update", "store", "keep", "append", "send", "later", "action"] as cons
   (name) => {
     const turns: Turn[] = [];
     rules({ Request: (turn) => void turns.push(turn) })({}, { type: "Request" }, me);
-    expect(() => turns[0]![name]({} as never)).toThrow("the turn of the rule `Request` is used after the rule has returned");
+    expect(() => turns[0]![name]({} as never)).toThrow(
+      "the turn of the rule `Request` is used after the rule has returned",
+    );
   },
 );
 
@@ -77,9 +79,14 @@ it.each<[string, Protocol]>([
   ["timing.early", { ...served, timing: () => ({ early: rejecting }) }],
   ["linearizable", { ...served, linearizable: rejecting }],
   ["goal.missing", { ...served, goal: { missing: rejecting } }],
-  ["goal.isAnswer", { ...served, goal: { requests: [{ type: "Request" }], isAnswer: rejecting, missing: () => undefined } }],
+  [
+    "goal.isAnswer",
+    { ...served, goal: { requests: [{ type: "Request" }], isAnswer: rejecting, missing: () => undefined } },
+  ],
 ])("a simulation refuses a promise from `%s`", async (name, protocol) => {
-  await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow(new RegExp(`what\\s+\`${name}\`\\s+returns\\s+is\\s+a\\s+promise`));
+  await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow(
+    new RegExp(`what\\s+\`${name}\`\\s+returns\\s+is\\s+a\\s+promise`),
+  );
 });
 
 it("says where in the state something is not plain data", async () => {

@@ -21,7 +21,11 @@ const differences: { readonly [what: string]: readonly [() => unknown, () => unk
   "-0": [() => 0, () => -0, (data) => 1 / data < 0],
   "-0 in a typed array": [() => Float64Array.of(0), () => Float64Array.of(-0), ([data]) => 1 / data < 0],
   NaN: [() => null, () => Number.NaN, Number.isNaN],
-  "the order of keys": [() => ({ a: 1, b: 2, c: 3 }), () => ({ b: 2, a: 1, c: 3 }), (data) => Object.keys(data)[1] === "a"],
+  "the order of keys": [
+    () => ({ a: 1, b: 2, c: 3 }),
+    () => ({ b: 2, a: 1, c: 3 }),
+    (data) => Object.keys(data)[1] === "a",
+  ],
   "a key that looks like two": [() => ({ a: 1, b: 2 }), () => ({ "a: 1, b": 2 }), (data) => !data.a],
   "the order of a Set": [() => new Set([1, 2, 3]), () => new Set([2, 1, 3]), (data) => [...data][1] === 1],
   "the order of a Map in a Set": [
@@ -34,7 +38,11 @@ const differences: { readonly [what: string]: readonly [() => unknown, () => unk
     () => persistentMap([2, 1, 3].map((n) => [n, n])),
     (data) => [...data.keys()][1] === 1,
   ],
-  "the order of an immutable set": [() => ImmutableSet([1, 2, 3]), () => ImmutableSet([2, 1, 3]), (data) => [...data][1] === 1],
+  "the order of an immutable set": [
+    () => ImmutableSet([1, 2, 3]),
+    () => ImmutableSet([2, 1, 3]),
+    (data) => [...data][1] === 1,
+  ],
   "the kind of map": [() => new Map(), () => persistentMap(), (data) => !(data instanceof Map)],
   "a missing prototype": [() => ({}), () => Object.create(null), (data) => !("toString" in data)],
   "a symbol key": [() => ({}), () => ({ [Symbol.for("k")]: 1 }), (data) => Symbol.for("k") in data],
@@ -44,7 +52,12 @@ const differences: { readonly [what: string]: readonly [() => unknown, () => unk
 };
 
 /** A lock server whose `extra` changes with the first release. It refuses wrongly if `isWrong` holds of that. */
-function serverWith(first: () => unknown, later: () => unknown, isWrong: (data: unknown) => boolean, where: "state" | "disk"): Process {
+function serverWith(
+  first: () => unknown,
+  later: () => unknown,
+  isWrong: (data: unknown) => boolean,
+  where: "state" | "disk",
+): Process {
   const deep = (data: unknown) => ({ list: [{ data }] });
   return {
     recover: (disk) => ({ holder: disk.holder ?? null, extra: disk.extra ?? deep(first()) }),
@@ -66,7 +79,9 @@ const set = { Clients: 1 };
 
 describe.each(Object.entries(differences))("%s", (_what, [first, later, isWrong]) => {
   it.each(["state", "disk"] as const)("is found in the %s", async (where) => {
-    expect(await failureOf("lock.spec", { Server: serverWith(first, later, isWrong, where) }, { set })).toContain(violation);
+    expect(await failureOf("lock.spec", { Server: serverWith(first, later, isWrong, where) }, { set })).toContain(
+      violation,
+    );
   });
 });
 
@@ -83,7 +98,9 @@ it("does not blame a variant that only another path reaches", async () => {
     step(state, input, me) {
       if (!state.holder && "k" in state.extra) throw new Error("unreachable");
       const step = server.step(state, input, me) as Anything;
-      return step?.state ? { ...step, state: { ...step.state, extra: step.state.holder ? { k: undefined } : {} } } : step;
+      return step?.state
+        ? { ...step, state: { ...step.state, extra: step.state.holder ? { k: undefined } : {} } }
+        : step;
     },
   };
   expect(await lockstep("lock.spec", { Server })).toMatchObject({ never: [] });
@@ -105,7 +122,10 @@ it("finds such a difference in simulated runs, too", async () => {
 });
 
 describe("the extra fields of a message", () => {
-  const orders = [["a", "b", "c"], ["b", "a", "c"]];
+  const orders = [
+    ["a", "b", "c"],
+    ["b", "a", "c"],
+  ];
   const parcels = (weightOf: (goods: Set<string>) => number): Protocol => ({
     model: new URL("parcel.spec", import.meta.url),
     messages: { Parcel: () => ({ weight: 3 }) },
@@ -143,7 +163,10 @@ it("runs a function on every combination of variants exactly once, whenever they
   const given = [add("abc", "left"), add("abc", "right")];
   add("acb", "left");
   const runs: string[] = [];
-  variants.require(given, (one: Anything, other: Anything) => runs.push(`${[...one.left].join("")} ${[...other.right].join("")}`) > 0);
+  variants.require(
+    given,
+    (one: Anything, other: Anything) => runs.push(`${[...one.left].join("")} ${[...other.right].join("")}`) > 0,
+  );
   for (const order of orders) for (const tag of ["right", "left"]) add(order, tag);
   expect(runs.sort()).toEqual(orders.flatMap((one) => orders.map((other) => `${one} ${other}`)).slice(1));
   expect(domain.isExact).toBe(false);

@@ -6,6 +6,7 @@
 import { isAbsolute, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Endable, Ended } from "../../explore/index.ts";
+import { loadingWithHooks } from "../../lockstep/index.ts";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../../source/index.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
@@ -33,7 +34,9 @@ export async function loadModule(
   const filename = resolve(path);
   const loader = await createLoader(filename);
   try {
-    const exports = await endable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true }));
+    const exports = await loadingWithHooks(async () =>
+      endable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true })),
+    );
     return { exports: Object(exports) as Readonly<Record<string, unknown>> };
   } catch (problem) {
     if (problem instanceof Ended) throw problem;

@@ -17,11 +17,10 @@ import type { Me, Processes, Step } from "../definition/process.ts";
 import { exactText } from "../purity/exact-text.ts";
 import type { HiddenState, RepeatableCall } from "../purity/hidden-state.ts";
 import { Prober } from "../purity/probes.ts";
-import { Domain, type Variant } from "../purity/variants.ts";
+import { Domain, type Variant, Variants } from "../purity/variants.ts";
 import { Imprint } from "./imprint.ts";
-import { withPayload } from "./payloads.ts";
+import { Payloads, withPayload } from "./payloads.ts";
 import { endProgram, isProgram } from "./program.ts";
-import type { Values } from "./values.ts";
 
 /** Calls that are repeated in the end: enough to notice what is kept between them. */
 const mostRepeated = 2000;
@@ -46,7 +45,7 @@ export class Core {
   readonly me: Me;
   /** Of its memory and its disk. */
   readonly domain: Domain;
-  private readonly values: Values;
+  private readonly payloads: Payloads;
   private readonly modelView: ModelView;
   private readonly hiddenState: HiddenState | undefined;
   /** Answers by the classes of what was given. */
@@ -56,14 +55,22 @@ export class Core {
   private readonly prober = new Prober();
   private readonly calls: Repeatable[] = [];
 
-  constructor(process: Processes[string], me: Me, values: Values, modelView: ModelView, hiddenState?: HiddenState) {
+  constructor(process: Processes[string], me: Me, payloads: Payloads, modelView: ModelView, hiddenState?: HiddenState) {
     this.process = process;
     this.me = me;
-    this.values = values;
+    this.payloads = payloads;
     this.modelView = modelView;
     this.hiddenState = hiddenState;
-    this.domain = new Domain(values.variants);
-    if (hiddenState) values.variants.constants = hiddenState.constants;
+    this.domain = new Domain(payloads.variants);
+    if (hiddenState) payloads.variants.constants = hiddenState.constants;
+  }
+
+  /** The same code, for calls that may be unreachable: their states must not count as variants of those of the search. */
+  separate(): Core {
+    const core = new Core(this.process, this.me, new Payloads(new Variants()), this.modelView, this.hiddenState);
+    core.domain.makeExact();
+    core.payloads.domain.makeExact();
+    return core;
   }
 
   recover(disk: object): unknown {
@@ -76,7 +83,7 @@ export class Core {
   /** As the code says them: none, one or several. */
   steps(state: unknown, input: object): readonly Step[] {
     const memory = this.domain.variantOf(state, `the state of ${this.me.name}`);
-    const payload = this.values.payloads.of(input);
+    const payload = this.payloads.of(input);
     const key = `${memory.of.id} ${payload.key}`;
     const answer = this.known.has(key)
       ? this.known.get(key)
@@ -93,8 +100,8 @@ export class Core {
     input: object,
     holds: (state: unknown, input: object, steps: readonly Step[]) => boolean,
   ): void {
-    const given = [this.domain.variantOf(state, "a state"), this.values.payloads.of(input).variant];
-    this.values.variants.require(given, (data, payload) => {
+    const given = [this.domain.variantOf(state, "a state"), this.payloads.of(input).variant];
+    this.payloads.variants.require(given, (data, payload) => {
       const other = withPayload(input, payload);
       return holds(data, other, stepsOf(this.ask("step", [data, other])) as readonly Step[]);
     });
@@ -112,7 +119,7 @@ export class Core {
     const key = given.map(({ of }) => of.id).join();
     if (!this.writes.has(key)) {
       this.writes.add(key);
-      this.values.variants.require(
+      this.payloads.variants.require(
         given,
         (one, other) => this.idOf(diskAfter(one as Disk, other as Store), "the disk") === this.idOf(after, "the disk"),
       );
@@ -151,7 +158,7 @@ export class Core {
   }
 
   private effectsText(answer: unknown): string {
-    const { payloads } = this.values;
+    const { payloads } = this;
     const partText = (part: StepPart): string => {
       switch (part.kind) {
         case "state":
@@ -191,7 +198,7 @@ export class Core {
     variants: readonly Variant[],
     argumentsOf: (...data: readonly unknown[]) => readonly unknown[],
   ): unknown {
-    const { process, me, values } = this;
+    const { process, me, payloads } = this;
     const given = argumentsOf(...variants.map(({ data }) => data));
     const imprints = given.map((one) => this.imprintOf(one));
     const textOf = (all: readonly string[]) => `${name}(${all.join(", ")})`;
@@ -215,7 +222,7 @@ export class Core {
     try {
       answer = ask();
     } catch (problem) {
-      if (!(problem instanceof NoFunction)) values.variants.separate(variants);
+      if (!(problem instanceof NoFunction)) payloads.variants.separate(variants);
       throw problem;
     }
     refuseChanges();
@@ -243,7 +250,7 @@ export class Core {
     if (this.calls.length < mostRepeated) this.calls.push(repeatable);
     if (!isProgram(process)) this.hiddenState?.record(repeatable);
     this.known.set(key, answer);
-    values.variants.require(variants, (...data) => isEquivalent(this.ask(name, argumentsOf(...data))));
+    payloads.variants.require(variants, (...data) => isEquivalent(this.ask(name, argumentsOf(...data))));
     return answer;
   }
 

@@ -89,7 +89,7 @@ export class CodeNode {
   private isWalked = false;
 
   constructor(process: Processes[string], { me }: Membership, model: Model, values: Values, hiddenState?: HiddenState) {
-    this.core = new Core(process, me, values, (part) => this.modelView(part), hiddenState);
+    this.core = new Core(process, me, values.payloads, (part) => this.modelView(part), hiddenState);
     this.name = me.name;
     this.parts = Object.entries(me.names).map(([kind, name]) => ({
       name: name as string,
@@ -275,6 +275,11 @@ export class CodeNode {
   inputOf({ message, from, to, fields }: Envelope, content?: object): Input {
     const receiver = this.parts.length > 1 ? { to } : {};
     return { type: message.name, from, ...receiver, ...(content ?? this.values.writeFields(message.fields, fields)) };
+  }
+
+  /** See `Core.separate`. */
+  separateCore(): Core {
+    return this.core.separate();
   }
 
   repeat(): void {

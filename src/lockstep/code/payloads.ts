@@ -11,11 +11,13 @@ export interface Payload {
 }
 
 export class Payloads {
+  readonly variants: Variants;
   readonly domain: Domain;
   /** Before and after the domain has become exact. */
   private readonly known = [new WeakMap<object, Payload>(), new WeakMap<object, Payload>()] as const;
 
   constructor(variants: Variants) {
+    this.variants = variants;
     this.domain = new Domain(variants);
   }
 
