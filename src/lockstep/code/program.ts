@@ -4,6 +4,7 @@
  */
 import { Complaint, isRecord, partsOfStep, stepsOf } from "../../runtime/index.ts";
 import type { Process } from "../definition/process.ts";
+import { parseAnswer, questionText } from "./program-json.ts";
 
 /** A program that is running. */
 export interface Conversation {
@@ -68,7 +69,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
     return new Complaint(`\`${command}\` ${what}`, [...shown("asked", asked), ...shown("printed", printed)]);
   };
   const call = (question: object): unknown => {
-    const line = JSON.stringify(question, refuseOthers);
+    const line = questionText(question, refuseOthers);
     if (silence) throw silence;
     running ??= start();
     const { answer, problem, isSilent, surplus = "" } = running.ask(line);
@@ -81,7 +82,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
     }
     if (answer === undefined || surplus !== "") throw wrong(`prints more than answers; ${toStderr}`);
     try {
-      return JSON.parse(answer);
+      return parseAnswer(answer);
     } catch {
       throw wrong(`answers with what is no JSON; ${toStderr}`);
     }
