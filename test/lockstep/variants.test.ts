@@ -182,17 +182,17 @@ describe("a child program", () => {
     const state = parseAnswer(text);
     expect(state).toEqual(JSON.parse(text));
     expect(questionText({ state }, (_name, data) => data)).toBe(`{"state":${text}}`);
-    expect(exactText(state)).not.toBe(exactText(JSON.parse(text)));
+    expect(exactText(state)).not.toBe(exactText(JSON.parse(JSON.stringify(state))));
   });
 
   it("is found to depend on the order of integer keys", async () => {
     const script = `
       require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
-        const { state, input } = JSON.parse(line);
+        const { disk, state, input } = JSON.parse(line);
         const isReordered = line.indexOf(JSON.stringify("2")) < line.indexOf(JSON.stringify("1"));
         const keys = (...all) => "{" + all.map((key) => JSON.stringify(key) + ":0") + "}";
         const write = (answer, order) => console.log(JSON.stringify(answer).replace(JSON.stringify("KEYS"), order));
-        if (!input) return write({ holder: null, seen: "KEYS" }, keys("1", "2"));
+        if (!input) return write({ holder: disk.holder ?? null, seen: "KEYS" }, keys("1", "2"));
         if (input.type === "Release") return write({ state: { holder: null, seen: "KEYS" }, store: { holder: null } }, keys("2", "1"));
         if (input.type !== "Request") return write(null);
         if (state.holder || isReordered) return write({ send: { type: "Refuse", to: input.from } });
