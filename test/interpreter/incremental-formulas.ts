@@ -112,6 +112,8 @@ export function modelWithFormulas(dice: Dice): string {
       () =>
         `${local(scope)} ∈ { x${++names} for y${names} in 0..299, x${names} in seen where y${names} = 7 div x${names} }`,
       () => `inFlight(Vote { slot: ${local(scope)} } to ${node(scope)})`,
+      () =>
+        `${node(scope)}.marks[${local(scope)} mod 7 + 1] ${dice.one(["=", "≠"])} Some({ term: ${local(scope)}, tag: True })`,
       () => `isPrefix(${log(scope)}, ${log(scope)})`,
       () => `${past(scope, `${node(scope)}.marks[${local(scope)} mod 7 + 1]`)} ≠ None`,
       () => `(match ${node(scope)}.marks[${local(scope)} mod 7 + 1] { None: False, Some(m${++names}): m${names}.tag })`,

@@ -112,20 +112,21 @@ export class Search {
       }
       // The last way from here: there is no coming back.
       if (frame.taken === frame.ways.length && frame.silent === "done") stack.pop();
-      if (stack.length === 0) this.commit(place);
-      else if (this.returned && this.seen(place)) continue;
+      const isCertain = stack.length === 0;
+      if (!isCertain && this.returned && this.seen(place)) continue;
 
+      // Recorded before the commit, in which the check may be stopped.
       this.places += 1;
       if (!this.furthest || place.explained > this.furthest.explained) this.furthest = place;
+      const isEnd = this.moves.ended(place);
+      if (isEnd) this.unfinished = this.settings.finish(place);
+      if (isEnd && this.unfinished === undefined) this.last = place;
+      if (isCertain || this.last) this.commit(place);
+      if (this.last) return this.result("accepted");
+
       if (place.depth > this.deepest) this.deepest = place.depth;
       else this.inVain += 1;
-      if (this.moves.ended(place)) {
-        this.unfinished = this.settings.finish(place);
-        if (this.unfinished === undefined) {
-          this.last = place;
-          this.commit(place);
-          return this.result("accepted");
-        }
+      if (isEnd) {
         this.turnBack(place);
         continue;
       }

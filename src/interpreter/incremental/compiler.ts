@@ -4,12 +4,13 @@
  */
 import type { Set as ImmutableSet } from "immutable";
 import { type Binder, type Expr, inverseOf, isTestedByStructure, partsOf } from "../../ir/index.ts";
+import { matchArm } from "../expressions/match.ts";
 import { calculate, compareBy } from "../expressions/operators.ts";
 import { fieldOf } from "../expressions/paths.ts";
 import { type Evaluator, Scope } from "../expressions/scope.ts";
 import type { View } from "../states/state.ts";
 import type { Universe } from "../states/universe.ts";
-import { equal, none, type Value } from "../values/values.ts";
+import { type CaseValue, equal, none, type Value } from "../values/values.ts";
 import { compileComprehension, compileQuantifier } from "./binding-forms.ts";
 import { type Code, type Context, itemCount, type LocalFlag } from "./context.ts";
 import type { Graph } from "./graph.ts";
@@ -110,6 +111,17 @@ export class Compiler implements Context {
         return () => expr.value;
       case "construct":
         return expr.type.kind === "option" && expr.caseIndex === 0 ? () => none : this.interpret(expr);
+      case "member":
+        return () => expr.name;
+      case "old": {
+        const operand = this.compile(expr.operand);
+        return (scope) => operand(scope.past());
+      }
+      case "match": {
+        const subject = this.compile(expr.subject) as Code<CaseValue>;
+        const arms = expr.arms.map((arm) => ({ ...arm, body: this.compile(arm.body) }));
+        return (scope) => matchArm(arms, subject(scope), scope)(scope);
+      }
       case "local": {
         const { id } = expr.local;
         const flag = this.flag(id);
@@ -207,6 +219,15 @@ export class Compiler implements Context {
     const [left, right] = [this.compile(expr.left), this.compile(expr.right)];
     if (operator !== "=" && operator !== "!=") return (scope) => compareBy(operator, left(scope), right(scope), scope);
     const outcome = operator === "=";
+    const [wrapped] = expr.right.kind === "construct" && expr.right.type.kind === "option" ? expr.right.arguments : [];
+    if (wrapped) {
+      // `x = Some(y)`, without building the option.
+      const item = this.compile(wrapped);
+      return (scope) => {
+        const [found, wanted] = [(left(scope) as CaseValue).arguments.get(0), item(scope)];
+        return (found !== undefined && equal(found, wanted)) === outcome;
+      };
+    }
     if (!isCollection(expr.left)) return (scope) => equal(left(scope), right(scope)) === outcome;
     const whole: Code = (scope) => {
       const [one, other] = [left(scope), right(scope)];
