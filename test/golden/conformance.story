@@ -172,7 +172,8 @@ $ check conform lock.spec wrong.jsonl --json
 |         {
 |           "name": "OneHolder",
 |           "verdict": "unknown",
-|           "states": 1
+|           "states": 1,
+|           "evaluations": 8
 |         }
 |       ],
 |       "rejection": {
