@@ -184,7 +184,7 @@ $ check nothing.spec
 exit 150
 
 $ check explain nonsense
-! error[usage] there is no rule `nonsense`
+! error[usage] there is no rule, keyword or function `nonsense`
 !   hint     `check explain` lists the rules
 exit 151
 
