@@ -5,11 +5,6 @@
 import { Worker } from "node:worker_threads";
 import type { Done } from "../../checker/index.ts";
 
-export interface Deadlines {
-  /** Waits for asynchronous work, and gives it up after `milliseconds`. Absent where the host's clock is not the real one. */
-  withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<Done<T>>;
-}
-
 /** Work gets this much time beyond the limit, as it does in a `Watch`. */
 const graceMilliseconds = 500;
 /** If the main thread's timer is this late, the thread is busy. */

@@ -6,9 +6,10 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { availableParallelism, freemem } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { World } from "../../checker/index.ts";
+import type { Done, World } from "../../checker/index.ts";
 import { makeFolder } from "../../cluster/disk/make-folder.ts";
 import type { Output } from "../../report/index.ts";
+import { withDeadline } from "./deadline.ts";
 import { endable } from "./endable.ts";
 import type { Snapshot } from "./spool.ts";
 import { createWorkerStarter } from "./workers.ts";
@@ -33,6 +34,8 @@ export interface Host extends Omit<World, "showProgress"> {
    * Absent where all files are small and plain.
    */
   snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
+  /** Waits for asynchronous work, and gives it up after `milliseconds`. Absent where the clock is not the real one. */
+  withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<Done<T>>;
   /** Names in a folder, sorted. */
   list(path: string): readonly string[];
   /** Writes a file and the folders above it; the reason in words when it cannot. */
@@ -138,6 +141,7 @@ export function createHost(entry: string): Host {
     },
     breathe: () => new Promise((resolve) => setImmediate(resolve)),
     endable,
+    withDeadline,
     computer: createComputer(new URL("./worker.js", entry)),
   };
 }

@@ -3,7 +3,6 @@ import type { Processes, Protocol, Stop } from "../../lockstep/index.ts";
 import { stoppedWhileLoading } from "../../report/conform/index.ts";
 import { printable, verdictMark } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
-import type { Deadlines } from "../host/deadline.ts";
 import type { Host } from "../host/host.ts";
 import { programIn } from "../host/program.ts";
 import { conclude } from "./conclude.ts";
@@ -23,7 +22,7 @@ export interface CodeRequest {
 type Loaded = Definition | { readonly diagnostic: Diagnostic };
 
 /** Ctrl-C needs no care here: as long as there is no handler, it ends the process. */
-export async function loadCode(wanted: string, request: CodeRequest, host: Host & Deadlines): Promise<Loaded | Stop> {
+export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
   const load = () => codeOf(wanted, request, host);
   if (request.maxTime === undefined || !host.withDeadline) return load();
   const loaded = await host.withDeadline(load, request.maxTime * 1000);
