@@ -1,10 +1,12 @@
 /** The page that `--html` writes: results beside the texts of their models, with no checker and no network. */
+
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
 import type { LineRange, PageData } from "../view/run/index.ts";
 import { moveBetweenAreas } from "./controls/areas.ts";
 import { CopyButton, type Pane, PaneSwitch, ThemeButton } from "./controls/buttons.tsx";
 import { PictureButton } from "./controls/picture.tsx";
+import { Splitter } from "./controls/splitter.tsx";
 import { Listing } from "./listing/listing.tsx";
 import { lineMarks } from "./result/line-marks.ts";
 import { createReader } from "./result/reader.ts";
@@ -64,6 +66,7 @@ const Page = () => (
     <main data-shown={shown.value}>
       {shown.value === "model" && <h1 class="hidden phone-only">Model</h1>}
       <Model />
+      {place.value && <Splitter />}
       <Result reader={reader} onPlace={paths.length > 0 ? showPlace : undefined} />
     </main>
     {paths.length > 0 && <PaneSwitch shown={shown} />}

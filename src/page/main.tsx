@@ -1,4 +1,5 @@
 /** The playground. The worker has its first check before anything is drawn. */
+
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
 import type { Site } from "../view/index.ts";
@@ -13,6 +14,7 @@ import { createWorkspace, fileName } from "./app/workspace.ts";
 import { createCheckClient } from "./checking/check-client.ts";
 import { moveBetweenAreas } from "./controls/areas.ts";
 import { PaneSwitch } from "./controls/buttons.tsx";
+import { Splitter } from "./controls/splitter.tsx";
 import { isolate } from "./host/isolate.ts";
 import { onSaved } from "./host/site.ts";
 import type { StartedWorker } from "./host/workers.ts";
@@ -41,6 +43,7 @@ async function start(worker: StartedWorker, site: Site): Promise<void> {
       <TopBar session={session} link={address.link} />
       <main data-shown={session.part}>
         <ModelPane {...session} />
+        <Splitter />
         <ResultPane session={session} canIsolate={canIsolate} />
       </main>
       <PaneSwitch shown={session.part} />

@@ -9,6 +9,8 @@ export interface Site {
   readonly files: Readonly<Record<string, string>>;
   /** What `check view` was given. */
   readonly opened?: { readonly path: string; readonly config?: string };
+  /** How the user started `check view`. Absent on a static host, whose visitors may have no clone. */
+  readonly command?: string;
   /** The server says when a file is saved. */
   readonly isLive?: boolean;
 }

@@ -1,7 +1,7 @@
 /** What a link carries, and what becomes of one that is damaged or hostile. */
 import { deflateSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { packTexts, readLink, unpackTexts, writeLink } from "../../src/page/app/link.ts";
+import { linkVersion, packTexts, readLink, unpackTexts, versionProblem, writeLink } from "../../src/page/app/link.ts";
 
 const file = "模型/a b&c.spec";
 const files = new Map([
@@ -30,4 +30,10 @@ it.each(["null", "{}", "[1]", '[["a",1]]', '[["b",""]]', '[["a",""],[{},""]]', '
 
 it("is not unpacked beyond a megabyte", async () => {
   expect(await unpack(`[["a","${" ".repeat(5e6)}"]]`)).toMatch(/more than a megabyte/);
+});
+
+it("refuses a later format by name, and takes a link without a version for the first", () => {
+  expect(versionProblem(readLink("#file=a.spec"))).toBeUndefined();
+  expect(versionProblem(readLink(writeLink({ file: "a.spec", v: linkVersion })))).toBeUndefined();
+  expect(versionProblem(readLink("#file=a.spec&v=2"))).toContain("format version 2");
 });

@@ -37,7 +37,8 @@ async function press(...keys: string[]) {
 
 async function type(text: string, where = "Control+a") {
   await page.locator(".cm-content").focus();
-  await press(where);
+  // On a wrapped line, the first `Shift+Home` stops at the wrap.
+  await press(where, where);
   await page.keyboard.insertText(text);
 }
 
@@ -84,6 +85,13 @@ describe.runIf(isFull)("the playground", () => {
     await type("invariant More: Write > 0", "Control+End");
     await sees(".said", "did you mean `Writes`?");
     await sees(".cm-lintRange-error", "Write");
+    const covering = await page.evaluate(() =>
+      [...document.querySelectorAll(".row.head code")].map((name) => {
+        const { x, y, width, height } = name.getBoundingClientRect();
+        return document.elementFromPoint(x + width / 2, y + height / 2)?.closest(".said") !== null;
+      }),
+    );
+    expect(covering).toEqual([false, false, false]);
     expect(await barriers(page)).toEqual([]);
     await type(`invariant More: ${never}`, "Shift+Home");
     await sees(".progress", "checking");
@@ -92,6 +100,24 @@ describe.runIf(isFull)("the playground", () => {
     await page.locator(".progress").waitFor({ state: "detached" });
     await sees(".signs .line-lit", "4");
     expect(await seen.evaluate((looks) => [...looks])).toEqual([expect.stringMatching(/^\[1,/)]);
+  });
+
+  it("has a splitter for pointer and keyboard, wraps long lines, and remembers the width", async () => {
+    const splitter = page.getByRole("separator");
+    const editorWidth = async () => Math.round((await page.locator(".editor").boundingBox())?.width ?? 0);
+    await splitter.hover();
+    await page.mouse.down();
+    await page.mouse.move(360, 400);
+    await page.mouse.up();
+    await expect.poll(editorWidth).toBe(360);
+    expect(await page.locator(".cm-scroller").evaluate((pane) => pane.scrollWidth - pane.clientWidth)).toBe(0);
+    await page.reload();
+    await verdict("Kept violated");
+    expect(await editorWidth()).toBe(360);
+    await splitter.press("End");
+    await expect.poll(editorWidth).toBe(1080);
+    await splitter.dblclick();
+    await expect.poll(editorWidth).toBe(547);
   });
 
   it("keeps what is typed: over another example, a reload and Revert", async () => {

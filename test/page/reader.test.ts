@@ -62,3 +62,8 @@ it("marks the step's lines and the property, or counts", () => {
   reader.goTo("summary");
   expect(marks()).toEqual(["1 count 12K", "2 never 0"]);
 });
+
+it("opens a lasso at the first step of its loop, and one that stops at its end", () => {
+  const lasso = (loop: number) => reading(result([run(["a"], [..."aaaa"], { loop })])).step.value;
+  expect([0, 2, 4].map(lasso)).toEqual([1, 3, 4]);
+});

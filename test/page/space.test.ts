@@ -58,6 +58,8 @@ describe.runIf(isFull)("the view of states", () => {
     await page.focus(".chart");
     await press("Home", "ArrowRight", "ArrowRight", "ArrowDown", "ArrowLeft");
     await standsAt("1 of 2");
+    expect(await page.locator(".chart .arrowhead.walked").getAttribute("d")).toMatch(/^M.*z$/);
+    await sees(".legend", "other step to here");
     await push("12 wrong");
     await sees(".offers p", "Kept is false");
     expect(await barriers(page)).toEqual([]);

@@ -1,7 +1,7 @@
 /** The browser's address holds model, check and step; and what an address says is opened. */
 import { computed, effect } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
-import { packTexts, readLink, unpackTexts, writeLink } from "./link.ts";
+import { linkVersion, packTexts, readLink, unpackTexts, versionProblem, writeLink } from "./link.ts";
 import type { LiveCheck } from "./live-check.ts";
 import { tab } from "./tab.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
@@ -17,7 +17,8 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   );
   const place = computed(() => ({ file: model.value.path, check: live.target.value, at: live.place.value }));
   const needsText = computed(() => model.value.project !== siteProject || live.paths.value.some(workspace.isEdited));
-  const fragment = async (withText: boolean) => writeLink({ ...place.value, text: withText ? await packed.value : "" });
+  const fragment = async (withText: boolean) =>
+    writeLink({ ...place.value, v: linkVersion, text: withText ? await packed.value : "" });
   /** As it was last read or written here. */
   let known = "";
 
@@ -36,7 +37,9 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
     const { file, check: target, at } = link;
     const own = ownModel(isReload);
     tab.set("address", { href: location.href, model: own });
-    const texts = own || link.text === undefined ? undefined : await unpackTexts(link);
+    const texts = own
+      ? undefined
+      : (versionProblem(link) ?? (link.text === undefined ? undefined : await unpackTexts(link)));
     if (hash !== location.hash) return;
     known = hash;
     const { path, config } = site.value.opened ?? { path: firstExample };

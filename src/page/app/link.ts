@@ -2,6 +2,8 @@
 import type { Texts } from "../checking/protocol.ts";
 
 export interface Permalink {
+  /** The version of the format. A link without one is of version 1. */
+  readonly v?: string;
   readonly file?: string;
   /** The key of a `Target`. */
   readonly check?: string;
@@ -17,6 +19,14 @@ const mostFiles = 100;
 const damaged = "Its text is damaged, or a program on the way has cut it short. Ask for it again, or for the file.";
 
 export const readLink = (fragment: string): Permalink => Object.fromEntries(new URLSearchParams(fragment.slice(1)));
+
+export const linkVersion = "1";
+
+/** Why a link cannot be opened, if it is of a later format. */
+export const versionProblem = ({ v = linkVersion }: Permalink): string | undefined =>
+  v === linkVersion
+    ? undefined
+    : `It has format version ${v.slice(0, 20)}, and this Lockstep reads version ${linkVersion}. Open it with a newer Lockstep.`;
 
 export function writeLink(link: Permalink): string {
   const parts = Object.entries(link).filter(([, value]) => value);

@@ -118,7 +118,13 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
       cancel();
       const files = workspace.files.value;
       const limits = permission.value === "full" ? undefined : limitsOfLinks;
-      const order = { path: workspace.model.value.path, files, target: target.value, limits };
+      const order = {
+        path: workspace.model.value.path,
+        files,
+        target: target.value,
+        limits,
+        command: workspace.site.peek().command,
+      };
       const check = client.start(order, shown.value?.check.id ?? 0, (news) => {
         // News has a channel of its own, and may come after the answer.
         if (check !== latest) return;

@@ -34,7 +34,7 @@ const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15,
 
 /** Neither a value nor a mistake, where the file has theories only. */
 export async function checkTarget(
-  { path, limits }: CheckOrder,
+  { path, limits, command = "npx lockstep" }: CheckOrder,
   target: Target | undefined,
   library: TextLibrary,
   world: World,
@@ -50,7 +50,7 @@ export async function checkTarget(
   if (!job || diagnostics.length > 0) return { diagnostics };
   const request = { ...plainSearch, ...limits };
   if (!isJob(job)) return checkWholeFamily(job, request, world);
-  if (target?.kind !== "run") return checkConfiguration(job, request, world);
+  if (target?.kind !== "run") return checkConfiguration(job, request, world, command);
   const { live, machine } = playScenario(job, target.name);
   return { value: { live, subject: { job, machine } }, diagnostics };
 }
@@ -62,17 +62,22 @@ function mistakesOfTheories(path: string, library: TextLibrary): readonly Diagno
 }
 
 /** Nothing is offered for a terminal that its shell would read as more than a name. */
-function commandFor({ path, configuration: { name } }: Job): string | undefined {
+function commandFor({ path, configuration: { name } }: Job, command: string): string | undefined {
   if (!/^[\w.][\w./-]*\.spec$/.test(path)) return undefined;
-  return `npx check ${path}${name === "default" ? "" : ` --config ${name}`}`;
+  return `${command} ${path}${name === "default" ? "" : ` --config ${name}`}`;
 }
 
-async function checkConfiguration(job: Job, request: JobRequest, world: World): Promise<Phase<CheckedTarget>> {
+async function checkConfiguration(
+  job: Job,
+  request: JobRequest,
+  world: World,
+  command: string,
+): Promise<Phase<CheckedTarget>> {
   const diagnostics = limitsOfJobs([job]);
   if (diagnostics.length > 0) return { diagnostics };
   const subject = await checkJob(job, request, world);
   const { machine, verdict } = subject;
-  const options = { again: commandFor(job), failedScenariosOnly: true };
+  const options = { again: commandFor(job, command), failedScenariosOnly: true };
   async function count() {
     const asked = { ...request, ...counting.limits, deadlock: false, stepsOnly: true };
     const counted = await profile(machine, verdict, asked, world);

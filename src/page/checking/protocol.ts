@@ -22,6 +22,8 @@ export interface Target {
 export interface CheckOrder extends Sources {
   /** A target's key, or the name of a `check`. Where the file has no such thing, its first standard configuration is taken. */
   readonly target?: string;
+  /** The command that starts Lockstep in a terminal. */
+  readonly command?: string;
   /** Seconds and bytes. */
   readonly limits?: { readonly maxTime: number; readonly memory: number };
 }

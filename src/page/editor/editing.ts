@@ -4,7 +4,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirro
 import { bracketMatching, indentOnInput, indentService } from "@codemirror/language";
 import { searchKeymap } from "@codemirror/search";
 import { EditorState, type Extension } from "@codemirror/state";
-import { highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 
 const byBrackets = indentService.of((context, offset) => {
   let above = context.lineAt(offset, -1);
@@ -23,6 +23,7 @@ export const editing = (): Extension => [
     { commentTokens: { line: "//" }, closeBrackets: { brackets: ["(", "[", "{", '"'] }, indentOnInput: /^\s*\}$/ },
   ]),
   lineNumbers(),
+  EditorView.lineWrapping,
   highlightSpecialChars({ addSpecialChars: /\p{Bidi_Control}/u }),
   history(),
   byBrackets,

@@ -23,6 +23,10 @@ export const lastStep = (run: RunData | undefined): number => Math.max(0, (run?.
 export const stepAfter = (run: RunData, step: number): number =>
   Math.min(lastStep(run), (step === lastStep(run) ? (run.loop ?? step) : step) + 1);
 
+/** Undefined unless the run is a lasso whose loop has steps. */
+export const firstLoopStep = (run: RunData | undefined): number | undefined =>
+  run?.loop !== undefined && run.loop < lastStep(run) ? run.loop + 1 : undefined;
+
 const isFinding = (run: RunData): boolean => run.kind === "finding" || run.tone === "bad";
 
 /** What is wrong comes first; a witness must not hide within what bounds all is well. */
@@ -41,13 +45,13 @@ export function createReader() {
   const result = computed(() => results.value[chosen.value.result]);
   const run = computed(() => result.value?.runs[chosen.value.run]);
 
-  /** A run at its end, or a result as it is first seen. */
+  /** Opens a run at its end, a lasso at the start of its loop, and a result without `runIndex` at its first finding. */
   const open = (resultIndex: number, runIndex?: number): void =>
     batch(() => {
       const opened = results.value[resultIndex];
       chosen.value = { result: resultIndex, run: runIndex ?? indexOrFirst(opened?.runs ?? [], isFinding) };
       const failing = run.value?.steps.findLastIndex(({ fails }) => fails) ?? -1;
-      step.value = failing < 0 ? lastStep(run.value) : failing;
+      step.value = failing >= 0 ? failing : (firstLoopStep(run.value) ?? lastStep(run.value));
       view.value = runIndex === undefined ? firstView(opened) : "steps";
     });
 

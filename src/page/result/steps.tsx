@@ -7,7 +7,7 @@ import { Diagram } from "./diagram/diagram.tsx";
 import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
 import { headHeight, measure, type Sheet } from "./diagram/sheet.ts";
-import { lastStep, type Reader, stepAfter } from "./reader.ts";
+import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
 import { Marked } from "./terms.tsx";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
@@ -150,6 +150,10 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
 
   const scrolled = useSignal(0);
   const noteScroll = ({ scrollTop }: Element) => (scrolled.value = Math.floor(scrollTop / stride) * stride);
+  // A lasso opens with the heading of its loop at the top, so that as much of the loop as possible is in view.
+  useLayoutEffect(() => {
+    if (sheet.forever && step === firstLoopStep(run)) pane.current!.scrollTop = sheet.forever.top - headHeight - 28;
+  }, [run, width > 0]);
   useLayoutEffect(() => {
     if (width === 0) return;
     const { y, height } = sheet.rows[step]!;

@@ -87,6 +87,16 @@ const Mark = ({ kind, mark }: { readonly kind: string; readonly mark: typeof dis
   </svg>
 );
 
+/** The kinds of edges, by their CSS classes. */
+const edgeKinds = { walked: "path here", next: "step from here", before: "other step to here" };
+
+const Arrow = ({ kind }: { readonly kind: string }) => (
+  <svg aria-hidden="true" width={26} height={14}>
+    <path class={`edge ${kind}`} d="M0 7h16" />
+    <path class={`arrowhead ${kind}`} d="M22 7l-7 3v-6z" />
+  </svg>
+);
+
 /** Leafs through the states of the fold that the chosen one is in. */
 function Pager({ explorer: { walker }, chart }: Props) {
   const [place, rank = 0] = [walker.place.value, walker.here.value?.rank];
@@ -139,10 +149,19 @@ export function Legend({ explorer, chart }: Props) {
           start
         </span>
       )}
-      <span>
-        <Mark kind="walked" mark={disc} />
-        way here
-      </span>
+      {graph ? (
+        Object.entries(edgeKinds).map(([kind, text]) => (
+          <span>
+            <Arrow kind={kind} />
+            {text}
+          </span>
+        ))
+      ) : (
+        <span>
+          <Mark kind="walked" mark={disc} />
+          path here
+        </span>
+      )}
       {wrong > 0 && (
         <button
           type="button"

@@ -135,7 +135,7 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
           {ground}
           {graph && layout ? (
             <Trail
-              {...{ graph, layout, names }}
+              {...{ graph, layout, allSteps, names }}
               way={way.map((each) => each?.state)}
               considered={walker.considered.value}
             />

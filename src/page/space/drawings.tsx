@@ -1,22 +1,13 @@
 /** The graph and the bars as SVG. Thousands of marks of one kind are one path. */
-import type { Chart, Fold, GraphNode } from "../../view/space/index.ts";
-import { counted, figuresOf, type GraphLayout, type Grid, margin, middleOf, nameHeight, type Spot } from "./layout.ts";
 
-const point = (x: number, y: number): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
+import type { Chart, Fold, GraphNode } from "../../view/space/index.ts";
+import { arrowheadPath, type Box, edgePath, placeLabels, point } from "./edges.ts";
+import { counted, figuresOf, type GraphLayout, type Grid, margin, middleOf, nameHeight, type Spot } from "./layout.ts";
 
 export const disc = ({ x, y }: Spot, r: number): string =>
   `M${point(x - r, y)}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0`;
 
 export const diamond = ({ x, y }: Spot, r: number): string => `M${point(x - r, y)}l${r} ${-r} ${r} ${r} ${-r} ${r}z`;
-
-/** A step within a level, or back, makes a bow, so that it hides no step forward. */
-function curve(from: GraphLayout["spots"][number], to: typeof from): string {
-  const [start, end, middle] = [point(from.x, from.y), point(to.x, to.y), (from.x + to.x) / 2];
-  if (from === to) return `M${start}c-20 -26 20 -26 0 0`;
-  if (to.level > from.level) return `M${start}C${point(middle, from.y)} ${point(middle, to.y)} ${end}`;
-  const y = (from.y + to.y) / 2;
-  return `M${start}Q${to.level === from.level ? point(middle + 28, y) : point(middle, y - 28)} ${end}`;
-}
 
 /** `12 steps`, `12 to 15 steps`. */
 export function distanceText({ levelsPerColumn, extent }: Chart, column: number): string {
@@ -70,17 +61,38 @@ export function BandNames({ chart, grid: { strips, namesAbove, width } }: GridPr
 interface GraphProps {
   readonly graph: readonly GraphNode[];
   readonly layout: GraphLayout;
+  readonly allSteps: boolean;
 }
 
-/** Without `allSteps`, only the one by which each state is first reached. */
-export function Graph({ graph, layout, allSteps }: GraphProps & { readonly allSteps: boolean }) {
+interface Edge {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Without `allSteps`, only the edge by which each state is first reached. */
+const drawnEdges = (graph: readonly GraphNode[], allSteps: boolean): readonly Edge[] =>
+  graph.flatMap(({ successors, level }, from) =>
+    successors
+      .filter((to) => (allSteps ? graph[to]!.level > level : graph[to]!.parent === from))
+      .map((to) => ({ from, to })),
+  );
+
+/** The radius of the ring around the chosen state. */
+const chosenRadius = 9;
+/** With more edges than this, only those of the path and of the chosen state have labels. */
+const maxLabelledEdges = 200;
+
+export function Graph({ graph, layout, allSteps }: GraphProps) {
   const { spots } = layout;
   // By level: a browser paints only the paths that are in view.
   const steps = new Array<string>(layout.columns).fill("");
-  for (const [from, { successors, level }] of graph.entries())
-    for (const to of successors)
-      if (allSteps ? graph[to]!.level > level : graph[to]!.parent === from)
-        steps[level] += curve(spots[from]!, spots[to]!);
+  const heads = new Array<string>(layout.columns).fill("");
+  for (const { from, to } of drawnEdges(graph, allSteps)) {
+    const [source, target] = [spots[from]!, spots[to]!];
+    steps[source.level] += edgePath(source, target);
+    // In a crowd, arrowheads would hide states; these edges all lead to the right.
+    if (!layout.isCrowded) heads[source.level] += arrowheadPath(source, target, target.radius + 1, 6);
+  }
   const marks = (kind: string, mark: typeof disc, more: number, has: (node: GraphNode) => boolean) => (
     <path
       class={`node ${kind}`}
@@ -92,6 +104,7 @@ export function Graph({ graph, layout, allSteps }: GraphProps & { readonly allSt
       {steps.map((path) => (
         <path class={layout.isCrowded ? "edge crowded" : "edge"} d={path} />
       ))}
+      {heads.map((path) => path && <path class="arrowhead" d={path} />)}
       {marks("plain", disc, 0, ({ level, flaw }) => level > 0 && !flaw)}
       {marks("initial", disc, 1.5, ({ level }) => level === 0)}
       {marks("wrong-step", diamond, 1.5, ({ flaw }) => flaw === "step")}
@@ -109,9 +122,8 @@ interface TrailProps extends GraphProps {
 }
 
 /** The walk, and all steps into and out of the chosen state. */
-export function Trail({ graph, layout, way, names, considered }: TrailProps) {
+export function Trail({ graph, layout, allSteps, way, names, considered }: TrailProps) {
   const { spots, width } = layout;
-  const line = (from = -1, to = -1) => (spots[from] && spots[to] ? curve(spots[from], spots[to]) : "");
   const dots = (states: TrailProps["way"]) =>
     states.map((state = -1) => (graph[state]?.level && !graph[state].flaw ? disc(spots[state]!, 3.5) : "")).join("");
   const chosen = way.at(-1) ?? -1;
@@ -122,35 +134,58 @@ export function Trail({ graph, layout, way, names, considered }: TrailProps) {
   const named: number[] = [];
   for (const state of next.toSorted((one, other) => Number(other === considered) - Number(one === considered)))
     if (hasName(state) && named.every((other) => Math.abs(spots[other]!.y - spots[state]!.y) > 11.5)) named.push(state);
+  const plates = named.map((state) => {
+    const { x, y } = spots[state]!;
+    const text = names.get(state)!.replace(/\{.*\}/, "");
+    const length = text.length * 6.7 + 4;
+    const isLeft = x + length + 10 > width || (x < spots[chosen]!.x && x > length + 10);
+    return { text, x: isLeft ? x - 10 - length : x + 10, y: y - 6, width: length, height: 12 };
+  });
+  const between = (from = -1, to = -1): readonly Edge[] => (spots[from] && spots[to] ? [{ from, to }] : []);
+  const edges = {
+    before: graph.flatMap(({ successors }, from) => (successors.includes(chosen) ? between(from, chosen) : [])),
+    next: next.flatMap((to) => between(chosen, to)),
+    considered: between(chosen, considered),
+    walked: way.flatMap((to, at) => between(way[at - 1], to)),
+  };
+  const others = drawnEdges(graph, allSteps);
+  const labelled = [
+    ...edges.walked,
+    ...edges.before,
+    ...edges.next,
+    ...(others.length <= maxLabelledEdges ? others : []),
+  ]
+    .filter(({ from, to }) => from !== chosen || !named.includes(to))
+    .map(({ from, to }) => ({ from, to, text: graph[from]!.actions[graph[from]!.successors.indexOf(to)] ?? "" }));
+  const head = ({ from, to }: Edge) =>
+    arrowheadPath(spots[from]!, spots[to]!, to === chosen ? chosenRadius + 1 : spots[to]!.radius + 1, 7);
   return (
     <>
-      <path
-        class="edge before"
-        d={graph.map(({ successors }, from) => (successors.includes(chosen) ? line(from, chosen) : "")).join("")}
-      />
-      <path class="edge next" d={next.map((to) => line(chosen, to)).join("")} />
-      <path class="edge considered" d={line(chosen, considered)} />
-      <path class="edge walked" d={way.map((to, at) => line(way[at - 1], to)).join("")} />
+      {Object.entries(edges).map(([kind, list]) => [
+        <path class={`edge ${kind}`} d={list.map(({ from, to }) => edgePath(spots[from]!, spots[to]!)).join("")} />,
+        <path class={`arrowhead ${kind}`} d={list.map(head).join("")} />,
+      ])}
       <path class="node next" d={dots(next)} />
       <path class="node walked" d={dots(way)} />
-      {named.map((state) => {
-        const { x, y } = spots[state]!;
-        const name = names.get(state)!.replace(/\{.*\}/, "");
-        const length = name.length * 6.7 + 4;
-        const isLeft = x + length + 10 > width || (x < spots[chosen]!.x && x > length + 10);
-        return (
-          <g transform={`translate(${point(isLeft ? x - 10 - length : x + 10, y)})`}>
-            <rect class="edge-plate" y={-6} width={length} height={12} />
-            <text class="edge-name" x={2} y={4}>
-              {name}
-            </text>
-          </g>
-        );
-      })}
-      {spots[chosen] && <path class="chosen" d={disc(spots[chosen], 9)} />}
+      {placeLabels(labelled.slice(0, 2 * maxLabelledEdges), layout, plates).map((label) => (
+        <Plate kind="edge-action" {...label} />
+      ))}
+      {plates.map((plate) => (
+        <Plate kind="edge-name" {...plate} />
+      ))}
+      {spots[chosen] && <path class="chosen" d={disc(spots[chosen], chosenRadius)} />}
     </>
   );
 }
+
+const Plate = ({ kind, text, x, y, width, height }: Box & { readonly kind: string; readonly text: string }) => (
+  <g transform={`translate(${point(x, y)})`}>
+    <rect class="edge-plate" width={width} height={height} />
+    <text class={kind} x={1} y={height - 2}>
+      {text}
+    </text>
+  </g>
+);
 
 export function boxOf({ left, pitch, strips }: Grid, { band, column }: Fold) {
   const { top = 0, height = 0 } = strips[band] ?? {};

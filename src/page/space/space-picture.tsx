@@ -29,7 +29,10 @@ export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promis
       <svg width={grid.width} height={height} viewBox={`0 0 ${grid.width} ${height}`}>
         <title>{title}</title>
         {layout ? (
-          [<Graph {...{ graph, layout, allSteps }} />, <Trail {...{ graph, layout, way }} names={new Map()} />]
+          [
+            <Graph {...{ graph, layout, allSteps }} />,
+            <Trail {...{ graph, layout, allSteps, way }} names={new Map()} />,
+          ]
         ) : (
           <Bars chart={chart} grid={grid} />
         )}

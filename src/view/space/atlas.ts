@@ -33,9 +33,9 @@ export class Atlas {
   readonly parents: number[] = [];
   readonly ordinals: number[] = [];
   readonly actions: number[] = [];
-  /** By state that was visited; successors only among the first `mostNodes`. */
+  /** By state that was visited; successors only among the first `mostNodes`, each with the first action that leads to it. */
   readonly flaws: GraphNode["flaw"][] = [];
-  readonly successors: Set<number>[] = [];
+  readonly successors: Map<number, number>[] = [];
   /** The first state of each level. */
   readonly levels: number[] = [];
   readonly stepsByAction: number[];
@@ -155,7 +155,7 @@ export class Atlas {
     this.#ordinal = 0;
     this.#complaints = 0;
     this.#isDeadlock = false;
-    if (number < mostNodes) this.successors.push(new Set());
+    if (number < mostNodes) this.successors.push(new Map());
     this.#check(this.rows.row(number));
     const isWrong = this.#complaints > 0 || (this.levels.length === 1 && this.#startsWrongly(number));
     this.#probe.expand();
@@ -193,7 +193,7 @@ export class Atlas {
   #enter(words: Uint32Array, parent: number, ordinal: number, action: number): void {
     if (this.#limit) return;
     const number = this.rows.numberOf(words);
-    if (number < mostNodes) this.successors[parent]?.add(number);
+    if (number < mostNodes && !this.successors[parent]?.has(number)) this.successors[parent]?.set(number, action);
     if (number < this.parents.length) return;
     this.parents.push(parent);
     this.ordinals.push(ordinal);

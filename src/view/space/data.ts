@@ -35,6 +35,8 @@ export interface GraphNode {
   /** The state before it on a shortest way. */
   readonly parent?: number;
   readonly successors: readonly number[];
+  /** For each successor, the name of an action that leads to it. */
+  readonly actions: readonly string[];
   /** `state`: an invariant is false, or it is a deadlock. `step`: one from here fails, or violates a property. */
   readonly flaw?: "state" | "step";
 }

@@ -53,11 +53,14 @@ export class Folds {
         band.counts[column]! += 1;
         if (flaws[state]) band.flawed[column]! += 1;
       }
-    const node = (targets: ReadonlySet<number>, state: number) => ({
+    const node = (targets: ReadonlyMap<number, number>, state: number) => ({
       level: levels.findLastIndex((first) => first <= state),
       band: banding.of(state),
       parent: parents[state]! < 0 ? undefined : parents[state],
-      successors: [...targets].filter((target) => target < extent.states),
+      successors: [...targets.keys()].filter((target) => target < extent.states),
+      actions: [...targets].flatMap(([target, action]) =>
+        target < extent.states ? layout.model.actions[action]!.name : [],
+      ),
       flaw: flaws[state],
     });
     const variables = layout.model.variables
