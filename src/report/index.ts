@@ -15,6 +15,7 @@ export {
   type Conclusion,
   checkItems,
   conclusionOf,
+  isProblem,
   openCheckLines,
   verdictMark,
   verdictTone,

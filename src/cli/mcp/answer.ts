@@ -20,6 +20,8 @@ export interface ToolAnswer {
   readonly next: string;
   /** One for each thing that was checked, with the bounds `within` which its verdict is one. */
   readonly results?: readonly object[];
+  /** The checks that are violated or undecided, with the reasons. */
+  readonly checks?: readonly object[];
   readonly diagnostics?: readonly object[];
   readonly warnings?: readonly object[];
   /** The lines that the command prints for people. */
@@ -50,6 +52,7 @@ const longestText = 500;
 /** How the room is shared when there is too little. */
 const shares = {
   results: 2,
+  checks: 1,
   report: 6,
   diagnostics: 6,
   suggestions: 4,

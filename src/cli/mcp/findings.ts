@@ -1,10 +1,10 @@
 /** What a command has found, as the fields of an answer. */
-import { verdictOf } from "../../conform/index.ts";
 import type { Model } from "../../ir/index.ts";
 import type { PartingAccount } from "../../lockstep/index.ts";
 import { suspectsOf } from "../../repair/index.ts";
-import { failureTitle } from "../../report/conform/index.ts";
-import { allHold, jsonDiagnostic, plural, within } from "../../report/index.ts";
+import { historyVerdict } from "../../report/conform/history-outcome.ts";
+import { failureTitle, firstOpenReason, logVerdict, simulatedChecks } from "../../report/conform/index.ts";
+import { allHold, checkItems, isProblem, jsonDiagnostic, plural, within } from "../../report/index.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../trace/index.ts";
 import type { CommandNews } from "../invocation/listener.ts";
 import { answerPlace, type ToolAnswer } from "./answer.ts";
@@ -37,6 +37,9 @@ const differencesOf = (account: PartingAccount | undefined) =>
 export function answerPartOf(news: CommandNews): AnswerPart {
   switch (news.kind) {
     case "conclusion":
+      return {
+        checks: checkItems(news.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
+      };
     case "family":
     case "replay":
     case "scenario":
@@ -96,7 +99,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
       const {
         code,
         from,
-        result: { failure, runs, stopped },
+        result: { failure, runs },
       } = news.runs;
       const verdict = failure ? "violated" : "inconclusive";
       return {
@@ -108,7 +111,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
             why: failure && failureTitle(failure),
             seed: failure?.seed,
             within: `${plural(runs, "seed")} from ${from}`,
-            limit: stopped,
+            limit: firstOpenReason(simulatedChecks(news.runs)),
           },
         ],
         differences: differencesOf(failure?.account.kind === "walk" ? failure.account.walk : undefined),
@@ -126,7 +129,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         path: { broken },
       } = conformance;
       const blocked = rejection?.prefixes[0]?.blocked ?? [];
-      const verdict = broken ? "violated" : verdictOf(conformance);
+      const verdict = logVerdict(news);
       return {
         results: [
           {
@@ -171,7 +174,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         results: [
           {
             name: `${file} as ${object}`,
-            verdict: result.verdict,
+            verdict: historyVerdict(news.account),
             within: `this history of ${plural(events, "event")}`,
             limit,
           },

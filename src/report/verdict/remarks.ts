@@ -52,16 +52,30 @@ export function remarksOf(account: Account, path: string): readonly Remark[] {
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
   if (account.fullNetwork) remarks.push(...onFullNetwork(account.fullNetwork));
   if (unexplained) remarks.push(strong("why", unexplained.why), ...faint("before", [unexplained.before]));
-  else if (reason) {
-    const { facts, bindings, span, values } = reason;
-    const aside = `(${lineName(span, path)}${bindings.length === 0 ? "" : `: ${bindings.join(", ")}`})`;
-    remarks.push(strong("why", facts.join(" ∧ "), { aside, span, values }));
-  }
+  else if (reason) remarks.push(reasonRemark("why", "", reason, path));
   if (unreached) remarks.push(strong("wanted", unreached));
-  if (account.isBeginning)
-    remarks.push(strong("why", `${account.isGood ? "it is so" : "it can't be so any more"}, whatever follows`));
+  const timed = (unexplained ? [] : (account.timedReasons ?? [])).map((one, at) =>
+    reasonRemark(at === 0 ? "why" : "", `${one.when}: `, one, path),
+  );
+  remarks.push(...timed);
+  if (account.isBeginning) {
+    const text = `the formula is ${account.isGood ? "true" : "false"} whatever follows`;
+    remarks.push(strong(timed.length > 0 ? "" : "why", text));
+  } else if (account.timedReasons?.length === 0 && !unexplained)
+    remarks.push(
+      strong(
+        "why",
+        owed ? `this behaviour is fair here, and not fair in ${owed.model}` : "the formula is false on this behaviour",
+      ),
+    );
   if (advice) remarks.push(...faint("hint", [advice]));
   return remarks;
+}
+
+function reasonRemark(label: string, when: string, reason: NonNullable<Account["reason"]>, path: string): Remark {
+  const { facts, bindings, span, values } = reason;
+  const aside = `(${lineName(span, path)}${bindings.length === 0 ? "" : `: ${bindings.join(", ")}`})`;
+  return strong(label, when + facts.join(" ∧ "), { aside, span, values });
 }
 
 /** How it goes on: what repeats, and why that is fair. */
