@@ -6,6 +6,7 @@ import { objectFiles } from "../../src/cli/invocation/objects.ts";
 import { StateTable } from "../../src/conform/histories/state-table.ts";
 import { type History, isFields, likelyObject, prefixOf, prepareHistory } from "../../src/conform/index.ts";
 import type { Json } from "../../src/log/index.ts";
+import { positionAt } from "../../src/source/index.ts";
 import { expectations } from "./history-expectations.ts";
 import { specified } from "./objects.ts";
 import { createHistory, smallShape } from "./random-history.ts";
@@ -169,7 +170,7 @@ describe("a damaged history", () => {
     const notText = new Uint8Array([...bytes(`${whole}\n{"value": "`), 0xff, ...bytes('"}\n')]);
     const place = ({ diagnostics, cutAt }: ReturnType<typeof read>) => {
       const span = diagnostics[0]?.span;
-      return [diagnostics[0]?.message, span?.source.text.slice(0, span.start).split("\n").length, cutAt];
+      return [diagnostics[0]?.message, span && positionAt(span.source, span.start).line, cutAt];
     };
     expect(place(prepareHistory("a.jsonl", notText, { keyed: false, specify }))).toEqual([
       "this line is not UTF-8",
