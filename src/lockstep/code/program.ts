@@ -4,6 +4,7 @@
  */
 import { Complaint, isRecord, partsOfStep, stepsOf } from "../../runtime/index.ts";
 import type { Process } from "../definition/process.ts";
+import { asProgramCall } from "../purity/interception.ts";
 import { parseAnswer, questionText } from "./program-json.ts";
 
 /** A program that is running. */
@@ -99,12 +100,12 @@ export function programProcess(command: string, start: () => Conversation): Proc
 
   return {
     ...{ [control]: programControl },
-    recover(disk, me) {
+    recover: asProgramCall<Process["recover"]>((disk, me) => {
       const state = call({ disk, me });
       if (state === null) throw wrong("has to answer with the state that a node begins with");
       return state;
-    },
-    step(state, input, me) {
+    }),
+    step: asProgramCall<Process["step"]>((state, input, me) => {
       const answer = call({ state, input, me });
       const steps = stepsOf(answer).map(withoutNulls);
       try {
@@ -113,7 +114,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
         throw problem instanceof Complaint ? wrong(`answers with no step: ${problem.message}`) : problem;
       }
       return Array.isArray(answer) ? steps : steps[0];
-    },
+    }),
     [Symbol.dispose]() {
       const { surplus } = end();
       if (surplus === undefined) return;

@@ -9,7 +9,7 @@ import { hookCaptured, hookVariables } from "./captured.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
 import { Inspector } from "./inspector.ts";
-import { Observer, observed, removeHooks } from "./interception.ts";
+import { isProgramCall, Observer, observed, removeHooks } from "./interception.ts";
 import { Prober } from "./probes.ts";
 import { Reachable } from "./reachable.ts";
 
@@ -35,7 +35,7 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
   observer.hooksImports = true;
   let hiddenState: HiddenState | undefined;
   if (inspector) {
-    const reachable = new Reachable(inspector, rootsOf(protocol));
+    const reachable = new Reachable(inspector, { ...protocol.processes, messages: protocol.messages });
     const variables = hookCaptured(reachable, observer, inspector);
     if (inspects) {
       hookVariables(variables, inspector);
@@ -59,12 +59,6 @@ export function restoreGlobals(): void {
   restoreHiddenState();
 }
 
-/** The closures of a child program's process are Lockstep's own, and its variables are out of reach. */
-function rootsOf({ processes, messages }: Omit<Protocol, "model">): object {
-  const roots = Object.entries(processes).map(([kind, code]) => [kind, Symbol.dispose in code ? code.shows : code]);
-  return { ...Object.fromEntries(roots), messages };
-}
-
 function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definition, observer: Observer): Definition {
   const prober = new Prober();
 
@@ -80,6 +74,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
   /** Also notices clocks, random sources and timers. */
   const watched: typeof synchronous = (fn, name, self) => {
     const call = synchronous(fn, name, self);
+    if (isProgramCall(fn)) return call;
     return ((...given) => observed(observer, () => call(...given))) as typeof fn;
   };
   /** Also fails if the result depends on them. A search does that itself for `step` and `recover`. */

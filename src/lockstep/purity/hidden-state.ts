@@ -78,11 +78,19 @@ export class HiddenState {
       for (const [, now] of latest) if (!now.equals(now.retake())) now.restore();
       for (const [at, cell] of cells.entries()) cell.set(values[at]);
     };
+    const reset = () => {
+      for (const object of objects) object.restore();
+      for (const { cell, first } of changes) cell?.set(first);
+    };
     pendingRestore = putBack;
     try {
-      this.checkFromStart(changes, objects);
+      this.checkFromStart(changes, objects, reset);
       putBack();
       this.checkCounters([...cells, ...objects.flatMap((first) => this.numbersOf(first))]);
+    } catch (problem) {
+      // Another search in this process must find the same error.
+      pendingRestore = reset;
+      throw problem;
     } finally {
       restoreHiddenState();
     }
@@ -128,16 +136,12 @@ export class HiddenState {
     }
   }
 
-  private checkFromStart(changes: readonly Change[], objects: readonly Snapshot[]): void {
+  private checkFromStart(changes: readonly Change[], objects: readonly Snapshot[], reset: () => void): void {
     const names = [...changes.map(({ name }) => name), ...objects.map((one) => this.reachable.objects.get(one)!)];
     const why = `${dependsOn(names)}; the second answer is that of a newly loaded module`;
     const work = objects.reduce((sum, { size }) => sum + size, 1);
     // Numbers that index a `WeakMap` would no longer fit it.
     const isPartial = this.reachable.hasWeakCollections && changes.some(({ first }) => typeof first === "number");
-    const reset = () => {
-      for (const object of objects) object.restore();
-      for (const { cell, first } of changes) cell?.set(first);
-    };
     try {
       for (const { start, again } of this.calls.slice(0, Math.ceil(maxResetWork / work))) {
         reset();

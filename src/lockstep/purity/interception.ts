@@ -170,6 +170,15 @@ function dateTraps(source: Source): ProxyHandler<AnyFunction> {
   return { construct, apply };
 }
 
+/** The definition may come from another copy of this package, so the symbol is a global one. */
+const programCall = Symbol.for("lockstep.programCall");
+
+/** Marks a function that asks a child program. Its clocks and variables are Lockstep's own, and are not watched. */
+export const asProgramCall = <Fn extends AnyFunction>(fn: Fn): Fn =>
+  Object.assign(((...given) => unobserved(() => fn(...given))) as Fn, { [programCall]: true });
+
+export const isProgramCall = (fn: AnyFunction): boolean => programCall in fn;
+
 /** One source may be implemented with another. */
 function unobserved<Result>(call: () => Result): Result {
   const outer = running;

@@ -2,11 +2,11 @@
  * Everything that the user's functions can reach without their arguments: the variables that they name in enclosing scopes, the
  * objects and functions in those, and so on. Breadth first, so that the limits cut off large libraries and not the user's code.
  */
-import { isPersistentMap, isPlain, isSame, persistentMap } from "../../runtime/index.ts";
+import { isPlain, isSame, persistentMap } from "../../runtime/index.ts";
 import { effectsOf } from "../definition/effects.ts";
 import { builtin } from "./builtins.ts";
 import type { Inspector, Scope } from "./inspector.ts";
-import { type AnyFunction, isHook } from "./interception.ts";
+import { type AnyFunction, isHook, isProgramCall } from "./interception.ts";
 import { Snapshot } from "./snapshot.ts";
 import { currentSources, type Source } from "./sources.ts";
 
@@ -73,6 +73,7 @@ export class Reachable {
   }
 
   private visitFunction(fn: AnyFunction, name: string): void {
+    if (isProgramCall(fn) || isImmutable(Object(fn.prototype))) return;
     const { scopes, bound } = this.inspector.internalsOf(fn);
     if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.add(part, name);
     const text = Function.prototype.toString.call(fn);
@@ -105,7 +106,7 @@ export class Reachable {
 
   private visitObject(object: object, name: string): void {
     if (object instanceof WeakMap || object instanceof WeakSet) this.hasWeakCollections = true;
-    if (isModule(object) || isOfRuntime(object)) return;
+    if (isModule(object) || isImmutable(object) || isOfRuntime(object)) return;
     const prototype = Object.getPrototypeOf(object) as object | null;
     if (!isPlain(object) && prototype && isUserClass(prototype)) {
       const fields = this.inspector.privateFieldsOf(object);
@@ -165,11 +166,12 @@ const isModule = (value: unknown): value is object =>
   !builtin("node:util")?.types.isProxy(value) &&
   (valueIn(value, "__esModule") === true || Object.prototype.toString.call(value) === "[object Module]");
 
-/** Streams, sockets and the like; and persistent collections, which only cache their hashes. */
+/** The collections of the package `immutable` only cache their hashes. */
+const isImmutable = (object: object): boolean => "@@__IMMUTABLE_ITERABLE__@@" in object;
+
+/** Streams, sockets and the like. */
 const isOfRuntime = (object: object): boolean =>
-  isPersistentMap(object) ||
-  "@@__IMMUTABLE_ITERABLE__@@" in object ||
-  (object instanceof builtin("node:events")! && ("pipe" in object || "_handle" in object));
+  object instanceof builtin("node:events")! && ("pipe" in object || "_handle" in object);
 
 function isUserClass(prototype: object): boolean {
   const made: unknown = Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value;
