@@ -15,7 +15,7 @@ const constantExports: Plugin = {
   },
 };
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   plugins: [constantExports],
   // As `paths` in tsconfig.json.
   resolve: {
@@ -25,6 +25,8 @@ export default defineConfig({
     ],
   },
   test: {
+    // `--mode full` is how an npm script sets the variable on any system: cmd.exe rejects `NAME=1 command`.
+    env: mode === "full" ? { LOCKSTEP_FULL: "1" } : {},
     // Those of users, and fixtures made with earlier releases.
     exclude: [...configDefaults.exclude, "examples/**", "test/compat/0f38c42/**", "test/compat/7ab3765/**"],
     // A worker imports the checker once, and not again for each file: no test leaves anything behind in its modules.
@@ -39,4 +41,4 @@ export default defineConfig({
     // What was transformed once is read from `node_modules` by the next run.
     experimental: { fsModuleCache: true },
   },
-});
+}));

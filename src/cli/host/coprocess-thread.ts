@@ -25,12 +25,16 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   // The program has a group of processes to itself. A second one in it waits until the last pipe is closed, which also happens
   // when this thread, or all of this process, is killed; then it ends them all.
   const script = '(read -r _; kill -s KILL 0) <&3 >/dev/null 2>&1 & exec "$@" 3<&-';
-  const child = start("sh", ["-c", script, "sh", ...words], {
-    cwd: folder,
-    stdio: ["pipe", "pipe", "inherit", "pipe"],
-    detached: true,
-  });
-  const [input, output, lifeline] = [child.stdin!, child.stdout!, child.stdio[3] as Writable];
+  const hasShell = process.platform !== "win32" && process.getBuiltinModule("node:fs").existsSync("/bin/sh");
+  // Without a shell the program is started directly. Windows ends it together with this process.
+  const child = hasShell
+    ? start("/bin/sh", ["-c", script, "sh", ...words], {
+        cwd: folder,
+        stdio: ["pipe", "pipe", "inherit", "pipe"],
+        detached: true,
+      })
+    : start(words[0], words.slice(1), { cwd: folder, stdio: ["pipe", "pipe", "inherit"], windowsHide: true });
+  const [input, output, lifeline] = [child.stdin!, child.stdout!, child.stdio[3] as Writable | undefined];
   let question: Question | undefined;
   /** Why nothing can be expected of the program any more. */
   let failure: string | undefined;
@@ -55,8 +59,10 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
     else reply({ problem: failure, ...printed() });
   };
 
-  child.on("error", ({ message }) => fail(`can't be started: ${message}`));
-  child.on("exit", () => lifeline.end());
+  child.on("error", ({ code, message }: NodeJS.ErrnoException) =>
+    fail(`can't be started: ${code === "ENOENT" ? "there is no such program" : message}`),
+  );
+  child.on("exit", () => lifeline?.end());
   child.on("close", (code, by) => {
     if (by) fail(`was ended by ${by}`);
     else fail(code === 127 ? "can't be started: there is no such program" : `has ended, with exit code ${code}`);
@@ -64,7 +70,7 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   // Who ends says why a moment later.
   output.on("end", () => setTimeout(() => fail("has closed its standard output"), 500));
   // That nobody reads any more is told by the end of the program.
-  for (const pipe of [input, lifeline]) pipe.on("error", () => {});
+  for (const pipe of [input, lifeline]) pipe?.on("error", () => {});
 
   output.setEncoding("utf8").on("data", (text: string) => {
     const lines = text.split("\n");
@@ -83,7 +89,7 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   port.on("message", (given: Question) => {
     if (given === "kill") {
       child.kill("SIGKILL");
-      for (const pipe of [input, output, lifeline]) pipe.destroy();
+      for (const pipe of [input, output, lifeline]) pipe?.destroy();
       port.close();
       return;
     }
