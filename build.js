@@ -47,6 +47,12 @@ const { outputFiles, metafile } = await build({
     // As `stdin` below, and apart from it: it brings `immutable` along.
     map: "src/runtime/persistent-map.ts",
     ...Object.fromEntries(protocols.map((name) => [`protocols/${name}/index`, `src/protocols/${name}/index.ts`])),
+    // How a protocol's data and commands of release 0f38c42 are read.
+    ...Object.fromEntries(
+      protocols
+        .filter((name) => existsSync(`src/protocols/${name}/legacy.ts`))
+        .map((name) => [`protocols/${name}/legacy`, `src/protocols/${name}/legacy.ts`]),
+    ),
   },
   // What cores import gets a small part of its own this way, which the bundler of a user can take without the checker.
   stdin: {
@@ -196,6 +202,17 @@ files.set(
   Buffer.from(`import type { Protocol } from "../index.js";
 declare const protocol: Protocol;
 export default protocol;
+`),
+);
+
+// The legacy import path of the trace writer.
+files.set(
+  "protocols.js",
+  Buffer.from(`export { createTraceLog, mergeClocks } from "./log.js";
+process.emitWarning(
+  '"lockstep/dist/protocols.js" is deprecated: import "lockstep/log", or "lockstep/protocols/NAME" for a protocol',
+  "DeprecationWarning",
+);
 `),
 );
 

@@ -11,6 +11,8 @@ export { lockFolder } from "./disk/folder-lock.ts";
 export { type Key, openKey } from "./disk/key-file.ts";
 export { type Identity, type NodeLog, openNodeLog, type Start } from "./disk/node-log.ts";
 export { createForgetfulStorage, openFile, type Storage } from "./disk/storage.ts";
+export type { LegacyCommand, LegacyProtocol } from "./legacy/protocol.ts";
+export { migrateHistory } from "./legacy/traces.ts";
 export {
   type Address,
   addressesOf,
@@ -22,7 +24,7 @@ export {
 export { type Answer, Entrance } from "./network/entrance.ts";
 export { Link } from "./network/link.ts";
 export { type CrashPoint, dieAfter, never } from "./node/crash-point.ts";
-export { type NodeFiles, type NodePlaces, openNodeFiles } from "./node/node-files.ts";
+export { type NodeFiles, type NodePlaces, openNodeFiles, storedIdentity } from "./node/node-files.ts";
 export type { ProcessNode } from "./node/process-node.ts";
 export { type StartSettings, startNode } from "./node/start-node.ts";
 export { type System, type SystemNode, systemOf } from "./node/system.ts";

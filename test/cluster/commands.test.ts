@@ -67,7 +67,7 @@ describe("a mistake is told before anything runs:", () => {
       ["node", "two-phase-commit", "--node", "1", "--peers", ":1", "--data", "d"],
       "error[usage] TwoPhase can't have 1 node",
     ],
-    [["cluster", "raft", "--nodes", "1"], "error[usage] Raft can't have 1 node"],
+    [["cluster", "zab", "--nodes", "1"], "error[usage] Zab can't have 1 node"],
     [["cluster", "raft", "--nodes", "0"], "error[usage] `--nodes 0` cannot be understood"],
     [
       ["merge", "nowhere.jsonl", "--out", "x"],

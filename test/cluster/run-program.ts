@@ -16,16 +16,18 @@ interface RunOptions {
   readonly input?: string;
   /** A CommonJS file that is loaded first, also into the nodes. */
   readonly preload?: string;
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
 let file: Promise<string> | undefined;
 
 export async function runProgram(args: readonly string[], options: RunOptions): Promise<ProgramResult> {
-  const { cwd, input = "", preload } = options;
+  const { cwd, input = "", preload, variables } = options;
   file ??= bundleProgram().then((program) => program.file);
   const words = [await file, ...args];
   const env = {
     ...process.env,
+    ...variables,
     COLUMNS: "300",
     ...(preload && { NODE_OPTIONS: `--require ${JSON.stringify(preload)}` }),
   };

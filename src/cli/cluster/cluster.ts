@@ -13,16 +13,19 @@ import {
   type ClusterSettings,
   type Failure,
   isFailure,
+  migrateHistory,
   openKey,
   parsePeers,
   type Reach,
   showAddress,
+  storedIdentity,
 } from "../../cluster/index.ts";
 import { conclusionOf } from "../../report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 import { type CommandResult, holdConversation } from "./conversation.ts";
+import { legacyWaits, storedNodeCount } from "./legacy.ts";
 import { mergeFiles } from "./merge.ts";
 import { exitWith, refuse, untilTold, waitsOf, withSystem } from "./options.ts";
 import { type RunnableSystem, type SystemRequest, systemNamed } from "./runnable-system.ts";
@@ -66,13 +69,16 @@ export const cluster: Subcommand = {
 async function runCluster(name: string, request: ClusterRequest, context: CommandContext): Promise<ExitCode> {
   const peers = request.connect === undefined ? undefined : parsePeers(request.connect);
   if (isFailure(peers)) return exitWith(peers, context);
-  const system = await systemNamed(name, { ...request, addresses: peers?.length }, context);
+  const asked = await systemNamed(name, { ...request, addresses: peers?.length }, context);
+  const stored = peers || "diagnostics" in asked ? undefined : storedNodeCount(asked, request, context);
+  const system = stored === undefined ? asked : await systemNamed(name, { ...request, addresses: stored }, context);
   if ("diagnostics" in system) return refuse(system, context);
-  const waits = waitsOf(request.wait, system);
+  const wait = legacyWaits(system, request, context);
+  const waits = waitsOf(wait, system);
   if (isFailure(waits)) return exitWith(waits, context);
   const ending = new AbortController();
   const release = untilTold(context, () => ending.abort(), false);
-  const run: Run = { name, system, request, context, ending };
+  const run: Run = { name, system, request: { ...request, wait }, context, ending };
   try {
     return await (peers ? connect(run, peers) : startNodes(run));
   } finally {
@@ -109,6 +115,9 @@ async function startNodes(run: Run): Promise<ExitCode> {
   const made = request.data ?? makeFolder();
   if (isFailure(made)) return exitWith(made, context);
   const folder = made;
+  // No node starts beside the data of a newer version.
+  const newer = nodes.map((node) => storedIdentity(join(folder, node))).find(isFailure);
+  if (newer) return exitWith(newer, context);
   const continues = nodes.some((node) => existsSync(join(folder, node)));
   try {
     const keyFile = request.key ?? join(folder, "key");
@@ -155,9 +164,11 @@ async function converse(
     lost ??= failure;
     ending.abort();
   };
-  const { header, clients } = system;
-  const records =
-    traceDir === undefined ? undefined : ClientRecords.open({ folder: traceDir, continues, clients, header, fail });
+  const { header, clients, legacy } = system;
+  const openRecords = (folder: string) =>
+    (legacy && migrateHistory(folder, header("its clients"), legacy)) ??
+    ClientRecords.open({ folder, continues, clients, header, fail });
+  const records = traceDir === undefined ? undefined : openRecords(traceDir);
   if (isFailure(records)) {
     await nodes?.stop();
     return exitWith(records, context);
@@ -173,7 +184,7 @@ async function converse(
   });
   if (nodes) context.print([...addresses].map(([node, address]) => `${node} ${showAddress(address)}`).join(" · "));
   const names = [...addresses.keys()];
-  const results = await holdConversation({ shell, nodes, names, script: request.do, context, ending });
+  const results = await holdConversation({ shell, nodes, names, legacy, script: request.do, context, ending });
   shell.close();
   await nodes?.stop();
   records?.close();

@@ -4,11 +4,12 @@
  */
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Cluster, Shell } from "../../cluster/index.ts";
+import type { Cluster, LegacyProtocol, Shell } from "../../cluster/index.ts";
 import { type CheckOutcome, pad } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
+import { performLegacy } from "./legacy.ts";
 import { diagnosticOf } from "./options.ts";
 
 interface Conversation {
@@ -16,6 +17,7 @@ interface Conversation {
   /** The nodes, if they are ours to kill. */
   readonly nodes: Cluster | undefined;
   readonly names: readonly string[];
+  readonly legacy: LegacyProtocol | undefined;
   /** Commands; the standard input is asked when there are none. */
   readonly script: readonly string[];
   readonly context: CommandContext;
@@ -106,7 +108,7 @@ export async function holdConversation(conversation: Conversation): Promise<read
 }
 
 async function obey(line: string, conversation: Conversation): Promise<CheckOutcome> {
-  const { shell, context, ending } = conversation;
+  const { shell, names, legacy, context, ending } = conversation;
   const words = line.split(/\s+/);
   if (line === "help") {
     explain(conversation);
@@ -120,7 +122,7 @@ async function obey(line: string, conversation: Conversation): Promise<CheckOutc
   }
   const said = await handleNode(words, conversation);
   if (said !== undefined) return said;
-  const reply = await shell.perform(words);
+  const reply = await (performLegacy(words, { nodes: names, legacy }, shell, context) ?? shell.perform(words));
   if (!reply) return reject({ rule: "usage", ...whyNone(words, conversation) }, context);
   const { lines, hint } = reply;
   if (reply.mistaken) return reject({ rule: "usage", message: lines.join("; "), hint }, context);

@@ -2,10 +2,11 @@
 import { once } from "node:events";
 import { dirname, join, relative, resolve } from "node:path";
 import { Option } from "commander";
-import { addressesOf, type Failure, isFailure, openKey, parsePeers } from "../../cluster/index.ts";
+import { addressesOf, type Failure, isFailure, openKey, parsePeers, storedIdentity } from "../../cluster/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
+import { legacyWaits } from "./legacy.ts";
 import { exitWith, refuse, untilTold, waitsOf, withSystem } from "./options.ts";
 import { type SystemRequest, systemNamed } from "./runnable-system.ts";
 
@@ -64,11 +65,13 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
     const hint = `the peers are ${names.join(", ")}`;
     return fail({ about: "usage", failure: `\`--node ${request.node}\` is none of the peers`, hint });
   }
-  const waits = waitsOf(request.wait, system);
+  const waits = waitsOf(legacyWaits(system, request, context), system);
   if (isFailure(waits)) return fail(waits);
 
   const { data: folder, traceFile: trace, loseUnsynced, dieAfter } = request;
   const hear = (line: string) => context.say(`${own} ${line}`);
+  const stored = storedIdentity(folder);
+  if (isFailure(stored)) return fail(stored);
   const keyFile = request.key ?? relative("", join(dirname(resolve(folder)), "key"));
   const key = openKey(keyFile, true);
   if (isFailure(key)) return fail(key);

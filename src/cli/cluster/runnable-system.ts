@@ -2,6 +2,7 @@
 import {
   createSystemShell,
   type Failure,
+  type LegacyProtocol,
   type ProcessNode,
   type Range,
   type RequestKind,
@@ -22,6 +23,7 @@ import { type Definition, loadDefinition } from "../invocation/definition.ts";
 import { objectOfProtocol } from "../invocation/objects.ts";
 import { protocolModels } from "../invocation/protocol-runs.ts";
 import { isAnsweredInModel } from "./answered-messages.ts";
+import { asSingleNode, loadLegacy } from "./legacy.ts";
 
 /** How it is asked for. */
 export interface SystemRequest {
@@ -47,6 +49,7 @@ export interface RunnableSystem {
   /** Processes of the model without code. */
   readonly clients: readonly string[];
   readonly waits: { readonly [timer: string]: Range };
+  readonly legacy: LegacyProtocol | undefined;
   /** With these, `check node` runs a node of the same system. */
   readonly options: readonly string[];
   /** Spares such a node reading the model. */
@@ -66,10 +69,13 @@ export interface SystemRefusal {
 export async function systemNamed(
   wanted: string,
   request: SystemRequest,
-  { host }: CommandContext,
+  context: CommandContext,
 ): Promise<RunnableSystem | SystemRefusal> {
-  const definition = await loadDefinition(host, wanted);
-  if ("diagnostic" in definition) return { diagnostics: [definition.diagnostic] };
+  const loaded = await loadDefinition(context.host, wanted);
+  if ("diagnostic" in loaded) return { diagnostics: [loaded.diagnostic] };
+  const legacy = await loadLegacy(loaded, context.host);
+  const isSingle = (request.addresses ?? request.nodes) === 1;
+  const { definition, host } = asSingleNode(loaded, context.host, isSingle ? legacy : undefined);
   const { protocol } = definition;
   const found = request.sent ?? modelOf(definition, request, host);
   if ("diagnostics" in found) return found;
@@ -96,6 +102,7 @@ export async function systemNamed(
     processes: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
     clients,
     waits: system.waits,
+    legacy,
     options: [
       ...byzantine.flatMap((node) => ["--byzantine", node]),
       ...(request.config === undefined ? [] : ["--config", request.config]),
@@ -103,7 +110,7 @@ export async function systemNamed(
     ],
     modelToSend: () => sendable(found),
     async start(settings) {
-      const node = await startNode(system, settings);
+      const node = await startNode(system, { ...settings, legacy });
       const end = () => {
         for (const process of Object.values(protocol.processes)) endProgram(process);
       };

@@ -1,6 +1,7 @@
 /** What people, and scripts, ask of a system of nodes, in words. Each protocol has a shell of its own. */
 
 import type { OperationLine } from "../../log/index.ts";
+import type { TypedData } from "../../runtime/index.ts";
 import type { Reach } from "./node-links.ts";
 
 export interface Shell {
@@ -8,6 +9,8 @@ export interface Shell {
   readonly commands: readonly (readonly [string, string])[];
   /** Undefined if these words are none of its commands. */
   perform(words: readonly string[]): Promise<Feedback> | undefined;
+  /** Sends a request without fields to a node, and returns the answer that comes at once, without printing it. */
+  query(node: string, type: string): Promise<TypedData | undefined>;
   /** Waits for the answers that may still come, and returns the requests that have failed after `perform` had returned. */
   finish(): Promise<readonly FailedRequest[]>;
   /** Whether a request still waits for an answer that it needs. */

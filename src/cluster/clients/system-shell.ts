@@ -4,7 +4,7 @@
  */
 import type { Protocol } from "../../lockstep/index.ts";
 import type { Json } from "../../log/index.ts";
-import { Complaint, type ObjectOperation, type Outgoing } from "../../runtime/index.ts";
+import { Complaint, type ObjectOperation, type Outgoing, type TypedData } from "../../runtime/index.ts";
 import type { System } from "../node/system.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { ClientNames } from "./client-names.ts";
@@ -46,6 +46,8 @@ class SystemShell implements Shell {
   /** Who has asked by word of mouth: people see what they are answered. */
   private readonly askers = new Set<string>();
   private readonly crew = new Crew(() => this.worker());
+  /** One client for each node that `query` asks, and what it was answered last. */
+  private readonly queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
   private written = 0;
 
   constructor(protocol: Protocol, system: System, settings: SystemShellSettings) {
@@ -89,6 +91,13 @@ class SystemShell implements Shell {
     if (typeof request === "string") return refuse(request);
     const problem = this.correspondence.problemWith(request);
     return problem === undefined ? this.ask(words.join(" "), request) : refuse(problem);
+  }
+
+  async query(node: string, type: string): Promise<TypedData | undefined> {
+    const query = { client: this.queries.get(node)?.client ?? this.names.nameless(), answer: undefined };
+    this.queries.set(node, query);
+    await this.correspondence.ask({ to: node, message: { type, from: query.client } }, () => {});
+    return query.answer;
   }
 
   finish(): Promise<readonly FailedRequest[]> {
@@ -175,6 +184,7 @@ class SystemShell implements Shell {
   private hear(outgoing: Outgoing): void {
     const { to, message } = outgoing;
     for (const worker of this.crew.workers) worker.hear(outgoing);
+    for (const query of this.queries.values()) if (query.client === to) query.answer = message;
     if (!this.askers.has(to)) return;
     this.requests.noteAnswer(to);
     const { type, from, ...fields } = message;
@@ -203,6 +213,6 @@ function resultText(result: Json): string {
   if (others.length > 0) return JSON.stringify(result);
   if (!first) return String(kind);
   const [name, value] = first;
-  if (name === kind && typeof value === "boolean") return value ? name : `not ${name}`;
+  if (name === kind && name !== "value" && typeof value === "boolean") return value ? name : `not ${name}`;
   return resultText(value);
 }

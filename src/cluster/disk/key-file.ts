@@ -11,14 +11,18 @@ import {
   linkSync,
   openSync,
   readFileSync,
+  readSync,
   rmSync,
-  writeFileSync,
 } from "node:fs";
 import { dirname } from "node:path";
 import { attempt, codeOf, type Failure } from "../outside/failure.ts";
+import { syncFolderAndParents, writeNewFile } from "./durable-files.ts";
 import { makeFolder } from "./make-folder.ts";
 
 const sizes = { least: 32, most: 4096 };
+/** All bytes of the file are the key, this line included. A file without such a line has the same version. */
+const keyVersion = "key/1";
+const versionLine = /^lockstep (key\/[\w.]+)/;
 
 export interface Key {
   readonly bytes: Uint8Array;
@@ -29,7 +33,10 @@ export function openKey(path: string, make: boolean): Key | Failure {
   return attempt("key", `cannot use the key \`${path}\``, () => {
     const isNew = make && !existsSync(path) && makeKey(path);
     const found = readKey(path);
-    return "failure" in found ? found : { bytes: found, isNew };
+    if ("failure" in found) return found;
+    // Another node may have made it a moment ago, and not have synced it yet.
+    if (make) syncFolderAndParents(dirname(path));
+    return { bytes: found, isNew };
   });
 }
 
@@ -45,6 +52,13 @@ function readKey(path: string): Uint8Array | Failure {
     const found = fstatSync(file);
     const other = "choose a file that is not there yet: it is made";
     if (!found.isFile()) return refuse("is no file, and so no key", other);
+    const start = Buffer.alloc(32);
+    const version = versionLine.exec(start.toString("latin1", 0, readSync(file, start, 0, start.length, 0)))?.[1];
+    if (version !== undefined && version !== keyVersion)
+      return refuse(
+        `has the format ${version}, from a newer version of Lockstep`,
+        `this version reads ${keyVersion}: upgrade Lockstep; the file was not changed`,
+      );
     // Windows has no such permissions.
     if (process.platform !== "win32" && (found.mode & 0o077) !== 0)
       return refuse(
@@ -65,7 +79,7 @@ function makeKey(path: string): boolean {
   // Linked, the file is there with its content or not at all.
   const own = `${path}.${randomBytes(8).toString("hex")}`;
   try {
-    writeFileSync(own, randomBytes(sizes.least), { mode: 0o600, flag: "wx" });
+    writeNewFile(own, Buffer.concat([Buffer.from(`lockstep ${keyVersion}\n`), randomBytes(sizes.least)]), 0o600);
     linkSync(own, path);
     return true;
   } catch (error) {

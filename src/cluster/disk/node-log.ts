@@ -5,14 +5,18 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import type { EventLine, FaultLine, Json } from "../../log/index.ts";
-import type { Failure } from "../outside/failure.ts";
+import { type Failure, isFailure } from "../outside/failure.ts";
 import { either, list, literal, natural, record, type Shape, text, truth } from "../outside/shape.ts";
-import { encodeRecord, scanRecords } from "./record-format.ts";
+import { encodeRecord, firstRecordOf, scanRecords } from "./record-format.ts";
 import type { Storage } from "./storage.ts";
+
+/** New logs get this version. A log of release 7ab3765 has the same records under `log/1`, and keeps that number. */
+export const logVersion = "log/2";
+const readableVersions = ["log/1", logVersion] as const;
 
 /** The first record: whose log this is. */
 export interface Identity {
-  readonly lockstep: "log/1";
+  readonly lockstep: (typeof readableVersions)[number];
   readonly protocol: string;
   readonly node: string;
   readonly nodes: readonly string[];
@@ -55,13 +59,44 @@ const startShape = record({ start: record({ boot: text, traced: truth }) });
 const numbered = either(record({ node: text, i: natural }), record({ fault: literal("restart"), start: natural }));
 const lineShape: Shape<DurableLine> = (value) => (numbered(value) ? (value as DurableLine) : undefined);
 
-export function openNodeLog<R>(
-  storage: Storage,
+const identityShape = record({ lockstep: literal(...readableVersions), protocol: text, node: text, nodes: list(text) });
+
+export const identityIn = (bytes: Buffer): Identity | undefined => identityShape(firstRecordOf(bytes));
+
+/** Whether a log was cut off while its first record was written: it is then a prefix of that record. */
+export const isTornIdentity = (bytes: Buffer, identity: Identity): boolean =>
+  readableVersions.some((lockstep) => {
+    const whole = encodeRecord({ ...identity, lockstep }, 0);
+    return bytes.length < whole.length && whole.subarray(0, bytes.length).equals(bytes);
+  });
+
+/** Refuses a log of a later version. The version is searched as text, because such a log may frame its records differently. */
+export function refusalOfVersion(bytes: Buffer, path: string): Failure | undefined {
+  const version = /"lockstep": ?"(log\/[\w.]+)"/.exec(bytes.toString("latin1", 0, 1024))?.[1];
+  if (version === undefined || readableVersions.some((known) => known === version)) return undefined;
+  return {
+    about: "data",
+    failure: `\`${path}\` has the format ${version}, from a newer version of Lockstep`,
+    hint: `this version reads ${readableVersions.join(" and ")}: upgrade Lockstep; the file was not changed`,
+  };
+}
+
+interface LogContents<R> extends Pick<NodeLog<R>, "entries" | "starts" | "torn"> {
+  /** Undefined for a new log. */
+  readonly identity: Identity | undefined;
+  /** The length of its whole records. */
+  readonly end: number;
+}
+
+/** Checks and decodes a log, and changes nothing. */
+export function readNodeLog<R>(
+  bytes: Buffer,
   identity: Identity,
   shape: Shape<R>,
   path: string,
-): NodeLog<R> | Failure {
-  const bytes = storage.read();
+): LogContents<R> | Failure {
+  const newer = refusalOfVersion(bytes, path);
+  if (newer) return newer;
   const { contents, end, torn, damagedAt } = scanRecords(bytes);
   const refuse = (failure: string, hint?: string): Failure => ({
     about: "data",
@@ -69,13 +104,12 @@ export function openNodeLog<R>(
     hint,
   });
 
-  const [found, ...rest] = contents;
-  // Cut off while it was being made, a log is a beginning of what would be written now.
-  const fresh = encodeRecord(identity, 0);
-  if (found === undefined && !fresh.subarray(0, bytes.length).equals(bytes))
+  const [first, ...rest] = contents;
+  const found = identityShape(first);
+  if (first === undefined && !isTornIdentity(bytes, identity))
     return refuse("is not the log of a node, or its beginning is damaged", "choose another data folder");
-  if (found !== undefined && !isDeepStrictEqual(found, identity))
-    return refuse(`is ${ownerOf(found)}`, hintFor(identity));
+  if (first !== undefined && !isDeepStrictEqual(found, { ...identity, lockstep: found?.lockstep }))
+    return refuse(`is ${ownerOf(first)}`, hintFor(identity));
   if (damagedAt !== undefined)
     return refuse(
       `is damaged at byte ${damagedAt}: what stands there was durable, and later records rely on it`,
@@ -90,7 +124,18 @@ export function openNodeLog<R>(
     if ("start" in item) starts.push(item.start);
     else entries.push(item as Entry<R>);
   }
+  return { identity: found, entries, starts, end, torn };
+}
 
+export function openNodeLog<R>(
+  storage: Storage,
+  identity: Identity,
+  shape: Shape<R>,
+  path: string,
+): NodeLog<R> | Failure {
+  const contents = readNodeLog(storage.read(), identity, shape, path);
+  if (isFailure(contents)) return contents;
+  const { identity: found, entries, starts, end, torn } = contents;
   let [length, synced] = [end, end];
   const write = (content: unknown) => {
     const encoded = encodeRecord(content, synced);
@@ -121,7 +166,7 @@ export function openNodeLog<R>(
       return length;
     },
     condense(content) {
-      const records = [identity, ...begun.map((start) => ({ start })), { record: content, events: [] }];
+      const records = [found ?? identity, ...begun.map((start) => ({ start })), { record: content, events: [] }];
       const bytes = Buffer.concat(records.map((one) => encodeRecord(one, 0)));
       storage.replace(bytes);
       [length, synced] = [bytes.length, bytes.length];

@@ -18,6 +18,19 @@ export function encodeRecord(content: unknown, synced: number): Buffer {
   return bytes;
 }
 
+/** A whole log, for a file that is synced before it gets its name: so each record relies on all before it. */
+export function encodeRecords(contents: readonly unknown[]): Buffer {
+  let length = 0;
+  const records = contents.map((content) => {
+    const record = encodeRecord(content, length);
+    length += record.length;
+    return record;
+  });
+  return Buffer.concat(records);
+}
+
+export const firstRecordOf = (bytes: Buffer): Json | undefined => recordAt(bytes, 0)?.content;
+
 export interface Scan {
   readonly contents: readonly Json[];
   /** So many bytes are whole records. */

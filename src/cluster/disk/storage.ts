@@ -2,18 +2,9 @@
  * Where bytes are kept: a file that grows at its end. A write may be lost by a crash until `sync` has returned. The second
  * implementation is for tests: it loses what an unlucky machine would lose, although only the process dies.
  */
-import {
-  closeSync,
-  fdatasyncSync,
-  fsyncSync,
-  ftruncateSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeSync,
-} from "node:fs";
+import { closeSync, fdatasyncSync, fsyncSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { replaceFile, syncFolder, withFile, writeWhole } from "./durable-files.ts";
 import { makeFolder } from "./make-folder.ts";
 
 export interface Storage {
@@ -39,36 +30,23 @@ export function openFile(path: string): Storage {
     append: (bytes) => writeWhole(file, bytes),
     sync: () => fdatasyncSync(file),
     truncate(length) {
-      ftruncateSync(file, length);
-      fsyncSync(file);
+      // Windows cannot truncate through a handle that was opened for appending.
+      withFile(path, "r+", (writable) => {
+        ftruncateSync(writable, length);
+        fsyncSync(writable);
+      });
     },
     replace(bytes) {
-      const next = `${path}.new`;
-      rmSync(next, { force: true });
-      const written = openSync(next, "a+");
-      writeWhole(written, bytes);
-      fsyncSync(written);
+      // Windows cannot replace a file that is open.
       closeSync(file);
-      renameSync(next, path);
-      file = written;
-      syncFolder(dirname(path));
+      try {
+        replaceFile(path, bytes);
+      } finally {
+        file = openSync(path, "a+");
+      }
     },
     close: () => closeSync(file),
   };
-}
-
-function syncFolder(folder: string): void {
-  const handle = openSync(folder, "r");
-  try {
-    fsyncSync(handle);
-  } finally {
-    closeSync(handle);
-  }
-}
-
-/** The operating system may take less than it is given. */
-export function writeWhole(file: number, bytes: Uint8Array): void {
-  for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written);
 }
 
 /**

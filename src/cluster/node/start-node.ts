@@ -1,11 +1,11 @@
 /** Starts a node: opens what it has on the disk, and lets it run. */
 import { Complaint, type Wait } from "../../runtime/index.ts";
-import type { Identity } from "../disk/node-log.ts";
+import { type Identity, logVersion } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
 import { type CrashPoint, dieAfter, never } from "./crash-point.ts";
 import { writtenShape } from "./durable-data.ts";
-import { type NodePlaces, openNodeFiles } from "./node-files.ts";
+import { type NodePlaces, openNodeFiles, tornText } from "./node-files.ts";
 import { ProcessNode } from "./process-node.ts";
 import type { System } from "./system.ts";
 
@@ -19,7 +19,6 @@ export interface StartSettings extends NodePlaces {
   /** For tests: dies after so many of the things that its steps do. */
   readonly dieAfter?: number | undefined;
   readonly crashPoint?: CrashPoint;
-  tell(line: string): void;
 }
 
 export async function startNode(system: System, settings: StartSettings): Promise<ProcessNode | Failure> {
@@ -27,7 +26,7 @@ export async function startNode(system: System, settings: StartSettings): Promis
   const own = system.nodes.find(({ me }) => me.name === node);
   if (!own) return { about: "usage", failure: `${system.name} has no node ${node}` };
   const nodes = system.nodes.map(({ me }) => me.name);
-  const identity: Identity = { lockstep: "log/1", protocol: system.name, node, nodes };
+  const identity: Identity = { lockstep: logVersion, protocol: system.name, node, nodes };
   const files = openNodeFiles(settings, identity, writtenShape, Object.values(own.me.names), system.header);
   if (isFailure(files)) return files;
   const { log, trace, start, release } = files;
@@ -48,5 +47,3 @@ export async function startNode(system: System, settings: StartSettings): Promis
     return { about: "data", failure: `\`${settings.folder}\`: ${problem.message}`, hint: problem.details.join("; ") };
   }
 }
-
-const tornText = (torn: number) => (torn === 0 ? "" : `; ${torn} bytes of a write that was torn are cut off`);

@@ -5,7 +5,7 @@
  */
 import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import type { EndLine, HeaderLine, TraceLine } from "../../log/index.ts";
-import { writeWhole } from "../disk/storage.ts";
+import { writeWhole } from "../disk/durable-files.ts";
 import { codeOf, type Failure, failureOf } from "../outside/failure.ts";
 import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
 

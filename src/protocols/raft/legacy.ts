@@ -1,0 +1,72 @@
+/** Raft as release 0f38c42 ran it: the records of its journals, and a server that runs alone. Only `cluster` and `node` load this. */
+import { advanceCommitIndex } from "./commitment.ts";
+import { becomeLeader } from "./election.ts";
+import { core, serverOf } from "./server.ts";
+import type { Rules } from "./types.ts";
+
+/** What one step wrote: the first `keep` entries of the log stay, and `entries` follow them. */
+interface OldRecord {
+  readonly currentTerm: number;
+  readonly votedFor?: string;
+  readonly keep: number;
+  readonly entries: readonly { readonly term: number; readonly value: { readonly operation: object } }[];
+}
+
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
+
+function isOldRecord(value: unknown): value is OldRecord {
+  const { currentTerm, votedFor = "", keep, entries } = (value ?? {}) as Partial<OldRecord>;
+  const hasEntries = Array.isArray(entries) && entries.every((entry) => isCount(entry?.term) && entry.value?.operation);
+  return isCount(currentTerm) && typeof votedFor === "string" && isCount(keep) && hasEntries;
+}
+
+/** The store and the client sessions are not in the journal: a server rebuilds them from its log. There were no snapshots. */
+function restore(records: readonly unknown[]) {
+  if (!records.every(isOldRecord)) return undefined;
+  const log: object[] = [];
+  for (const { keep, entries } of records) {
+    if (keep > log.length) return undefined;
+    log.length = keep;
+    for (const entry of entries) log.push(convertValues(entry));
+  }
+  const { currentTerm = 0, votedFor = null } = records.at(-1) ?? {};
+  return { currentTerm, votedFor, log };
+}
+
+/**
+ * `put x 1` stored the string "1", and today stores the number. Without this conversion, `cas x 1 2` would not match an old value.
+ * Only words that print the same afterwards are converted, so different values stay different and every old `cas` keeps its result.
+ */
+function convertValues(data: object): object {
+  const convert = (name: string, value: unknown): unknown => {
+    if (name !== "value" && name !== "expected") return value;
+    if (value === "true" || value === "false") return value === "true";
+    return typeof value === "string" && Number.isFinite(Number(value)) && String(Number(value)) === value
+      ? Number(value)
+      : value;
+  };
+  return JSON.parse(JSON.stringify(data), convert);
+}
+
+/** A single server is its own majority: it gets no replies, so it counts its vote and its log at once. */
+const alone: Rules = {
+  timeout(turn, input) {
+    core.rules.timeout!(turn, input);
+    if (turn.state.role === "Candidate") becomeLeader(turn);
+  },
+  clientRequest(turn, input) {
+    core.rules.clientRequest!(turn, input);
+    if (turn.state.role === "Leader") advanceCommitIndex(turn);
+  },
+};
+
+export default {
+  name: "raft",
+  restore,
+  convertLine: convertValues,
+  removedTimers: ["now"],
+  singleNode: {
+    assumption: "assume Servers > 1",
+    processes: { Server: serverOf({ ...core, rules: { ...core.rules, ...alone } }) },
+  },
+};

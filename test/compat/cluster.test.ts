@@ -1,0 +1,130 @@
+/**
+ * Data folders, traces, keys and cluster commands of earlier releases keep working. The folders under `RELEASE/data` were written by
+ * that release's build with the commands below, and are never regenerated.
+ *
+ * 0f38c42  raft             put tea green; put count 1; cas count 1 2; put code 007; kill s3; put late yes; kill s1; start s1;
+ *                           cas flag - true; put price 1.0    (the stale `lock` of s3 was removed)
+ *          raft-single      --nodes 1: put tea black
+ *          commit           prepare; wait
+ *          commit-in-doubt  --nodes 4: prepare r1; refuse r2
+ * 7ab3765  raft             --nodes 2: put tea green; put count 1; cas count 1 2; kill s1; start s1; put late yes
+ *          commit           --nodes 2: prepare r1; prepare r2; run
+ */
+import { chmodSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { runProgram } from "../cluster/run-program.ts";
+
+const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../models/${name}.spec`);
+
+/** A copy of a release's data, and the program running in it. */
+function copyOf(release: "0f38c42" | "7ab3765") {
+  const fixtures = path.join(import.meta.dirname, release, "data");
+  const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-compat-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  cpSync(fixtures, cwd, { recursive: true });
+  // Git does not keep this permission.
+  for (const key of ["raft/key", "commit/key"])
+    if (existsSync(path.join(cwd, key))) chmodSync(path.join(cwd, key), 0o600);
+  const run = (words: string, script?: string) =>
+    runProgram([...words.split(" "), ...(script === undefined ? [] : ["--do", script])], { cwd });
+  return {
+    run,
+    now: (file: string) => readFileSync(path.join(cwd, file)),
+    original: (file: string) => readFileSync(path.join(fixtures, file)),
+  };
+}
+
+describe("release 0f38c42:", () => {
+  it("Raft's data opens with every acknowledged write, and its traces and history go on", async () => {
+    const { run, now, original } = copyOf("0f38c42");
+    const script = "get tea; get count; get code; get late; get flag; get price; cas count 2 3; cas flag true false";
+    const { exit, answers, errors } = await run("cluster raft --nodes 3 --data raft --trace-dir raft-traces", script);
+    const expected = ["green", "2", "007", "yes", "true", "1.0", "swapped", "swapped"];
+    expect([exit, errors, answers.slice(0, 8)]).toEqual([0, "", expected]);
+    const traces = ["s1", "s2", "s3", "clients", "trace"].map((name) => `raft-traces/${name}.jsonl`);
+    for (const file of ["raft/s1/log", "raft/s2/log", "raft/s3/log", ...traces])
+      expect(now(`${file}.legacy`).equals(original(file)), file).toBe(true);
+    const history = await run("history raft-traces/clients.jsonl --object kv");
+    expect([history.exit, history.output]).toEqual([0, expect.stringContaining("15 operations")]);
+    expect((await run(`conform ${modelOf("raft")} raft-traces/trace.jsonl`)).exit).toBe(0);
+  });
+
+  it("a single Raft server runs, also with the timer `now`", async () => {
+    const { run } = copyOf("0f38c42");
+    const script = "get tea; put tea white; kill s1; start s1; get tea";
+    const { exit, answers, errors } = await run("cluster raft --nodes 1 --data raft-single --wait now=0", script);
+    expect([exit, answers]).toEqual([0, ["black", "written", "white"]]);
+    expect(errors).toContain("`--wait now=0` is deprecated");
+  });
+
+  it("a committed transaction stays committed, with as many nodes as its folder has", async () => {
+    const { run } = copyOf("0f38c42");
+    const { exit, answers } = await run("cluster two-phase-commit --data commit --trace-dir commit-traces", "wait");
+    expect([exit, answers.slice(0, -1)]).toEqual([0, ["coordinator: Committed", "r1: Committed", "r2: Committed"]]);
+    expect((await run(`conform ${modelOf("two-phase-commit")} commit-traces/trace.jsonl`)).exit).toBe(0);
+  });
+
+  it("a transaction in doubt is aborted, and `--nodes` may count the coordinator of a stored system", async () => {
+    const { run } = copyOf("0f38c42");
+    const { exit, answers, errors } = await run(
+      "cluster two-phase-commit --nodes 4 --data commit-in-doubt",
+      "refuse r2; wait",
+    );
+    expect([exit, answers]).toEqual([0, ["r2", "coordinator", "r1", "r2", "r3"].map((node) => `${node}: Aborted`)]);
+    expect(errors).toMatch(/write `--nodes 3`.*write `chooseToAbort r2`.*write `run`/s);
+  });
+
+  it("`prepare; wait; outcome` commits, however late the votes come", async () => {
+    const { run } = copyOf("0f38c42");
+    const { exit, answers, errors } = await run("cluster two-phase-commit --nodes 1", "wait 1; prepare; wait; outcome");
+    expect([exit, answers]).toEqual([
+      0,
+      ["r1: Prepared", "coordinator: Committed", "r1: Committed", "coordinator: Committed"],
+    ]);
+    expect(errors.match(/^warning.*/gm)).toEqual(
+      ["prepare", "wait", "outcome"].map((command) => `warning[usage] \`${command}\` is deprecated`),
+    );
+  });
+
+  it("its traces merge", async () => {
+    const files = ["clients", "coordinator", "r1", "r2"].map((name) => `commit-traces/${name}.jsonl`);
+    const { exit, output } = await copyOf("0f38c42").run(`merge ${files.join(" ")} --out merged.jsonl`);
+    expect([exit, output]).toEqual([0, expect.stringContaining("7 events, 2 lines of operations")]);
+  });
+
+  it("`--connect` without a key stays refused, and names `--key`", async () => {
+    const { exit, errors } = await copyOf("0f38c42").run("cluster raft --connect :1,:2,:3", "get x");
+    expect([exit, errors]).toEqual([151, expect.stringContaining("`--key FILE`")]);
+  });
+});
+
+describe("release 7ab3765:", () => {
+  it("Raft's data, key and traces go on unchanged", async () => {
+    const { run, now, original } = copyOf("7ab3765");
+    const script = "get tea; get late; cas count 2 3";
+    const { exit, answers, errors } = await run("cluster raft --nodes 2 --data raft --trace-dir raft-traces", script);
+    expect([exit, errors, answers.slice(0, 3)]).toEqual([0, "", ["green", "yes", "swapped"]]);
+    for (const file of ["raft/s1/log", "raft/s2/log", "raft/key"])
+      expect(now(file).subarray(0, original(file).length).equals(original(file)), file).toBe(true);
+    expect((await run("history raft-traces/clients.jsonl --object kv")).exit).toBe(0);
+    expect((await run(`conform ${modelOf("raft")} raft-traces/trace.jsonl`)).exit).toBe(0);
+  });
+
+  it("a committed transaction stays committed", async () => {
+    const script = "outcome coordinator; outcome r2";
+    const { exit, answers } = await copyOf("7ab3765").run("cluster two-phase-commit --nodes 2 --data commit", script);
+    expect([exit, answers]).toEqual([0, ["coordinator", "r2"].map((node) => `${node}: outcome outcome="Committed"`)]);
+  });
+});
+
+const shared = "data wait";
+it.each([
+  ["cluster", `${shared} nodes trace-dir connect do key config set byzantine`],
+  ["node", `${shared} node peers trace-file until-input-ends lose-unsynced die-after key config set byzantine`],
+  ["merge", "out"],
+])("`%s` has every flag of both releases", async (command, flags) => {
+  const { output } = await runProgram([command, "--help"], { cwd: tmpdir() });
+  expect(flags.split(" ").filter((flag) => !output.includes(`--${flag} `))).toEqual([]);
+});
