@@ -2,10 +2,12 @@
  * Membership tests that do not build the set: in the interpreter against the built set, with the same results and model
  * errors, and in the engine against the interpreter. Sets that are far too large to build are checked by their known answers.
  */
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createMachine } from "../../src/interpreter/index.ts";
 import { isTestedByStructure } from "../../src/ir/index.ts";
 import { verdict } from "../interpreter/spec.ts";
+import { isFull } from "../sample.ts";
 import { compare, modelOfText } from "./differential.ts";
 
 const declarations = `
@@ -64,8 +66,32 @@ const cases: readonly (readonly [candidate: string, operator: string, set: strin
   ["state x: Flags in { { k: k = j for k in 1..7 } for j in 0..2 }", "in", "{ f for f in Flags where f[1] or n = 1 }"],
 ];
 
+/** Random nests of the operations that are tested by structure; each holds at least one `subsets`. */
+const { family } = fc.letrec<{ items: string; family: string }>((tie) => {
+  const combined = (operand: fc.Arbitrary<string>) =>
+    fc.tuple(operand, fc.constantFrom("union", "intersect", "minus"), operand).map((parts) => `(${parts.join(" ")})`);
+  return {
+    items: fc.oneof(
+      { maxDepth: 2 },
+      fc.constantFrom("(0..n)", "(n..3)", "{1, n}", "{2 div n}", "x", "(wide intersect {0, 2, 3})"),
+      combined(tie("items")),
+    ),
+    family: fc.oneof(
+      { maxDepth: 3 },
+      tie("items").map((items) => `subsets(${items})`),
+      fc.constantFrom("upTo(n)", "upTo(2)", "upTo(len(x))"),
+      combined(tie("family")),
+      fc.tuple(tie("family"), tie("items")).map(([sets_, items]) => `(${sets_} minus {${items}})`),
+      fc.tuple(tie("family"), tie("family")).map(([one, other]) => `(if n = 1 then ${one} else ${other})`),
+    ),
+  };
+});
+const randomCases = fc
+  .sample(family, { numRuns: isFull ? 400 : 20, seed: 25 })
+  .map((set) => [sets, "in", set] as const);
+
 describe("against the built set", () => {
-  test.for(cases)("%s: x %s %s", ([candidate, operator, set]) => {
+  test.for([...cases, ...randomCases])("%s: x %s %s", ([candidate, operator, set]) => {
     const text = `model M ${declarations} state n: 0..2 in 0..2 ${candidate} invariant Tested: x ${operator} (${set})`;
     // No membership test looks inside a tuple, so there the set is built.
     const model = modelOfText(`${text} invariant Built: x ${operator} ((${set}), 0).0`);

@@ -49,6 +49,13 @@ it("offers its tools, and the skill in one piece", async () => {
   expect(await agent.ask("check", {})).toMatchObject({ diagnostics: [{ message: "give `path` or `text`" }] });
 });
 
+it("advises an `overflow` clause for a full network", async () => {
+  const text = `model Flood message Tick from Clock to Clock network fifo capacity 1
+    process Clock as clock { action beat { send Tick to self } on Tick { } }`;
+  const { next } = await agent.ask("check", { text, suggestSeconds: 0 });
+  expect(next).toContain("`network fifo capacity 1 overflow block | drop | bound`");
+});
+
 it("gives what is too long in pieces", async () => {
   const answers = [await agent.ask("explain", { topic: "docs/traces.md" })];
   for (const { omitted } of answers) if (omitted) answers.push(await agent.ask("more", omitted[0]!));
