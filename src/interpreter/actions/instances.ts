@@ -88,7 +88,11 @@ function rowsOf(action: Action, scope: Scope, known: Known["parameters"]): reado
     const value = known.get(local.name);
     rows = rows.flatMap((row) => {
       bind(parameters.slice(0, row.length), row, scope);
-      if (value === undefined) return itemsOf(domain, scope).map((item) => [...row, item]);
+      if (value === undefined) {
+        const items = itemsOf(domain, scope);
+        scope.evaluator.observer?.listed?.(items.length);
+        return items.map((item) => [...row, item]);
+      }
       return contains(domain, value, scope) ? [[...row, value]] : [];
     });
   }

@@ -75,6 +75,7 @@ export function assignments(
 ): readonly (readonly Value[])[] {
   const rows: (readonly Value[])[] = [];
   someAssignment(binders, where, scope, () => {
+    scope.evaluator.observer?.listed?.(1);
     rows.push(binders.map(({ local }) => scope.locals.get(local.id)!));
     return false;
   });
