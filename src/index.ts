@@ -2,9 +2,9 @@
 
 export type { ModelOptions } from "./cli/invocation/jobs.ts";
 export { type CheckOptions, type CheckResult, check } from "./cli/library/check.ts";
-export type { TimeOptions, WithChecks } from "./cli/library/code-checks.ts";
+export type { WithChecks } from "./cli/library/code-checks.ts";
 export { type LoadedModel, type LoadOptions, load } from "./cli/library/load.ts";
-export { type LockstepOptions, lockstep } from "./cli/library/lockstep.ts";
+export { lockstep } from "./cli/library/lockstep.ts";
 export type { Mistake, ModelText } from "./cli/library/model-file.ts";
 export { program } from "./cli/library/program.ts";
 export { type SimulateOptions, type SimulateResult, simulate } from "./cli/library/simulate.ts";

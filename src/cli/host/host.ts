@@ -3,7 +3,7 @@
  * so that tests run the whole program in-process with a host of their own.
  */
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { availableParallelism, freemem } from "node:os";
+import { availableParallelism } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Done, World } from "../../checker/index.ts";
@@ -11,6 +11,7 @@ import { makeFolder } from "../../cluster/disk/make-folder.ts";
 import type { Output } from "../../report/index.ts";
 import { withDeadline } from "./deadline.ts";
 import { endable } from "./endable.ts";
+import { freeMemory } from "./free-memory.ts";
 import type { Snapshot } from "./spool.ts";
 import { createWorkerStarter } from "./workers.ts";
 
@@ -149,8 +150,7 @@ export function createHost(entry: string): Host {
 /** What this computer has for a search; `worker` is the program of its threads. */
 export const createComputer = (worker: URL): NonNullable<World["computer"]> => ({
   cores: availableParallelism(),
-  // What a container may use, where the system says so.
-  freeMemory: () => process.availableMemory?.() ?? freemem(),
+  freeMemory,
   cpuSeconds: () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   peakMemory: () => process.resourceUsage().maxRSS * 1024,
   sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
