@@ -19,6 +19,16 @@ class Registry {
   }
 }
 
+class Ticket {
+  #isUsed = false;
+
+  use(): boolean {
+    const wasUsed = this.#isUsed;
+    this.#isUsed = true;
+    return !wasUsed;
+  }
+}
+
 const hidden: { readonly [what: string]: readonly [name: string, make: () => Process] } = {
   "a set that the first calls fill": [
     "met",
@@ -61,6 +71,20 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
     () => {
       const registry = new Registry();
       return serverThat((client) => registry.isNew(client));
+    },
+  ],
+  "a private flag": [
+    "ticket.#isUsed",
+    () => {
+      const ticket = new Ticket();
+      return serverThat(() => ticket.use());
+    },
+  ],
+  "a weak set": [
+    "met",
+    () => {
+      const [keys, met] = [{ c1: {}, c2: {} } as Record<string, object>, new WeakSet<object>()];
+      return serverThat((client) => !met.has(keys[client]!) && met.add(keys[client]!) === met);
     },
   ],
   "a property of `this`": [
@@ -121,6 +145,12 @@ it.each(Object.entries(hidden))("finds %s", async (_what, [name, make]) => {
   expect(card).toContain(`\`${name}\``);
 });
 
+it("finds the same again in a second search", async () => {
+  const Server = hidden["a set that the first calls fill"]![1]();
+  expect(await failureOf("lock.spec", { Server })).toContain("no function");
+  expect(await failureOf("lock.spec", { Server })).toContain("no function");
+});
+
 const harmless: { readonly [what: string]: () => Process } = {
   "a memo table": () => {
     const lengths = new Map<string, number>();
@@ -158,6 +188,17 @@ const harmless: { readonly [what: string]: () => Process } = {
       recover(disk, me) {
         table ??= { isWrong: false };
         return server.recover(disk, me);
+      },
+    };
+  },
+  "a memo table for objects that are numbered": () => {
+    const [ids, holders] = [new WeakMap<object, number>(), new Map<number, unknown>()];
+    let next = 0;
+    return {
+      ...server,
+      step(state, input, me) {
+        if (!ids.has(state)) holders.set(ids.set(state, next++).get(state)!, state.holder);
+        return server.step({ holder: holders.get(ids.get(state)!) }, input, me);
       },
     };
   },

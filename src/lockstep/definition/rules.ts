@@ -102,6 +102,12 @@ function turnOf<K extends Kind, O extends Own>(gathered: Gathered<K, O>, me: Me<
   return turn;
 }
 
+const lateUseCode = "LOCKSTEP_TURN_ENDED";
+
+/** Whether this is what a turn throws when it is used after its rule has returned. */
+export const isLateUse = (problem: unknown): problem is Error =>
+  (problem as { code?: unknown } | null)?.code === lateUseCode;
+
 /** A step while it grows. */
 interface Draft {
   store?: { readonly [field: string]: unknown };
@@ -174,8 +180,11 @@ class Gathered<K extends Kind, O extends Own> {
 
   private requireOpen(): void {
     if (this.isClosed)
-      throw new TypeError(
-        `the turn of the rule \`${this.rule}\` is used after the rule has returned: do everything before it returns`,
+      throw Object.assign(
+        new TypeError(
+          `the turn of the rule \`${this.rule}\` is used after the rule has returned: do everything before it returns`,
+        ),
+        { code: lateUseCode },
       );
   }
 

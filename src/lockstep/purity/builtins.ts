@@ -10,6 +10,7 @@ interface Builtins {
   "node:timers/promises": typeof import("node:timers/promises");
   "node:url": typeof import("node:url");
   "node:util": typeof import("node:util");
+  "node:v8": typeof import("node:v8");
 }
 
 /** Undefined outside Node, and in builds of Node that lack the module. */

@@ -2,7 +2,7 @@
  * Wraps every function of a definition, so that a search or a simulation notices what a pure, synchronous function would not do:
  * return a promise, read a clock or a random source, start a timer, or keep state of its own.
  */
-import { refuseDeferred } from "../../runtime/index.ts";
+import { NoFunction, refuseDeferred } from "../../runtime/index.ts";
 import type { CodeWarning, Processes } from "../definition/process.ts";
 import type { Protocol } from "../definition/protocol.ts";
 import { hookCaptured, hookVariables } from "./captured.ts";
@@ -18,9 +18,16 @@ export interface Guarded<Definition> {
   /** For the nodes of a search. Undefined unless `inspects` was asked for and Node has an inspector. */
   readonly hiddenState: HiddenState | undefined;
   warnings(): readonly CodeWarning[];
+  /**
+   * Lets promises that the code has created settle. True if one of them has used a turn after its rule returned: from then on,
+   * every call of the definition fails with that error.
+   */
+  hasFailedLate(): Promise<boolean>;
   /** Call it after the last call of the definition, if `inspects` was asked for. */
   close(): void;
 }
+
+const maxSettlingTurns = 100;
 
 type Callback = (...given: never[]) => unknown;
 type Table = { readonly [name: string]: Callback | undefined };
@@ -46,6 +53,12 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
     protocol: wrapped(protocol, observer),
     hiddenState,
     warnings: () => [...observer.warnings.values()],
+    async hasFailedLate() {
+      if (![...observer.warnings.values()].some(({ call }) => call === "Promise")) return false;
+      // Microtasks, since timers may be fake ones that never fire.
+      for (let turn = 0; turn < maxSettlingTurns; turn++) await undefined;
+      return observer.lateUse !== undefined;
+    },
     close() {
       removeHooks();
       inspector?.close();
@@ -73,9 +86,11 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
   };
   /** Also notices clocks, random sources and timers. */
   const watched: typeof synchronous = (fn, name, self) => {
-    const call = synchronous(fn, name, self);
-    if (isProgramCall(fn)) return call;
-    return ((...given) => observed(observer, () => call(...given))) as typeof fn;
+    const call = (...given: never[]) => {
+      if (observer.lateUse) throw new NoFunction(observer.lateUse.message);
+      return observed(observer, () => Reflect.apply(fn, self, given));
+    };
+    return synchronous(isProgramCall(fn) ? fn : (call as typeof fn), name, self);
   };
   /** Also fails if the result depends on them. A search does that itself for `step` and `recover`. */
   const pure: typeof synchronous = (fn, name, self) => {

@@ -9,7 +9,7 @@ import { Complaint, NoFunction } from "../../runtime/index.ts";
 import { cached } from "../../source/index.ts";
 import type { Inspector } from "./inspector.ts";
 import type { AnyFunction, Observer } from "./interception.ts";
-import { type Reachable, variablesIn } from "./reachable.ts";
+import { type PrivateField, type Reachable, variablesIn } from "./reachable.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 export interface RepeatableCall {
@@ -26,19 +26,23 @@ interface Cell {
   set(value: unknown): void;
 }
 
-/** A variable that has changed. */
+/** A variable or a private field that has changed. */
 interface Change {
   readonly name: string;
   readonly first: unknown;
   readonly latest: unknown;
   /** The functions that name it. */
   readonly holders: AnyFunction[];
+  /** Of a private field. */
+  readonly field?: PrivateField;
   cell?: Cell;
 }
 
 const maxCalls = 50_000;
 /** Values that are written back, for all calls together. */
 const maxResetWork = 20_000_000;
+/** Reading a `WeakMap` takes the inspector, which is slow. */
+const maxWeakResets = 200;
 const maxCounterCalls = 500;
 /** A counter is moved on to the next multiple of each of these, in turn. */
 const roundNumbers = [1e3, 2 ** 16, 1e6, 2 ** 31, 1e10];
@@ -67,7 +71,7 @@ export class HiddenState {
   check(): void {
     if (this.checked === this.calls.length) return;
     this.checked = this.calls.length;
-    const changes = this.changedVariables();
+    const changes = [...this.changedVariables(), ...this.changedFields()];
     this.findCells(changes);
     const latest = [...this.reachable.objects.keys()].map((first) => [first, first.retake()] as const);
     const objects = latest.flatMap(([first, now]) => (first.equals(now) ? [] : [first]));
@@ -78,8 +82,8 @@ export class HiddenState {
       for (const [, now] of latest) if (!now.equals(now.retake())) now.restore();
       for (const [at, cell] of cells.entries()) cell.set(values[at]);
     };
-    const reset = () => {
-      for (const object of objects) object.restore();
+    const reset = (resetsWeak = true) => {
+      for (const object of objects) if (resetsWeak || !object.isWeak) object.restore();
       for (const { cell, first } of changes) cell?.set(first);
     };
     pendingRestore = putBack;
@@ -119,15 +123,28 @@ export class HiddenState {
     return [...byScope.values()].flat();
   }
 
+  private changedFields(): readonly Change[] {
+    const current = new Map<object, ReadonlyMap<string, unknown>>();
+    return this.reachable.privateFields.flatMap((field) => {
+      const { owner, key, name, value: first } = field;
+      const latest = cached(current, owner, () => new Map(this.inspector.privateFieldsOf(owner))).get(key);
+      if (Object.is(first, latest)) return [];
+      const holders = [...this.reachable.variables.keys()].filter((fn) => String(fn).includes(`.${key}`));
+      return [{ name, first, latest, holders, field }];
+    });
+  }
+
   /** A getter and a setter for a variable can only be made inside a function that sees it, so calls are repeated until one runs. */
   private findCells(changes: readonly Change[]): void {
     const isMissing = () => changes.some(({ cell }) => !cell);
     for (const holder of new Set(changes.flatMap(({ holders }) => holders)))
       this.inspector.onEntry(holder, (entry) => {
         for (const change of changes.filter(({ cell, holders }) => !cell && holders.includes(holder))) {
-          const { name } = change;
-          const made = entry.evaluate(`({ get: () => ${name}, set: (${name}_) => { ${name} = ${name}_; } })`);
-          if (made && isAssignable(made as Cell)) change.cell = { ...(made as Cell), name };
+          const { name, field } = change;
+          const place = field ? `owner$.${field.key}` : name;
+          const make = entry.evaluate(`(owner$) => ({ get: () => ${place}, set: (value$) => { ${place} = value$; } })`);
+          const cell = (make as ((owner?: object) => Cell) | undefined)?.(field?.owner);
+          if (cell && isAssignable(cell)) change.cell = { ...cell, name };
         }
       });
     for (const call of this.calls) {
@@ -136,20 +153,26 @@ export class HiddenState {
     }
   }
 
-  private checkFromStart(changes: readonly Change[], objects: readonly Snapshot[], reset: () => void): void {
+  private checkFromStart(
+    changes: readonly Change[],
+    objects: readonly Snapshot[],
+    reset: (resetsWeak: boolean) => void,
+  ): void {
     const names = [...changes.map(({ name }) => name), ...objects.map((one) => this.reachable.objects.get(one)!)];
     const why = `${dependsOn(names)}; the second answer is that of a newly loaded module`;
     const work = objects.reduce((sum, { size }) => sum + size, 1);
-    // Numbers that index a `WeakMap` would no longer fit it.
-    const isPartial = this.reachable.hasWeakCollections && changes.some(({ first }) => typeof first === "number");
+    const weak = objects.filter(({ isWeak }) => isWeak).length;
+    // Variables may belong together with a weak collection, as a counter does that numbers its keys.
+    const isWeakNeeded = weak > 0 && (weak === objects.length || changes.length > 0);
+    const count = Math.min(Math.ceil(maxResetWork / work), isWeakNeeded ? maxWeakResets : maxCalls);
     try {
-      for (const { start, again } of this.calls.slice(0, Math.ceil(maxResetWork / work))) {
-        reset();
+      for (const [at, { start, again }] of this.calls.slice(0, count).entries()) {
+        reset(at < maxWeakResets);
         start?.();
         again(why);
       }
     } catch (problem) {
-      if (isPartial || changes.some(({ cell }) => !cell)) this.warn(names);
+      if (changes.some(({ cell }) => !cell)) this.warn(names);
       else if (problem instanceof NoFunction) throw problem;
       else {
         const details = problem instanceof Complaint ? problem.details : [];

@@ -82,6 +82,13 @@ export class Inspector {
     return privateProperties.flatMap(({ name, value }) => (value ? [[name, this.valueOf(value)] as const] : []));
   }
 
+  /** Of a `WeakMap`, or of a `WeakSet`, whose members are their own keys. */
+  weakEntriesOf(collection: object): readonly (readonly [unknown, unknown])[] {
+    const list = this.propertiesOf(collection).internalProperties?.find(({ name }) => name === "[[Entries]]");
+    const entries = (this.valueOf(list?.value) ?? []) as readonly { key?: unknown; value: unknown }[];
+    return Array.from(entries, ({ key, value }) => [key ?? value, value]);
+  }
+
   /** Calls `handler` when `fn` is next entered. */
   onEntry(fn: AnyFunction, handler: (entry: Entry) => void): void {
     const known = [...this.breakpoints.values()].find((breakpoint) => breakpoint.fn === fn);

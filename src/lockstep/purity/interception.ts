@@ -5,6 +5,7 @@
  * microtask. Outside user code a hook only forwards to the original, so one that a module has captured stays harmless.
  */
 import type { CodeWarning } from "../definition/process.ts";
+import { isLateUse } from "../definition/rules.ts";
 import { builtin } from "./builtins.ts";
 import { framesAbove, isOfRuntime, siteOf, userFrame } from "./call-site.ts";
 import { currentSources, type Readings, type Source } from "./sources.ts";
@@ -19,6 +20,8 @@ export class Observer {
   hooksImports = false;
   /** Properties of the user's objects that hold a source, as in `const clock = { now: Date.now }`. */
   readonly captured: Source[] = [];
+  /** What a promise from the code was rejected with because it used a turn after its rule had returned. */
+  lateUse: Error | undefined;
 }
 
 /** The user code that is running. */
@@ -27,6 +30,8 @@ let running: Observer | undefined;
 let readings: Readings | undefined;
 /** The clocks and random sources that the current call has read. */
 let reads: readonly CodeWarning[] = [];
+/** The promises that the current call has created. */
+const created: Promise<unknown>[] = [];
 let installed: { readonly observer: Observer; readonly undo: readonly (() => void)[] } | undefined;
 
 const hooks = new WeakMap<AnyFunction, AnyFunction>();
@@ -48,7 +53,19 @@ export function observed<Result>(observer: Observer, call: () => Result): Result
     return call();
   } finally {
     running = outer;
+    if (!outer && created.length > 0) for (const promise of created.splice(0)) watchRejection(promise, observer);
   }
+}
+
+/** The code has been warned of, and a rejection must not end the process. */
+function watchRejection(promise: Promise<unknown>, observer: Observer): void {
+  promise.catch((problem: unknown) => {
+    if (isLateUse(problem)) observer.lateUse ??= problem;
+  });
+}
+
+function onPromise(promise: Promise<unknown>): void {
+  if (running && record({ name: "Promise", kind: "promise" }, false, onPromise)) created.push(promise);
 }
 
 /** While `call` runs, sources return these values in place of real ones. */
@@ -75,6 +92,7 @@ export function sourceCalls<Result>(call: () => Result): { result: Result; calls
 export function removeHooks(): void {
   running = undefined;
   readings = undefined;
+  created.length = 0;
   uninstall();
 }
 
@@ -94,6 +112,8 @@ function install(observer: Observer): void {
   const undo: (() => void)[] = [];
   installed = { observer, undo };
   for (const source of [...currentSources(), ...observer.captured]) undo.push(...replace(source));
+  const stop = builtin("node:v8")?.promiseHooks?.onInit(onPromise);
+  if (stop) undo.push(() => stop());
   if (observer.hooksImports) syncImports();
 }
 
@@ -149,7 +169,7 @@ function traps(source: Source): ProxyHandler<AnyFunction> {
     // With a callback, a random source calls it later, as a timer does.
     const isTimer = source.kind === "timer" || typeof given.at(-1) === "function";
     if (!running || !record(source, isTimer, apply)) return Reflect.apply(original, self, given);
-    if (source.kind === "timer") return source.substitute(readings as Readings, given);
+    if (source.kind === "timer") return unobserved(() => source.substitute(readings as Readings, given));
     if (isTimer) return undefined;
     return readings ? source.substitute(readings, given) : unobserved(() => Reflect.apply(original, self, given));
   }
@@ -191,7 +211,11 @@ function unobserved<Result>(call: () => Result): Result {
 }
 
 /** Notes the call, and returns whether it comes from user code. */
-function record({ name, kind }: Source, isTimer: boolean, hook: AnyFunction): boolean {
+function record(
+  { name, kind }: { readonly name: string; readonly kind: keyof typeof advices },
+  isTimer: boolean,
+  hook: AnyFunction,
+): boolean {
   // The call sites are known from the run before the probes.
   if (readings && !isTimer) return true;
   const { warnings } = running!;
@@ -204,10 +228,11 @@ function record({ name, kind }: Source, isTimer: boolean, hook: AnyFunction): bo
       const site = siteOf(frame);
       const where = site.file === undefined ? "the code" : `${site.file}:${site.line}`;
       const advice = isTimer ? advices.timer : advices[kind];
-      warnings.set(key, { message: `${where} calls \`${name}()\`, ${advice}`, call: name, ...site });
+      const what = kind === "promise" ? "creates a promise" : `calls \`${name}()\``;
+      warnings.set(key, { message: `${where} ${what}, ${advice}`, call: name, ...site });
     }
     const warning = warnings.get(key)!;
-    if (!isTimer && !reads.includes(warning)) reads = [...reads, warning];
+    if (!isTimer && kind !== "promise" && !reads.includes(warning)) reads = [...reads, warning];
     return true;
   });
 }
@@ -216,4 +241,5 @@ const advices = {
   clock: "a clock, and only some of its values are tried: pass the time in as part of an input",
   "random source": "a random source, and only some of its values are tried: pass the value in as part of an input",
   timer: "whose callback is not run or checked: return a timer with `later`",
+  promise: "and what happens after it settles is not checked: a step must do everything before it returns",
 } as const;

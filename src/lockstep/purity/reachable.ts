@@ -2,7 +2,8 @@
  * Everything that the user's functions can reach without their arguments: the variables that they name in enclosing scopes, the
  * objects and functions in those, and so on. Breadth first, so that the limits cut off large libraries and not the user's code.
  */
-import { isPlain, isSame, persistentMap } from "../../runtime/index.ts";
+import { isSame, persistentMap } from "../../runtime/index.ts";
+import { cached } from "../../source/index.ts";
 import { effectsOf } from "../definition/effects.ts";
 import { builtin } from "./builtins.ts";
 import type { Inspector, Scope } from "./inspector.ts";
@@ -32,13 +33,20 @@ export interface Capture {
   readonly isVariable: boolean;
 }
 
+export interface PrivateField {
+  readonly owner: object;
+  /** With its `#`. */
+  readonly key: string;
+  readonly name: string;
+  readonly value: unknown;
+}
+
 export class Reachable {
   readonly variables = new Map<AnyFunction, readonly Variable[]>();
   /** With the name by which each object was first found. */
   readonly objects = new Map<Snapshot, string>();
   readonly captures: Capture[] = [];
-  /** Whether there is a `WeakMap` or a `WeakSet`, whose contents cannot be restored. */
-  hasWeakCollections = false;
+  readonly privateFields: PrivateField[] = [];
   /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
   mayImportSources = false;
   private readonly inspector: Inspector;
@@ -46,7 +54,8 @@ export class Reachable {
   /** From the start: Lockstep's own functions, and the runtime's objects, whose state must never be reset. */
   private readonly seen = new Set<unknown>([persistentMap, isSame, effectsOf, globalThis, console, process]);
   private readonly queue: (readonly [value: object, name: string])[] = [];
-  private readonly globals = new Set<string>();
+  /** Of the global object and of compiled modules, only the properties that the code names. */
+  private readonly sharedProperties = new Map<object, Set<string>>();
   private size = 0;
 
   /** `roots`: by name. */
@@ -63,7 +72,9 @@ export class Reachable {
       if (typeof value === "function") this.visitFunction(value as AnyFunction, name);
       else this.visitObject(value, name);
     }
-    if (this.globals.size > 0) this.objects.set(new Snapshot(globalThis, [...this.globals]), "globalThis");
+    for (const [owner, keys] of this.sharedProperties)
+      for (const key of keys)
+        this.objects.set(new Snapshot(owner, inspector, [key]), owner === globalThis ? `globalThis.${key}` : key);
   }
 
   private add(value: unknown, name: string): void {
@@ -89,9 +100,10 @@ export class Reachable {
     }
     for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {
       if (typeof Reflect.get(globalThis, global!) === "function") continue;
-      this.globals.add(global!);
+      cached(this.sharedProperties, globalThis, () => new Set()).add(global!);
       this.add(Reflect.getOwnPropertyDescriptor(globalThis, global!)?.value, global!);
     }
+    if (/\bstatic\s+#/.test(text)) this.visitPrivateFields(fn, name);
     this.keep(fn, name);
   }
 
@@ -100,26 +112,31 @@ export class Reachable {
     for (const name of Object.keys(module).filter((key) => words.has(key))) {
       const value = valueIn(module, name);
       if (this.sources.has(value)) this.mayImportSources = true;
+      else if (!isNamespace(module)) cached(this.sharedProperties, module, () => new Set()).add(name);
       this.follow(value, name, module, false);
     }
   }
 
   private visitObject(object: object, name: string): void {
-    if (object instanceof WeakMap || object instanceof WeakSet) this.hasWeakCollections = true;
     if (isModule(object) || isImmutable(object) || isOfRuntime(object)) return;
     const prototype = Object.getPrototypeOf(object) as object | null;
-    if (!isPlain(object) && prototype && isUserClass(prototype)) {
-      const fields = this.inspector.privateFieldsOf(object);
-      // A private number or flag cannot be reset, and resetting only the rest could break a harmless cache.
-      if (fields.some(([, value]) => Object(value) !== value)) return;
-      for (const [field, value] of fields) this.add(value, `${name}.${field}`);
+    if (prototype && isUserClass(prototype)) {
+      this.add(prototype, name);
+      this.visitPrivateFields(object, name);
     }
-    if (prototype && isUserClass(prototype)) this.add(prototype, name);
     this.keep(object, name);
   }
 
+  private visitPrivateFields(owner: object, ownerName: string): void {
+    for (const [key, value] of this.inspector.privateFieldsOf(owner)) {
+      const name = `${ownerName}.${key}`;
+      this.privateFields.push({ owner, key, name, value });
+      this.add(value, name);
+    }
+  }
+
   private keep(object: object, name: string): void {
-    const snapshot = new Snapshot(object);
+    const snapshot = new Snapshot(object, this.inspector);
     this.objects.set(snapshot, name);
     this.size += 1 + snapshot.size;
     for (const [key, value] of snapshot.properties)
@@ -159,6 +176,8 @@ function valueIn(object: object, name: string): unknown {
     return undefined;
   }
 }
+
+const isNamespace = (module: object): boolean => builtin("node:util")?.types.isModuleNamespaceObject(module) ?? false;
 
 const isModule = (value: unknown): value is object =>
   typeof value === "object" &&

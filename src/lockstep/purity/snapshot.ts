@@ -1,27 +1,35 @@
 /** The contents of one object, without those of the objects in it, so that changes can be noticed and undone. */
 
+import type { Inspector } from "./inspector.ts";
+
 type Collection = Map<unknown, unknown> | Set<unknown>;
 
 export class Snapshot {
   readonly object: object;
   /** Data properties only: a getter is never called. */
   readonly properties = new Map<string | symbol, unknown>();
-  /** Of a `Map` or a `Set`. */
+  /** Of a `Map` or a `Set`, weak or not. */
   readonly entries: readonly (readonly [unknown, unknown])[];
   private readonly bytes: Uint8Array | undefined;
+  private readonly inspector: Inspector;
   private readonly only: readonly string[] | undefined;
 
   /** `only`: the properties that count, if not all do. */
-  constructor(object: object, only?: readonly string[]) {
+  constructor(object: object, inspector: Inspector, only?: readonly string[]) {
     this.object = object;
+    this.inspector = inspector;
     this.only = only;
     this.bytes = bytesOf(object)?.slice();
-    this.entries = isCollection(object) ? [...object.entries()] : [];
+    this.entries = isCollection(object) ? [...object.entries()] : this.isWeak ? inspector.weakEntriesOf(object) : [];
     if (this.bytes) return;
     for (const key of only ?? Reflect.ownKeys(object)) {
       const descriptor = Reflect.getOwnPropertyDescriptor(object, key);
       if (descriptor && "value" in descriptor) this.properties.set(key, descriptor.value);
     }
+  }
+
+  get isWeak(): boolean {
+    return this.object instanceof WeakMap || this.object instanceof WeakSet;
   }
 
   get size(): number {
@@ -30,7 +38,7 @@ export class Snapshot {
 
   /** Of the same object, now. */
   retake(): Snapshot {
-    return new Snapshot(this.object, this.only);
+    return new Snapshot(this.object, this.inspector, this.only);
   }
 
   equals(other: Snapshot): boolean {
@@ -45,7 +53,8 @@ export class Snapshot {
     const { object, properties, entries, bytes } = this;
     if (bytes) bytesOf(object)?.set(bytes);
     if (Array.isArray(object)) Reflect.set(object, "length", properties.get("length"));
-    for (const key of this.retake().properties.keys()) if (!properties.has(key)) Reflect.deleteProperty(object, key);
+    const now = this.retake();
+    for (const key of now.properties.keys()) if (!properties.has(key)) Reflect.deleteProperty(object, key);
     for (const [key, value] of properties) Reflect.set(object, key, value);
     if (object instanceof Map) {
       Map.prototype.clear.call(object);
@@ -53,6 +62,11 @@ export class Snapshot {
     } else if (object instanceof Set) {
       Set.prototype.clear.call(object);
       for (const [member] of entries) Set.prototype.add.call(object, member);
+    } else if (object instanceof WeakMap || object instanceof WeakSet) {
+      for (const [key] of now.entries) object.delete(key as object);
+      for (const [key, value] of entries)
+        if (object instanceof WeakMap) object.set(key as object, value);
+        else object.add(key as object);
     }
   }
 }
