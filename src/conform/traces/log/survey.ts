@@ -243,12 +243,14 @@ class Surveyor {
     if (vc[node] !== i) this.contradict(`the clock's own entry is ${vc[node] ?? 0}, and must be i, which is ${i}`);
     const before = this.last.get(node);
     const past = before && before.i < i ? (before.vc ?? {}) : {};
-    for (const other of new Set([...Object.keys(vc), ...Object.keys(past)])) {
-      if (!this.known(other)) continue;
-      const [count, earlier] = [vc[other] ?? 0, past[other] ?? 0];
-      if (count < earlier) this.contradict(`the clock goes back: ${other} was ${earlier}, and is ${count}`);
-      if (count > (this.clocks.get(other)?.count ?? 0)) this.clocks.set(other, { count, line: this.number });
-    }
+    for (const other in vc) this.checkClockEntry(other, vc[other] ?? 0, past[other] ?? 0);
+    for (const other in past) if (vc[other] === undefined) this.checkClockEntry(other, 0, past[other] ?? 0);
+  }
+
+  private checkClockEntry(node: string, count: number, earlier: number): void {
+    if (!this.known(node)) return;
+    if (count < earlier) this.contradict(`the clock goes back: ${node} was ${earlier}, and is ${count}`);
+    if (count > (this.clocks.get(node)?.count ?? 0)) this.clocks.set(node, { count, line: this.number });
   }
 
   private enterFault(fault: FaultLine): void {
