@@ -1,7 +1,6 @@
 /** Whether what a system did is a behaviour of a model, or of an object: traces, histories, code. */
 export * from "./histories/index.ts";
 export * from "./input/index.ts";
-export { lineSpan } from "./input/index.ts";
 export * from "./objects/index.ts";
 export * from "./traces/index.ts";
 export { variablesOf } from "./traces/model/reads.ts";

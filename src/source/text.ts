@@ -7,6 +7,8 @@
 export interface Source {
   readonly path: string;
   readonly text: string;
+  /** For an excerpt of a file that is not in memory: the number of lines before `text`. */
+  readonly linesBefore?: number;
 }
 
 /** A source whose path starts so is not a file: its places are shown without a line number. */
@@ -47,14 +49,15 @@ export function positionAt(source: Source, offset: number): Position {
     if ((starts[middle] ?? 0) <= offset) low = middle;
     else high = middle - 1;
   }
-  return { line: low + 1, column: offset - (starts[low] ?? 0) + 1 };
+  return { line: low + 1 + (source.linesBefore ?? 0), column: offset - (starts[low] ?? 0) + 1 };
 }
 
 /** The text of line `line` (from 1), without its newline. */
 export function lineText(source: Source, line: number): string {
   const starts = lineStarts(source);
-  const start = starts[line - 1] ?? source.text.length;
-  const end = starts[line] ?? source.text.length + 1;
+  const index = line - 1 - (source.linesBefore ?? 0);
+  const start = starts[index] ?? source.text.length;
+  const end = starts[index + 1] ?? source.text.length + 1;
   return source.text.slice(start, end - 1).replace(/\r$/, "");
 }
 

@@ -116,6 +116,8 @@ describe("a damaged event is an error", () => {
     [{ ...rest, i, action, msg, sets: set }, "there is no field `sets`: did you mean `set`?"],
     [{ ...rest, i, action, msg, state: set }, "there is no field `state`: did you mean `set`?"],
     [{ ...rest, i, set, msg, actoin: action }, "there is no field `actoin`: did you mean `action`?"],
+    [{ ...rest, i, set, message: msg }, "there is no field `message`: did you mean `msg`?"],
+    [{ ...rest, i, set, received: baton }, "there is no field `received`: did you mean `msg`?"],
     [{ ...got, msg: { recieved: baton } }, "there is no field `recieved`: did you mean `received`?"],
     [{ ...got, msg: { in: baton } }, "a message in `msg` must be under `received` or `sent`"],
     [{ ...rest, action, level: "info" }, "this line (`action`) has no field `i`"],
@@ -128,6 +130,11 @@ describe("a damaged event is an error", () => {
     ['":"b"}}}', "this line is not JSON"],
   ])("%j", (line, message) => {
     expect(judge([header, passed, line, end])).toBe(`error: ${message}`);
+  });
+
+  it("also where its vector clock has another name", () => {
+    const lines = [{ ...header, order: ["vc"] }, { ...passed, clock: { a: 1 } }, { end: { a: 1 } }];
+    expect(judge(lines)).toBe("error: there is no field `clock`: did you mean `vc`?");
   });
 
   it("and other unknown fields are named in the result", () => {
@@ -164,6 +171,11 @@ describe("order", () => {
 
   it("of times uses the event's own `ts` beside the logger's", () => {
     expect(judge(timed('1.5,"ts":[3,4]', '2.5,"ts":[1,2]'))).toBe("rejected");
+  });
+
+  it("of times is an error where they go backwards within a node", () => {
+    const again = { ...passed, i: 2, ts: [1, 2] };
+    expect(judge(timed("[3,4]", "[5,6]").toSpliced(2, 0, again))).toContain("event 2 of a happened before event 1");
   });
 
   it("of times is an error where they cannot be compared", () => {

@@ -1,16 +1,9 @@
 /** The input layer on chosen inputs: encodings, layouts, other output, damage, numbers and limits. */
 import { describe, expect, it } from "vitest";
-import {
-  exactInteger,
-  parseJson,
-  parseTimestamp,
-  ReadingStopped,
-  readLines,
-  showJson,
-  stoppable,
-} from "../../src/conform/input/index.ts";
+import { exactInteger, lineSpan, parseJson, parseTimestamp, showJson } from "../../src/conform/input/index.ts";
 import { skippedLinesText } from "../../src/report/conform/skipped-lines.ts";
-import { encodings, read, sourceOf } from "./read.ts";
+import { lineText, positionAt } from "../../src/source/index.ts";
+import { encodings, read } from "./read.ts";
 
 const records = [{ op: 1, text: 'é 日本 😀 "}' }, { op: 2, list: [{ a: null }] }, { op: 3 }];
 const lines = records.map((record) => JSON.stringify(record));
@@ -168,9 +161,9 @@ describe("limits", () => {
     expect(() => read(`{"op":[\n${`${large},\n`.repeat(34)}`)).toThrow("line 1 is longer than the limit of 32 MB");
   });
 
-  it("on time, even where every line is skipped", () => {
-    let calls = 0;
-    const open = stoppable(sourceOf("\n".repeat(1 << 20)), () => (++calls > 2 ? "time is up" : undefined));
-    expect(() => [...readLines(open)]).toThrow(new ReadingStopped("time is up"));
+  it("leave the line number of a diagnostic free of cost", () => {
+    const { source, start } = lineSpan("a.log", 2_000_000_000, "text", 1);
+    expect(positionAt(source, start)).toEqual({ line: 2_000_000_000, column: 2 });
+    expect(lineText(source, 2_000_000_000)).toBe("text");
   });
 });

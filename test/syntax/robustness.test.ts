@@ -35,6 +35,10 @@ describe("too much of something", () => {
     ["suffixes", `model M\nassume a${repeated(".b", 10_000)}`],
     ["types in each other", `model M\ntype T = ${repeated("Set<", 10_000)}Bool${repeated(">", 10_000)}`],
     ["else if", `model M\naction a { ${repeated("if x { } else ", 10_000)} { } }`],
+    ["blocks in each other", `model M\naction a { ${repeated("if x { ", 10_000)}${repeated("}", 10_000)} }`],
+    ["record types in each other", `model M\ntype T = ${repeated("{a: ", 10_000)}Bool${repeated("}", 10_000)}`],
+    ["temporal operators", `model M\nproperty P: ${repeated("always ", 10_000)}a`],
+    ["a string without an end, on one huge line", `model M\nuse "${repeated("a", 1_000_000)}`],
     ["implications", `model M\nassume a${repeated(" => a", 10_000)}`],
   ])("%s", (_, text) => {
     expect(survive(text).length).toBeGreaterThan(0);

@@ -7,4 +7,4 @@ export { InputError, inputLimits, megabytes, ReadingStopped, recordTooLong, tooD
 export { type Line, lineSpan, lineText, readLines } from "./lines.ts";
 export { exactInteger, isBigInteger, numericValue, parseTimestamp, showJson } from "./numbers.ts";
 export { isObject, type JsonObject, parseJson } from "./parse-json.ts";
-export { type ByteSource, type StopCheck, stoppable } from "./source.ts";
+export type { ByteSource, StopCheck } from "./source.ts";

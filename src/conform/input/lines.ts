@@ -94,10 +94,10 @@ export function lineText(open: ByteSource, number: number): string {
 
 const maxShown = 2000;
 
-/** A span in line `number` of a file that is not in memory: earlier lines are left empty, and a long line is shortened. */
+/** A span in line `number` of a file that is not in memory. A long line is shortened. */
 export function lineSpan(path: string, number: number, text: string, from = 0, to = text.length): Span {
   const line = text.slice(0, maxShown).trimEnd();
-  const source = { path, text: `${"\n".repeat(number - 1)}${line}` };
-  const start = number - 1 + Math.min(from, line.length);
-  return { source, start, end: Math.max(start, number - 1 + Math.min(to, line.length)) };
+  const start = Math.min(from, line.length);
+  const source = { path, text: line, linesBefore: number - 1 };
+  return { source, start, end: Math.max(start, Math.min(to, line.length)) };
 }

@@ -18,6 +18,7 @@ import {
 import { intendedField, kindOf, resemblesLogLine } from "./classify.ts";
 import {
   type Fields,
+  isFault,
   isLoggersValue,
   isMessage,
   isMessages,
@@ -60,6 +61,7 @@ class LogFormat implements JsonFormat<ParsedLine> {
   readonly resembles = resemblesLogLine;
   private nodes: ReadonlySet<Json | undefined> = new Set();
   private variables: ReadonlySet<string> = new Set();
+  private hasClocks = false;
 
   interpret({ value, duplicates, isWrapped = false }: JsonRecord): Interpretation<ParsedLine> {
     const record = duplicates ? withOwnValues(value, duplicates) : value;
@@ -81,7 +83,7 @@ class LogFormat implements JsonFormat<ParsedLine> {
     else if (kind === "action") {
       line.action ??= null;
       if (line.msg !== undefined) line.msg = ownMessages(line.msg as JsonObject, ignored);
-      for (const key of ignored) this.checkIgnored(key, record);
+      if (line !== record) for (const key in record) if (!kinds.action.has(key)) this.checkIgnored(key, record, line);
     } else if (kind === "trace") this.enterHeader(line);
     return { line: line as unknown as TraceLine, record, ts: record.ts ?? undefined, ignored };
   }
@@ -89,17 +91,24 @@ class LogFormat implements JsonFormat<ParsedLine> {
   private enterHeader(line: Record<string, Json>): void {
     line.logged = Object.fromEntries(Object.entries(line.logged as JsonObject).filter(([, value]) => value !== null));
     if (this.nodes.size > 0) return;
-    const { nodes, logged } = line as unknown as HeaderLine;
+    const { nodes, logged, order } = line as unknown as HeaderLine;
+    this.hasClocks = order.includes("vc");
     this.nodes = new Set(nodes);
     this.variables = new Set(Object.values(logged.variables).flat());
   }
 
-  /** An event is refused if a field that would be ignored looks like its `set`, or like what makes it another kind. */
-  private checkIgnored(key: string, record: JsonObject): void {
-    if (intendedField(key, record, kinds.fault) === "fault") throw misspelt(key, "fault");
+  /** An event is refused if a field that would be ignored holds what it lacks, or would make it a fault. */
+  private checkIgnored(key: string, record: JsonObject, event: JsonObject): void {
     const value = record[key];
-    const names = isObject(value) && !isObject(record.set) ? Object.keys(value) : [];
-    if (names.length > 0 && names.every((name) => this.variables.has(name))) throw misspelt(key, "set");
+    if (isFault(value) && intendedField(key, record, kinds.fault) === "fault") throw misspelt(key, "fault");
+    if (typeof value !== "object" || value === null) return;
+    const parts = Array.isArray(value) ? value : [value, ...Object.values(value).flat()];
+    if (event.msg === undefined && parts.some(isMessage)) throw misspelt(key, "msg");
+    const names = isObject(value) ? Object.keys(value) : [];
+    if (names.length === 0) return;
+    if (event.set === undefined && names.every((name) => this.variables.has(name))) throw misspelt(key, "set");
+    if (event.vc === undefined && this.hasClocks && names.every((name) => this.nodes.has(name)))
+      throw misspelt(key, "vc");
   }
 }
 
