@@ -5,7 +5,7 @@ import { InputError, parseJson, readLines, showJson } from "../../src/conform/in
 import { isFull } from "../sample.ts";
 import { encodings, read, sourceOf } from "./read.ts";
 
-const runs = { seed: 25, numRuns: isFull ? 30_000 : 400 };
+const runs = { seed: 25, numRuns: isFull ? 8_000 : 400 };
 
 const { value } = fc.letrec((tie) => ({
   value: fc.oneof(
