@@ -174,7 +174,7 @@ describe("order", () => {
   });
 
   it("of times is an error where they go backwards within a node", () => {
-    const again = { ...passed, i: 2, ts: [1, 2] };
+    const again = json({ ...passed, i: 2, ts: [1, 2] });
     expect(judge(timed("[3,4]", "[5,6]").toSpliced(2, 0, again))).toContain("event 2 of a happened before event 1");
   });
 

@@ -9,7 +9,10 @@ import {
 } from "../../src/conform/input/index.ts";
 
 const format: JsonFormat<JsonObject> = {
-  interpret: ({ value }) => ("op" in value ? { value } : { skip: skipReasons.otherJson }),
+  interpret({ value, duplicates }) {
+    if (duplicates?.has("op")) return { problem: "`op` occurs twice" };
+    return "op" in value ? { value } : { skip: skipReasons.otherJson };
+  },
   resembles: (text) => /"op\\?"\s*:/.test(text),
 };
 

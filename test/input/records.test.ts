@@ -39,6 +39,10 @@ describe("encodings", () => {
     expect(read('{"op":"\ufffd"}\n').problems).toEqual([]);
   });
 
+  it("do not take a short file with one NUL byte for UTF-16", () => {
+    expect(read('"op":0,"data"\0"\n').problems).toEqual([expect.stringContaining("NUL bytes")]);
+  });
+
   it("name a compression that is not supported", () => {
     expect(() => read(Buffer.from([0x28, 0xb5, 0x2f, 0xfd, 1, 2]))).toThrow("it is compressed with zstd");
   });

@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
-import { type OpenedInput, openInput } from "../../src/cli/commands/log-file.ts";
 import { disk } from "../../src/cli/host/host.ts";
+import { type OpenedInput, openInput } from "../../src/cli/host/open-input.ts";
 import { maxBytesInMemory, type Snapshot } from "../../src/cli/host/spool.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-input-"));

@@ -55,7 +55,8 @@ function encodingOf(bytes: Uint8Array): Encoding {
   // Without a byte order mark, UTF-16 shows in the zero byte of each ASCII character.
   const zeros = (parity: number): number => sample.filter((byte, at) => byte === 0 && at % 2 === parity).length;
   const [even, odd] = [zeros(0), zeros(1)];
-  if (Math.max(even, odd) < sample.length / 16 || Math.min(even, odd) * 4 > Math.max(even, odd)) return "utf-8";
+  const enough = Math.max(sample.length / 8, Math.min(4, sample.length / 2));
+  if (Math.max(even, odd) < enough || Math.min(even, odd) * 4 > Math.max(even, odd)) return "utf-8";
   return odd > even ? "utf-16le" : "utf-16be";
 }
 
