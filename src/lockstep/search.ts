@@ -90,6 +90,8 @@ class PairSearch {
   private legacy: LegacyStatistics;
   /** `lessons()` at the start of this pass. */
   private learnt = 0;
+  /** The pair that is being expanded. */
+  private current: StatePair | undefined;
 
   constructor(search: Exploration) {
     this.search = search;
@@ -100,7 +102,13 @@ class PairSearch {
   *run(): Pausable<void> {
     for (;;) {
       this.learnt = this.lessons();
-      yield* this.explore();
+      try {
+        yield* this.explore();
+      } catch (complaint) {
+        // From a function of the definition that is no part of a step, such as `inputs`.
+        if (!(complaint instanceof Complaint) || !this.current) throw complaint;
+        this.found.parting = { pair: this.current, complaint };
+      }
       if (this.isRight()) break;
       this.found = nothingFound();
       this.legacy = new LegacyStatistics(this.search.model.machine, this.search.legacy);
@@ -125,6 +133,7 @@ class PairSearch {
     const sides: Sides = { ...this.search, calls: new Calls(protocol.contract), waits: protocol.waits };
     const successors = new Successors(sides);
     const first = successors.first();
+    this.current = "pair" in first ? first.pair : first[0];
     if ("pair" in first) found.parting = first;
     else if (replay) this.again(replay, first, sides, successors);
     else yield* this.breadthFirst(first, successors);
@@ -143,7 +152,8 @@ class PairSearch {
     let at = 0;
     for (; at < pairs.length && pairs.length < this.search.mostPairs && this.isRight(); at++) {
       yield;
-      for (const successor of successors.of(pairs[at]!)) {
+      this.current = pairs[at]!;
+      for (const successor of successors.of(this.current)) {
         if (successor.kind === "parting") {
           found.parting = successor.parting;
           return;
@@ -151,7 +161,7 @@ class PairSearch {
         this.count(successor);
         legacy.count(successor);
       }
-      legacy.expanded(pairs[at]!);
+      legacy.expanded(this.current);
     }
     found.isComplete = at === pairs.length;
   }

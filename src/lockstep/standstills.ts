@@ -100,7 +100,7 @@ export class Standstills {
       ending,
       ...more,
     });
-    const { maxSteps = defaultMaxSteps } = this.goal as Goal & { readonly maxSteps?: number };
+    const { maxSteps = defaultMaxSteps } = this.goal;
     let remaining: number | undefined;
     try {
       for (;;) {

@@ -1,5 +1,5 @@
 /** Many runs, one for each seed, until one breaks a rule or a limit is reached. It sums up what the runs have shown. */
-import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
+import type { CodeWarning, Pausable, Runner, Stop } from "../lockstep/index.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator } from "./simulator.ts";
 
 export interface Campaign {
@@ -30,9 +30,9 @@ interface Totals {
 
 export interface CampaignResult extends Readonly<Totals> {
   readonly scope: SimulationScope;
+  readonly warnings: readonly CodeWarning[];
   /** Why it ended before all seeds had their run, or before the failure was shrunk. */
   readonly stop?: Stop;
-  readonly stopped?: undefined;
   readonly failure?: SimulatedFailure;
 }
 
@@ -48,7 +48,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
     ...{ isActive: false, expectsAnswer: false, isAnswered: false },
   };
   const ran = await runner.run(runUntilFailure(simulator, campaign, totals), () => ({ runs: totals.runs }));
-  const result = { ...totals, scope: simulator.scope };
+  const result = { ...totals, scope: simulator.scope, warnings: simulator.warnings() };
   if ("stop" in ran) {
     const { stop } = ran;
     // As many runs as the time allows were all that was asked for. A step that had to be ended may never have returned.

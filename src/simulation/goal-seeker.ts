@@ -44,7 +44,8 @@ export class GoalSeeker {
   hear({ message }: Outgoing): void {
     const { goal } = this;
     const request = goal?.requests?.[this.request];
-    if (request && !request.once && (goal?.isAnswer?.(message, request) ?? true)) this.goOn();
+    if (request && !request.once && judged("goal", (answer) => goal?.isAnswer?.(answer, request) ?? true, message))
+      this.goOn();
   }
 
   /** Asked after everything that happens, so the states are looked at last. */

@@ -29,8 +29,8 @@ export class Referee {
 
   constructor({ contract, timing, properties }: Protocol, parameters: Me["parameters"], now: () => number) {
     this.contract = listed(contract);
-    this.timing = listed(timing?.(now));
-    this.properties = listed(properties?.(parameters));
+    this.timing = listed(timing && judged("timing", timing, now));
+    this.properties = listed(properties && judged("properties", properties, parameters));
     this.now = now;
   }
 
@@ -68,10 +68,11 @@ export class Referee {
   }
 }
 
-export function judged<About>(rule: string, check: Check<About>, about: About): string | undefined {
+export function judged<About, Answer>(rule: string, check: (about: About) => Answer, about: About): Answer {
   try {
     return check(about);
   } catch (problem) {
+    if (problem instanceof Complaint) throw problem;
     throw new Complaint(`the rule \`${rule}\` of the protocol throws ${String(problem)}`);
   }
 }

@@ -3,6 +3,8 @@ import {
   abandonPrograms,
   accountOfParting,
   briefAccountOfParting,
+  type CodeWarning,
+  guardProtocol,
   hasSilentProgram,
   type PartingAccount,
   type Pausable,
@@ -12,7 +14,7 @@ import {
 } from "../lockstep/index.ts";
 import { accountOfRun, type RunAccount } from "./account.ts";
 import { castClients } from "./cast.ts";
-import type { BrokenRule } from "./referee.ts";
+import { type BrokenRule, judged } from "./referee.ts";
 import { type Scene, type SimulatedRun, startRun } from "./run.ts";
 import { codeOf, drawnPlan, isPlayed, type Models, playWith, sceneOf } from "./scene.ts";
 import { type Shortened, shortened, shortenedWay } from "./shorten.ts";
@@ -57,27 +59,32 @@ export interface Simulator {
   /** What the model or the definition has, and runs have not. */
   readonly missing: readonly string[];
   readonly scope: SimulationScope;
+  /** Calls of clocks, random sources and timers in the runs so far. */
+  warnings(): readonly CodeWarning[];
   start(seed: number, write?: TraceWriter): Pausable<Attempt>;
   /** `start`, run to its end. */
   run(seed: number, write?: TraceWriter): Attempt;
 }
 
-export function simulatorOf(protocol: Protocol, models: Models): Simulator {
-  const { model, specification } = models;
+/** Throws a `Complaint` if a function of the definition fails that is called before the first step. */
+export function simulatorOf(definition: Protocol, models: Models): Simulator {
+  const { protocol, warnings } = guardProtocol(definition);
+  const { specification } = models;
+  const parameters = parametersOf(models.model);
+  const isPromised = !protocol.linearizable || judged("linearizable", protocol.linearizable, parameters) !== false;
   const runs = isPlayed(protocol, models) ? walking(playWith(protocol, models)) : running(protocol, models);
-  const isPromised = protocol.linearizable?.(parametersOf(model)) !== false;
   const scope = {
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
     object: specification && { name: specification.name, isPromised },
   };
-  return { ...runs, scope, run: (seed, write) => runToEnd(runs.start(seed, write)) };
+  return { ...runs, scope, warnings, run: (seed, write) => runToEnd(runs.start(seed, write)) };
 }
 
 /** Kills the programs that play processes of the protocol. Call it after the last run, however that ended. */
 export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(protocol));
 
-type Runs = Omit<Simulator, "scope" | "run">;
+type Runs = Omit<Simulator, "scope" | "warnings" | "run">;
 
 function running(protocol: Protocol, models: Models): Runs {
   const scene = sceneOf(protocol, models);

@@ -18,7 +18,7 @@ import {
   type Successor,
   Successors,
 } from "../lockstep/index.ts";
-import { dataText, waitOf } from "../runtime/index.ts";
+import { Complaint, dataText, waitOf } from "../runtime/index.ts";
 import { messageText, shower } from "../trace/index.ts";
 import { drawOdds, type Odds, oddsOf, withoutFaults } from "./odds.ts";
 import { createRandom, type Random } from "./random.ts";
@@ -34,6 +34,8 @@ export interface Play {
 
 export function playOf(protocol: Protocol, sides: Omit<Sides, "calls">): Play {
   const successors = new Successors({ ...sides, calls: new Calls(protocol.contract) });
+  // Each walk makes its rules anew. If that fails, it does so here, before the first one.
+  new Referee(protocol, parametersOf(sides.model.machine.model), () => 0);
   return { protocol, sides, successors, first: successors.first() };
 }
 
@@ -101,26 +103,31 @@ export class ModelWalk {
     const { first, successors } = this.play;
     if ("pair" in first) return this.ended(first);
     let pair = random.pick(first);
-    for (const [at, node] of this.play.sides.nodes.entries())
-      this.referee.recovered(node.me, pair.nodes[at]!.memory, 0);
-    while (this.way.length < mostSteps && this.now < mostTime) {
-      yield;
-      const candidates: Reached[] = [];
-      for (const successor of successors.of(pair)) {
-        if (successor.kind === "parting") return this.ended(successor.parting);
-        if (successor.kind === "pair") candidates.push(successor);
+    try {
+      for (const [at, node] of this.play.sides.nodes.entries())
+        this.referee.recovered(node.me, pair.nodes[at]!.memory, 0);
+      while (this.way.length < mostSteps && this.now < mostTime) {
+        yield;
+        const candidates: Reached[] = [];
+        for (const successor of successors.of(pair)) {
+          if (successor.kind === "parting") return this.ended(successor.parting);
+          if (successor.kind === "pair") candidates.push(successor);
+        }
+        const next = choose(candidates);
+        if (!next) break;
+        this.way.push(this.textOf(next));
+        this.isActive ||= isActiveStep(next, this.play.sides.nodes);
+        this.judgeStep(pair, next, random);
+        const { violation } = this.referee;
+        if (violation) {
+          const { rule, why } = violation;
+          return this.ended({ pair, happening: next.happening, breach: { rule, why } });
+        }
+        pair = next.pair;
       }
-      const next = choose(candidates);
-      if (!next) break;
-      this.way.push(this.textOf(next));
-      this.isActive ||= isActiveStep(next, this.play.sides.nodes);
-      this.judgeStep(pair, next, random);
-      const { violation } = this.referee;
-      if (violation) {
-        const { rule, why } = violation;
-        return this.ended({ pair, happening: next.happening, breach: { rule, why } });
-      }
-      pair = next.pair;
+    } catch (complaint) {
+      if (complaint instanceof Complaint) return this.ended({ pair, complaint });
+      throw complaint;
     }
     return { steps: this.steps, isActive: this.isActive, way: this.way };
   }

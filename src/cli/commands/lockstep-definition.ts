@@ -78,7 +78,8 @@ async function compare(
     question,
     file: request.run.length === 0 ? found.file : undefined,
   });
-  if (!request.json && (!request.quiet || result.kind !== "holds")) print(comparisonText(result, paint, width));
+  const isNotable = result.kind !== "holds" || Boolean(result.figures.warnings?.length);
+  if (!request.json && (!request.quiet || isNotable)) print(comparisonText(result, paint, width));
   const details = () => comparisonText(result, createPaint(false), 100);
   return conclude(request, context, {
     checks: result.checks.map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) })),

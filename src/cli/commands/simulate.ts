@@ -133,7 +133,8 @@ function close(
   const details = () => simulatedRunsText(runs, createPaint(false), 100);
   const { seconds } = runs;
   const checks = simulatedChecks(runs).map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) }));
-  if (!request.json && (!request.quiet || !allHold(checks))) print(simulatedRunsText(runs, paint, width));
+  const isNotable = !allHold(checks) || runs.result.warnings.length > 0;
+  if (!request.json && (!request.quiet || isNotable)) print(simulatedRunsText(runs, paint, width));
   const json = (conclusion: Conclusion) => simulatedRunsJson(runs, [], conclusion);
   return conclude(request, context, { checks, errors, errorCode: exitCodes.usage, json });
 }

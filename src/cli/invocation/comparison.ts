@@ -9,6 +9,7 @@ import {
   type Stop,
 } from "../../lockstep/index.ts";
 import { type ComparisonResult, comparisonResult } from "../../report/conform/index.ts";
+import { Complaint } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Files } from "../host/files.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
@@ -36,6 +37,12 @@ export interface ComparedFile {
   readonly scene?: PartingScene | undefined;
 }
 
+/** A function of the definition may fail before there is a step to show it in. Any other error is thrown again. */
+export function problemOfDefinition(error: unknown): { readonly problem: string } {
+  if (!(error instanceof Complaint)) throw error;
+  return { problem: [error.message, ...error.details.map((line) => line.replace(/\s+/g, " "))].join("; ") };
+}
+
 export async function compareFile(question: ComparisonQuestion): Promise<
   | { readonly diagnostics: readonly Diagnostic[] }
   /** Why this code can't be held against this model, in one sentence. */
@@ -55,8 +62,10 @@ export async function compareFile(question: ComparisonQuestion): Promise<
   const problem = problemWithPlay(model, processes, goal) ?? problemWithMessages(model, protocol);
   if (problem !== undefined) return { problem };
   const larger = () => enlarged(job, meant, files);
-  const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy });
-  if ("limit" in outcome) return outcome;
+  const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy }).catch(
+    problemOfDefinition,
+  );
+  if ("limit" in outcome || "problem" in outcome) return outcome;
   const { account, isComplete, way, scene } = outcome;
   const result = comparisonResult({
     code: name ?? Object.keys(processes).join(", "),

@@ -9,6 +9,7 @@ import { problemWithLiars, problemWithMessages, problemWithPlay } from "../../lo
 import { hasRules, type Models, type Simulator, simulatorOf } from "../../simulation/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { createLibrary, type Files } from "../host/files.ts";
+import { problemOfDefinition } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
@@ -47,7 +48,12 @@ export function prepareRuns(
   const loaded = objectOfProtocol(definition, files);
   if (loaded && !loaded.value) return { diagnostics: loaded.diagnostics };
   const isTraced = wishes.traceOut !== undefined;
-  const simulator = simulatorOf(definition.protocol, { ...models, specification: loaded?.value, isTraced });
+  let simulator: Simulator;
+  try {
+    simulator = simulatorOf(definition.protocol, { ...models, specification: loaded?.value, isTraced });
+  } catch (error) {
+    return refuse(problemOfDefinition(error).problem);
+  }
   const unreachable = simulator.isPlayed ? problemWithPlay(model, processes, goal) : undefined;
   if (unreachable !== undefined) return refuse(unreachable);
   if (simulator.isPlayed && workload)

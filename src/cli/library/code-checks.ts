@@ -1,23 +1,26 @@
 /** What `lockstep` and `simulate` share: their limits, and the `checks` of their results and errors. */
-import type { Stop } from "../../lockstep/index.ts";
+import type { CodeWarning, Options, Stop } from "../../lockstep/index.ts";
 import { stoppedWhileLoading } from "../../report/conform/index.ts";
 import { type Checked, type CheckItem, checkItems, printableLines } from "../../report/index.ts";
 import { LimitedRunner } from "../invocation/runner.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { worldUntil } from "./world.ts";
 
+export type TimeOptions = Pick<Options, "maxTime">;
+
 export interface WithChecks {
   /** What was asked, and the verdict of each item. It is not enumerable, so `toEqual` and `JSON.stringify` skip it. */
   readonly checks: readonly CheckItem[];
 }
 
-export interface TimeOptions {
-  /** Seconds. Unlike `signal`, it also ends a step that never returns. If it is reached, the promise rejects. */
-  readonly maxTime?: number;
-}
-
 export const withChecks = <T extends object>(result: T, checks: readonly Checked[]): T & WithChecks =>
   Object.defineProperty(result, "checks", { value: checkItems(checks) }) as T & WithChecks;
+
+/** The `warnings` of a result. They are also emitted, so that a test run which ignores the result shows them. */
+export function emittedWarnings(warnings: readonly CodeWarning[] = []): { readonly warnings?: readonly CodeWarning[] } {
+  for (const { message } of warnings) process.emitWarning(printableLines(message), "LockstepWarning");
+  return warnings.length > 0 ? { warnings } : {};
+}
 
 export function errorWhileLoading(caller: Caller, suite: string, file: string, stop: Stop): Error {
   const check = stoppedWhileLoading(suite, file, stop);

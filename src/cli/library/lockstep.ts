@@ -15,14 +15,11 @@ import { comparisonText } from "../../report/conform/index.ts";
 import { printableLines } from "../../report/index.ts";
 import { compareFile } from "../invocation/comparison.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
-import { errorWhileLoading, libraryRunner, type TimeOptions, type WithChecks, withChecks } from "./code-checks.ts";
+import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { files, paint, refusal, width } from "./model-file.ts";
 import { modelOf } from "./protocol-model.ts";
 
-export interface LockstepOptions extends Options, TimeOptions {
-  /** The format of `replay`, as `check lockstep --test-out` writes it. */
-  readonly replayFormat?: string;
-}
+export type LockstepOptions = Options;
 
 const optionNames = ["config", "set", "values", "pairs", "partial", "replay", "replayFormat", "maxTime", "signal"];
 
@@ -37,7 +34,7 @@ const optionNames = ["config", "set", "values", "pairs", "partial", "replay", "r
 export function lockstep<Kinds = Loose>(
   of: string | URL | Model<Kinds> | Protocol<Kinds>,
   processes?: ProcessesOf<NoInfer<Kinds>>,
-  options: LockstepOptions = {},
+  options: Options = {},
 ): Promise<Report & WithChecks> {
   const caller = callerOf(lockstep);
   const protocol = (typeof of === "object" && "model" in of ? of : { model: of, processes: {} }) as Protocol;
@@ -47,7 +44,7 @@ export function lockstep<Kinds = Loose>(
 async function compare(
   given: Protocol,
   processes: Protocol["processes"],
-  { replay, replayFormat, maxTime, signal, ...options }: LockstepOptions,
+  { replay, replayFormat, maxTime, signal, ...options }: Options,
   caller: Caller,
 ): Promise<Report & WithChecks> {
   const refuse = (message: string) => errorAt(caller, printableLines(message));
@@ -70,6 +67,6 @@ async function compare(
     const error = Object.defineProperty(refuse(comparisonText(result, paint, width)), "replay", { value: way });
     throw withChecks(error, result.checks);
   }
-  const { pairs, steps, cut, unsent, never } = result.figures;
-  return withChecks({ pairs, steps, cut, unsent, never }, result.checks);
+  const { pairs, steps, cut, unsent, never, warnings } = result.figures;
+  return withChecks({ pairs, steps, cut, unsent, never, ...emittedWarnings(warnings) }, result.checks);
 }

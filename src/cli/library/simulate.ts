@@ -1,15 +1,15 @@
 /** `simulate(protocol)`: simulated runs as a test, which fails with what led to a broken rule. */
-import type { Options, Protocol } from "../../lockstep/index.ts";
+import type { CodeWarning, Options, Protocol } from "../../lockstep/index.ts";
 import { simulatedChecks, simulatedRunsText } from "../../report/conform/index.ts";
 import { allHold, printableLines } from "../../report/index.ts";
 import { endPrograms, runSeeds } from "../../simulation/index.ts";
 import { prepareRuns } from "../invocation/protocol-runs.ts";
 import { callerOf, errorAt } from "./caller.ts";
-import { errorWhileLoading, libraryRunner, type TimeOptions, type WithChecks, withChecks } from "./code-checks.ts";
+import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { files, paint, refusal, width } from "./model-file.ts";
 import { modelOf } from "./protocol-model.ts";
 
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal">, TimeOptions {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
   /** How many runs: 100. */
   readonly seeds?: number;
   /** That of the first run: 1. */
@@ -25,6 +25,8 @@ export interface SimulateResult {
   readonly operations: number;
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
+  /** Calls of clocks, random sources and timers. Absent if there were none. */
+  readonly warnings?: readonly CodeWarning[];
 }
 
 const optionNames = ["config", "set", "signal", "seeds", "seed", "maxTime"];
@@ -64,7 +66,7 @@ export async function simulate(
       missing,
     };
     const checks = simulatedChecks(facts);
-    if (allHold(checks)) return withChecks({ runs, steps, operations }, checks);
+    if (allHold(checks)) return withChecks({ runs, steps, operations, ...emittedWarnings(result.warnings) }, checks);
     if (!failure) signal?.throwIfAborted();
     const again = `simulate(…, { seed: ${failure?.seed}, seeds: 1 })`;
     const text = simulatedRunsText(

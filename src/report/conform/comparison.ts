@@ -13,6 +13,7 @@ import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
 import { within } from "../verdict/verdict-line.ts";
+import { codeWarningLines } from "./code-warnings.ts";
 import { type ComparisonFacts, comparisonChecks } from "./comparison-checks.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
 import { partingCard } from "./parting.ts";
@@ -60,6 +61,7 @@ export function comparisonText(result: ComparisonResult, paint: Paint, width: nu
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
     ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
     ...openCheckLines(checks, paint, width),
+    ...codeWarningLines(figures.warnings ?? [], paint, width),
   ].join("\n");
 }
 
@@ -116,6 +118,7 @@ function described(result: ComparisonResult): Readonly<Record<string, unknown>> 
     ...(figures.isNarrowed ? { narrowed: true } : {}),
     seconds: Math.round(seconds * 1000) / 1000,
     within: within(model, { cut }),
+    warnings: figures.warnings ?? [],
     ...legacyFields(figures, model, result.asked.contractRules),
     ...(account ? { violation: { ...account, ...legacyViolationFields(account) } } : {}),
   };

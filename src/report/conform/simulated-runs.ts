@@ -6,6 +6,7 @@ import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
+import { codeWarningLines } from "./code-warnings.ts";
 import { type SimulationFacts, simulatedChecks } from "./simulated-checks.ts";
 import { failureLines, failureTitle } from "./simulated-failure.ts";
 import { firstOpenReason, stopText } from "./stopped-checks.ts";
@@ -51,6 +52,7 @@ export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: numb
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? verdictMark(checks, paint) : " "} ${line}`),
     ...notes.flatMap((note) => wrap(note, width - 2).map((line) => `  ${paint.faint(line)}`)),
     ...openCheckLines(checks, paint, width),
+    ...codeWarningLines(runs.result.warnings, paint, width),
   ].join("\n");
 }
 
@@ -81,6 +83,7 @@ export function simulatedRunsJson(
         ...figures,
         seconds: Math.round(seconds * 1000) / 1000,
         missing,
+        warnings: result.warnings,
       },
       ...(failure
         ? {

@@ -4,7 +4,14 @@
  */
 
 import type { Envelope, ImmutableSet, Machine, State, Step } from "../../interpreter/index.ts";
-import { calmStory, comparedFields, type Happening, type Parting, type PartingAccount } from "../../lockstep/index.ts";
+import {
+  type CodeWarning,
+  calmStory,
+  comparedFields,
+  type Happening,
+  type Parting,
+  type PartingAccount,
+} from "../../lockstep/index.ts";
 import { type ComparisonResult, comparisonWords, partingExtent, repairWords } from "../../report/conform/index.ts";
 import { type Checked, verdictTone } from "../../report/index.ts";
 import { memoryValues } from "../../simulation/index.ts";
@@ -22,16 +29,18 @@ export function comparisonData(result: ComparisonResult): ResultData {
   const { code, model, checks, again, figures } = result;
   const account = result.account ?? figures.givenUpAccount;
   const runs = account ? [partingRun(account, again)] : [];
-  return { ...codeVerdict(comparisonWords(result), checks), name: code, path: model.path, runs };
+  return { ...codeVerdict(comparisonWords(result), checks, figures.warnings), name: code, path: model.path, runs };
 }
 
 export const codeVerdict = (
   { verdict, notes: [size = "", ...notes] }: ReturnType<typeof comparisonWords>,
   checks: readonly Checked[],
+  warnings: readonly CodeWarning[] = [],
 ) => ({
   ...emptyResult,
   verdict,
   tone: verdictTone(checks),
+  warnings: warnings.map(({ message }) => ({ message })),
   asked: checks.map((check) => ({
     name: check.name,
     tone: verdictTone([check]),

@@ -25,7 +25,7 @@ const mostShown = 100;
 export function simulatedData(runs: SimulatedRuns): ResultData {
   const { failure } = runs.result;
   return {
-    ...codeVerdict(simulatedRunsWords(runs), simulatedChecks(runs)),
+    ...codeVerdict(simulatedRunsWords(runs), simulatedChecks(runs), runs.result.warnings),
     name: runs.code,
     path: runs.isPlayed ? runs.model.path : undefined,
     runs: failure ? [runOf(failure, runs)] : [],
