@@ -48,6 +48,7 @@ writeFileSync(
     if (type === "grant" && !state.busy && next) return { state: { busy: true, waiting }, send: { type: "Grant", to: next } };
     if (type === "status") return { later: { type: "report", client: from, after: 300 } };
     if (type === "report") return { send: { type: "healthy", to: client } };
+    if (type === "nap") return { later: { type: "wake", after: 3600000 } };
     if (type === "explode") throw new Error("boom");
     if (type === "fuse") return { later: { type: "explode", after: 200 } };
     if (type === "poison") return { later: { type: "storeSet", after: 5 } };
@@ -94,6 +95,11 @@ describe("a script", () => {
     expect([exit, output]).toEqual([3, expect.stringContaining("server has ended: store.members can't hold")]);
   });
 
+  it("does not wait for a timer that a kill has ended", async () => {
+    const { exit, answers } = await cluster("c1: nap server; kill server; start server", "--answer-timeout", "7200");
+    expect([exit, answers]).toEqual([0, []]);
+  });
+
   it("exits with 1 for a pause or a wait that is not possible", async () => {
     const { exit, errors } = await cluster("kill server; pause server; resume server; wait Infinity");
     expect([exit, errors.match(/^error.*/gm)]).toEqual([
@@ -107,7 +113,26 @@ describe("a script", () => {
   });
 });
 
+// Its clients never send, so there is no delivery to start a search from.
+writeFileSync(
+  path.join(cwd, "passive.spec"),
+  `model Passive
+message Ping from Client to Server
+message Note from Client to Server
+message Pong from Server to Client
+network unordered capacity 2
+process Server as server {
+  volatile muted: Bool = False
+  on Ping { if ¬muted { reply Pong } }
+  on Note { muted := True }
+}
+process Client as c[1..2] { on Pong { } }
+`,
+);
+
 it.each([
+  [path.join(cwd, "passive.spec"), "Ping", true],
+  [path.join(cwd, "passive.spec"), "Note", false],
   ["examples/lock/lock.spec", "Request", true],
   ["examples/lock/lock.spec", "Release", false],
   [path.join(cwd, "queue.spec"), "Request", true],

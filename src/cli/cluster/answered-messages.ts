@@ -4,9 +4,9 @@
  * send that client a message after the delivery which they could not send without it.
  */
 import { createMachine, type Machine, type State, type Step } from "../../interpreter/index.ts";
-import type { Action, Model } from "../../ir/index.ts";
+import { type Action, blocksOf, type Model, type Stmt } from "../../ir/index.ts";
 
-/** Of each search. A message for which no answer is found within this limit is taken to need none. */
+/** Of each search. Without a delivery within this limit, a message needs an answer if its handler has a reply. */
 const maxStates = 2000;
 const normalKinds: readonly Action["kind"][] = ["action", "step", "handler", "round", "tick"];
 
@@ -22,7 +22,8 @@ export function isAnsweredInModel(model: Model, clients: readonly string[], type
     const envelope = received(step);
     return envelope?.message.name === type && isClient(envelope.from);
   });
-  if (!delivery) return false;
+  if (!delivery)
+    return actions.some((action) => action.receives?.message.name === type && hasReply(action, action.body));
   const client = received(delivery.step)?.from;
   const isAnswer = (step: Step) =>
     step.label.handshake?.envelope.to === client || step.sent.some(({ envelope }) => envelope.to === client);
@@ -30,6 +31,14 @@ export function isAnsweredInModel(model: Model, clients: readonly string[], type
     stepsOf(state).filter((step) => !isClient(step.label.self) && !isClient(received(step)?.from));
   const canAnswer = (state: State) => findStep(machine, [state], nodeSteps, isAnswer) !== undefined;
   return isAnswer(delivery.step) || (canAnswer(delivery.step.target) && !canAnswer(delivery.source));
+}
+
+function hasReply(handler: Action, body: readonly Stmt[]): boolean {
+  return body.some((statement) =>
+    statement.kind === "send"
+      ? statement.to.kind === "local" && statement.to.local.id === handler.receives?.sender.id
+      : blocksOf(statement).some((block) => hasReply(handler, block)),
+  );
 }
 
 /** Breadth first. */

@@ -80,6 +80,9 @@ export class Correspondence {
   /** Whether it can be sent in a moment. */
   seek = (to: string): boolean => this.links.seek(this.settings.system.nodeCalled(to)?.me.name ?? to);
 
+  /** How often the connection to the node that runs this process was cut. */
+  cutsOf = (to: string): number => this.links.cutsOf(this.settings.system.nodeCalled(to)?.me.name ?? to);
+
   /** Resolves when the node has taken it, and all that it answers at once has come; with the reason if it has not. */
   async ask(outgoing: Outgoing, observe: (progress: RequestProgress) => void): Promise<string | undefined> {
     const { to, message } = outgoing;

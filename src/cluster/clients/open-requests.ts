@@ -31,6 +31,8 @@ interface OpenRequest {
   /** Absent until the node has confirmed the request. */
   progress?: RequestProgress;
   progressAt: number;
+  /** How often the connection to the node had been cut at the last report. A later cut ends the reports. */
+  cuts: number;
   isAnswered: boolean;
 }
 
@@ -50,11 +52,12 @@ export class OpenRequests {
 
   /** Sends a request, and resolves when the next command may start: with the reason, if the request has failed. */
   async send(command: string, outgoing: Outgoing): Promise<string | undefined> {
-    const request: OpenRequest = { command, outgoing, progressAt: 0, isAnswered: false };
+    const request: OpenRequest = { command, outgoing, progressAt: 0, cuts: 0, isAnswered: false };
     this.open.push(request);
     const problem = await this.settings.correspondence.ask(outgoing, (progress) => {
       request.progress = { ...progress, problem: request.progress?.problem ?? progress.problem };
       request.progressAt = performance.now();
+      request.cuts = this.settings.correspondence.cutsOf(outgoing.to);
     });
     if (problem === undefined) await this.waitWhile(() => this.delaysNextCommand(request));
     const failure =
@@ -115,8 +118,10 @@ export class OpenRequests {
 
   private needsAnswer = (request: OpenRequest): boolean => !request.isAnswered && this.kindOf(request) === "answered";
 
-  private hasTimer = ({ progress }: OpenRequest, longest: number): boolean =>
-    progress?.timer !== undefined && progress.timer <= longest;
+  private hasTimer = ({ outgoing, progress, cuts }: OpenRequest, longest: number): boolean =>
+    progress?.timer !== undefined &&
+    progress.timer <= longest &&
+    this.settings.correspondence.cutsOf(outgoing.to) === cuts;
 
   private isRecent = ({ progressAt }: OpenRequest): boolean => performance.now() - progressAt < gracePeriod;
 
