@@ -71,7 +71,7 @@ describe("a mistake is told before anything runs:", () => {
     [["cluster", "raft", "--nodes", "0"], "error[usage] `--nodes 0` cannot be understood"],
     [
       ["merge", "nowhere.jsonl", "--out", "x"],
-      "error[unusable-trace] `nowhere.jsonl`: there is no such file or folder",
+      "error[unusable-trace] cannot read `nowhere.jsonl`: there is no such file",
     ],
   ])("%j", async (args, text) => expect(await refused(args)).toBe(text));
 

@@ -2,8 +2,9 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { estimateFreeMemory } from "../../src/cli/host/free-memory.ts";
+import { createComputer } from "../../src/cli/host/host.ts";
 import { runProgram } from "./run-program.ts";
 
 const cwd = realpathSync(mkdtempSync(path.join(tmpdir(), "lockstep-platforms-")));
@@ -57,6 +58,11 @@ describe("on Windows", () => {
     expect(await run(`"${process.execPath}" program.cjs`)).toContain("has ended, with exit code 42");
     expect(await run("no-such-program")).toContain("there is no such program");
   });
+
+  it("npm scripts set no variables, which cmd.exe would reject", () => {
+    const { scripts } = JSON.parse(readFileSync("package.json", "utf8")) as { scripts: Record<string, string> };
+    expect(Object.values(scripts).filter((script) => /(?:^|&& )\w+=|\$\w/.test(script))).toEqual([]);
+  });
 });
 
 it("the key and all new folders are synced before a node answers", async () => {
@@ -81,6 +87,13 @@ process.stdout.write = (text) => { if (text.includes("Grant")) writeSync(record,
 
 describe("free memory", () => {
   const GiB = 2 ** 30;
+
+  it("does not collapse when Node reports almost none", () => {
+    const reported = vi.spyOn(process, "availableMemory").mockReturnValue(4096);
+    onTestFinished(() => reported.mockRestore());
+    expect(createComputer(new URL("file:///worker.js")).freeMemory()).toBeGreaterThan(GiB / 16);
+  });
+
   it.each([
     ["is a quarter of a Mac that reports few free pages", { available: 0.1, total: 16, used: 0.1 }, 4],
     ["is what is reported, if that is more", { available: 12, total: 16, used: 0.1 }, 12],

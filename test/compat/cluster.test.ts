@@ -10,11 +10,14 @@
  * 7ab3765  raft             --nodes 2: put tea green; put count 1; cas count 1 2; kill s1; start s1; put late yes
  *          commit           --nodes 2: prepare r1; prepare r2; run
  */
+import { execFile } from "node:child_process";
 import { chmodSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { promisify } from "node:util";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { runProgram } from "../cluster/run-program.ts";
+import { installedProject } from "../installed/package.ts";
 
 const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../models/${name}.spec`);
 
@@ -97,6 +100,17 @@ describe("release 0f38c42:", () => {
   it("`--connect` without a key stays refused, and names `--key`", async () => {
     const { exit, errors } = await copyOf("0f38c42").run("cluster raft --connect :1,:2,:3", "get x");
     expect([exit, errors]).toEqual([151, expect.stringContaining("`--key FILE`")]);
+  });
+
+  it("the trace writer is found under its old path, with a warning", async () => {
+    const program = `import { createTraceLog } from "lockstep/dist/protocols.js";
+createTraceLog({ nodes: ["n1"], order: [] }, console.log).end();`;
+    const cwd = await installedProject();
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], {
+      cwd,
+    });
+    expect(stdout).toBe('{"nodes":["n1"],"order":[]}\n{"end":{"n1":0}}\n');
+    expect(stderr).toContain('DeprecationWarning: "lockstep/dist/protocols.js" is deprecated');
   });
 });
 
