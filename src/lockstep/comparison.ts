@@ -44,7 +44,10 @@ const standardPairs = 100_000;
 export async function compareWithModel(question: CodeAndModel): Promise<ComparisonOutcome | Stop> {
   const guard = guardProtocol(question.protocol, { inspects: true });
   try {
-    const outcome = await compare({ ...question, protocol: guard.protocol }, guard.hiddenState);
+    const run = () => compare({ ...question, protocol: guard.protocol }, guard.hiddenState);
+    let outcome = await run();
+    // A promise from the code may use a turn only now; the second search fails at its first call.
+    if (await guard.hasFailedLate()) outcome = await run();
     return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
   } finally {
     guard.close();

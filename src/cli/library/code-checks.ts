@@ -1,12 +1,10 @@
 /** What `lockstep` and `simulate` share: their limits, and the `checks` of their results and errors. */
-import type { CodeWarning, Options, Stop } from "../../lockstep/index.ts";
+import type { CodeWarning, Stop } from "../../lockstep/index.ts";
 import { stoppedWhileLoading } from "../../report/conform/index.ts";
 import { type Checked, type CheckItem, checkItems, printableLines } from "../../report/index.ts";
 import { LimitedRunner } from "../invocation/runner.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { worldUntil } from "./world.ts";
-
-export type TimeOptions = Pick<Options, "maxTime">;
 
 export interface WithChecks {
   /** What was asked, and the verdict of each item. It is not enumerable, so `toEqual` and `JSON.stringify` skip it. */

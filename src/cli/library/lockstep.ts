@@ -19,8 +19,6 @@ import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, wit
 import { files, paint, refusal, width } from "./model-file.ts";
 import { modelOf } from "./protocol-model.ts";
 
-export type LockstepOptions = Options;
-
 const optionNames = ["config", "set", "values", "pairs", "partial", "replay", "replayFormat", "maxTime", "signal"];
 
 /**
