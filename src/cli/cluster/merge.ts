@@ -23,7 +23,7 @@ export async function mergeFiles(files: readonly string[], out: string, context:
   const result = await mergeTraceFiles(context.host, files, out);
   if (isFailure(result)) return exitWith(result, context);
   if ("diagnostic" in result) {
-    context.tell([result.diagnostic]);
+    context.tell([{ ...result.diagnostic, rule: "unusable-trace" }]);
     return exitCodes.usage;
   }
   const { events, operations, unfinished, dropped } = result.merged;

@@ -4,7 +4,16 @@
  */
 import type { Json } from "../../../log/index.ts";
 import { isObject, type JsonObject } from "../../input/index.ts";
-import { type Fields, isFault, isOperationType, type Kind, kinds, loggerFields } from "./line-kinds.ts";
+import {
+  type Fields,
+  isFault,
+  isOperationType,
+  type Kind,
+  kinds,
+  loggerFields,
+  messageFields,
+  messagesFields,
+} from "./line-kinds.ts";
 
 const kindNames = Object.keys(kinds) as readonly Kind[];
 const has = (value: Json | undefined): boolean => value !== undefined && value !== null;
@@ -44,6 +53,7 @@ function kindByNames(record: JsonObject): Kind | undefined {
 
 /** The kind that the record would have if its field names were spelt correctly. */
 function misspeltKind(record: JsonObject, nodes: ReadonlySet<Json | undefined>): Kind | undefined {
+  if (!Object.keys(record).some(isNearSomeField)) return undefined;
   for (const kind of kindNames) {
     const corrections = Object.entries(record).flatMap(([key, value]) => {
       const meant = kinds[kind].has(key) ? undefined : intendedField(key, record, kinds[kind]);
@@ -57,13 +67,31 @@ function misspeltKind(record: JsonObject, nodes: ReadonlySet<Json | undefined>):
 
 /** The field that `key` is a misspelling of: one that is absent, has nearly this name, and could have this value. */
 export function intendedField(key: string, record: JsonObject, fields: Fields): string | undefined {
-  if (loggerFields.has(key) || !has(record[key])) return undefined;
-  const lower = key.toLowerCase();
+  if (!isNearSomeField(key) || !has(record[key])) return undefined;
   for (const [name, { shape }] of fields) {
-    const isNear = name.length < 3 ? lower === name || lower === `${name}s` : isOneEditApart(lower, name);
-    if (isNear && !shape(record[name] ?? null) && shape(record[key])) return name;
+    if (isNear(key, name) && !shape(record[name] ?? null) && shape(record[key])) return name;
   }
   return undefined;
+}
+
+function isNear(key: string, name: string): boolean {
+  const lower = key.toLowerCase();
+  if (name.length < 3) return key !== name && (lower === name || lower === `${name}s`);
+  return key !== name && isOneEditApart(lower, name);
+}
+
+const fieldNames = [...Object.values(kinds), messagesFields, messageFields].flatMap((fields) => [...fields.keys()]);
+/** A program uses few keys, and uses them on every line. */
+const nearKeys = new Map<string, boolean>();
+const maxNearKeys = 1000;
+
+function isNearSomeField(key: string): boolean {
+  let known = nearKeys.get(key);
+  if (known === undefined) {
+    known = !loggerFields.has(key) && fieldNames.some((name) => isNear(key, name));
+    if (nearKeys.size < maxNearKeys) nearKeys.set(key, known);
+  }
+  return known;
 }
 
 /** Equal, or equal after one character is added, removed or replaced, or two neighbours are swapped. */
