@@ -82,6 +82,14 @@ describe("what a log cannot decide", () => {
     expect(text).toContain("not requested, as one finite run cannot decide them: Full, Ends");
   });
 
+  it("includes whether it conforms, if the event that would explain the rest is damaged", async () => {
+    const model = counter("").replace("action flip {", "action flip when count > 0 {");
+    const log = logOf("Counter", ["node"], [{ node: "node", action: "flip" }]);
+    expect((await runConform(model, log)).code).toBe(12);
+    const { code, checks, result } = await runConform(model, log.replace("\n", '\n{"node":"node","action":"u\n'));
+    expect([code, result.verdict, checks["conforms to Counter"]]).toEqual([151, "damaged", "undecided"]);
+  });
+
   it("includes the events in a gap", async () => {
     const log = logOf("Counter", ["node"], [up, { gap: "node", from: 2, to: 3 }, up]);
     const { code, checks } = await runConform(counter(""), log);

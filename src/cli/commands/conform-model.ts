@@ -1,5 +1,4 @@
 /** Loads the model and the mapping that `conform` checks a log against, within the time limit. */
-import { setTimeout as sleep } from "node:timers/promises";
 import { Watch } from "../../checker/index.ts";
 import { type ConformanceRequest, readMapping } from "../../conform/index.ts";
 import { Ended } from "../../explore/index.ts";
@@ -42,10 +41,17 @@ export async function loadModel(
     const read = watch.endable(() => readModel(request, host));
     if ("exit" in read) return read;
     const { model, ...loaded } = read;
-    if (request.maxTime !== undefined && watch.seconds >= request.maxTime) return { ended: "time" };
-    if (request.map === undefined) return { ...loaded, mapping: {} };
-    const loading = loadMapping(host, request.map, watch.endable);
-    const exported = await (request.maxTime === undefined ? loading : inTime(loading, watch));
+    const { map, maxTime = Infinity } = request;
+    const secondsLeft = maxTime - watch.seconds;
+    if (secondsLeft <= 0) return { ended: "time" };
+    if (map === undefined) return { ...loaded, mapping: {} };
+    const load = () => loadMapping(host, map, watch.endable);
+    const done =
+      host.withDeadline && maxTime < Infinity
+        ? await host.withDeadline(load, secondsLeft * 1000)
+        : { value: await load() };
+    if ("ended" in done) return done;
+    const exported = done.value;
     if ("diagnostic" in exported) return failed([exported.diagnostic]);
     const { mapping, diagnostics } = readMapping(exported.value, model);
     return mapping ? { ...loaded, mapping } : failed(diagnostics);
@@ -74,16 +80,4 @@ function readModel(request: ModelRequest, host: Host) {
   }
   const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true });
   return model ? { program, unit, settings, model } : failed(diagnostics);
-}
-
-const pollMilliseconds = 20;
-
-/** Throws `Ended` if the time is up before `work` settles. */
-async function inTime<T>(work: Promise<T>, watch: Watch): Promise<T> {
-  const settled = work.then((value) => ({ value }));
-  for (;;) {
-    const done = await Promise.race([settled, sleep(pollMilliseconds, undefined)]);
-    if (done) return done.value;
-    if (await watch.pause()) throw new Ended("time");
-  }
 }

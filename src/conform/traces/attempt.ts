@@ -5,7 +5,7 @@ import type { Program } from "../../ir/index.ts";
 import type { Setting, Unit } from "../../syntax/index.ts";
 import type { ByteSource } from "../input/index.ts";
 import { startsWith } from "./byzantine.ts";
-import { machineWithCheckpoints } from "./checkpoints.ts";
+import { limitedMachine } from "./limited-machine.ts";
 import { LogItems } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
 import type { LogPosition } from "./log-position.ts";
@@ -48,11 +48,13 @@ export interface Limits {
   readonly work?: number | undefined;
   /** Without `work`: evaluations of one invariant in one state, after which it is given up. */
   readonly workPerState: number;
+  /** Combinations of values that are tried for one action in one state. */
+  readonly instances: number;
   /** Events that a gap without an end stands for. */
   readonly gap: number;
 }
 
-export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, gap: 8 };
+export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, instances: 3_000_000, gap: 8 };
 
 /** One search, with everything that it used. */
 export interface LogSearch {
@@ -86,7 +88,7 @@ export function prepareSearch(
 ): PreparedSearch {
   const { header } = survey;
   const { mapping, limits } = request;
-  const machine = from?.moves.around.matcher.machine ?? machineWithCheckpoints(fitted.lean, request.checkpoint);
+  const machine = from?.moves.around.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
   const members = new Map(header.nodes.map((node) => [node, mapping.nodes?.[node] ?? node]));
   const values = from?.values ?? new ValueReader(members);
   const matcher = from?.moves.around.matcher ?? new Matcher(machine, header, mapping, values);

@@ -10,6 +10,7 @@ import type { HeaderLine } from "../../log/index.ts";
 import { byzantineIn } from "./byzantine.ts";
 import { isSameEnvelope } from "./code-steps.ts";
 import type { Overlooked } from "./comparison.ts";
+import { TooManyInstances } from "./limited-machine.ts";
 import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/items.ts";
 import type { LogPosition, Move } from "./log-position.ts";
 import { type Matcher, type Matches, ownSteps } from "./matcher.ts";
@@ -171,7 +172,10 @@ export class Moves {
       item.kind === "event"
         ? this.around.assumptions.overlooked?.get(eventName(item.event.node, item.event.i))
         : undefined;
-    const matches = this.around.matcher.match(item, place.state, received, explained, overlooked);
+    const matches = this.withinLimit<Matches>(
+      () => this.around.matcher.match(item, place.state, received, explained, overlooked),
+      (problem) => ({ explanations: [], mismatches: [], refusals: [], problem }),
+    );
     checkBounds(matches.refusals, this.around.real);
     return matches;
   }
@@ -330,12 +334,23 @@ export class Moves {
   }
 
   private take(place: LogPosition, action: Action, self: string | undefined): readonly Step[] {
-    const attempt = this.machine.take(place.state, {
-      action,
-      ...(self === undefined || !action.process ? {} : { self }),
-    });
+    const attempt = this.withinLimit(
+      () => this.machine.take(place.state, { action, ...(self === undefined || !action.process ? {} : { self }) }),
+      () => ({ steps: [], refusals: [], cut: 0 }),
+    );
     checkBounds(attempt.refusals, this.around.real);
     return attempt.steps;
+  }
+
+  /** Steps that are too many to try are left out, so that the search can no longer reject the log. */
+  private withinLimit<T>(attempt: () => T, otherwise: (problem: string) => T): T {
+    try {
+      return attempt();
+    } catch (problem) {
+      if (!(problem instanceof TooManyInstances)) throw problem;
+      this.limits.add(problem.message);
+      return otherwise(problem.message);
+    }
   }
 
   private after(place: LogPosition, move: Move, target: State, number: number, passes: boolean): LogPosition {

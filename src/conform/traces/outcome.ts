@@ -57,8 +57,8 @@ export type ConformanceOutcome =
       readonly isContradictory: boolean;
     };
 
-/** What is to be said of a log: `damaged` when what can be read is a behaviour, and not all of it can be. */
+/** `damaged`: a part of the log cannot be read. That part may contradict the rest, or be what explains it. */
 export function verdictOf({ result, damageCount, isContradictory }: Conformance) {
   if (isContradictory) return "rejected";
-  return result.verdict === "accepted" && damageCount > 0 ? "damaged" : result.verdict;
+  return result.verdict !== "unknown" && damageCount > 0 ? "damaged" : result.verdict;
 }

@@ -16,7 +16,7 @@ import {
 import type { Property } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
 import type { ConformanceRequest, Limits } from "./attempt.ts";
-import { machineWithCheckpoints } from "./checkpoints.ts";
+import { limitedMachine } from "./limited-machine.ts";
 import { isSameEnvelope } from "./code-steps.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import type { LogPosition } from "./log-position.ts";
@@ -110,7 +110,7 @@ export class PathCheck {
     this.limits = limits;
     this.expected = Math.max(1, expected);
     this.real = real;
-    this.machine = machineWithCheckpoints(whole, checkpoint);
+    this.machine = limitedMachine(whole, checkpoint);
     this.evaluator = new IncrementalEvaluator(whole, { checkpoint });
     this.budgets = new FaultBudgets(whole, fitted.declaredFaults);
     this.watched = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));

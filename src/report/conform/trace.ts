@@ -68,7 +68,9 @@ function verdictOf(account: ConformanceAccount) {
     result.choices === 0 ? "no choice" : plural(result.choices, "choice"),
   ];
   const said = (verdict: string) => ({ verdict, figures });
-  if (result.verdict === "rejected") return said(`${path} is no behaviour of ${name}${whole}`);
+  if (result.verdict === "rejected" && whole !== "")
+    return said(`${path}: what can be read is no behaviour of ${name}, which may be due to the damage`);
+  if (result.verdict === "rejected") return said(`${path} is no behaviour of ${name}`);
   if (isContradictory) return said(`${path} contradicts itself: there is no such behaviour of ${name}`);
   const violation = violationsText(conformance);
   if (result.verdict === "unknown") {

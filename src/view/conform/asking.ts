@@ -14,7 +14,7 @@ export function ifAffordable<Answer>(machine: Machine, ask: () => Answer): Answe
   function spend(): void {
     if (--left < 0) throw new Unaffordable();
   }
-  machine.watch({ evaluated: spend, executed: spend });
+  machine.watch({ evaluated: spend, executed: spend, listed: spend });
   try {
     return ask();
   } catch (problem) {
