@@ -102,8 +102,17 @@ describe("a time limit", { timeout: 60_000 }, () => {
 it("an event with too many unlogged arguments is undecided without any time limit, and decided with them", () => {
   const text = model("", "action guess(a in 1..1000, b in 1..1000, c in 1..1000) when a + b + c = 3 { }");
   const verdictWith = (args: object) =>
-    verdictOf(hold(text, logOf("Counter", ["node"], [{ node: "node", action: "guess", args }]), { limits: { instances: 5000 } }));
-  expect([{}, { a: 1 }, { a: 1, b: 1 }, { a: 1, b: 2 }].map(verdictWith)).toEqual(["unknown", "unknown", "accepted", "rejected"]);
+    verdictOf(
+      hold(text, logOf("Counter", ["node"], [{ node: "node", action: "guess", args }]), {
+        limits: { instances: 5000 },
+      }),
+    );
+  expect([{}, { a: 1 }, { a: 1, b: 1 }, { a: 1, b: 2 }].map(verdictWith)).toEqual([
+    "unknown",
+    "unknown",
+    "accepted",
+    "rejected",
+  ]);
 });
 
 it("an interrupt exits 130 in every phase, and keeps what was found", { timeout: 60_000 }, async () => {

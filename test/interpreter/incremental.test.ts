@@ -1,96 +1,29 @@
 /** Incremental evaluation agrees with the interpreter in every state of a path, and its work grows slowly with the path. */
 import { describe, expect, it } from "vitest";
-import type { CacheSettings } from "../../src/interpreter/incremental/graph.ts";
-import {
-  createMachine,
-  type Evaluation,
-  IncrementalEvaluator,
-  type Machine,
-  type State,
-} from "../../src/interpreter/index.ts";
-import type { Expr, Model, Property } from "../../src/ir/index.ts";
+import { createMachine, IncrementalEvaluator } from "../../src/interpreter/index.ts";
+import type { Model } from "../../src/ir/index.ts";
 import { modelOf } from "../engine/differential.ts";
 import { isFull } from "../sample.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { modelOf as randomModel } from "../soundness/whole-model.ts";
+import { compareAlong, mixed } from "./incremental-comparison.ts";
 import { modelWithFormulas } from "./incremental-formulas.ts";
 
 const seed = Number(process.env.LOCKSTEP_SEED ?? 1);
 
-/** The default, and settings under which small models have blocks, cache everything, fill the cache and rebuild it. */
-const caches: readonly (CacheSettings | undefined)[] = [
-  undefined,
-  { maxSize: 1e7, smallSize: 1e7, minWork: 0, blockSize: 2 },
-  { maxSize: 1e7, smallSize: 1e7, minWork: 6, blockSize: 3 },
-  { maxSize: 1500, smallSize: 500, minWork: 2, blockSize: 2 },
-];
-
-/** A random walk. With `jumps`, some states take a part of an earlier one instead, so that true invariants become false. */
-function walk(machine: Machine, dice: Dice, length: number, jumps: number): readonly State[] {
-  const { actions, variables, networks } = machine.model;
+/** Compares along a random walk, in which `jumps` of 100 states are mixed with an earlier one. */
+function compare(model: Model, dice: Dice, length: number, jumps: number, about: string): number {
+  const machine = createMachine(model);
   const path = machine.initialStates().states.slice(0, 1);
   for (let tries = 0; path.length > 0 && path.length < length && tries < 20 * length; tries++) {
     const last = path.at(-1)!;
-    if (dice.chance(jumps)) {
-      const earlier = dice.one(path);
-      const source = () => (dice.chance(25) ? earlier : last);
-      const values = variables.map((one) => (one.process?.members ?? [undefined]).map((at) => source().get(one, at)));
-      const envelopes = networks.map(({ id }) => source().envelopes(id));
-      path.push(
-        machine.stateWith(
-          values,
-          envelopes.map((parcels) => parcels.map(({ envelope }) => envelope)),
-        ),
-      );
-      continue;
-    }
-    const { steps } = machine.take(last, { action: dice.one(actions) });
-    if (steps.length > 0) path.push(dice.one(steps).target);
+    const targets = dice.chance(jumps)
+      ? [mixed(machine, last, dice.one(path), dice)]
+      : machine.take(last, { action: dice.one(model.actions) }).steps.map(({ target }) => target);
+    if (targets.length > 0) path.push(dice.one(targets));
   }
-  return path;
-}
-
-/** One wrong instance rarely changes a quantifier's value, but it changes the number of true instances. */
-function withCounts(property: Property): readonly Property[] {
-  const { formula } = property;
-  if (formula.kind !== "quantifier") return [property];
-  const { binders, body, type, span } = formula;
-  const counted: Expr = { kind: "aggregate", operator: "count", binders, where: body, type, span };
-  return [property, { ...property, name: `instances of ${property.name}`, formula: counted }];
-}
-
-const shown = (result: Evaluation | undefined): string =>
-  !result ? "given up" : "value" in result ? String(result.value) : "error";
-
-/** Returns how often a property's result differed from that in the state before. */
-function compare(model: Model, dice: Dice, length: number, jumps: number, about: string): number {
-  const machine = createMachine(model);
-  const properties = model.properties.filter(({ kind }) => kind.endsWith("invariant")).flatMap(withCounts);
-  const evaluators = caches.map((cache) => new IncrementalEvaluator(model, { cache }));
-  const path = walk(machine, dice, length, jumps);
-  const previous = new Map<Property, string>();
-  let changes = 0;
-  for (const [at, state] of path.entries()) {
-    for (const evaluator of evaluators) evaluator.advance(state);
-    for (const property of properties) {
-      const isStep = property.kind === "step invariant";
-      const expected =
-        isStep && at === 0 ? "true" : shown(machine.property(property, state, isStep ? path[at - 1] : undefined));
-      if (at > 0 && previous.get(property) !== expected) changes += 1;
-      previous.set(property, expected);
-      for (const [which, evaluator] of evaluators.entries()) {
-        // Evaluations that are left out or broken off must not harm later ones.
-        if (dice.chance(10)) evaluator.evaluate(property, dice.between(0, 40));
-        const found = dice.chance(10) ? evaluator.cached(property) : evaluator.evaluate(property);
-        if (found && shown(found) !== expected)
-          expect.fail(
-            `${property.name} is ${shown(found)}, not ${expected}, in state ${at} with cache ${which}: ${about}`,
-          );
-      }
-    }
-  }
-  return changes;
+  return compareAlong(machine, path, dice, about);
 }
 
 const sum = (runs: number, count: (run: number) => number): number =>
@@ -98,7 +31,7 @@ const sum = (runs: number, count: (run: number) => number): number =>
 
 describe("incremental evaluation agrees with the interpreter", { timeout: 600_000 }, () => {
   it("on random formulas about logs, sets and messages", () => {
-    const runs = isFull ? 150 : 6;
+    const runs = isFull ? 150 : 4;
     const changes = sum(runs, (run) =>
       rolled(
         (dice) => {
@@ -113,7 +46,7 @@ describe("incremental evaluation agrees with the interpreter", { timeout: 600_00
   });
 
   it("on random models", () => {
-    const runs = isFull ? 1000 : 30;
+    const runs = isFull ? 1000 : 20;
     const changes = sum(runs, (run) => {
       const text = randomModel(seed, run);
       return rolled((dice) => compare(modelIn(text), dice, 25, 20, text), seed, run);

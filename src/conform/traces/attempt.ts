@@ -88,7 +88,8 @@ export function prepareSearch(
 ): PreparedSearch {
   const { header } = survey;
   const { mapping, limits } = request;
-  const machine = from?.moves.around.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
+  const machine =
+    from?.moves.around.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
   const members = new Map(header.nodes.map((node) => [node, mapping.nodes?.[node] ?? node]));
   const values = from?.values ?? new ValueReader(members);
   const matcher = from?.moves.around.matcher ?? new Matcher(machine, header, mapping, values);

@@ -16,9 +16,9 @@ import {
 import type { Property } from "../../ir/index.ts";
 import { assert } from "../../source/index.ts";
 import type { ConformanceRequest, Limits } from "./attempt.ts";
-import { limitedMachine } from "./limited-machine.ts";
 import { isSameEnvelope } from "./code-steps.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
+import { limitedMachine } from "./limited-machine.ts";
 import type { LogPosition } from "./log-position.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
