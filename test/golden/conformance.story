@@ -385,7 +385,7 @@ exit 0
 --
 
 $ check conform lock.spec cut.jsonl
-| ✗ cut.jsonl is no behaviour of Lock, as far as it can be read    2 events, 2 places, no choice
+| ? cut.jsonl: what can be read is no behaviour of Lock, which may be due to the damage    2 events, 2 places, no choice
 |
 |   explained 1 of 2 events, up to server 0, c1 1, c2 0; not
 |   cut.jsonl:3 the gap of c1 from event 2 to 2

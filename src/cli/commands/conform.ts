@@ -16,6 +16,7 @@ import {
   printable,
   verdictMark,
 } from "../../report/index.ts";
+import { openInput } from "../host/open-input.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
@@ -23,7 +24,6 @@ import { offerPictures, type PictureRequest, withPictures } from "../invocation/
 import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 import { type LoadedModel, loadModel, type ModelRequest } from "./conform-model.ts";
-import { openInput } from "./log-file.ts";
 
 interface ConformRequest extends ModelRequest, ReportRequest, PictureRequest {
   readonly log: string;
