@@ -233,10 +233,10 @@ export class LinearizationSearch {
     const answered = reset < ended ? (begin[reset] ?? 0) : Number.POSITIVE_INFINITY;
     const until = Math.min(answered, free === undefined ? Number.POSITIVE_INFINITY : (begin[free] ?? 0));
     for (let looks = 0; at !== ended && (begin[at] ?? 0) < until && looks < farthestLook; at = this.next[at] ?? ended) {
-      const { ahead } = effects[effect[at] ?? 0] ?? {};
-      if (!ahead) continue;
+      const observation = effects[effect[at] ?? 0];
+      if (!observation?.ahead) continue;
       looks++;
-      if ((endOf[rank[at] ?? 0] ?? 0) < until && !ahead(this.states.state(this.state))) return true;
+      if ((endOf[rank[at] ?? 0] ?? 0) < until && !observation.ahead(this.states.state(this.state))) return true;
     }
     return false;
   }

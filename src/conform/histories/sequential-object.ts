@@ -10,7 +10,7 @@ export interface Effect {
   /** `write 3`, `read → 2`. */
   readonly text: string;
   /** Effects of one object that share it have the same meaning. */
-  readonly identity: string;
+  identity(): string;
   /** It never changes a state that it fits. */
   readonly observes: boolean;
   /** A change after which the state has only more: what an observation saw too much of stays too much. */

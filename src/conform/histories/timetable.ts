@@ -69,10 +69,11 @@ export function layOutOperations(
     if (!effect) continue;
     // A look that nobody was told about explains nothing and hinders nothing.
     if (operation.outcome === "pending" && effect.observes) continue;
-    let number = numbers.get(effect.identity);
+    const identity = effect.identity();
+    let number = numbers.get(identity);
     if (number === undefined) {
       number = effects.push(effect) - 1;
-      numbers.set(effect.identity, number);
+      numbers.set(identity, number);
     }
     const deadline = operation.outcome === "pending" ? narrowing?.deadline(operation) : undefined;
     // A deadline that was over when the operation began has no explanation; the search finds that by itself.

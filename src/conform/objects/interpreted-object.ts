@@ -32,7 +32,7 @@ export function interpretedObject(
   const describe = (state: Datum) =>
     String(state).length > longest ? `${String(state).slice(0, longest)}…` : String(state);
 
-  const meaningOf = (call: LoggedCall): Meaning => {
+  const meaningOf = (call: LoggedCall, number: number): Meaning => {
     const operation = object.operations.find(({ name }) => name === call.operation.name)!;
     const given = operation.parameters.map(({ type }, at) => values.value(type, call.given[at]!));
     const answer = call.answer === undefined ? undefined : values.value(operation.result!.type, call.answer);
@@ -48,7 +48,7 @@ export function interpretedObject(
     const perform = (state: Datum) => runner.perform(operation, given as Value[], states.get(state)!);
     return {
       text: call.text,
-      identity: call.identity,
+      identity: () => String(number),
       observes: onlyLooks(operation),
       apply(state) {
         const after = perform(state);
@@ -65,7 +65,7 @@ export function interpretedObject(
       },
     };
   };
-  const meanings = new Map([...new Set(calls.values())].map((call) => [call, meaningOf(call)]));
+  const meanings = new Map([...new Set(calls.values())].map((call, at) => [call, meaningOf(call, at)]));
 
   const names = object.fields.map(({ name }) => name);
   const said = first === undefined ? {} : names.length === 1 ? { [names[0]!]: first } : first;

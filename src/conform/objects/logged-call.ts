@@ -14,8 +14,6 @@ export interface LoggedCall {
   readonly isAnswered: boolean;
   /** `cas 1 7 → false` */
   readonly text: string;
-  /** The same for calls that are the same in all of this. */
-  readonly identity: string;
 }
 
 /** What the words of logs may be called in an object that does not have them. */
@@ -68,6 +66,8 @@ export interface CallContext extends ResultContext {
 /** A call, and why it is only a guess, if it is. */
 export interface CallReading {
   readonly call: LoggedCall;
+  /** The same for calls that are equal. */
+  readonly identity: string;
   readonly ambiguity?: Problem;
   readonly takesValueAsClient: boolean;
 }
@@ -124,7 +124,8 @@ export function loggedCall(logged: Operation, context: CallContext): CallReading
   const identity = `${isAnswered} ${asked}${told}${isComplete ? "" : ` by ${logged.client}`}`;
   const text = isList(answer) && said.length === 1 && fillsIn(answer, said[0]) ? `${call.name}${told}` : asked + told;
   return {
-    call: { operation, given: given as Datum[], answer, isAnswered, text, identity },
+    call: { operation, given: given as Datum[], answer, isAnswered, text },
+    identity,
     ambiguity: unusedArgument(logged, unused) ?? (isUnclear ? meaning : undefined),
     takesValueAsClient: takesValueAsClient && wordOf(shown(call.value ?? null)) !== logged.client,
   };

@@ -149,9 +149,8 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
     if (!isOpen(type, context)) return hasShape(type, value, open);
     if (value === null) return true;
     if (isList(value) || isFields(value)) return written.hasShapeOf(value);
-    if (written.has(value)) return true;
     const isStatus =
-      typeof value === "string" && (meansTrouble(value) || meansAbsence(value)) && !written.hasShapeOf(value);
+      typeof value === "string" && !written.hasShapeOf(value) && (meansTrouble(value) || meansAbsence(value));
     return !isStatus && !written.hasOnlyInAnotherType(value);
   };
   const isVariant = (type.kind === "option" ? type.item : type).kind === "variant";

@@ -2,11 +2,11 @@
 import type { Type, TypedObject } from "../../ir/index.ts";
 import { type Datum, isList, shown } from "../histories/datum.ts";
 import type { Operation } from "../histories/operation.ts";
-import type { Effect, ObjectBehaviour } from "../histories/sequential-object.ts";
+import type { ObjectBehaviour } from "../histories/sequential-object.ts";
 import { narrowQueue } from "./fifo-order.ts";
 import type { LoggedCall } from "./logged-call.ts";
 import type { LoggedValues } from "./logged-values.ts";
-import { effectOfPrimitive, type Primitive } from "./primitive.ts";
+import { effectOfPrimitive, type Primitive, type PrimitiveEffect } from "./primitive.ts";
 import { impossibleAnswer, isUnlimited, Specializer } from "./specialize.ts";
 import { narrowValues } from "./unique-values.ts";
 
@@ -28,7 +28,7 @@ export function primitiveObject(
   if (initial === undefined) return undefined;
   const describe = (state: Datum) => sentence(field.name, state);
 
-  const known = new Map<LoggedCall, { readonly primitive: Primitive; readonly effect: Effect }>();
+  const known = new Map<LoggedCall, PrimitiveEffect>();
   for (const call of new Set(calls.values())) {
     const { operation, answer } = call;
     const given = operation.parameters.map(({ type }, at) => values.plain(type, call.given[at]!));
@@ -39,15 +39,15 @@ export function primitiveObject(
       ? impossibleAnswer
       : specializer.primitive(operation, given as Datum[], call.isAnswered, result);
     if (!primitive || (values.hasTexts && isAboutItems(primitive))) return undefined;
-    known.set(call, { primitive, effect: effectOfPrimitive(primitive, call.text, describe) });
+    known.set(call, effectOfPrimitive(primitive, call.text, describe));
   }
   return {
     initial,
     describe,
-    meaning: (operation) => known.get(calls.get(operation)!)!.effect,
+    meaning: (operation) => known.get(calls.get(operation)!)!,
     narrow(some) {
       const happened = some.filter((operation) => operation.outcome !== "fail" && calls.has(operation));
-      const primitives = new Map(happened.map((operation) => [operation, known.get(calls.get(operation)!)!.primitive]));
+      const primitives = new Map(happened.map((operation) => [operation, known.get(calls.get(operation)!)!]));
       return narrowValues(primitives, initial) ?? narrowQueue(primitives, initial);
     },
   };

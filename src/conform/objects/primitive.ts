@@ -33,19 +33,40 @@ export const itemsIn = (state: Datum): readonly Datum[] =>
 export const needsText = (needs: readonly Need[]): string =>
   needs.map(({ kind, value }) => `${kind} ${canonical(value)}`).join();
 
-export function effectOfPrimitive(primitive: Primitive, text: string, refusal: Effect["refusal"]): Effect {
+export type PrimitiveEffect = Effect & Primitive;
+
+/** A long history has one effect for each operation, so all of them share their functions. */
+export function effectOfPrimitive(primitive: Primitive, text: string, refusal: Effect["refusal"]): PrimitiveEffect {
   const { needs, update } = primitive;
-  const seen = update.kind === "keep" ? needed(primitive, "is") : undefined;
   return {
+    needs,
+    update,
     text,
-    identity: `${text} ${needsText(needs)} ${update.kind} ${"value" in update ? canonical(update.value) : ""}`,
+    identity,
     observes: update.kind === "keep",
     grows: update.kind === "append" || (update.kind === "add" && update.value >= 0),
-    ahead: seen === undefined ? undefined : (state) => mayGrowInto(state, seen),
+    ahead: update.kind === "keep" && needed(primitive, "is") !== undefined ? ahead : undefined,
     queueStep: queueStepOf(primitive),
-    apply: (state) => (needs.every((need) => isMet(need, state)) ? updated(state, update) : undefined),
+    apply,
     refusal,
   };
+}
+
+function identity(this: PrimitiveEffect): string {
+  const { text, needs, update } = this;
+  return [text, needsText(needs), update.kind, "value" in update ? canonical(update.value) : ""].join(" ");
+}
+
+function ahead(this: Primitive, state: Datum): boolean {
+  return mayGrowInto(state, needed(this, "is")!);
+}
+
+function apply(this: Primitive, state: Datum): Datum | undefined {
+  return this.needs.every((need) => isMet(need, state)) ? updated(state, this.update) : undefined;
+}
+
+function accepts(this: Pick<Primitive, "needs">, head: Datum): boolean {
+  return this.needs.every(({ kind, value }) => kind !== "head" || sameDatum(head, value));
 }
 
 const findEmpty: QueueStep = { kind: "findEmpty" };
@@ -60,10 +81,8 @@ function queueStepOf({ needs, update }: Primitive): QueueStep | undefined {
     return needs.length > 0 && needs.every((need) => comparesWithEmpty("is", need)) ? findEmpty : undefined;
   if (update.kind !== "tail" || !needs.every((need) => need.kind === "head" || comparesWithEmpty("isNot", need)))
     return undefined;
-  return {
-    kind: "dequeue",
-    accepts: (head) => needs.every(({ kind, value }) => kind !== "head" || sameDatum(head, value)),
-  };
+  const step = { kind: "dequeue", needs, accepts } as const;
+  return step;
 }
 
 function isMet({ kind, value }: Need, state: Datum): boolean {

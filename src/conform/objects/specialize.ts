@@ -27,6 +27,10 @@ interface Path {
 
 const known = (value: Datum): Term => ({ kind: "set", value });
 const keep = { kind: "keep" } as const;
+// Shared, because a long history keeps a primitive for each operation.
+const noItems: readonly Datum[] = [];
+const notEmpty: Need = { kind: "isNot", value: noItems };
+const ofField = { head: { kind: "head" }, tail: { kind: "tail" } } as const;
 /** An answer that the operation never gives. */
 export const impossibleAnswer: Primitive = {
   needs: [
@@ -76,7 +80,7 @@ export class Specializer {
       const fits = result && answer !== undefined ? equality(path.terms.get(result)!, known(answer)) : known(true);
       if (!fits) return undefined;
       if (fits.kind === "test") path.needs.push(fits.need);
-      if (fits.kind !== "set" || fits.value) found.push({ needs: path.needs, update });
+      if (fits.kind !== "set" || fits.value) found.push({ needs: path.needs.slice(), update });
     }
     if (found.length > 1) return undefined;
     return found[0] ?? (isAnswered ? impossibleAnswer : { needs: [], update: keep });
@@ -126,7 +130,7 @@ export class Specializer {
       case "literal":
         return known(expr.value);
       case "sequence":
-        return parts.length === 0 ? known([]) : undefined;
+        return parts.length === 0 ? known(noItems) : undefined;
       case "checked":
         return isUnlimited(expr.type, this.open) ? first : undefined;
       case "construct":
@@ -144,8 +148,8 @@ export class Specializer {
         return { kind: "add", value: expr.operator === "+" ? second.value : -second.value };
       case "builtin":
         if (first === keep && (expr.name === "head" || expr.name === "tail")) {
-          path.needs.push({ kind: "isNot", value: [] });
-          return { kind: expr.name };
+          if (!path.needs.includes(notEmpty)) path.needs.push(notEmpty);
+          return ofField[expr.name];
         }
         if (expr.name !== "append" && expr.name !== "concat") return undefined;
         if ((first !== keep && first.kind !== "items") || second.kind !== "set") return undefined;
@@ -184,5 +188,6 @@ function equality(left: Term, right: Term): Term | undefined {
 function opposite(test: Term | undefined): Term | undefined {
   if (test?.kind === "set") return known(!test.value);
   if (test?.kind !== "test" || test.need.kind === "head") return undefined;
+  if (test.need.kind === "is" && test.need.value === noItems) return { kind: "test", need: notEmpty };
   return { kind: "test", need: { kind: test.need.kind === "is" ? "isNot" : "is", value: test.need.value } };
 }

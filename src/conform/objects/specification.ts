@@ -15,6 +15,7 @@ import { repeatsArgument } from "./logged-result.ts";
 import { LoggedValues } from "./logged-values.ts";
 import { objectOfOneKey } from "./per-key.ts";
 import { primitiveObject } from "./primitive-object.ts";
+import { setObject } from "./set-object.ts";
 import { partsIn, WrittenValues } from "./written-values.ts";
 
 interface Lowered {
@@ -94,8 +95,8 @@ function objectFor(
       problems.set(operation, reading);
       continue;
     }
-    const { call } = reading;
-    calls.set(operation, alike.get(call.identity) ?? alike.set(call.identity, call).get(call.identity)!);
+    const { call, identity } = reading;
+    calls.set(operation, alike.get(identity) ?? alike.set(identity, call).get(identity)!);
     const lacksKey = hasKeys && operation.call.key === undefined && operation.outcome !== "fail";
     const ambiguity = lacksKey ? missingKey : reading.ambiguity;
     if (ambiguity) ambiguities.set(operation, ambiguity);
@@ -109,7 +110,8 @@ function objectFor(
     assert(sized, "an object has its types, however many values there are");
     return interpretedObject(sized.object, calls, new LoggedValues(sized.open, values.hasTexts), initial);
   };
-  const behaviour = primitiveObject(object, calls, values, initial) ?? interpreted();
+  const behaviour =
+    primitiveObject(object, calls, values, initial) ?? setObject(object, calls, values, initial) ?? interpreted();
   if (typeof behaviour === "string") return `${object.name} can't begin like this: ${behaviour}`;
   return {
     ...behaviour,

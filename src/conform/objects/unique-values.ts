@@ -69,6 +69,6 @@ const unseen: Datum = { "#unseen": true };
 /** The same effect, but for the value that it leaves. */
 const leaving = ({ needs }: Primitive, plain: Effect): Effect => ({
   ...plain,
-  identity: `${needsText(needs)} unseen`,
+  identity: () => `${needsText(needs)} unseen`,
   apply: (state) => (plain.apply(state) === undefined ? undefined : unseen),
 });

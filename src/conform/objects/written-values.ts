@@ -8,39 +8,37 @@ const shapeOf = (value: Datum): string =>
 /** The same for `1`, `"1"` and `:1`. */
 const spellingOf = (value: Datum): string => (typeof value === "string" ? wordOf(value) : canonical(value));
 
-/** The arguments and the initial value of a history. They are collected when first needed, which for most histories is never. */
+/** The arguments and the initial value of a history. Each summary of them is made when it is first needed. */
 export class WrittenValues {
   private readonly collect: () => Iterable<Datum>;
-  private known: { shapes: Set<string>; values: Set<string>; spellings: Set<string> } | undefined;
+  private readonly summaries = new Map<(value: Datum) => string, Set<string>>();
 
   constructor(collect: () => Iterable<Datum>) {
     this.collect = collect;
   }
 
   has(value: Datum): boolean {
-    return this.all().values.has(canonical(value));
+    return this.summary(canonical).has(canonical(value));
   }
 
   /** Lists are alike, and so are records with the same fields. */
   hasShapeOf(value: Datum): boolean {
-    return this.all().shapes.has(shapeOf(value));
+    return this.summary(shapeOf).has(shapeOf(value));
   }
 
   /** Whether the value was written only as another type: `1` for `"1"`. */
   hasOnlyInAnotherType(value: Datum): boolean {
-    return !this.has(value) && this.all().spellings.has(spellingOf(value));
+    if (this.hasShapeOf(value) && this.summary(shapeOf).size === 1) return false;
+    return !this.has(value) && this.summary(spellingOf).has(spellingOf(value));
   }
 
-  private all() {
-    if (this.known) return this.known;
-    const known = { shapes: new Set<string>(), values: new Set<string>(), spellings: new Set<string>() };
-    for (const value of this.collect()) {
-      known.shapes.add(shapeOf(value));
-      known.values.add(canonical(value));
-      known.spellings.add(spellingOf(value));
-    }
-    this.known = known;
-    return known;
+  private summary(textOf: (value: Datum) => string): ReadonlySet<string> {
+    let texts = this.summaries.get(textOf);
+    if (texts) return texts;
+    texts = new Set();
+    for (const value of this.collect()) if (value !== null) texts.add(textOf(value));
+    this.summaries.set(textOf, texts);
+    return texts;
   }
 }
 
