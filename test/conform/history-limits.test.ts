@@ -51,8 +51,8 @@ describe.each([
     expect(run).toMatchObject({ exit: 12, text: expect.stringContaining(`the violation was not located: ${reason}`) });
   });
 
-  it("while a hint is tried keeps the explanation", async () => {
-    const run = await runHistory(stale, limit, { host: ending(6, ended) });
+  it.each([6, 7])("in piece %i, while the explanation is refined, keeps the explanation", async (nth) => {
+    const run = await runHistory(stale, limit, { host: ending(nth, ended) });
     expect(run).toMatchObject({ exit: 12, text: expect.stringContaining("no order explains it") });
   });
 });

@@ -1,9 +1,9 @@
 /** The search for linearizations agrees with trying every order, on random histories of every object. */
 
 import { describe, expect, it } from "vitest";
-import { checkHistory, HistoryCheck, type Operation } from "../../src/conform/index.ts";
+import { checkHistory, HistoryCheck, locateViolation, type Operation, prefixOf } from "../../src/conform/index.ts";
 import { explainable } from "./history-oracle.ts";
-import { type ObjectName, objectNames, objectOf } from "./objects.ts";
+import { type ObjectName, objectNames, objectOf, specified } from "./objects.ts";
 import { createHistory, type Shape, smallShape } from "./random-history.ts";
 
 const runs = process.env.LOCKSTEP_FULL ? 20_000 : 600;
@@ -56,6 +56,32 @@ describe("operations in a chain", () => {
 });
 
 describe("the explanation of a violation", () => {
+  it.each(objectNames)(
+    "of a %s that bisection finds is the first completion that the slow way cannot explain",
+    (object) => {
+      let located = 0;
+      for (let seed = 1; seed <= runs / 4; seed++) {
+        const operations = createHistory(seed, smallShape(object, seed)).filter(({ outcome }) => outcome !== "fail");
+        const result = checkHistory(operations, { object: objectOf(object, operations) });
+        const partitions = result.partitions.map((one) => ({
+          ...one,
+          violation: one.violation && { ...one.violation, exact: false },
+        }));
+        const violation = locateViolation({ ...result, partitions }, operations, specified(object).objectFor)
+          .partitions[0]?.violation;
+        if (!violation?.exact) continue;
+        const holdsUpTo = (place: number) => {
+          const prefix = prefixOf({ operations, events: 0 }, place).operations;
+          return explainable(prefix, object) === prefix.filter(({ outcome }) => outcome === "ok").length;
+        };
+        const { end } = violation.operation;
+        expect([seed, holdsUpTo(end), holdsUpTo(end + 1)]).toEqual([seed, true, false]);
+        located++;
+      }
+      expect(located).toBeGreaterThan(5);
+    },
+  );
+
   it.each([
     [
       "lock",

@@ -1,7 +1,7 @@
 /** Sets as bit masks, and growing sets as sizes, get the verdict that the interpreter gives for the same object. */
 import { expect, it } from "vitest";
 import { loadObject } from "../../src/cli/invocation/objects.ts";
-import { checkHistory, type Operation, type SequentialObject } from "../../src/conform/index.ts";
+import { checkHistory, locateViolation, type Operation, type SequentialObject } from "../../src/conform/index.ts";
 import { createRandom } from "../../src/simulation/random.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { isFull } from "../sample.ts";
@@ -96,6 +96,20 @@ it("decides a long history with hundreds of pending insertions in a few configur
   const operations = history(1, 1500, true);
   const question = (some: readonly Operation[]) => ({ object: objectOf("set", some), maxConfigurations: 5000 });
   expect(checkHistory(operations, question(operations)).verdict).toBe("linearizable");
+});
+
+it("finds the first read that lacks an element, behind many pending insertions", () => {
+  const whole = history(1, 300, true);
+  const lost = whole.findLast(({ call, outcome }, at) => at < 250 && call.name === "add" && outcome === "ok")!;
+  const operations = whole.map((one) =>
+    Array.isArray(one.result) ? { ...one, result: one.result.filter((item) => item !== lost.call.value) } : one,
+  );
+  const reads = operations.filter(({ result }) => result !== undefined).sort((a, b) => a.end - b.end);
+  const result = checkHistory(operations, { object: objectOf("set", operations) });
+  expect(result.partitions[0]?.violation?.exact).toBe(false);
+  const { violation } = locateViolation(result, operations, specified("set").objectFor).partitions[0]!;
+  expect(violation).toMatchObject({ exact: true, operation: reads.find(({ begin }) => begin > lost.end) });
+  expect(violation?.unplaced[0]?.reasons[0]).toMatch(new RegExp(`also holds .*\\b${lost.call.value}\\b`));
 });
 
 it("names the element that a read has lost", () => {

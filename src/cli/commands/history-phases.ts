@@ -11,6 +11,7 @@ import {
   HistoryCheck,
   type HistoryOptions,
   InputError,
+  locateViolation,
   parseJson,
   prepareHistory,
   type Reading,
@@ -144,7 +145,12 @@ class Phases {
       return { diagnostics: [...diagnostics, { rule: "history-operation", message: overflow }] };
     let explained: Partial<HistoryAccount> = {};
     try {
-      explained = { result: await this.phase("explaining", () => check.result()) };
+      const result = await this.phase("explaining", () => check.result());
+      explained = { result };
+      const objectFor = (some: Reading["operations"]) => about.specification.objectFor(some, options.initial, options);
+      explained = {
+        result: await this.phase("explaining", () => locateViolation(result, about.operations, objectFor)),
+      };
       const hint = () =>
         initial === undefined ? firstValue(about.operations, about.specification, options) : undefined;
       explained = { ...explained, firstValue: await this.phase("explaining", hint) };

@@ -12,6 +12,7 @@ export { type FirstValue, firstValue } from "./first-value.ts";
 export { historyOfLines } from "./from-lines.ts";
 export { type HistoryFile, readHistory } from "./history-file.ts";
 export { type HistoryInput, type HistoryOptions, prepareHistory, type Reading } from "./history-input.ts";
+export { locateViolation } from "./locate-violation.ts";
 export { isNilRead } from "./nil-reads.ts";
 export type { Call, History, Misfit, Operation, OperationEnd } from "./operation.ts";
 export { prefixOf } from "./pairing.ts";
