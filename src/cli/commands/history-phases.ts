@@ -21,9 +21,9 @@ import { Ended } from "../../explore/index.ts";
 import type { HistoryAccount } from "../../report/conform/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
+import { openInput } from "../host/open-input.ts";
 import { guessObject, loadObject } from "../invocation/objects.ts";
 import { worldOf } from "../invocation/world.ts";
-import { openInput } from "./log-file.ts";
 
 export interface HistorySettings
   extends Pick<HistoryOptions, "keyed" | "keyField" | "resultField" | "ignoreNilReads" | "order"> {
