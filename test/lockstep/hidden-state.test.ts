@@ -1,4 +1,5 @@
 /** State in a module or a closure is an error if an answer depends on it, and no error if it is a cache or a test's counter. */
+import { runInNewContext } from "node:vm";
 import { lockstep, type Process, program, rules } from "lockstep";
 import { expect, it, vi } from "vitest";
 import { failureOf } from "./failure.ts";
@@ -72,6 +73,10 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
       const registry = new Registry();
       return serverThat((client) => registry.isNew(client));
     },
+  ],
+  "a set in another realm, as in Jest": [
+    "met",
+    () => serverThat(runInNewContext("const met = new Set(); (client) => met.size < met.add(client).size")),
   ],
   "a private flag": [
     "ticket.#isUsed",
@@ -149,6 +154,23 @@ it("finds the same again in a second search", async () => {
   const Server = hidden["a set that the first calls fill"]![1]();
   expect(await failureOf("lock.spec", { Server })).toContain("no function");
   expect(await failureOf("lock.spec", { Server })).toContain("no function");
+});
+
+it("finds a variable that one node writes and another reads", async () => {
+  let parcel = 0;
+  const Sender: Process = {
+    recover: () => ({ posted: 0 }),
+    step({ posted }, { type }) {
+      if (type !== "post" || posted > 0) return undefined;
+      parcel = 3;
+      return { state: { posted: 1 }, send: { type: "Parcel", to: "receiver", weight: 3 } };
+    },
+  };
+  const Receiver: Process = {
+    recover: () => ({ weight: 0 }),
+    step: (_state, { type }) => (type === "Parcel" ? { state: { weight: parcel } } : undefined),
+  };
+  expect(await failureOf("parcel.spec", { Sender, Receiver })).toContain("it keeps `parcel` outside of its state");
 });
 
 const harmless: { readonly [what: string]: () => Process } = {

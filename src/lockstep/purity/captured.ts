@@ -8,11 +8,12 @@ import type { Capture, Reachable } from "./reachable.ts";
  * paused, so that is done when one is first entered, and the hook stays there. `inspector` must stay open until then.
  */
 export function hookCaptured(
-  { captures, mayImportSources }: Reachable,
+  { captures, mayImportSources, otherRealms }: Reachable,
   observer: Observer,
   inspector: Inspector,
 ): readonly Capture[] {
   observer.hooksImports = mayImportSources || captures.some(({ isVariable }) => isVariable);
+  observer.captured.push(...otherRealms);
   for (const { source, holder, name, isVariable } of captures)
     if (!isVariable) observer.captured.push({ ...source, owner: holder, key: name });
   // Of the variables, those that are imports have a hook while the hooks are installed.

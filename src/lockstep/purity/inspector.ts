@@ -12,6 +12,8 @@ export interface Scope {
 export interface Internals {
   /** Innermost first, without the global scope. */
   readonly scopes: readonly Scope[];
+  /** The global object that the function sees. */
+  readonly realm?: typeof globalThis;
   /** Of a bound function. */
   readonly bound?: { readonly target: AnyFunction; readonly self: unknown; readonly given: readonly unknown[] };
 }
@@ -74,7 +76,11 @@ export class Inspector {
     if (target)
       return { scopes: [], bound: { target, self: read("[[BoundThis]]"), given: read("[[BoundArgs]]") as [] } };
     const scopes = Array.from((read("[[Scopes]]") ?? []) as readonly Scope[]);
-    return { scopes: scopes.filter(({ description }) => description !== "Global") };
+    const global = scopes.find(({ description }) => description === "Global");
+    return {
+      scopes: scopes.filter((scope) => scope !== global),
+      realm: global?.object.globalThis as Internals["realm"],
+    };
   }
 
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {

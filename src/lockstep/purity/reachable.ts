@@ -46,13 +46,15 @@ export class Reachable {
   /** With the name by which each object was first found. */
   readonly objects = new Map<Snapshot, string>();
   readonly captures: Capture[] = [];
+  /** The sources of code that runs with another global object than Lockstep does. */
+  readonly otherRealms: Source[] = [];
   readonly privateFields: PrivateField[] = [];
   /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
   mayImportSources = false;
   private readonly inspector: Inspector;
   private readonly sources = new Map<unknown, Source>();
-  /** From the start: Lockstep's own functions, and the runtime's objects, whose state must never be reset. */
-  private readonly seen = new Set<unknown>([persistentMap, isSame, effectsOf, globalThis, console, process]);
+  /** Includes Lockstep's own functions and the runtime's objects, whose state must never be reset. */
+  private readonly seen = new Set<unknown>([persistentMap, isSame, effectsOf]);
   private readonly queue: (readonly [value: object, name: string])[] = [];
   /** Of the global object and of compiled modules, only the properties that the code names. */
   private readonly sharedProperties = new Map<object, Set<string>>();
@@ -61,8 +63,7 @@ export class Reachable {
   /** `roots`: by name. */
   constructor(inspector: Inspector, roots: object) {
     this.inspector = inspector;
-    for (const source of currentSources()) this.sources.set(Reflect.get(source.owner, source.key), source);
-    for (const { owner } of this.sources.values()) this.seen.add(owner);
+    this.addRealm(globalThis);
     for (const [name, root] of Object.entries(roots)) this.add(root, name);
     for (const [value, name] of this.queue) {
       if (this.size >= maxValues || this.variables.size >= maxFunctions) {
@@ -74,7 +75,14 @@ export class Reachable {
     }
     for (const [owner, keys] of this.sharedProperties)
       for (const key of keys)
-        this.objects.set(new Snapshot(owner, inspector, [key]), owner === globalThis ? `globalThis.${key}` : key);
+        this.objects.set(new Snapshot(owner, inspector, [key]), "globalThis" in owner ? `globalThis.${key}` : key);
+  }
+
+  private addRealm(realm: typeof globalThis): void {
+    const sources = currentSources(realm);
+    for (const source of sources) this.sources.set(Reflect.get(source.owner, source.key), source);
+    for (const owner of [realm, realm.console, ...sources.map(({ owner }) => owner)]) this.seen.add(owner);
+    if (realm !== globalThis) this.otherRealms.push(...sources);
   }
 
   private add(value: unknown, name: string): void {
@@ -85,7 +93,8 @@ export class Reachable {
 
   private visitFunction(fn: AnyFunction, name: string): void {
     if (isProgramCall(fn) || isImmutable(Object(fn.prototype))) return;
-    const { scopes, bound } = this.inspector.internalsOf(fn);
+    const { scopes, bound, realm = globalThis } = this.inspector.internalsOf(fn);
+    if (!this.seen.has(realm)) this.addRealm(realm);
     if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.add(part, name);
     const text = Function.prototype.toString.call(fn);
     if (text.endsWith("{ [native code] }")) return;
@@ -99,9 +108,9 @@ export class Reachable {
       else this.follow(variable.value, variable.name, fn, true);
     }
     for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {
-      if (typeof Reflect.get(globalThis, global!) === "function") continue;
-      cached(this.sharedProperties, globalThis, () => new Set()).add(global!);
-      this.add(Reflect.getOwnPropertyDescriptor(globalThis, global!)?.value, global!);
+      if (typeof Reflect.get(realm, global!) === "function") continue;
+      cached(this.sharedProperties, realm, () => new Set()).add(global!);
+      this.add(Reflect.getOwnPropertyDescriptor(realm, global!)?.value, global!);
     }
     if (/\bstatic\s+#/.test(text)) this.visitPrivateFields(fn, name);
     this.keep(fn, name);

@@ -1,5 +1,6 @@
 /** The contents of one object, without those of the objects in it, so that changes can be noticed and undone. */
 
+import { builtin } from "./builtins.ts";
 import type { Inspector } from "./inspector.ts";
 
 type Collection = Map<unknown, unknown> | Set<unknown>;
@@ -29,7 +30,7 @@ export class Snapshot {
   }
 
   get isWeak(): boolean {
-    return this.object instanceof WeakMap || this.object instanceof WeakSet;
+    return isWeakMap(this.object) || isWeakSet(this.object);
   }
 
   get size(): number {
@@ -56,22 +57,28 @@ export class Snapshot {
     const now = this.retake();
     for (const key of now.properties.keys()) if (!properties.has(key)) Reflect.deleteProperty(object, key);
     for (const [key, value] of properties) Reflect.set(object, key, value);
-    if (object instanceof Map) {
+    if (isMap(object)) {
       Map.prototype.clear.call(object);
       for (const [key, value] of entries) Map.prototype.set.call(object, key, value);
-    } else if (object instanceof Set) {
+    } else if (isSet(object)) {
       Set.prototype.clear.call(object);
       for (const [member] of entries) Set.prototype.add.call(object, member);
-    } else if (object instanceof WeakMap || object instanceof WeakSet) {
+    } else if (isWeakMap(object) || isWeakSet(object)) {
       for (const [key] of now.entries) object.delete(key as object);
       for (const [key, value] of entries)
-        if (object instanceof WeakMap) object.set(key as object, value);
+        if (isWeakMap(object)) object.set(key as object, value);
         else object.add(key as object);
     }
   }
 }
 
-const isCollection = (object: object): object is Collection => object instanceof Map || object instanceof Set;
+/** Not `instanceof`, since the object may belong to another realm. */
+const types = builtin("node:util")?.types;
+const isMap = (object: object): object is Map<unknown, unknown> => types?.isMap(object) ?? false;
+const isSet = (object: object): object is Set<unknown> => types?.isSet(object) ?? false;
+const isWeakMap = (object: object): object is WeakMap<object, unknown> => types?.isWeakMap(object) ?? false;
+const isWeakSet = (object: object): object is WeakSet<object> => types?.isWeakSet(object) ?? false;
+const isCollection = (object: object): object is Collection => isMap(object) || isSet(object);
 
 const bytesOf = (object: object): Uint8Array | undefined =>
   ArrayBuffer.isView(object) ? new Uint8Array(object.buffer, object.byteOffset, object.byteLength) : undefined;

@@ -85,22 +85,22 @@ class InertTimer {
 const nothing: Substitute = () => undefined;
 const pending: Substitute = () => new Promise(() => {});
 
-/** As they are now: a test may install fake timers at any time. */
-export function currentSources(): readonly Source[] {
+/** As they are now: a test may install fake timers at any time. `realm`: the global object, of which Jest has one for each test file. */
+export function currentSources(realm: typeof globalThis = globalThis): readonly Source[] {
   const sources: Source[] = [];
   const add = (kind: Source["kind"], owner: object | undefined, prefix: string, table: Record<string, Substitute>) => {
     for (const [key, substitute] of Object.entries(table))
       if (owner && key in owner) sources.push({ name: `${prefix}${key}`, kind, owner, key, substitute });
   };
-  const { process } = globalThis as { process?: NodeJS.Process };
-  add("clock", Date, "Date.", { now });
-  add("clock", globalThis, "", { Date: now });
+  const { performance, process } = realm as Partial<typeof globalThis>;
+  add("clock", realm.Date, "Date.", { now });
+  add("clock", realm, "", { Date: now });
   add("clock", performance, "performance.", { now });
   add("clock", process?.hrtime, "process.hrtime.", { bigint: nanoseconds });
   add("clock", process, "process.", { hrtime, uptime: seconds });
   add("clock", builtin("node:os"), "os.", { uptime: seconds });
-  add("random source", Math, "Math.", { random: ({ random }) => random() });
-  add("random source", globalThis.crypto, "crypto.", {
+  add("random source", realm.Math, "Math.", { random: ({ random }) => random() });
+  add("random source", realm.crypto, "crypto.", {
     randomUUID: uuid,
     getRandomValues: (readings, [target]) => filled(target, readings),
   });
@@ -112,10 +112,10 @@ export function currentSources(): readonly Source[] {
     randomFill: nothing,
   });
   const timers = { setTimeout: handle, setInterval: handle, setImmediate: handle };
-  add("timer", globalThis, "", { ...timers, queueMicrotask: nothing });
+  add("timer", realm, "", { ...timers, queueMicrotask: nothing });
   add("timer", builtin("node:timers"), "", timers);
   add("timer", builtin("node:timers/promises"), "", { setTimeout: pending, setImmediate: pending });
   add("timer", process, "process.", { nextTick: nothing });
-  add("timer", AbortSignal, "AbortSignal.", { timeout: () => new AbortController().signal });
+  add("timer", realm.AbortSignal, "AbortSignal.", { timeout: () => new AbortController().signal });
   return sources;
 }

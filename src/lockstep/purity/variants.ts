@@ -11,8 +11,12 @@ import { dataText } from "../../runtime/index.ts";
 import { cached } from "../../source/index.ts";
 import { exactText } from "./exact-text.ts";
 
-/** Running more variants of one class than this is no cheaper than searching them, and has no limit on states to stop it. */
-const maxVariants = 1000;
+/**
+ * Variants beyond the first of each class, in one domain, and the length of their texts. The limit on product states does not
+ * count them, so beyond these the domain becomes exact, where it does.
+ */
+const maxVariants = 100_000;
+const maxVariantText = 30_000_000;
 
 interface DataClass {
   readonly id: number;
@@ -117,6 +121,8 @@ export class Domain {
   private readonly byText = new Map<string, DataClass>();
   private readonly byExactText = new Map<string, Variant>();
   private byObject = new WeakMap<object, Variant>();
+  private variantCount = 0;
+  private variantText = 0;
 
   constructor(all: Variants) {
     this.all = all;
@@ -151,7 +157,11 @@ export class Domain {
     const { variants, uses } = variant.of;
     variants.push(variant);
     this.byExactText.set(exact, variant);
-    if (variants.length > maxVariants) this.makeExact();
+    if (variants.length > 1) {
+      this.variantCount++;
+      this.variantText += exact.length;
+    }
+    if (this.variantCount > maxVariants || this.variantText > maxVariantText) this.makeExact();
     else if (uses.length > 0) this.all.run(uses);
     return variant;
   }
