@@ -57,7 +57,10 @@ export function rules<K extends Kind = Untyped, O extends Own = object>(table: R
     } finally {
       gathered.isClosed = true;
     }
-    if (isDeferred(result)) throw notSynchronous(input.type, result);
+    if (isDeferred(result)) {
+      gathered.refusal = notSynchronous(input.type, result);
+      throw gathered.refusal;
+    }
     return gathered.steps();
   };
 }
@@ -123,6 +126,8 @@ class Gathered<K extends Kind, O extends Own> {
   state: StateOf<K, O>;
   /** Whether the rule has returned. */
   isClosed = false;
+  /** Of a rule that has returned a promise. Later uses of its turn report this cause. */
+  refusal: TypeError | undefined;
   private readonly rule: string;
   private readonly timers: LaterOf<InputOf<K, O>>[] = [];
   private readonly actions: K["actions"][] = [];
@@ -179,6 +184,7 @@ class Gathered<K extends Kind, O extends Own> {
   }
 
   private requireOpen(): void {
+    if (this.refusal) throw this.refusal;
     if (this.isClosed)
       throw Object.assign(
         new TypeError(
