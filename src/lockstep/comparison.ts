@@ -47,7 +47,7 @@ export async function compareWithModel(question: CodeAndModel): Promise<Comparis
     const run = () => compare({ ...question, protocol: guard.protocol }, guard.hiddenState);
     let outcome = await run();
     // A promise from the code may use a turn only now; the second search fails at its first call.
-    if (await guard.hasFailedLate()) outcome = await run();
+    if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
     return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
   } finally {
     guard.close();

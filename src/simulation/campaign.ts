@@ -30,6 +30,8 @@ interface Totals {
 
 export interface CampaignResult extends Readonly<Totals> {
   readonly scope: SimulationScope;
+  /** Whether a promise from the code has used a turn after its rule returned. The runs did not see that effect. */
+  readonly hasFailedLate: boolean;
   readonly warnings: readonly CodeWarning[];
   /** Why it ended before all seeds had their run, or before the failure was shrunk. */
   readonly stop?: Stop;
@@ -48,7 +50,8 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
     ...{ isActive: false, expectsAnswer: false, isAnswered: false },
   };
   const ran = await runner.run(runUntilFailure(simulator, campaign, totals), () => ({ runs: totals.runs }));
-  const result = { ...totals, scope: simulator.scope, warnings: simulator.warnings() };
+  const hasFailedLate = await simulator.hasFailedLate();
+  const result = { ...totals, scope: simulator.scope, warnings: simulator.warnings(), hasFailedLate };
   if ("stop" in ran) {
     const { stop } = ran;
     // As many runs as the time allows were all that was asked for. A step that had to be ended may never have returned.

@@ -61,6 +61,8 @@ export interface Simulator {
   readonly scope: SimulationScope;
   /** Calls of clocks, random sources and timers in the runs so far. */
   warnings(): readonly CodeWarning[];
+  /** Whether a promise from the code has used a turn after its rule returned. */
+  hasFailedLate(): Promise<boolean>;
   start(seed: number, write?: TraceWriter): Pausable<Attempt>;
   /** `start`, run to its end. */
   run(seed: number, write?: TraceWriter): Attempt;
@@ -68,7 +70,7 @@ export interface Simulator {
 
 /** Throws a `Complaint` if a function of the definition fails that is called before the first step. */
 export function simulatorOf(definition: Protocol, models: Models): Simulator {
-  const { protocol, warnings } = guardProtocol(definition);
+  const { protocol, warnings, hasFailedLate } = guardProtocol(definition);
   const { specification } = models;
   const parameters = parametersOf(models.model);
   const isPromised = !protocol.linearizable || judged("linearizable", protocol.linearizable, parameters) !== false;
@@ -78,13 +80,13 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
     hasWorkload: protocol.workload !== undefined,
     object: specification && { name: specification.name, isPromised },
   };
-  return { ...runs, scope, warnings, run: (seed, write) => runToEnd(runs.start(seed, write)) };
+  return { ...runs, scope, warnings, hasFailedLate, run: (seed, write) => runToEnd(runs.start(seed, write)) };
 }
 
 /** Kills the programs that play processes of the protocol. Call it after the last run, however that ended. */
 export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(protocol));
 
-type Runs = Omit<Simulator, "scope" | "warnings" | "run">;
+type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run">;
 
 function running(protocol: Protocol, models: Models): Runs {
   const scene = sceneOf(protocol, models);

@@ -1,6 +1,14 @@
 /** `lockstep` and `simulate` reject unless everything that they were asked is decided, and list each item in `checks`. */
 import { describe, expect, it } from "vitest";
-import { type CheckItem, lockstep, type Process, type Protocol, simulate, type Workload } from "../../src/index.ts";
+import {
+  type CheckItem,
+  lockstep,
+  type Process,
+  type Protocol,
+  rules,
+  simulate,
+  type Workload,
+} from "../../src/index.ts";
 import { programProcess } from "../../src/lockstep/index.ts";
 import { simulatorIn } from "../simulation/simulators.ts";
 
@@ -235,6 +243,16 @@ describe("simulate", () => {
     const goal = { missing: () => "never" };
     const cut = expect.stringContaining("undecided: a run was cut short after 200,000 steps (seed 1)");
     expect(await rejected(simulate(protocolOf(busy, { goal }), { seeds: 1 }))).toEqual([cut, cut]);
+  });
+
+  it("does not pass a rule that uses its turn in a promise", async () => {
+    const step = rules({
+      toggle(turn) {
+        turn.keep({ lit: !turn.state.lit });
+        void Promise.resolve().then(() => turn.keep({ lit: false }));
+      },
+    });
+    await expect(simulate(protocolOf({ ...lamp, step }), { seeds: 1 })).rejects.toThrow(/after\s+(its|the)\s+rule/);
   });
 
   it.each([0, -1, Number.NaN])("refuses %d seeds", async (seeds) => {

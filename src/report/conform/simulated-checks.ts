@@ -77,6 +77,7 @@ function unfinishedOutcome({ from, result }: SimulationFacts): CheckOutcome | un
       stop.isForced && stop.limit === "time" ? `, inside a step or the history check of seed ${from + runs}` : "";
     return undecidedByStop(stop, `after ${plural(runs, "simulated run")}${inside}`);
   }
+  if (result.hasFailedLate) return undecided("a promise from the code used a turn after its rule had returned");
   if (cutShortSeeds.length === 0) return undefined;
   return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
 }
