@@ -5,6 +5,6 @@ export { type JsonEntry, readJson } from "./json-records.ts";
 export { type InputSummary, Ledger, type SkipCount, skipReasons } from "./ledger.ts";
 export { InputError, inputLimits, megabytes, ReadingStopped, recordTooLong, tooDeep } from "./limits.ts";
 export { type Line, lineSpan, lineText, readLines } from "./lines.ts";
-export { exactInteger, isBigInteger, numericValue, parseTimestamp, showJson } from "./numbers.ts";
+export { exactInteger, isBigInteger, parseTimestamp, showJson } from "./numbers.ts";
 export { isObject, type JsonObject, parseJson } from "./parse-json.ts";
 export type { ByteSource, StopCheck } from "./source.ts";

@@ -20,7 +20,7 @@ export function isBigInteger(value: unknown): value is BigInteger {
 }
 
 /** The value of a number of either form. `<` compares numbers with bigints exactly. */
-export function numericValue(value: Json | undefined): number | bigint | undefined {
+function numericValue(value: Json | undefined): number | bigint | undefined {
   if (typeof value === "number") return value;
   return isBigInteger(value) ? BigInt(value["#bigint"]) : undefined;
 }

@@ -1,2 +1,0 @@
-/** The former place of `openInput`. */
-export * from "../host/open-input.ts";
