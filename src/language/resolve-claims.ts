@@ -42,10 +42,9 @@ export class ClaimResolver extends StatementResolver {
   readonly namesakes: Namesake[] = [];
 
   protected inside(process: SpecSymbol | undefined): LexicalScope {
-    return {
-      process,
-      values: [...builtIn.self, ...withRole(process?.parts, "variable", "timer", "define"), ...this.top.values],
-    };
+    // A field called `self` (deprecated) is reached only as `p.self`.
+    const own = withRole(process?.parts, "variable", "timer", "define").filter(({ name }) => name !== "self");
+    return { process, values: [...own, ...builtIn.self, ...this.top.values] };
   }
 
   protected fair({ targets, when, forEach }: FairDeclaration): void {

@@ -72,14 +72,14 @@ const cases: Readonly<Record<string, string>> = {
     run story { up }
     run story { up }                                        //! duplicate-name`,
 
-  "loss and duplication where what was sent stays sent": `
+  "loss where what was sent stays sent": `
     model M
     message Ask from P to P
     message Tell from P to P
     network unordered carries Ask capacity 2 overflow block
     network set
     fault loss                                              //! fault-on-set
-    fault duplication { of: {Ask, Tell}, total: 1 }         //! fault-on-set
+    fault duplication { of: {Ask, Tell}, total: 1 }
     process P as p[1..2] { on Ask { } on Tell { } action go { broadcast Ask broadcast Tell } }`,
 
   "loss of what travels on a bag beside a set, and a fault that never happens": `

@@ -51,6 +51,7 @@ function writeTypes(path: string, request: TypesRequest, { host, say, copy, tell
     largeSets: true,
   });
   if (!model) return refuse(diagnostics, mistakesCode(diagnostics));
+  tell(model.deprecations, "warning");
   const text = request.mapping ? mappingTypes(model, path) : kindTypes(model, path);
   if (request.out === undefined) {
     copy(text);

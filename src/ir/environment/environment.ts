@@ -14,6 +14,7 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope } from "../names/scope.ts";
 import { type Constant, evaluateConstant } from "../program/constants.ts";
+import { duplicationOnSet } from "../program/legacy.ts";
 import type { FaultKind, FaultSettings, Settings } from "../program/settings.ts";
 
 /** One fault with its budget, ready to be lowered. */
@@ -184,11 +185,15 @@ function refuseOnSets(
   if (kept.length === 0) return;
   const list = (some: readonly Message[]) => some.map(({ name }) => name).join(", ");
   const others = messages.filter((message) => !isKept(message));
-  const already = kind === "loss" ? "never has to arrive" : "may arrive again and again";
+  const span = given.values.get("of")?.span ?? given.span;
+  if (kind === "duplication") {
+    context.deprecate(duplicationOnSet(span, list(kept)));
+    return;
+  }
   context.report(
     "fault-on-set",
-    given.values.get("of")?.span ?? given.span,
-    `\`${kind}\` can't befall ${list(kept)}: on a \`network set\` what was sent stays sent, and ${already}`,
+    span,
+    `\`${kind}\` can't befall ${list(kept)}: on a \`network set\` what was sent stays sent, and never has to arrive`,
     {
       ...(others.length === 0 ? {} : { expected: `\`of: {${list(others)}}\`, which travel on another network` }),
       hint: `leave \`fault ${kind}\` out, since the set allows as much without it, or let ${list(kept)} travel on a \`network unordered\``,

@@ -15,7 +15,7 @@ import {
   type RunTarget,
   type Unit,
 } from "../../syntax/tree.ts";
-import type { Deprecation } from "../model/model.ts";
+import type { Deprecation, Variable } from "../model/model.ts";
 import type { Program } from "./program.ts";
 
 /** A name that collides with another meaning. */
@@ -100,6 +100,18 @@ export const privateTask = (
     `declare \`shared task ${task.name}\``,
   ),
   fix: replace(before(task.span), "shared "),
+});
+
+/** A variable that stands for a `var`. It is `None` between steps, so a refinement need not map it. */
+export const isScratch = ({ name, process, type }: Variable): boolean =>
+  !process && type.kind === "option" && /_scratch(?:_\d+)?$/.test(name);
+
+/** It changes nothing but its own budget. Removing it changes the counts, so `fmt` does not. */
+export const duplicationOnSet = (span: Span, messages: string): Diagnostic => ({
+  rule: "deprecated",
+  span,
+  message: `\`fault duplication\` of ${messages} is deprecated: a \`network set\` may deliver a message again anyway`,
+  hint: "remove the fault, or name only messages of other networks in `of`",
 });
 
 // ----------------------------------------------------------------------------------------------------------- patterns

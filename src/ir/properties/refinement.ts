@@ -14,6 +14,7 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
 import { evaluateConstant } from "../program/constants.ts";
+import { isScratch } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
 import { type Claims, mappedType, missing } from "./properties.ts";
 
@@ -166,6 +167,8 @@ class Mapping {
       const { process } = variable;
       const name = process ? this.#nameOf(process) : undefined;
       const entry = name === undefined ? this.#entry(variable.name) : this.#entry(name, variable.name);
+      if (!entry && isScratch(variable))
+        return [{ kind: "construct", caseIndex: 0, arguments: [], type: variable.type, span: this.#node.span }];
       if (!entry) {
         const whole = name === undefined ? variable.name : `${name}.${variable.name}`;
         missing(this.#context, this.#node, this.#unit, whole);

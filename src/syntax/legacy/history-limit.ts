@@ -5,7 +5,7 @@
 import { behind } from "../../source/index.ts";
 import type { Block, Declaration, Expression, HistoryDeclaration, Statement, Unit } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
-import { mapTree, Nodes } from "./nodes.ts";
+import { mapTree, Nodes, relocated } from "./nodes.ts";
 
 export function withHistoryLimit(unit: Unit, history: HistoryDeclaration, limit: Expression, counter: string): Unit {
   const isInvoke = (node: Statement) => node.kind === "invoke" && node.history.text === history.name.text;
@@ -70,7 +70,3 @@ function isFixedDomain(domain: Expression, types: ReadonlySet<string>): boolean 
   if (domain.kind === "name") return domain.name === "Bool" || types.has(domain.name);
   return domain.kind === "binary" && domain.left.kind === "integer" && domain.right.kind === "integer";
 }
-
-/** A copy at another place, so that the formatter moves no comments there. */
-const relocated = (value: Expression, { span }: Nodes): Expression =>
-  mapTree(value, (node: object) => ("span" in node ? { ...node, span } : node));

@@ -17,8 +17,8 @@ import type {
   Unit,
 } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
-import { mapTree, Nodes } from "./nodes.ts";
-import { type LocalTypes, WrittenTypes } from "./written-types.ts";
+import { mapTree, Nodes, relocated } from "./nodes.ts";
+import { isDefinition, type LocalTypes, WrittenTypes } from "./written-types.ts";
 
 /** The range of a scratch variable for an integer. Beyond it, the search ends with a model error. */
 const maxScratchInteger = 1_000_000_000;
@@ -31,6 +31,8 @@ interface MutableLocal {
   readonly declaration: Let;
   /** As written, or inferred. */
   readonly type?: TypeNode;
+  /** What assigned values must fit: the written type, or that of the variable that it copies. */
+  readonly checked?: TypeNode;
   scratch?: string;
 }
 
@@ -106,10 +108,11 @@ class Rewriter {
     if (this.target(node, scope)) return [this.assignment(node, scope)];
     if (node.kind === "let") {
       const type = node.type ?? this.types.of(node.value, scope.types);
+      const checked = node.type ?? this.types.ofVariable(node.value, scope.types);
       const value = current(node.value, scope);
       scope.types = new Map(scope.types).set(node.name.text, type);
       if (this.options.starts.has(node.span.start))
-        scope.versions.set(node.name.text, { local: { declaration: node, type }, name: node.name.text });
+        scope.versions.set(node.name.text, { local: { declaration: node, type, checked }, name: node.name.text });
       return [{ ...node, value }];
     }
     if (node.kind === "return" || node.kind === "goto") {
@@ -161,6 +164,13 @@ class Rewriter {
           ? ({ kind: "key", key: access.index } as const)
           : ({ kind: "path", names: [access.field] } as const);
       const value = changed({ ...access, object: base }, rest);
+      // `with` has no syntax for the parts of a tuple.
+      const items = step.kind === "field" && this.types.tupleItems(step.object, scope.types);
+      if (items) {
+        const item = (at: number) => (`${at}` === step.field.text ? value : make.field(base, `${at}`));
+        if (Number(step.field.text) < items.length)
+          return { kind: "tuple", items: items.map((_type, at) => item(at)), span: step.span };
+      }
       return {
         kind: "with",
         object: base,
@@ -176,7 +186,7 @@ class Rewriter {
     const { local } = scope.versions.get(name)!;
     const version = this.options.fresh(name);
     scope.versions.set(name, { local, name: version });
-    return make.let(version, value, local.declaration.type);
+    return make.let(version, value, local.checked && relocated(local.checked, make));
   }
 
   /** Whether the branches declare nothing, and assign to a `var` only directly or under further such conditions. */
@@ -264,9 +274,8 @@ class Rewriter {
     const make = new Nodes(this.scratchSpan);
     const anyInteger = make.range(make.integer(-maxScratchInteger), make.integer(maxScratchInteger));
     const found = local.type && !written && this.types.isInteger(local.type) ? anyInteger : local.type;
-    if (!found || /^(?:variantType|symmetricType|memberType)$/.test(found.kind))
-      this.options.errors.push(needsType(name));
-    const type = mapTree(found ?? anyInteger, (node: TypeNode) =>
+    if (!found || isDefinition(found)) this.options.errors.push(needsType(name));
+    const type = mapTree(relocated(found ?? anyInteger, make), (node: TypeNode) =>
       node.kind === "namedType" && node.name.text === "Int" ? anyInteger : node,
     );
     this.scratches.push(make.state(local.scratch, make.namedType("Option", type), make.name("None")));

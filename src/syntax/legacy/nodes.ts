@@ -110,3 +110,7 @@ export class Nodes {
     return { kind: "field", storage: "state", timer: false, name: { text, span }, type, initial, span };
   }
 }
+
+/** A copy of `part` at the span of `make`, so that the formatter takes no comments or line breaks from its own place. */
+export const relocated = <Part>(part: Part, { span }: Nodes): Part =>
+  mapTree(part, (node: object) => ("span" in node ? { ...node, span } : node));

@@ -5,6 +5,9 @@ import { Nodes } from "./nodes.ts";
 
 export type LocalTypes = ReadonlyMap<string, TypeNode | undefined>;
 
+/** Whether it declares cases or members, and so can be written only once. */
+export const isDefinition = ({ kind }: TypeNode): boolean => /^(?:variantType|symmetricType|memberType)$/.test(kind);
+
 export class WrittenTypes {
   private readonly declarations: readonly Declaration[];
 
@@ -42,6 +45,19 @@ export class WrittenTypes {
     return node?.kind === "process" ? node.body : undefined;
   }
 
+  /** The declared type of the variable that `node` names, unless it is an integer or has no name to repeat. */
+  ofVariable(node: Expression, locals: LocalTypes): TypeNode | undefined {
+    if (node.kind !== "name" || locals.has(node.name)) return undefined;
+    const field = this.named(node.name, this.processBody(locals.get("self")) ?? []) ?? this.named(node.name);
+    const type = field?.kind === "field" && !field.timer ? field.type : undefined;
+    return type && !this.isInteger(type) && !isDefinition(type) ? type : undefined;
+  }
+
+  tupleItems(node: Expression, locals: LocalTypes): readonly TypeNode[] | undefined {
+    const type = this.resolved(this.of(node, locals));
+    return type?.kind === "tupleType" ? type.items : undefined;
+  }
+
   hasProcessField(name: string): boolean {
     return this.declarations.some((node) => node.kind === "process" && this.named(name, node.body));
   }
@@ -68,7 +84,7 @@ export class WrittenTypes {
   }
 
   private ofDeclaration(node: Declaration | undefined, locals: LocalTypes, depth: number): TypeNode | undefined {
-    if (node?.kind === "field") return node.type;
+    if (node?.kind === "field") return node.timer ? new Nodes(node.span).namedType("Option", node.type) : node.type;
     if (node?.kind === "define") return node.result ?? this.of(node.value, locals, depth + 1);
     return node?.kind === "param" ? (node.type ?? this.of(node.value, locals, depth + 1)) : undefined;
   }
@@ -126,6 +142,10 @@ export class WrittenTypes {
         return wrapped("Set", of(node.items[0]));
       case "setOf":
         return wrapped("Set", this.of(node.value, this.bind(locals, node.comprehension.binders), depth + 1));
+      case "tuple": {
+        const items = node.items.flatMap((item) => of(item) ?? []);
+        return items.length === node.items.length ? { kind: "tupleType", items, span: node.span } : undefined;
+      }
       case "record": {
         const fields = node.fields.map(({ name, value }) => ({ name, type: of(value) }));
         const isKnown = (field: (typeof fields)[number]): field is TypedName => field.type !== undefined;

@@ -91,3 +91,22 @@ invariant Small: code ∈ {0, 4, 6, 7}
 model OutOfRange
 state x: 0..3 = 0
 action step { var small: 0..1 = 0; small := x; x := small + 1 }
+
+model Abstract
+state x: 0..9 = 0
+action go {
+  var pair = (x, True)
+  pair.0 := min(x + 1, 9)
+  var n = 0
+  for i in 1..2 { n += pair.0 }
+  x := min(n, 9)
+}
+
+model Concrete
+state y: 0..9 = 0
+action go { y := min(2 * (y + 1), 9) }
+refines Abstract with { x = y }
+
+model TooLong
+state log: Seq<0..1, 1> = [0]
+action go { var copy = log; append 1 to copy; log := tail(copy) }

@@ -1,0 +1,3 @@
+model TooFar
+state x: 0..2 = 0
+action step { x += 1 }
