@@ -56,7 +56,9 @@ export interface CheckResult {
   readonly warnings: readonly Mistake[];
   /** A shortest way to what is wrong. */
   readonly trace?: ModelTrace;
-  /** What is wrong, as the command line shows it. Empty when the verdict is `holds`, and scenarios and counts are as expected. */
+  /** Everything that was to be decided, with its verdict. */
+  readonly checks: readonly CheckItem[];
+  /** What is wrong, as the command line shows it. Empty exactly when the command line would exit with 0. */
   readonly card: string;
 }
 /**
@@ -68,6 +70,10 @@ export interface CheckResult {
  *     const { verdict, card } = await check("lock.spec", { set: { Clients: 3 } });
  */
 export declare function check(model: string | URL | ModelText, options?: CheckOptions): Promise<CheckResult>;
+export interface WithChecks {
+  /** What was asked, and the verdict of each item. It is not enumerable, so `toEqual` and `JSON.stringify` skip it. */
+  readonly checks: readonly CheckItem[];
+}
 /** A model that can be walked through. Its states are plain data: they may be stored, compared and sent elsewhere. */
 export interface LoadedModel {
   readonly name: string;
@@ -103,8 +109,9 @@ export declare function load(model: string | URL | ModelText, options?: LoadOpti
  *
  * The model's file is looked for beside the file that calls this, in the folders above it, then in the working folder. Of a whole
  * protocol, `processes` and `options` replace what it says itself. The error has the way as `replay`, to be given as an option.
+ * It also rejects if anything is undecided. The result and the error have the verdict of each item as `checks`.
  */
-export declare function lockstep<Kinds = Loose>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<Report>;
+export declare function lockstep<Kinds = Loose>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<Report & WithChecks>;
 /** Something wrong in a model, or a warning. Lines and columns count from 1. */
 export interface Mistake {
   /** `npx check explain RULE` says more. */
@@ -136,7 +143,7 @@ export interface ModelText {
  * kind, keep a word together.
  */
 export declare function program(command: string): Process;
-export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal"> {
+export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
   /** How many runs: 100. */
   readonly seeds?: number;
   /** That of the first run: 1. */
@@ -149,14 +156,17 @@ export interface SimulateResult {
   readonly steps: number;
   /** Of clients. */
   readonly operations: number;
-  /** Runs whose histories had too many orders to try, if there were any. */
+  /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
+  /** Calls of clocks, random sources and timers. Absent if there were none. */
+  readonly warnings?: readonly CodeWarning[];
 }
 /**
  * Runs all nodes and clients of a protocol in virtual time, with the faults that its model has, a seed for each run. Rejects with
  * the first run that breaks a rule, as short as it can be. `set` replaces parameters that the protocol has for its `runs`.
+ * It also rejects if anything is undecided. The result and the error have the verdict of each item as `checks`.
  */
-export declare function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult>;
+export declare function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
 /** A state as plain data: numbers, names, lists and objects, as in a log. */
 export interface ModelState {
   /** Variables of the model itself, with what its faults have used up. */
@@ -264,6 +274,8 @@ export interface Goal {
   }[];
   /** Whether a message is what the client waits for: `notLeader` may not be. Without this, all that is sent to no process is. */
   isAnswer?(message: Anything, request: Anything): boolean;
+  /** Maximum number of steps in one fault-free run of the lock-step goal check (default 3,000). If it is reached, the goal is undecided. */
+  readonly maxSteps?: number;
   /** What the nodes still lack. `shared`: the memory that they share, if there is any. */
   missing(states: ReadonlyMap<string, Anything>, shared?: Anything): string | undefined;
 }
@@ -314,6 +326,10 @@ export interface Options {
   readonly partial?: boolean;
   /** This one way only, a text for each thing that happens: what `check lockstep --test-out` has written. */
   readonly replay?: readonly string[];
+  /** The format of `replay`, as `--test-out` writes it. */
+  readonly replayFormat?: string;
+  /** Seconds. If the limit is reached, the result is inconclusive and the promise rejects. */
+  readonly maxTime?: number;
   /** Ends the search: then the promise rejects with its reason. */
   readonly signal?: AbortSignal;
 }
@@ -346,7 +362,7 @@ export interface Processes {
   readonly [kind: string]: Playing;
 }
 /** One definition of a protocol: the default export of its folder, which every use takes. */
-export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "signal"> {
+export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
   /** The file of the model, beside the definition or in a folder above it; or what `check types` has written of it. */
   readonly model: string | URL | Model<Kinds>;
   readonly processes: ProcessesOf<NoInfer<Kinds>>;
@@ -411,6 +427,8 @@ export interface Report {
   readonly unsent: number;
   /** Actions of the model that the code never takes. */
   readonly never: readonly string[];
+  /** Calls of clocks, random sources and timers that did not affect any result. Absent if there were none. */
+  readonly warnings?: readonly CodeWarning[];
 }
 /** By the type of its input, what the node does. An input without a rule changes nothing. */
 export type Rules<K extends Kind = Untyped, O extends Own = object> = {
@@ -467,6 +485,21 @@ export interface Turn<K extends Kind = Untyped, O extends Own = object> {
  * operation, which is all that a client does. Who returns before it has asked anything passes the operation over.
  */
 export type Workload = (operation: Anything, client: Client) => Generator<Ask, unknown, Anything>;
+/** One thing that a run was asked to decide, and its verdict. */
+export interface CheckItem {
+  /** The group that the item belongs to: a configuration of a model, a log, a protocol. */
+  readonly suite: string;
+  /** The claim: `invariant Agreement`, `no deadlock`, `conforms to Raft`. */
+  readonly name: string;
+  /** A run passes only if each item is `holds` or `not requested`. */
+  readonly verdict: "holds" | "violated" | "undecided" | "not requested" | "error";
+  /** Why the verdict is not `holds`. */
+  readonly reason?: string;
+  /** The id of the rule, for `violated` and `error`. */
+  readonly rule?: string;
+  readonly file?: string;
+  readonly line?: number;
+}
 /** Whether two pieces of data are equal. The order of fields does not count, nor does a field that is undefined. */
 export declare function isSame(one: unknown, other: unknown): boolean;
 /** A map that never changes. `set` and `delete` return another one, in logarithmic time. Keys are texts or numbers, in no order. */
@@ -495,6 +528,15 @@ interface Loose {
 type ProcessesOf<Kinds> = string extends keyof Kinds ? Processes : {
   readonly [N in keyof Kinds]?: Kinds[N] extends Kind ? Plays<Kinds[N]> : never;
 };
+/** Something that the code under test does and a pure function would not. */
+interface CodeWarning {
+  /** A whole sentence, which includes the location. */
+  readonly message: string;
+  /** The function that was called, such as `Math.random`, or the variable that was changed. */
+  readonly call: string;
+  readonly file?: string;
+  readonly line?: number;
+}
 type Variables = {
   readonly [variable: string]: Json;
 };

@@ -2,10 +2,12 @@
  * What `explain` knows, on the command line and over MCP: rules, the statistics of a verdict, keywords and built-in names,
  * the sections of the language reference, the pages of the documentation, and the skill.
  */
+
 import { join } from "node:path";
 import { languageWords, meaningsOf } from "../../language/index.ts";
 import { verdictWords } from "../../report/index.ts";
 import { closest, type Rule, rules, wordsOfText } from "../../source/index.ts";
+import { legacyRules } from "../../source/legacy-rules.ts";
 import { operatorSpelt } from "../../syntax/index.ts";
 import { readSource } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
@@ -25,7 +27,7 @@ export interface Explanation {
   readonly page?: Page;
 }
 
-const entries: Readonly<Record<string, Rule>> = { ...rules, ...verdictWords };
+const entries: Readonly<Record<string, Rule>> = { ...rules, ...verdictWords, ...legacyRules };
 
 function packaged(host: Host, path: string): string {
   const read = readSource(host, join(host.packageFolder, path));

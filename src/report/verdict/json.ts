@@ -19,6 +19,9 @@ import { jsonText } from "../text/foreign.ts";
 import type { ExpectationText } from "./expectation.ts";
 import { within } from "./verdict-line.ts";
 
+/** Release 0f38c42 listed the properties of kinds that it could not decide. There are no such kinds today. */
+const legacyResultFields = { unchecked: [] };
+
 const schema = "lockstep/check/1";
 
 export interface JsonResult {
@@ -93,6 +96,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),
     cut: statistics.cut,
     within: within(model, statistics),
+    ...legacyResultFields,
     ...(model.exceptions.length === 0
       ? {}
       : { exceptions: model.exceptions.map(({ theory, axiom, because }) => ({ theory, axiom, because })) }),

@@ -1,0 +1,161 @@
+/**
+ * What each release offered to programs is still offered: flags, rule ids, exit codes, JSON fields, MCP tools, exports, types, links
+ * and saved tests. The fixtures were recorded with each release's own build, and are never regenerated.
+ */
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import ts from "typescript";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parseArguments } from "../../src/cli/arguments.ts";
+import { main } from "../../src/cli/main.ts";
+import { readLink, unpackTexts, versionProblem } from "../../src/page/app/link.ts";
+import { createFakeHost } from "../cli/fake-host.ts";
+import { installedProject } from "../installed/package.ts";
+import { type InstalledProgram, installedProgram } from "../installed/program.ts";
+import { connect } from "../mcp/client.ts";
+
+interface Offered {
+  /** By command; `""` is the main one. A flag that takes a value is followed by ` 1`. */
+  readonly flags: Record<string, readonly string[]>;
+  readonly rules: readonly string[];
+  readonly tools: readonly { name: string; required: string[]; types: Record<string, string | null> }[];
+  readonly modules: Record<string, readonly string[]>;
+  readonly link: string;
+}
+
+interface Command {
+  readonly line: string;
+  readonly exit: number;
+  /** Of `--json`, as `fieldsOf` lists them. */
+  readonly fields?: readonly string[];
+}
+
+const fixture = (release: string, name: string) => path.join(import.meta.dirname, release, name);
+const recorded = <T>(release: string, name: string): T => JSON.parse(readFileSync(fixture(release, name), "utf8"));
+
+/** Every path in a JSON value with its type: `.results[].states: number`. */
+function fieldsOf(value: unknown, at = ""): readonly string[] {
+  if (Array.isArray(value)) return [`${at}: array`, ...value.flatMap((item) => fieldsOf(item, `${at}[]`))];
+  if (typeof value !== "object" || value === null) return [`${at}: ${value === null ? "null" : typeof value}`];
+  return [`${at}: object`, ...Object.entries(value).flatMap(([key, item]) => fieldsOf(item, `${at}.${key}`))];
+}
+
+/** The ghosts of the model, of which today's two-phase commit has none. */
+const emptyToday = ".lockstep.outside[]";
+
+let project: string;
+let program: InstalledProgram;
+/** A copy of the release's inputs, in a project that has today's package installed. */
+const folderOf = (release: string) => path.join(project, release);
+
+beforeAll(async () => {
+  project = mkdtempSync(path.join(tmpdir(), "lockstep-compat-"));
+  const modules = path.join(project, "node_modules");
+  cpSync(path.join(await installedProject(), "node_modules"), modules, { recursive: true, verbatimSymlinks: true });
+  for (const name of ["ts-morph", "@types"]) symlinkSync(path.resolve("node_modules", name), path.join(modules, name));
+  for (const release of ["0f38c42", "7ab3765"]) {
+    cpSync(fixture(release, "commands"), folderOf(release), { recursive: true });
+    for (const name of ["models", "spec"])
+      symlinkSync(path.join(modules, "lockstep", name), path.join(folderOf(release), name));
+  }
+  program = installedProgram(project);
+}, 180_000);
+
+afterAll(() => {
+  program.end();
+  rmSync(project, { recursive: true, force: true });
+});
+
+describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
+  const { flags, rules } = recorded<Offered>(release, "interface.json");
+
+  it.each(Object.entries(flags))("has every flag of `check %s`", async (command, known) => {
+    const required =
+      { code: ["--model", "m"], merge: ["--out", "o"], node: ["--node", "a", "--peers", "p", "--data", "d"] }[
+        command
+      ] ?? [];
+    for (const flag of known.filter((one) => !/^(-h|--help|-V|--version)$/.test(one))) {
+      // Only the first unknown flag is reported, so the message tells whether the flag before this one is known.
+      const args = [...(command ? [command] : []), ...required, ...flag.split(" "), "--never-a-flag"];
+      const parsed = await parseArguments(args, "check", "0", 80);
+      const message = parsed.kind === "mistake" ? parsed.diagnostic.message : parsed.kind;
+      expect(message, flag).toMatch(/--never-a-flag|cannot be understood/);
+    }
+  });
+
+  it("explains every rule id", async () => {
+    expect(rules.length).toBeGreaterThan(50);
+    for (const rule of rules) expect(await main(["explain", rule], createFakeHost(new Map())), rule).toBe(0);
+  });
+
+  it.each(recorded<Command[]>(release, "commands.json"))("$line", async ({ line, exit, fields }) => {
+    const { code, text, output } = await program.run(folderOf(release), line.split(" "));
+    expect(code, text).toBe(exit);
+    if (!fields) return;
+    const today = new Set(fieldsOf(JSON.parse(output)));
+    expect(fields.filter((field) => !today.has(field) && !field.startsWith(emptyToday))).toEqual([]);
+  });
+});
+
+describe("release 7ab3765", () => {
+  const release = "7ab3765";
+  const { tools, modules, link } = recorded<Offered>(release, "interface.json");
+  const node = (...args: string[]) => {
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folderOf(release), encoding: "utf8" });
+    return { status, text: stdout + stderr };
+  };
+
+  it("has every MCP tool with its arguments, and requires no further ones", async () => {
+    const { client } = await connect(folderOf(release));
+    const today = (await client.listTools().finally(() => client.close())).tools;
+    for (const { name, required, types } of tools) {
+      const schema = today.find((tool) => tool.name === name)?.inputSchema;
+      const typed = Object.entries(types).map(([key, type]) => [key, type ? { type } : {}]);
+      expect(schema?.properties, name).toMatchObject(Object.fromEntries(typed));
+      expect(required).toEqual(expect.arrayContaining(schema?.required ?? []));
+    }
+  });
+
+  it("has every export of every module", () => {
+    const script = `for (const name of ${JSON.stringify(Object.keys(modules))})
+      for (const key of Object.keys(await import(name))) console.log(name, key);`;
+    const expected = Object.entries(modules).flatMap(([name, keys]) => keys.map((key) => `${name} ${key}`));
+    expect(node("--input-type=module", "--eval", script).text.split("\n")).toEqual(expect.arrayContaining(expected));
+  });
+
+  it("compiles and runs a TypeScript program that uses every export", () => {
+    const file = path.join(folderOf(release), "program.mts");
+    const compiled = ts.createProgram([file], {
+      strict: true,
+      skipLibCheck: true,
+      module: ts.ModuleKind.NodeNext,
+      target: ts.ScriptTarget.ES2022,
+      types: ["node"],
+    });
+    const problems = ts.getPreEmitDiagnostics(compiled, compiled.getSourceFile(file));
+    expect(problems.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"))).toEqual([]);
+    compiled.emit();
+    expect(node("program.mjs")).toEqual({ status: 0, text: "done\n" });
+  });
+
+  it("runs a CommonJS program", () => {
+    expect(node("program.cjs")).toEqual({ status: 0, text: "done\n" });
+  });
+
+  it("runs a saved test, which fails until the code is repaired", () => {
+    expect(node("--test", "wrong.saved.mjs")).toEqual({ status: 1, text: expect.stringContaining("server.holder") });
+    const saved = readFileSync(path.join(folderOf(release), "wrong.saved.mjs"), "utf8");
+    writeFileSync(path.join(folderOf(release), "right.saved.mjs"), saved.replace("./wrong/", "./right/"));
+    expect(node("--test", "right.saved.mjs").status).toBe(0);
+  });
+
+  it("opens a link of the playground", async () => {
+    const opened = readLink(link);
+    expect(opened).toMatchObject({ file: "faults.spec", check: "Never.default", at: "1" });
+    expect(versionProblem(opened)).toBeUndefined();
+    const text = readFileSync(fixture(release, "commands/faults.spec"), "utf8");
+    expect(await unpackTexts(opened)).toEqual(new Map([["faults.spec", text]]));
+  });
+});
