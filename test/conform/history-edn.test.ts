@@ -70,6 +70,8 @@ describe("EDN", () => {
       for (;;) yield line;
     };
     expect(() => new EdnReader(endless()).read()).toThrow(/longer than the limit/);
+    const long = { ...line, text: `[\\] "]" ${"1 ".repeat(recordLength / 2)}]` };
+    expect(() => new EdnReader([long]).read()).toThrow(/longer than the limit/);
   });
 
   it("reads back any value, however it is spaced", () => {

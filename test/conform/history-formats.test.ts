@@ -53,7 +53,7 @@ const formats: Record<string, (read: string) => string | Uint8Array> = {
       .map((line, at) => line.replace("\n", ["\r\n", "\n", "\r"][at % 3]!))
       .join(""),
   "jepsen.log with its test map and analysis": (read) =>
-    `2024-03-01 09:00:00,000{GMT}\tINFO\t[main] jepsen.cli: Test options:\n{:concurrency 5\n :nodes ["n1"]}\n${rows(
+    `2024-03-01 09:00:00,000{GMT}\tINFO\t[main] jepsen.cli: Test options:\n{:concurrency 5\n :generator ({:type :info, :f :start} {:type :invoke :f :read})\n :nodes ["n1"]}\n${rows(
       read,
     )
       .map(asText("2024-03-01 09:00:01,300{GMT}\tINFO\t[jepsen worker 1] jepsen.util: "))

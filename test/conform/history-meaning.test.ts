@@ -68,6 +68,8 @@ describe("results", () => {
     ["a value that was not found", calls(read('{"found":false,"value":0}')), 0],
     ["an error in place of a value", calls(write('"a"'), read('{"kind":"error","message":"x"}')), "unlike the values"],
     ["a keyword in place of a number", op("write", "1") + op("read", "nil", ":timeout"), "unlike the values"],
+    ["a status in place of a string", op("enqueue", '"a"') + op("dequeue", "nil", '"empty"'), "unlike the values"],
+    ["a value that sounds like a status", op("enqueue", '"empty"') + op("dequeue", "nil", '"empty"'), 0],
     ["a number as a string", calls(write("1"), read('"1"')), "unlike the values"],
     ["a list in place of a number", calls(write("1"), read("[1]")), "unlike the values"],
     ["records as values", calls(write('{"kind":"a","value":1}'), read('{"kind":"a","value":1}')), 0],

@@ -76,6 +76,7 @@ export class EdnReader {
     if (this.depth === 0) {
       this.firstLine = this.line.number;
       this.firstOffset = this.passed + this.column;
+      if (isOverlong(this.line.text, this.column)) throw recordTooLong(this.firstLine);
     }
     this.descend();
     const before = this.position;
@@ -245,6 +246,24 @@ export class EdnReader {
     if (number === undefined) throw new EdnError(start, `\`${shown(word)}\` is not a number that can be read`);
     return number;
   }
+}
+
+/** Whether a collection that begins at `start` passes the limit within its line. It is found without building the collection. */
+function isOverlong(text: string, start: number): boolean {
+  const limit = start + inputLimits.recordLength;
+  if (text.length <= limit) return false;
+  let depth = 0;
+  let isInString = false;
+  for (let at = start; at < limit; at++) {
+    const character = text[at];
+    if (character === "\\") at++;
+    else if (character === '"') isInString = !isInString;
+    else if (isInString) continue;
+    else if (character === "(" || character === "[" || character === "{") depth++;
+    else if (character === ";" || ((character === ")" || character === "]" || character === "}") && --depth <= 0))
+      return false;
+  }
+  return depth > 0;
 }
 
 /** `namespace` qualifies the keywords of a map written as `#:namespace{…}`. */

@@ -14,6 +14,7 @@ const maxExamined = 4096;
 export function formatOf(open: ByteSource): HistoryFormat {
   let start: string | undefined = "";
   let likely: HistoryFormat | undefined;
+  let fallback: HistoryFormat = "JSON";
   for (const line of readLines(open)) {
     const text = stripDecoration(line.text.slice(0, maxExamined));
     if (start !== undefined) {
@@ -24,8 +25,12 @@ export function formatOf(open: ByteSource): HistoryFormat {
     }
     if (likely !== "EDN" && jsonOperation.test(text)) return "JSON";
     if (isJepsenTextOperation(text) && (likely === undefined || text.includes("\t:"))) return "Jepsen's log";
-    if (ednOperation.test(text) && likely !== "JSON") return "EDN";
+    if (ednOperation.test(text) && likely !== "JSON") {
+      // Jepsen's log begins with the test's generator, which has maps such as `{:type :info, :f :start}`.
+      if (likely === "EDN" || /:process\s/.test(text)) return "EDN";
+      fallback = "EDN";
+    }
     if (likely === "EDN" && jsonOperation.test(text) && jsonStart.test(text)) return "JSON";
   }
-  return likely ?? "JSON";
+  return likely ?? fallback;
 }

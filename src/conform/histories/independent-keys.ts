@@ -31,7 +31,7 @@ export function detectKeys(operations: readonly Operation[]): "certain" | "possi
     if (compareAndSet.has(name) && !(isList(inner) && inner.length === 2)) return undefined;
     const isProof =
       (withoutArgument.has(name) && value !== undefined && inner === null) ||
-      (!isList(key) && (compareAndSet.has(name) || isTransaction(inner)));
+      (key !== null && !isList(key) && (compareAndSet.has(name) || isTransaction(inner)));
     if (isProof) found = "certain";
     else if (value === undefined) found ??= "possible";
   }

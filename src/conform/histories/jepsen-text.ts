@@ -20,7 +20,8 @@ const typeColumn = /(?<=\s):(invoke|ok|fail|info)(?=\s|$)/;
 /** What is in front of the process: nothing, or a prefix that ends with the name of a logger. */
 const messageStart = /(?:^|\bjepsen\.[\w.-]+(?:\s+-|:|\])?)$/;
 /** A process followed by a tab and a keyword, or by what is left of one. */
-const damagedColumns = /(?:^|\bjepsen\.util(?:\s+-|:)?\s+)\d+(?: *\t|\s+:|\s*$)|\t:(?:invoke|ok|fail|info)/;
+const damagedColumns =
+  /(?:^|\bjepsen\.(?:util|print)(?:\s+-|:)?\s+)\d{1,7}(?: *\t|\s+:|\s*$)|\t:(?:invoke|ok|fail|info)/;
 const timestamp = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/;
 const lastLines = /jepsen\.(?:core|cli|store)\b|Everything looks good|Analysis invalid|Errors occurred/;
 /** A prefix is looked for in this many characters. */

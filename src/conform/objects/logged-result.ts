@@ -149,8 +149,7 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
     if (!isOpen(type, context)) return hasShape(type, value, open);
     if (value === null) return true;
     if (isList(value) || isFields(value)) return written.hasShapeOf(value);
-    const isStatus =
-      typeof value === "string" && !written.hasShapeOf(value) && (meansTrouble(value) || meansAbsence(value));
+    const isStatus = typeof value === "string" && (meansTrouble(value) || meansAbsence(value)) && !written.has(value);
     return !isStatus && !written.hasOnlyInAnotherType(value);
   };
   const isVariant = (type.kind === "option" ? type.item : type).kind === "variant";
