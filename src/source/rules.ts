@@ -171,12 +171,12 @@ export const rules = {
   "history-event": {
     title: "An event of a history does not fit those before it",
     explanation:
-      'Each operation begins once and ends at most once, and a client without operation ids has one at a time. After an `info`, the client goes on under another name. What stands before the event is checked all the same.\n\n    {"operation":"invoke","client":"c1","id":1,"call":{"kind":"get","key":"x"}}\n    {"operation":"ok","client":"c1","id":1,"result":{"kind":"value","value":null}}',
+      'Each operation begins once and ends at most once, and a client without operation ids has one at a time. After an `info`, the client goes on under another name. The rule also reports a file that has two readings with different verdicts, such as timestamps that contradict the order of the lines; the hint names the option that chooses one. What stands before the event is checked all the same.\n\n    {"operation":"invoke","client":"c1","id":1,"call":{"kind":"get","key":"x"}}\n    {"operation":"ok","client":"c1","id":1,"result":{"kind":"value","value":null}}',
   },
   "history-operation": {
     title: "An operation is not one of the object's",
     explanation:
-      "`check history --object` says what the operations are held against: the `object` of a .spec file, or one of the package (docs/histories.md). Each operation of the log has to be one of its `op`s, with a value for each parameter.",
+      "`check history --object` says what the operations are held against: the `object` of a .spec file, or one of the package (docs/histories.md). Each operation of the log has to be one of its `op`s, with a value for each parameter. An unused argument or a result of an unexpected shape is refused too; the hint names the option that settles it.",
   },
   "no-operations": {
     title: "A log has no operations",
