@@ -16,18 +16,19 @@ object Lists {
     for access in all {
       match access {
         Append(key, item) { append item to lists[key] }
-        R(key, items) {}
+        R(key, items) { }
       }
     }
     return seen
   }
 }
 
-define appendedTo(access: Access, wanted: Key): Items =
-  match access { Append(key, item): if key = wanted then [item] else [], R(key, items): [] }
+define appendedTo(access: Access, wanted: Key): Items = match access {
+  Append(key, item): if key = wanted then [item] else [],
+  R(key, items): []
+}
 
-define filled(access: Access, upToIt: Accesses, before: Map<Key, Items>): Access =
-  match access {
-    Append(key, item): access,
-    R(key, items): R(key, before[key] + [one for a in upToIt, one in appendedTo(a, key)]),
-  }
+define filled(access: Access, upToIt: Accesses, before: Map<Key, Items>): Access = match access {
+  Append(key, item): access,
+  R(key, items): R(key, before[key] + [one for a in upToIt, one in appendedTo(a, key)])
+}
