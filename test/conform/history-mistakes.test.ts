@@ -186,10 +186,15 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: "two different states have one number",
-    file: "histories/datum.ts",
-    // biome-ignore lint/suspicious/noTemplateCurlyInString: it is source text
-    replace: 'return `[${value.map(canonical).join(",")}]`;',
-    by: 'return "[]";',
+    file: "histories/state-table.ts",
+    replace: ": canonical(state);",
+    by: ': "";',
+  },
+  {
+    what: "the head of a queue is looked for at the wrong distance from its end",
+    file: "histories/queue-states.ts",
+    replace: "this.ancestor(last, length)",
+    by: "this.ancestor(last, Math.max(0, length - 1))",
   },
 ];
 
