@@ -15,7 +15,7 @@ import { keyOf, StoredState } from "./states/state.ts";
 import type { State } from "./states/steps.ts";
 import { Universe } from "./states/universe.ts";
 
-const defaultCache: CacheSettings = { maxSize: 24_000_000, smallSize: 500_000, minWork: 24, blockSize: 16 };
+const defaultCache: CacheSettings = { maxSize: 12_000_000, smallSize: 500_000, minWork: 24, blockSize: 16 };
 
 /** The cache is rebuilt when it has grown by this factor, because much of it may be stale. */
 const maxGrowth = 4;

@@ -47,6 +47,8 @@ export class Graph {
   readonly #reads: Source[] = [];
   /** Where the reads of the innermost computation begin. */
   #start = 0;
+  /** A computation with more reads than this has its duplicates removed. */
+  #maxReads = 4096;
 
   constructor(settings: CacheSettings) {
     this.settings = settings;
@@ -75,8 +77,8 @@ export class Graph {
   read(source: Source): void {
     const reads = this.#reads;
     if (reads.length > this.#start && reads[reads.length - 1] === source) return;
-    // A long loop that caches nothing reads the same few sources over and over.
-    if (reads.push(source) - this.#start > 2 * this.size + 1024) this.#deduplicate(reads, this.#start);
+    reads.push(source);
+    this.#compactReads();
   }
 
   /** Starts recording the reads of a computation. The result is to be passed to `keep` or `inline`. */
@@ -89,6 +91,7 @@ export class Graph {
   /** Ends a computation that is not cached: its reads become those of the enclosing one. */
   inline(outer: number): void {
     this.#start = outer;
+    this.#compactReads();
   }
 
   /** Ends a computation that is cached, and makes it depend on what it has read. */
@@ -126,6 +129,13 @@ export class Graph {
     const outer = this.enter();
     if (computation.rerun()) computation.changedAt = this.#revision;
     this.keep(computation, outer);
+  }
+
+  /** A long loop that caches nothing reads the same few sources over and over. */
+  #compactReads(): void {
+    if (this.#reads.length - this.#start <= this.#maxReads) return;
+    this.#deduplicate(this.#reads, this.#start);
+    this.#maxReads = Math.max(this.#maxReads, 2 * (this.#reads.length - this.#start));
   }
 
   /** Stops at the first change: a new run might not read the later sources, and evaluating them might fail. */
