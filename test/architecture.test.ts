@@ -156,6 +156,7 @@ describe("the rooms of src", () => {
     const wrong = imports.filter(({ from, to, external }) => {
       const room = roomOf(from);
       const target = external ? packageOf(to) : roomOf(to);
+      if (target === "node" && touchesTheWorld(from)) return roomOf(from) === "page";
       return target !== room && !table[room]?.includes(target);
     });
     expect(wrong).toEqual([]);

@@ -40,7 +40,12 @@ export async function createReader(): Promise<Reader> {
         },
         read: (file) => readFileSync(path.join(folder, file), "utf8"),
         async run([command = "", ...args]) {
-          if (!others.includes(command)) return program.run(folder, args, command);
+          if (command === "lockstep") return program.run(folder, args, command);
+          if (command === "check") {
+            // Pages that say `check` are written for a clone, where hints say `npx check`.
+            const called = await program.run(folder, args, command);
+            return { ...called, text: called.text.replaceAll("npx lockstep", "npx check") };
+          }
           const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: folder, encoding: "utf8" });
           if (error) throw new Error(`the examples need \`${command}\`, as .ci/run installs it: ${error.message}`);
           return { code: status ?? -1, text: stdout + stderr, output: stdout };

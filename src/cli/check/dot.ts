@@ -5,11 +5,11 @@ import { count } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { Atlas, dotOf, mostNodes, Stepper } from "../../view/space/index.ts";
 import { expandPaths } from "../host/files.ts";
+import { shellWord } from "../host/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { codeOfLimit, type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { jobsOf } from "../invocation/jobs.ts";
 import { mistakeCode } from "../invocation/mistakes.ts";
-import { shellWord } from "../invocation/shell-word.ts";
 import type { CheckRequest } from "./requests.ts";
 
 const understood =

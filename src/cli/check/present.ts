@@ -24,8 +24,8 @@ import {
   verdictMark,
 } from "../../report/index.ts";
 import { account, asRun, type Finding } from "../../trace/index.ts";
+import { shellWord } from "../host/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { shellWord } from "../invocation/shell-word.ts";
 import type { CheckRequest } from "./requests.ts";
 import { traceDocument } from "./trace-document.ts";
 
@@ -129,7 +129,7 @@ function findingCard(
 
 /** The command that shows the same again: from the saved trace when it is this one. */
 export function checkAgain(job: Job, request: CheckRequest, command: string, saved: boolean): string {
-  if (saved && request.traceOut !== undefined) return `npx ${command} --replay ${shellWord(request.traceOut)}`;
+  if (saved && request.traceOut !== undefined) return `${command} --replay ${shellWord(request.traceOut)}`;
   const options = [
     ...(request.model === undefined ? [] : ["--model", request.model]),
     ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),
@@ -138,7 +138,7 @@ export function checkAgain(job: Job, request: CheckRequest, command: string, sav
     ...request.only.flatMap((name) => ["--only", name]),
     ...walksAgain(request),
   ];
-  return ["npx", command, shellWord(job.path), ...options].join(" ");
+  return [command, shellWord(job.path), ...options].join(" ");
 }
 
 const walksAgain = ({ simulate, walks, depth, seed }: CheckRequest): readonly string[] =>

@@ -1,6 +1,8 @@
 /** `explain WORD`: what a rule, a keyword, a built-in function or a figure of a verdict means; without a word, a list. */
+
 import { pad, verdictWords } from "../../report/index.ts";
 import { type Rule, rules } from "../../source/index.ts";
+import { withCommand } from "../host/command-name.ts";
 import { whereabouts } from "../host/whereabouts.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
@@ -50,7 +52,7 @@ function explainWord(word: string, { host, print, paint, tell }: CommandContext)
     return exitCodes.holds;
   }
   if (meanings.length > 0) paragraphs.push("docs/language.md has the details, with examples.");
-  const text = paragraphs.join("\n\n");
+  const text = withCommand(paragraphs.join("\n\n"), host.command);
   print(text);
   host.output.write(whereabouts(text, host).replace(/^./, "\n$&"));
   return exitCodes.holds;

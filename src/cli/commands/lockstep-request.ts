@@ -1,9 +1,9 @@
 /** What can be said to `check lockstep`, and the command that says it again. */
 import type { LegacyOptions } from "../../lockstep/index.ts";
+import { shellWord } from "../host/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CodeRequest } from "../invocation/load-code.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
-import { shellWord } from "../invocation/shell-word.ts";
 import { legacyArguments } from "./legacy-lockstep.ts";
 
 export interface LockstepRequest extends ReportRequest, CodeRequest, LegacyOptions {
@@ -19,7 +19,7 @@ export interface LockstepRequest extends ReportRequest, CodeRequest, LegacyOptio
 export function again(name: string, request: LockstepRequest, { host }: CommandContext): string {
   const option = (flag: string, value: string | undefined) => (value === undefined ? [] : [flag, shellWord(value)]);
   return [
-    `npx ${host.command}`,
+    host.command,
     "lockstep",
     shellWord(name),
     ...request.run.flatMap((text) => option("--run", text)),

@@ -4,9 +4,9 @@
 import { basename, join } from "node:path";
 import type { Diagnostic } from "../../source/index.ts";
 import { readSource, saveText } from "../host/files.ts";
+import { shellWord } from "../host/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type ExitCode, exitCodes } from "../invocation/exit.ts";
-import { shellWord } from "../invocation/shell-word.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 
 export const newModel: Subcommand = {
@@ -39,7 +39,7 @@ function createModel(wanted: string, context: CommandContext): ExitCode {
   if (host.kind(path) !== undefined) return refuse(context, isThere(path));
   const failure = saveText(template(name), path, host);
   if (failure) return refuse(context, failure);
-  say(`${path} written. Next: npx ${host.command} ${shellWord(path)}`);
+  say(`${path} written. Next: ${host.command} ${shellWord(path)}`);
   return exitCodes.holds;
 }
 

@@ -12,6 +12,7 @@ import { allHold, type Conclusion, createPaint } from "../../report/index.ts";
 import { endPrograms, runSeeds } from "../../simulation/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
+import { shellWord } from "../host/shell-word.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Definition } from "../invocation/definition.ts";
@@ -21,7 +22,6 @@ import { offerPictures, type PictureRequest, withPictures } from "../invocation/
 import { prepareRuns, type RunWishes } from "../invocation/protocol-runs.ts";
 import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { commandRunner, type LimitedRunner } from "../invocation/runner.ts";
-import { shellWord } from "../invocation/shell-word.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 
 interface SimulateRequest extends ReportRequest, PictureRequest, RunWishes, CodeRequest {
@@ -143,7 +143,7 @@ function again(wanted: string, seed: number, request: SimulateRequest, { host }:
   const option = (flag: string, value: string | number | undefined) =>
     value === undefined ? [] : [flag, shellWord(String(value))];
   return [
-    `npx ${host.command}`,
+    host.command,
     "simulate",
     shellWord(wanted),
     ...request.run.flatMap((text) => option("--run", text)),

@@ -2,13 +2,15 @@
  * The world outside: files, terminal, clock, signals. Only this file and cli.ts touch them; everything else gets a `Host`,
  * so that tests run the whole program in-process with a host of their own.
  */
+
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Done, World } from "../../checker/index.ts";
 import { makeFolder } from "../../cluster/disk/make-folder.ts";
 import type { Output } from "../../report/index.ts";
+import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
 import { endable } from "./endable.ts";
 import { freeMemory } from "./free-memory.ts";
@@ -18,7 +20,7 @@ import { createWorkerStarter } from "./workers.ts";
 /** The checker's world, and what else a command line needs. */
 
 export interface Host extends Omit<World, "showProgress"> {
-  /** How the user calls this program, for messages: `check` or `lockstep`. */
+  /** The command with which the user started this program, for hints: `npx lockstep`, `check`, `node dist/cli.js`. */
   readonly command: string;
   readonly version: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -126,9 +128,16 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> =
 /** The real world. `entry` is the URL of the program's file, `dist/cli.js`. */
 export function createHost(entry: string): Host {
   const packageFolder = dirname(dirname(fileURLToPath(entry)));
-  const called = basename(process.argv[1] ?? "");
+  const isClone = existsSync(join(packageFolder, "src/cli.ts"));
+  const script = process.argv[1] ?? fileURLToPath(entry);
   return {
-    command: called === "lockstep" ? "lockstep" : "check",
+    command: commandAsStarted({
+      script,
+      workingFolder: process.cwd(),
+      packageFolder,
+      isClone,
+      environment: process.env,
+    }),
     version: packageVersion(packageFolder),
     environment: process.env,
     output: output(process.stdout),

@@ -10,6 +10,7 @@ import {
   wantsColor,
 } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
+import { withCommand } from "../host/command-name.ts";
 import type { Host } from "../host/host.ts";
 import { whereabouts } from "../host/whereabouts.ts";
 import type { CommandListener } from "./listener.ts";
@@ -50,7 +51,8 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     print: (text) => host.output.write(`${text}\n`),
     tell(diagnostics, severity = "error") {
       listener?.({ kind: "diagnostics", diagnostics, severity });
-      for (const diagnostic of diagnostics.slice(0, mostTold)) {
+      for (const plain of diagnostics.slice(0, mostTold)) {
+        const diagnostic = { ...plain, hint: plain.hint && withCommand(plain.hint, host.command) };
         const { message, hint = "" } = diagnostic;
         host.errors.write(`${diagnosticText(diagnostic, errorPaint, Math.max(40, host.errors.columns), severity)}\n`);
         host.errors.write(whereabouts(`${message}\n${hint}`, host));

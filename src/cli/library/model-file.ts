@@ -21,7 +21,7 @@ export interface ModelText {
 
 /** Something wrong in a model, or a warning. Lines and columns count from 1. */
 export interface Mistake {
-  /** `npx check explain RULE` says more. */
+  /** `npx lockstep explain RULE` says more. */
   readonly rule: string;
   readonly message: string;
   readonly file?: string;

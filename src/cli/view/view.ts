@@ -109,7 +109,7 @@ async function serveSite(
     ];
   const watcher = watchSaves(() => publish());
   const publish = () => {
-    files.set("site.json", JSON.stringify({ ...read(watcher.add), isLive: true }));
+    files.set("site.json", JSON.stringify({ ...read(watcher.add), isLive: true, command: host.command }));
     server.announce();
   };
   publish();
