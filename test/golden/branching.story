@@ -26,7 +26,8 @@ $ check door.spec --only CanBeOpened --trace-out lost.itf.json
 |   2  –        loseKey  hasKey: True → False
 |   end    model  isOpen = False · isLocked = True · hasKey = False
 |   wanted canReach(isOpen)
-|   again  npx check --replay lost.itf.json
+|   why    after step 2: ¬canReach(isOpen)   (line 13)
+|   again  check --replay lost.itf.json
 |
 | ✗ Door fails  6 states · 11 transitions · depth 3 · 0.0 s
 |   looked at only: CanBeOpened (not at deadlock)
@@ -40,6 +41,7 @@ $ check --replay lost.itf.json
 |   2  –        loseKey  hasKey: True → False
 |   end    model  isOpen = False · isLocked = True · hasKey = False
 |   wanted canReach(isOpen)
+|   why    after step 2: ¬canReach(isOpen)   (line 13)
 |
 | ✓ lost.itf.json is still a behaviour of Door, and still ends badly
 exit 0
@@ -55,7 +57,7 @@ $ check door.spec --only Swings
 |   loop   steps 1 to 2, again and again
 |          isOpen: True, False
 |   fair   weak close: taken in step 2
-|   again  npx check door.spec --only Swings
+|   again  check door.spec --only Swings
 |
 | ✓ Door holds  6 states · 11 transitions · depth 3 · 0.0 s · P(missed) < 1e-9
 |   looked at only: Swings (not at deadlock)
@@ -66,7 +68,7 @@ The door does not stay open: closing it is fair.
 $ check door.spec --only Jams
 | ✗ possible Jams is so in no fair behaviour    door.spec:12
 |   wanted eventually always isOpen
-|   again  npx check door.spec --only Jams
+|   again  check door.spec --only Jams
 |
 | ✗ Door fails  6 states · 11 transitions · depth 3 · 0.0 s
 |   looked at only: Jams (not at deadlock)

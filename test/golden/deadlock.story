@@ -35,7 +35,7 @@ $ check forks.spec
 |                        holder[p1.right] = Some(p2)
 |                        holder[p2.right] = Some(p1)
 |   hint   where the model may stop, say so: `terminal when …`
-|   again  npx check forks.spec
+|   again  check forks.spec
 |
 | ✗ Forks fails  6 states · 9 transitions · depth 3 · 0.0 s
 exit 11
@@ -61,7 +61,7 @@ $ check forks.spec --quiet --trace-out d.itf.json
 |                        holder[p1.right] = Some(p2)
 |                        holder[p2.right] = Some(p1)
 |   hint   where the model may stop, say so: `terminal when …`
-|   again  npx check --replay d.itf.json
+|   again  check --replay d.itf.json
 |
 | ✗ Forks fails  6 states · 9 transitions · depth 3 · 0.0 s
 exit 11

@@ -24,8 +24,12 @@ $ check edge.spec --trace-out edge.itf.json
 |          server     served = 0
 |          in flight  client ─Ask→ server
 |   wanted server.served = client.asked until server.served = 2
-|   why    it can't be so any more, whatever follows
-|   again  npx check --replay edge.itf.json
+|   why    after step 1: server.served ≠ client.asked   (line 8)
+|          server.served = 0 · client.asked = 1
+|          after step 1: server.served ≠ 2   (line 8)
+|          server.served = 0
+|          the formula is false whatever follows
+|   again  check --replay edge.itf.json
 |
 | ✗ Edge fails for network ≤ 2 (within bounds: 2 steps cut)
 |   3 states · 5 transitions · depth 3 · 0.0 s
@@ -40,7 +44,11 @@ $ check --replay edge.itf.json
 |          server     served = 0
 |          in flight  client ─Ask→ server
 |   wanted server.served = client.asked until server.served = 2
-|   why    it can't be so any more, whatever follows
+|   why    after step 1: server.served ≠ client.asked   (line 8)
+|          server.served = 0 · client.asked = 1
+|          after step 1: server.served ≠ 2   (line 8)
+|          server.served = 0
+|          the formula is false whatever follows
 |
 | ✓ edge.itf.json is still a behaviour of Edge, and still ends badly
 exit 0
@@ -54,8 +62,8 @@ $ check edge.spec --only Twice
 |          server     served = 0
 |          in flight  client ─Ask→ server × 2
 |   wanted ◇ client.asked = 2
-|   why    it is so, whatever follows
-|   again  npx check edge.spec --only Twice
+|   why    the formula is true whatever follows
+|   again  check edge.spec --only Twice
 |
 | ✓ Edge holds for network ≤ 2 (within bounds: 2 steps cut)
 |   3 states · 5 transitions · depth 3 · 0.0 s · P(missed) < 1e-9

@@ -26,14 +26,14 @@ $ check lamp.spec --all
 |   end    model  switched = 3
 |   why    switched ≥ 3   (line 5)
 |          switched = 3
-|   again  npx check lamp.spec --config wrong
+|   again  check lamp.spec --config wrong
 |
 | ✗ Lamp (wrong) fails for Most=4  4 states · 4 transitions · depth 4 · 0.0 s
 |   mismatch  expected holds; found violates Few    lamp.spec:9
-| ✗ Lamp (counts) holds for Most=1
+| ✗ Lamp (counts) holds for Most=1, but 1 other check is violated
 |   2 states · 2 transitions · depth 2 · 0.0 s · P(missed) < 1e-9
 |   mismatch  expected holds, states 7; found holds, states 2    lamp.spec:10
-| ✗ Lamp (stuck) holds for Most=2
+| ✗ Lamp (stuck) holds for Most=2, but 1 other check is violated
 |   3 states · 3 transitions · depth 3 · 0.0 s · P(missed) < 1e-9
 |   mismatch  expected deadlocks; found holds    lamp.spec:11
 |
@@ -51,7 +51,7 @@ $ check lamp.spec --config many
 |   end    model  switched = 3
 |   why    switched ≥ 3   (line 5)
 |          switched = 3
-|   again  npx check lamp.spec --config many
+|   again  check lamp.spec --config many
 |
 | ✗ Lamp (many) fails for Most=5  4 states · 4 transitions · depth 4 · 0.0 s
 exit 12

@@ -35,7 +35,8 @@ $ check walk.spec --all
 |   ✓ holds  Places=2, Start=2, next={ [1]: 2, [2]: 2 }
 |   8 states in all · 0.0 s · P(missed) < 1e-9
 |   looked at only: Arrives (not at deadlock)
-| ✗ Walk (wrong) holds for Places=2, next={ [1]: 1, [2]: 1 }, Start=1
+| ✗ Walk (wrong) holds for Places=2, next={ [1]: 1, [2]: 1 }, Start=1, but 1 other
+|   check is violated
 |   1 state · 2 transitions · depth 1 · 0.0 s
 |   looked at only: Away (not at deadlock)
 |   mismatch  expected violates Away; found holds    walk.spec:16
@@ -66,7 +67,9 @@ $ check walk.spec --config wrong --only Arrives --trace-out first.itf.json
 |   end    model  here = 1
 |   loop   nothing happens any more: it may stop here
 |   fair   weak go: not enabled here
-|   again  npx check --replay first.itf.json
+|   why    from the start on, forever: here ≠ Places   (line 12)
+|          here = 1
+|   again  check --replay first.itf.json
 |
 | ✗ Walk (wrong) fails for Places=2, next={ [1]: 1, [2]: 1 }, Start=1
 |   1 state · 2 transitions · depth 1 · 0.0 s
@@ -246,7 +249,7 @@ $ check order.spec --config steps --set Step=3
 |   end    model  x = 3
 |   why    x ≥ 3   (line 6)
 |          x = 3
-|   again  npx check order.spec --config steps --set Step=3
+|   again  check order.spec --config steps --set Step=3
 |
 | ✗ Order (steps) fails for Step=3  2 states · 2 transitions · depth 2 · 0.0 s
 exit 12

@@ -1,7 +1,7 @@
 # From nothing to a model that passes.
 
 $ check new lock
-| lock.spec written. Next: npx check lock.spec
+| lock.spec written. Next: check lock.spec
 exit 0
 
 $ check lock.spec --all
@@ -32,13 +32,14 @@ $ check explain
 | assertion               An `assert` of the model fails
 | assignment              `=` compares, `:=` assigns
 | assumption              An assumption about the parameters is false
-| capacity                Model error: more messages or items than there is room for
+| capacity                Model error: more items than there is room for
 | choose                  Model error: `choose` has no witness, or several interchangeable ones
 | code-syntax             A file of code can't be parsed
 | comprehension           A comprehension has one value
 | constant-expected       A size must be known before exploring
 | correct-under-crashes   `correct` is no state formula under crashes
 | cyclic-use              A file uses itself
+| deprecated              A form of an earlier release
 | division                Model error: division by zero
 | duplicate-name          A name is declared twice
 | empty-file              The file is empty
@@ -58,8 +59,10 @@ $ check explain
 | hidden-character        A character that can't be seen changes how the text looks
 | history-event           An event of a history does not fit those before it
 | history-operation       An operation is not one of the object's
+| in-flight-read          Code inspects the network
 | inbox-outside-round     Rounds and handlers are mixed up
 | initial-order           An initial value depends on something that has none yet
+| input-limit             A log or history exceeds a limit of the reader
 | large-set               A set of a large type needs a maximal size
 | left-not-durable        A step ends with a change that is not durable
 | log-line                A line of a log cannot be read
@@ -96,7 +99,7 @@ $ check explain
 | operator-chain          An operator is chained that can't be
 | operator-order          An operator stands where it needs parentheses
 | order                   Model error: a loop over interchangeable members depends on their order
-| overflow                Model error: a number beyond what is exact
+| overflow                Model error: a message is sent to a full network
 | parameter-range         A parameter has a value that it can't have
 | partial-map             Model error: a map without a value for some key
 | private-field           Code looks into another process
@@ -163,7 +166,7 @@ $ check explain
 | P(missed)               How probable it is, at most, that a state was overlooked
 | cut                     Steps that a `bound`, a `constraint` or a full network kept the search from following
 |
-| `check explain RULE` says more about one of them.
+| `check explain RULE` says more about one of them. It also knows keywords and built-in functions.
 exit 0
 
 $ check explain angle-equals
@@ -205,7 +208,12 @@ $ check use.spec
 |   end    n1  value = None
 |          n2  value = None
 |   loop   nothing happens any more: it may stop here
-|   again  npx check use.spec
+|   why    from the start on, forever: n1 ∈ correct
+|          (package/spec/consensus.spec:29: p = n1)
+|          correct = {n1, n2}
+|          from the start on, forever: decided[n1] = None
+|          (package/spec/consensus.spec:29: p = n1)
+|   again  check use.spec
 |
 | ✗ Trivial fails  7 states · 9 transitions · depth 3 · 0.0 s
 exit 13

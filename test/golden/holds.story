@@ -61,6 +61,7 @@ $ check counter.spec --json
 |       },
 |       "cut": 6,
 |       "within": "Limit=2 (within bounds: 6 steps cut)",
+|       "unchecked": [],
 |       "properties": [
 |         {
 |           "name": "Small",

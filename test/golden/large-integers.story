@@ -25,7 +25,7 @@ $ check credit.spec --set Limit=4999950000
 |   end    model  count = 99999 · price = 50000 · spent = 0
 |   why    count * price ≥ Limit   (line 10)
 |          count = 99999 · price = 50000
-|   again  npx check credit.spec --set Limit=4999950000
+|   again  check credit.spec --set Limit=4999950000
 |
 | ✗ Credit fails for Limit=4999950000, Factor=1
 |   3 states · 3 transitions · depth 2 · 0.0 s
@@ -41,7 +41,7 @@ $ check credit.spec --set Factor=2000000
 |          8 │ action buy when spent = 0 { spent := count * price * Factor }
 |            │                                      ^^^^^^^^^^^^^^^^^^^^^^
 |   values count = 99998 · price = 50000
-|   again  npx check credit.spec --set Factor=2000000
+|   again  check credit.spec --set Factor=2000000
 |
 | ✗ Credit fails for Limit=5000000000, Factor=2000000
 |   2 states · 2 transitions · depth 2 · 0.0 s

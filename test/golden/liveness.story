@@ -45,7 +45,8 @@ $ check ring.spec
 |          weak n1: Node.pass: taken in step 4
 |          weak n2: Node.pass: taken in step 6
 |          weak n3: Node.pass: taken in step 8
-|   again  npx check ring.spec
+|   why    from step 1 on, forever: n1.waiting   (line 13: n = n1)
+|   again  check ring.spec
 |
 | ✗ Ring fails for Served=0  24 states · 73 transitions · depth 6 · 0.0 s
 exit 13
@@ -82,7 +83,8 @@ $ check ring.spec --trace-out ring.itf.json --quiet
 |          weak n1: Node.pass: taken in step 4
 |          weak n2: Node.pass: taken in step 6
 |          weak n3: Node.pass: taken in step 8
-|   again  npx check --replay ring.itf.json
+|   why    from step 1 on, forever: n1.waiting   (line 13: n = n1)
+|   again  check --replay ring.itf.json
 |
 | ✗ Ring fails for Served=0  24 states · 73 transitions · depth 6 · 0.0 s
 exit 13

@@ -21,7 +21,7 @@ $ check term.spec
 |          5 │   action timeout when term < 3 { term := term + 1 }
 |            │                                          ^^^^^^^^
 |   values term + 1 = 3 · term = 2
-|   again  npx check term.spec
+|   again  check term.spec
 |
 | ✗ Terms fails  8 states · 11 transitions · depth 4 · 0.0 s
 exit 75
@@ -43,7 +43,7 @@ $ check log.spec
 |          3 │ action read { let first = log[1]; log := [first] }
 |            │                           ^^^^^^
 |   values log = []
-|   again  npx check log.spec
+|   again  check log.spec
 |
 | ✗ Log fails  1 state · 1 transition · depth 1 · 0.0 s
 exit 75
@@ -69,7 +69,7 @@ $ check assert.spec
 |          5 │   assert n ≠ 3, "three is unlucky"
 |            │   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 |   values n ≠ 3 is False · n = 3
-|   again  npx check assert.spec
+|   again  check assert.spec
 |
 | ✗ Asserts fails  3 states · 3 transitions · depth 3 · 0.0 s
 exit 14
@@ -103,6 +103,7 @@ $ check assert.spec --json --trace-out a.itf.json
 |       },
 |       "cut": 0,
 |       "within": "",
+|       "unchecked": [],
 |       "properties": [],
 |       "trace": {
 |         "#meta": {
@@ -221,7 +222,7 @@ $ check visits.spec
 |            │                                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 |   hint   `pick` one of them, collect first and assign once, or declare the
 |          members `ordered`
-|   again  npx check visits.spec
+|   again  check visits.spec
 |
 | ✗ Visits fails  1 state · 1 transition · depth 1 · 0.0 s
 exit 75

@@ -10,7 +10,7 @@ check default { } expect holds, states 7
 --
 
 $ check lamp.spec
-| ✗ Lamp holds for Most=2
+| ✗ Lamp holds for Most=2, but 1 other check is violated
 |   3 states · 3 transitions · depth 3 · 0.0 s · P(missed) < 1e-9
 |   it states nothing: deadlocks, model errors and assertions are looked for
 |   mismatch  expected states 7; found holds, states 3    lamp.spec:6
@@ -48,7 +48,7 @@ $ check nowhere.spec
 |          conditions before it
 |          6 │ initially x > 3
 |            │           ^^^^^
-|   again  npx check nowhere.spec
+|   again  check nowhere.spec
 |
 | ✗ Nowhere fails  0 states · 0 transitions · depth 0 · 0.0 s
 exit 75
@@ -65,7 +65,7 @@ $ check empty.spec
 |   why    `x` has nothing to start with: this set is empty
 |          3 │ state x: 0..3 in allowed
 |            │                  ^^^^^^^
-|   again  npx check empty.spec
+|   again  check empty.spec
 |
 | ✗ Empty fails  0 states · 0 transitions · depth 0 · 0.0 s
 exit 75
@@ -94,7 +94,7 @@ $ check concrete.spec
 |   why    no state can be the first one: none satisfies `initially x > 3`
 |          4 │ initially x > 3
 |            │           ^^^^^
-|   again  npx check concrete.spec
+|   again  check concrete.spec
 |
 | ✗ Concrete fails  1 state · 1 transition · depth 1 · 0.0 s
 exit 75

@@ -29,7 +29,7 @@ $ check locks.spec --only Exclusive --trace-out locks.itf.json
 |          before nor after acquire(c1) → True by c1 (steps 2–3)
 |   before this order did: acquire(c1) → True by c1 · then Lock has holder =
 |          Some(c1)
-|   again  npx check --replay locks.itf.json
+|   again  check --replay locks.itf.json
 |
 | ✗ Locks fails  19 states · 25 transitions · depth 5 · 0.0 s
 |   looked at only: Exclusive (not at deadlock)
@@ -53,7 +53,7 @@ $ check locks.spec --only OneLock
 |          before nor after acquire(c1) → True by c1 (steps 1–3)
 |   before this order did: acquire(c1) → True by c1 · then Lock has holder =
 |          Some(c1)
-|   again  npx check locks.spec --only OneLock
+|   again  check locks.spec --only OneLock
 |
 | ✗ Locks fails  31 states · 63 transitions · depth 9 · 0.0 s
 |   looked at only: OneLock (not at deadlock)
@@ -91,7 +91,7 @@ $ check counts.spec
 |   why    no order explains add(1) by 1 (steps 4–5): Counter can't do it in any:
 |          a `require` is false, or a range or capacity is too small
 |   before this order did: add(1) by 1, add(1) by 2 · then Counter has total = 2
-|   again  npx check counts.spec
+|   again  check counts.spec
 |
 | ✗ Counts fails for Reads=False  13 states · 24 transitions · depth 6 · 0.0 s
 exit 12
@@ -104,7 +104,7 @@ $ check counts.spec --set Reads=True
 |   why    `read` is open, and this is no result of it: `respond ops with …`
 |          9 │ …swer { for r in Request where ¬idle(ops, r) { respond ops by r } }
 |            │                                                ^^^^^^^^^^^^^^^^
-|   again  npx check counts.spec --set Reads=True
+|   again  check counts.spec --set Reads=True
 |
 | ✗ Counts fails for Reads=True  10 states · 16 transitions · depth 3 · 0.0 s
 exit 14
@@ -132,7 +132,7 @@ $ check crowded.spec
 |          for explanations, such as `with { ways = 100 }`
 |          3 │ history ops: Register by Client with { Value = Client, ways = 1 }
 |            │ ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-|   again  npx check crowded.spec
+|   again  check crowded.spec
 |
 | ✗ Crowded fails  10 states · 11 transitions · depth 4 · 0.0 s
 exit 75

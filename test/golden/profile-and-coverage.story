@@ -262,6 +262,7 @@ $ check counter.spec --profile --coverage --json --only Small --set Limit=1
 |       },
 |       "cut": 4,
 |       "within": "Limit=1, Resets=False (within bounds: 4 steps cut)",
+|       "unchecked": [],
 |       "properties": [
 |         {
 |           "name": "Small",

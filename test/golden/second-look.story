@@ -51,7 +51,7 @@ exit 150
 $ check unreached.spec --trace-out none.itf.json
 | ✗ reachable Two not reached    unreached.spec:4
 |   wanted x = 2
-|   again  npx check unreached.spec
+|   again  check unreached.spec
 |
 | ✗ Unreached fails  2 states · 3 transitions · depth 2 · 0.0 s
 exit 12
@@ -67,7 +67,7 @@ $ check assert.spec --quiet --trace-out a.itf.json
 |          7 │     assert i + k < 4, "i is small"
 |            │     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 |   values i + k < 4 is False · i = 2 · k = 2
-|   again  npx check --replay a.itf.json
+|   again  check --replay a.itf.json
 |
 | ✗ Asserts fails  6 states · 23 transitions · depth 3 · 0.0 s
 exit 14

@@ -104,6 +104,7 @@ $ check two.spec --set Size=4 --json --quiet
 |       },
 |       "cut": 0,
 |       "within": "Size=4",
+|       "unchecked": [],
 |       "properties": [
 |         {
 |           "name": "Small",

@@ -53,7 +53,7 @@ $ check door.spec --simulate
 |          g30  inside = False · turns = 0
 |   why    g5.turns ≥ 2   (line 10: g = g5)
 |          g5.turns = 2
-|   again  npx check door.spec --simulate
+|   again  check door.spec --simulate
 |
 | ✗ Door fails for Rooms=30  4,527 states · 5,167 transitions · depth 56 · 0.0 s
 |   256 random walks of at most 100 states, seed 1

@@ -47,7 +47,7 @@ $ check orders.spec
 exit 0
 
 $ check orders.spec --strict --quiet
-| ✗ Orders holds for loss ≤ 1, network ≤ 1
+| ✗ Orders holds for loss ≤ 1, network ≤ 1, but 6 other checks are violated
 |   4 states · 5 transitions · depth 4 · 0.0 s · P(missed) < 1e-9
 | orders.spec:4:1 warning[never-received] no Remind is ever received
 |   4 │ message Remind from Shop to Customer

@@ -65,7 +65,7 @@ $ check models/forgetful.spec
 |          n2  value = 0 · heard = 1
 |   why    n2.heard > n1.value   (models/counter.spec:26: p = n2, q = n1)
 |          n2.heard = 1 · n1.value = 0
-|   again  npx check models/forgetful.spec
+|   again  check models/forgetful.spec
 |
 | ✗ Forgetful fails for Most=2, crash ≤ 1, network ≤ 2
 |   39 states · 55 transitions · depth 4 · 0.0 s
@@ -135,7 +135,7 @@ check default { } expect holds
 --
 
 $ check models/same.spec --strict
-| ✗ Same holds for Most=2, crash ≤ 1, network ≤ 2
+| ✗ Same holds for Most=2, crash ≤ 1, network ≤ 2, but 1 other check is violated
 |   348 states · 801 transitions · depth 10 · 0.0 s · P(missed) < 1e-9
 | models/same.spec:3:16 warning[unchanged] this is what Counter says too; nothing is changed
 |   3 │ process Node { replace durable value: 0..Most = 0 }

@@ -59,7 +59,7 @@ $ check models/majority.spec
 |          r3           vote = Aborted
 |          in flight    r3 ─Refuse→ coordinator · coordinator ─Commit→ r2, r3
 |   why    r1.vote = Committed ∧ r3.vote = Aborted   (line 31: p = r1, q = r3)
-|   again  npx check models/majority.spec
+|   again  check models/majority.spec
 |
 | ✗ Majority fails for network ≤ 6  162 states · 365 transitions · depth 8 · 0.0 s
 exit 12
@@ -83,7 +83,7 @@ $ COLUMNS=130 check models/majority.spec --quiet
 |          r3           vote = Aborted
 |          in flight    r3 ─Refuse→ coordinator · coordinator ─Commit→ r2, r3
 |   why    r1.vote = Committed ∧ r3.vote = Aborted   (line 31: p = r1, q = r3)
-|   again  npx check models/majority.spec
+|   again  check models/majority.spec
 |
 | ✗ Majority fails for network ≤ 6  162 states · 365 transitions · depth 8 · 0.0 s
 exit 12
@@ -148,7 +148,7 @@ $ check models/majority.spec --quiet --trace full
 |          r3           vote = Aborted
 |          in flight    r3 ─Refuse→ coordinator · coordinator ─Commit→ r2, r3
 |   why    r1.vote = Committed ∧ r3.vote = Aborted   (line 31: p = r1, q = r3)
-|   again  npx check models/majority.spec
+|   again  check models/majority.spec
 |
 | ✗ Majority fails for network ≤ 6  162 states · 365 transitions · depth 8 · 0.0 s
 exit 12
@@ -169,7 +169,7 @@ $ check models/majority.spec --quiet --trace 3-4
 |          r3           vote = Aborted
 |          in flight    r3 ─Refuse→ coordinator · coordinator ─Commit→ r2, r3
 |   why    r1.vote = Committed ∧ r3.vote = Aborted   (line 31: p = r1, q = r3)
-|   again  npx check models/majority.spec
+|   again  check models/majority.spec
 |
 | ✗ Majority fails for network ≤ 6  162 states · 365 transitions · depth 8 · 0.0 s
 exit 12
@@ -200,7 +200,7 @@ $ check models/majority.spec --quiet --trace-out counterexamples/majority.itf.js
 |          r3           vote = Aborted
 |          in flight    r3 ─Refuse→ coordinator · coordinator ─Commit→ r2, r3
 |   why    r1.vote = Committed ∧ r3.vote = Aborted   (line 31: p = r1, q = r3)
-|   again  npx check --replay counterexamples/majority.itf.json
+|   again  check --replay counterexamples/majority.itf.json
 |
 | ✗ Majority fails for network ≤ 6  162 states · 365 transitions · depth 8 · 0.0 s
 exit 12
@@ -236,15 +236,16 @@ exit 0
 $ cat counterexamples/majority.itf.json
 | {
 |  "#meta": {
+|   "format-version": "lockstep/itf/2",
 |   "format": "ITF",
 |   "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
 |   "description": "Created by Lockstep",
 |   "source": "../models/majority.spec",
 |   "model": "Majority",
 |   "configuration": "default",
-|   "parameters": {},
-|   "set": [],
-|   "fault": [],
+|   "parameters": "{}",
+|   "set": "[]",
+|   "fault": "[]",
 |   "kind": "violated",
 |   "property": "Agreement"
 |  },

@@ -51,7 +51,7 @@ $ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default -
 |     l1.decided  Some(v1)  None
 |   code   if the model is right: `step` of Learner has to leave l1.decided as it is with Accepted
 |   model  if the code is right: Learner needs an action that does this
-|   again  npx check lockstep paxos --model nobody-learns.spec --config default --fault restart.total=0
+|   again  check lockstep paxos --model nobody-learns.spec --config default --fault restart.total=0
 | ✗ paxos against NobodyLearns for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within bounds: 168
 |   steps cut): does what it can't
 |   127 pairs · 275 steps of the code · 0.0 s
@@ -115,7 +115,7 @@ $ COLUMNS=110 check lockstep paxos --model stubborn.spec --config default --faul
 |     messages in flight  p2→a1 Accept[2, v1], p2→a2 Accept[2, v1]  p2→a1 Accept[2, v2], p2→a2 Accept[2, v2]
 |   code   if the model is right: `step` of Proposer has to send with Promise what the model does
 |   model  if the code is right: accept has to send what the code does (line 4)
-|   again  npx check lockstep paxos --model stubborn.spec --config default --fault restart.total=0
+|   again  check lockstep paxos --model stubborn.spec --config default --fault restart.total=0
 | ✗ paxos against Stubborn for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within bounds: 307
 |   steps cut): does what it can't
 |   210 pairs · 518 steps of the code · 0.0 s

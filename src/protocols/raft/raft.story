@@ -42,7 +42,7 @@ $ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
 |     s1.role   Leader    Candidate
 |   code   if the model is right: `step` of Server has to make s1.role Candidate with RequestVoteResponse
 |   model  if the code is right: on RequestVoteResponse has to make it Leader (models/raft.spec:112)
-|   again  npx check lockstep raft --model nobody-leads.spec --config default
+|   again  check lockstep raft --model nobody-leads.spec --config default
 | ✗ raft against NobodyLeads for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, InFlight=1,
 |   Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 14 steps cut):
 |   does what it can't
@@ -98,7 +98,7 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 |     s1.commitIndex  1         0
 |   code   if the model is right: `step` of Server has to make s1.commitIndex 0 with AppendEntriesResponse
 |   model  if the code is right: on AppendEntriesResponse has to make it 1 (models/raft.spec:190)
-|   again  npx check lockstep raft --model nothing-is-committed.spec --config default
+|   again  check lockstep raft --model nothing-is-committed.spec --config default
 | ✗ raft against NothingIsCommitted for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, InFlight=1,
 |   Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 342 steps cut):
 |   does what it can't
@@ -132,7 +132,7 @@ $ COLUMNS=110 check lockstep raft --model forgotten-vote.spec --config default
 |   code   if the model is right: `recover` of Server has to make votedFor None of what is on the disk
 |   model  if the code is right: votedFor has to survive a crash, or to begin as Some(s1): `volatile votedFor`
 |          (line 4)
-|   again  npx check lockstep raft --model forgotten-vote.spec --config default
+|   again  check lockstep raft --model forgotten-vote.spec --config default
 | ✗ raft against ForgottenVote for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, InFlight=1,
 |   Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1: does what it can't
 |   17 pairs · 12 steps of the code · 0.0 s

@@ -68,8 +68,8 @@ $ check lockstep two-phase-commit --model patient.spec --config default --set Ma
 |   code   if the model is right: `step` of Coordinator has to leave
 |          coordinator.decision as it is with patience
 |   model  if the code is right: Coordinator needs an action that does this
-|   again  npx check lockstep two-phase-commit --model patient.spec --config
-|          default --set Managers=2
+|   again  check lockstep two-phase-commit --model patient.spec --config default
+|          --set Managers=2
 | ✗ two-phase-commit against TwoPhase for Managers=2: does what it can't
 |   31 pairs · 72 steps of the code · 0.0 s
 |   test saved in again.test.ts
@@ -96,7 +96,7 @@ $ cat again.test.ts
 |  *   code   if the model is right: `step` of Coordinator has to leave coordinator.decision as it is
 |  *          with patience
 |  *   model  if the code is right: Coordinator needs an action that does this
-|  *   again  npx check lockstep two-phase-commit --model patient.spec --config default --set Managers=2
+|  *   again  check lockstep two-phase-commit --model patient.spec --config default --set Managers=2
 |  * ✗ two-phase-commit against TwoPhase for Managers=2: does what it can't
 |  *   31 pairs · 72 steps of the code · 0.0 s
 |  */
@@ -108,6 +108,7 @@ $ cat again.test.ts
 |   lockstep({ ...definition, model: "./patient.spec" }, {}, {
 |     config: "default",
 |     set: {"Managers":"2"},
+|     replayFormat: "lockstep/replay/1",
 |     replay: [
 |       "coordinator: start",
 |       "r1: prepare from application",
@@ -170,8 +171,7 @@ $ check lockstep two-phase-commit --model forgetful.spec --config default
 |          Working of what is on the disk
 |   model  if the code is right: vote has to survive a crash, or to begin as
 |          Prepared: `volatile vote` (line 25)
-|   again  npx check lockstep two-phase-commit --model forgetful.spec --config
-|          default
+|   again  check lockstep two-phase-commit --model forgetful.spec --config default
 | ✗ two-phase-commit against TwoPhase for Managers=1, crash ≤ 1: does what it
 |   can't
 |   4 pairs · 2 steps of the code · 0.0 s
@@ -203,7 +203,7 @@ $ check lockstep two-phase-commit --model timed.spec --config default
 |          False of what is on the disk
 |   model  if the code is right: decided has to begin as nothing where the model
 |          has true or false: `volatile decided` (line 6)
-|   again  npx check lockstep two-phase-commit --model timed.spec --config default
+|   again  check lockstep two-phase-commit --model timed.spec --config default
 | ✗ two-phase-commit against TwoPhase: does what it can't
 |   0 pairs · 0 steps of the code · 0.0 s
 exit 12
@@ -221,6 +221,11 @@ $ check lockstep two-phase-commit --max-pairs 100 --quiet
 |   found so far
 |   105 pairs · 111 steps of the code · 0.0 s
 |   never taken by the code: commit, on Ready, on Commit, on Abort
+|   undecided: does only what TwoPhase (recovers) can: there are more pairs than
+|     `--max-pairs` allows
+|   undecided: keeps its contract: there are more pairs than `--max-pairs`
+|     allows
+|   undecided: reaches its goal: there are more pairs than `--max-pairs` allows
 exit 3
 $ check lockstep two-phase
 ! error[usage] there is no protocol `two-phase`
