@@ -67,7 +67,11 @@ interface Selection {
   readonly jobs: readonly Job[];
   /** What is asked for and a model has not: that model is left out, as long as another one has it. */
   readonly lacking: readonly Lack[];
-  readonly theories: readonly { readonly path: string; readonly name: string }[];
+  readonly theories: readonly {
+    readonly path: string;
+    readonly name: string;
+    readonly warnings: readonly Diagnostic[];
+  }[];
   /** Configurations called `deep` that `--all` leaves to those who ask for them by name. */
   readonly deep: number;
 }
@@ -106,8 +110,9 @@ export function selectJobs(path: string, library: Library, choice: Choice): Phas
   for (const unit of program.value.units) {
     if (choice.model !== undefined && unit.name.text !== choice.model) continue;
     if (unit.kind === "theory") {
-      diagnostics.push(...lower(program.value, unit, []).diagnostics);
-      theories.push({ path, name: unit.name.text });
+      const typed = lower(program.value, unit, []);
+      diagnostics.push(...typed.diagnostics);
+      theories.push({ path, name: unit.name.text, warnings: typed.value?.deprecations ?? [] });
       continue;
     }
     if (choice.all && choice.config === undefined) deep += configurations(unit).filter(isDeep).length;
@@ -118,7 +123,11 @@ export function selectJobs(path: string, library: Library, choice: Choice): Phas
       else diagnostics.push(mistake);
     }
   }
-  if (choice.model !== undefined && checks.length + lacking.length + diagnostics.length === 0) {
+  // A model that has syntax errors, or uses a file that has, is not missing: the library reports those.
+  const { units, unread } = program.value;
+  const isThere =
+    unread.has(choice.model ?? "") || units.some(({ kind, name }) => kind === "model" && name.text === choice.model);
+  if (choice.model !== undefined && !isThere && checks.length + lacking.length + diagnostics.length === 0) {
     diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
   }
   return { value: { checks, jobs: checks.filter(isJob), lacking, theories, deep }, diagnostics };
@@ -241,7 +250,7 @@ function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
         : undefined,
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
-    warnings: program.variants.get(unit.name.text)?.warnings ?? [],
+    warnings: [...model.deprecations, ...(program.variants.get(unit.name.text)?.warnings ?? [])],
     withRuns: isStandard && isAsWritten,
     runsLeftOut: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
   };

@@ -34,7 +34,7 @@ import { worldOf } from "../invocation/world.ts";
 import { checkFamily } from "./family.ts";
 import { type CheckRequest, hidesProgress, jobRequest, mixture } from "./requests.ts";
 import { Results } from "./results.ts";
-import { checkOfTypes, checkTheories, tellWellTyped, type WellTyped } from "./theories.ts";
+import { checkOfTypes, checkTheories, tellWarnings, tellWellTyped, type WellTyped } from "./theories.ts";
 
 export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
   const watch = new Watch(context.host, request);
@@ -113,6 +113,8 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
     }
   }
   if (!request.json && !request.quiet && !request.asRun) tellWellTyped(theories, context);
+  const unreported = theories.map((one) => ({ ...one, warnings: results.unreported(one.warnings) }));
+  const warned = tellWarnings(unreported, request, context);
   results.saveCoverage();
   mistakes.push(...results.mistakes);
   if (!request.json && (jobs.length > 1 || deep > 0) && !request.quiet) summary(verdicts, faulty, deep, context);
@@ -123,6 +125,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
     checks: [
       ...results.checks,
       ...theories.map(checkOfTypes),
+      ...warned.checks,
       ...skipped.map(
         ({ model, mistake }): Checked => ({
           suite: model,
@@ -138,6 +141,7 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
       jsonDocument(results.json, [...mistakes, ...results.stops], conclusion, {
         ...(results.families.length === 0 ? {} : { families: results.families }),
         ...(listed.length === 0 ? {} : { theories: listed }),
+        ...warned.json,
         ...(skipped.length === 0
           ? {}
           : { skipped: skipped.map(({ model, mistake }) => ({ model, ...jsonDiagnostic(mistake) })) }),

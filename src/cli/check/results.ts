@@ -9,6 +9,8 @@ import { checkAgain, jsonOfResult, present } from "./present.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
+const placeOf = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
+
 export class Results {
   readonly json: JsonResult[] = [];
   readonly families: object[] = [];
@@ -21,6 +23,7 @@ export class Results {
   readonly stops: Diagnostic[] = [];
   /** Files that could not be written. */
   readonly unwritten: Diagnostic[] = [];
+  readonly #deprecated = new Set<string>();
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
   #traceOut: string | undefined;
@@ -37,8 +40,11 @@ export class Results {
   /** `checks`: the result's list, from `checksOfResult`. */
   add(result: JobResult, checks: readonly Checked[], isShown = true): void {
     const request = this.#request;
+    const warnings = this.unreported(result.warnings);
+    for (const warning of warnings)
+      if (isShown && warning.rule === "deprecated") this.#deprecated.add(placeOf(warning));
     if (request.json) this.json.push(jsonOfResult(result, request));
-    else if (isShown) present(result, checks, request, this.#context, this.#traceOut !== undefined);
+    else if (isShown) present({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
     this.checks.push(...checks);
     const about = { suite: result.job.name, file: result.job.path };
     if (!request.strict) this.warnings.push(...result.warnings.map((warning) => checkedWarning(warning, about)));
@@ -49,6 +55,11 @@ export class Results {
     if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
       this.#member = news;
     this.#context.listener?.(news);
+  }
+
+  /** A deprecated form is printed once, however many configurations have it. */
+  unreported(warnings: readonly Diagnostic[]): readonly Diagnostic[] {
+    return warnings.filter((warning) => warning.rule !== "deprecated" || !this.#deprecated.has(placeOf(warning)));
   }
 
   /** After its members. */

@@ -3,10 +3,13 @@
  * verdicts; otherwise only that they are well-typed.
  */
 
+import { onceEach } from "../../checker/index.ts";
 import {
   type Checked,
   type CheckOutcome,
   type Claim,
+  checkedWarning,
+  jsonDiagnostic,
   jsonDocument,
   type TracedTheory,
   traceabilityHtml,
@@ -14,6 +17,7 @@ import {
   traceabilityMarkdown,
   traceabilityText,
 } from "../../report/index.ts";
+import type { Diagnostic } from "../../source/index.ts";
 import type { SpecLibrary } from "../host/files.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
@@ -24,6 +28,17 @@ import { modelFolders, traceTheories } from "./traceability.ts";
 export interface WellTyped {
   readonly path: string;
   readonly name: string;
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** Prints the warnings about `theories`. Gives the items that `--strict` makes of them, and their JSON field. */
+export function tellWarnings(theories: readonly WellTyped[], { quiet, strict }: CheckRequest, context: CommandContext) {
+  const warnings = onceEach(theories.flatMap((theory) => theory.warnings));
+  if (!quiet || strict) context.tell(warnings, "warning");
+  const checks = theories.flatMap(({ name, path, warnings: own }) =>
+    (strict ? own : []).map((warning) => checkedWarning(warning, { suite: name, file: path })),
+  );
+  return { checks, json: warnings.length > 0 ? { warnings: warnings.map(jsonDiagnostic) } : {} };
 }
 
 /** Undefined when no folder of models is known: then there is nothing to decide. */
@@ -39,11 +54,13 @@ export async function checkTheories(
   const { value = [], diagnostics } = await traceTheories(paths, folders, library, request, context);
   context.tell(diagnostics);
   if (!request.json && request.format !== "json") printTable(value, request, context);
+  const warned = tellWarnings(theories, request, context);
   return conclude({ ...request, json: request.json || request.format === "json" }, context, {
     errors: diagnostics,
     errorCode: exitCodes.input,
-    checks: [...theories.map(checkOfTypes), ...value.flatMap(checksOfTheory)],
-    json: (conclusion) => jsonDocument([], diagnostics, conclusion, { theories: traceabilityJson(value) }),
+    checks: [...theories.map(checkOfTypes), ...value.flatMap(checksOfTheory), ...warned.checks],
+    json: (conclusion) =>
+      jsonDocument([], diagnostics, conclusion, { theories: traceabilityJson(value), ...warned.json }),
   });
 }
 

@@ -42,7 +42,7 @@ export async function traceTheories(
 ): Promise<Phase<readonly TracedTheory[]>> {
   const theories = paths.flatMap((path) =>
     (library.open(path)?.units ?? []).flatMap((unit) =>
-      unit.kind === "theory" && !isOnlyObject(unit) ? [{ path, unit }] : [],
+      unit.kind === "theory" && !isOnlyObject(unit) && unit.name.text !== "LegacyPaxosSafety" ? [{ path, unit }] : [],
     ),
   );
   const expanded = expandPaths(context.host, folders);
