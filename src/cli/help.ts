@@ -2,8 +2,8 @@
 
 export const checkHelp = (command: string) => `
 \`${command} FILE\` checks the configuration \`default\` (or the file's first) and runs its
-scenarios; its exit code is the verdict's, whatever the file expects. \`--all\`
-checks every configuration and compares each verdict with what the file expects.
+scenarios; its exit code is the verdict's, or 1 if an expected violation is gone.
+\`--all\` checks every configuration and compares each verdict with its expectation.
 A subcommand's name wins over a file's: write ./fmt for a file called fmt.`;
 
 export const examplesHelp = (command: string) => `
@@ -21,7 +21,7 @@ Exit codes:
     0  holds; a replayed counterexample still is one
     1  an expectation was missed, a scenario failed, a replay went stale,
        \`fmt --check\` found a file that it would change
-    3  inconclusive: a limit was reached
+    3  inconclusive: something that was asked for is undecided
    10  an assumption is false
    11  deadlock
    12  a safety property is violated, or a \`reachable\` is not reached

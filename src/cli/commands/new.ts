@@ -57,6 +57,7 @@ function createProtocol(wanted: string, context: CommandContext): ExitCode {
     if ("diagnostic" in read) return refuse(context, read.diagnostic);
     const text = read.source.text
       .replaceAll("examples/lock", folder)
+      .replaceAll("npx check", () => host.command)
       .replace(/\block(?=\.(?:spec|test))/g, file)
       .replace(/^(model|#) Lock$/gm, `$1 ${name}`);
     const failure = saveText(text, join(folder, part.replace(/^lock\b/, file)), host);
