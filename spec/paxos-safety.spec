@@ -52,6 +52,10 @@ step axiom ChosenForEver: old(Chosen) ⊆ Chosen
 
 /// Deprecated: what `PaxosSafety` said before it had `lower` and `answered`. A mapping without these two claims only this.
 /// Here safety does not follow from the first two axioms; it is checked by itself.
+///
+/// No model satisfies it: the models of this package map `PaxosSafety` in full.
+///
+/// No model violates it: the models of this package map `PaxosSafety` in full.
 theory LegacyPaxosSafety
   cites "Day 49: 高级分布式系统语义分析", "定理 49.1"
 

@@ -114,7 +114,7 @@ export declare function load(model: string | URL | ModelText, options?: LoadOpti
 export declare function lockstep<Kinds = Loose>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<Report & WithChecks>;
 /** Something wrong in a model, or a warning. Lines and columns count from 1. */
 export interface Mistake {
-  /** `npx check explain RULE` says more. */
+  /** `npx lockstep explain RULE` says more. */
   readonly rule: string;
   readonly message: string;
   readonly file?: string;

@@ -25,6 +25,8 @@ export function rehearse(node: CodeNode, { model, values }: Pick<Sides, "model" 
   for (const memory of memories)
     for (const input of inputs) if (calls++ < mostCalls) memories.push(...memoriesAfter(core, memory, input));
   core.repeat();
+  // The calls that started the node were made before these, and may answer differently now.
+  node.repeat();
 }
 
 function memoriesAfter(core: Core, memory: unknown, input: Input): readonly unknown[] {

@@ -79,7 +79,7 @@ export default { model: "lock.spec", processes: { Server: program("sh where.sh")
       { "my-lock/index.js": "export default { proceses: {} };" },
       "it has `proceses`, which no protocol has; did you mean `processes`?",
     ],
-    [{ "my-lock/index.js": "export default { goal: {} };" }, "its `goal` is not an object with `missing`"],
+    [{ "my-lock/index.js": "export default { goal: {} };" }, "its `goal` is not an object with a function `missing`"],
     [{ "my-lock/index.js": 'throw new Error("no");' }, "`my-lock/index.js` can't be run: no"],
   ])("says what is wrong: %j", async (files, message) => {
     expect(await load(files)).toContain(message);

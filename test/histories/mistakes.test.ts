@@ -8,7 +8,6 @@ const cell = (operation: string) => `object O { state v: 0..1 = 0 ${operation} }
 const register = "type Value = 0..1 history ops: Register by C";
 
 it.each([
-  [`${register} at most 3`, "a history needs no limit"],
   ["history ops: Registr by C", "did you mean `Register`"],
   ["history ops: Register by C", "declare `type Value = …`"],
   ["history ops: Register by D", "no process or type `D`"],

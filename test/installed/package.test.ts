@@ -107,7 +107,7 @@ const log = (action: string, variable: string) =>
   `${header(variable)}\n{"node":"n1","i":1,"action":"${action}","set":{"${variable}":true},"vc":{"n1":1}}\n{"end":{"n1":1,"n2":0}}\n`;
 
 it("runs every command where nothing else is installed", { timeout: 120_000 }, async () => {
-  const history = `{"operation":"invoke","client":"c1","id":1,"call":{"kind":"put","key":"x","value":1}}\n`;
+  const history = `{"operation":"invoke","client":"c1","id":1,"call":{"kind":"put","key":"x","value":1}}\n{"operation":"ok","client":"c1","id":1}\n`;
   const folder = folderWith({
     "mine.spec": model,
     "wide.spec": wide,
