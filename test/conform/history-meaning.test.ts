@@ -37,6 +37,12 @@ describe("results", () => {
     await check("", succeeding(result), 12);
   });
 
+  it("null is a success only where no other result reports one", async () => {
+    await check("", succeeding("null"), 0);
+    const swap = (result: string) => ['{"kind":"cas","expected":1,"value":2}', result] as const;
+    await check("", calls(write("1"), swap('"OK"'), swap("null")), "does not say whether it succeeded");
+  });
+
   it.each(['{"applied":true,"revision":9}', '{"kind":"swapped","swapped":true}', '{"type":"cas_ok"}', '"OK"'])(
     "%s is a success",
     async (result) => {

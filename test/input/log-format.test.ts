@@ -185,6 +185,18 @@ describe("order", () => {
     expect(judge(timed("2", "1", "time"))).toBe("error: the header orders events by `ts`, but no event has one");
   });
 
+  it("of lines that a logger's or a prefix's times contradict is noted", () => {
+    const notesOf = (write: (line: object, second: number) => object | string, seconds: readonly number[]) =>
+      surveyOf(right.map((line, at) => write(line, seconds[at]!))).notes.join();
+    for (const write of [
+      (line: object, second: number) => ({ ...line, time: second }),
+      (line: object, second: number) => `[pod/p/c] 2025-03-01T08:00:0${second}Z ${json(line)}`,
+    ]) {
+      expect(notesOf(write, [0, 2, 1, 3])).toContain("the logger's time contradicts the order of lines at line 3");
+      expect(notesOf(write, [0, 1, 2, 3])).toBe("");
+    }
+  });
+
   it("of lines that the times contradict is noted", () => {
     expect(surveyOf(timed("[3,4]", "[1,2]").with(0, header)).notes[0]).toContain("contradicts the order of lines");
   });

@@ -35,6 +35,22 @@ export const jsonOperation = /"(?:operation|type)\\?"\s*:\s*\\?":?(?:invoke|ok|f
 const textOperation = /(?:^|\s):(?:invoke|ok|fail|info)\s+(?::|nil\b)/;
 const operationField = /"(?:operation|client|call|result|process|type|f|value)"\s*:|:(?:process|type|f|value)\s/;
 
+/** A field as JSON, quoted JSON, logfmt, Node or Python prints it. */
+const printedField = (name: string, value = ""): RegExp =>
+  new RegExp(String.raw`(?:^|[\s{,"'])${name}\\{0,7}["']?(?:=|: ?)[\\"':]{0,9}${value}`, "i");
+const kindWord = String.raw`(?:invoke|ok|fail|info)\b`;
+const printedOperations = [
+  [printedField("operation", kindWord), printedField("client"), printedField("id")],
+  [printedField("type", kindWord), printedField("process", String.raw`(?!nemesis)\w`), printedField("(?:f|value)")],
+];
+
+/** Whether the text has all fields that identify an operation, in some notation. */
+export const quotesOperation = (text: string): boolean =>
+  printedOperations.some((fields) => fields.every((field) => field.test(text)));
+
 /** Whether text that could not be parsed may be an operation, or a part of one, in any format. */
 export const resemblesOperation = (text: string): boolean =>
-  operationField.test(text) || textOperation.test(text) || (text.trimEnd().endsWith("}") && /^[^\s{]*":/.test(text));
+  operationField.test(text) ||
+  textOperation.test(text) ||
+  quotesOperation(text) ||
+  (text.trimEnd().endsWith("}") && /^[^\s{]*":/.test(text));

@@ -2,7 +2,7 @@
  * Reads a record as the invocation or completion of an operation. A record is an `operation` line of a trace (`docs/traces.md`),
  * or a map as Jepsen writes it in EDN, JSON and text.
  */
-import { type Interpretation, parseTimestamp } from "../input/index.ts";
+import { envelopeFields, type Interpretation, parseTimestamp } from "../input/index.ts";
 import { canonical, type Datum, type Fields, isFields, isInteger, isList, wordOf } from "./datum.ts";
 import type { Call, Time } from "./operation.ts";
 
@@ -32,6 +32,7 @@ export interface EventOptions {
 }
 
 export const nemesisReason = "nemesis";
+export const unrelatedReason = "unrelated record";
 
 const kinds = ["invoke", "ok", "fail", "info"] as const;
 const traceFields = ["trace", "action", "fault", "gap", "end"];
@@ -52,6 +53,7 @@ export class EventReader {
   /** Fields of Jepsen's invocations that were taken for annotations. */
   readonly annotations = new Set<string>();
   private readonly options: EventOptions;
+  private readonly loggerValues = new Map<string, Datum | undefined>();
 
   constructor(options: EventOptions = {}) {
     this.options = options;
@@ -72,7 +74,7 @@ export class EventReader {
     const [client, id] = [nameOf(record.client), nameOf(record.id)];
     if (client === undefined) return { problem: "an operation has a `client`" };
     if (id === undefined) return { problem: "an operation has an `id`" };
-    const [from, to] = timesOf(record.ts ?? record.time ?? record.timestamp);
+    const [from, to] = timesOf(timeFieldOf(record));
     if (kind !== "invoke") {
       const isTagged = isFields(result) && typeof result.kind === "string";
       const taggedResult = isTagged && !isStandardResult(result) ? result : undefined;
@@ -92,7 +94,7 @@ export class EventReader {
     const { process = null, f = null, value } = record;
     if (process === null) return { problem: "an operation has a `process`" };
     const client = typeof process === "string" ? wordOf(process) : canonical(process);
-    const [from, to] = timesOf(record.time);
+    const [from, to] = timesOf(record.time ?? timeFieldOf(record));
     const index = typeof record.index === "number" ? record.index : undefined;
     const name = wordOf(f);
     if (kind !== "invoke") return { value: { kind, client, name: name || undefined, from, to, index, result: value } };
@@ -105,11 +107,19 @@ export class EventReader {
     };
     for (const field in record) {
       if (jepsenBookkeeping.has(field)) continue;
-      if (argumentLike.has(field) || field === this.options.keyField) given[field] = record[field];
+      const isArgument = argumentLike.has(field) && !this.isLoggersField(record, field);
+      if (isArgument || field === this.options.keyField) given[field] = record[field];
       else if (!this.options.ignoredFields?.includes(field)) this.annotations.add(field);
     }
     const call = this.callOf(name || "txn", given);
     return { value: { kind, client, name: call.name, from, to, index, call } };
+  }
+
+  /** pino and bunyan put `name` and `v` beside `hostname`. Theirs never change, unlike an argument of that name. */
+  private isLoggersField(record: Fields, field: string): boolean {
+    if ((field !== "name" && field !== "v") || !("hostname" in record)) return false;
+    if (!this.loggerValues.has(field)) this.loggerValues.set(field, record[field]);
+    return this.loggerValues.get(field) === record[field];
   }
 
   private callOf(name: string, given: Record<string, Datum | undefined>): Call {
@@ -139,8 +149,8 @@ function otherRecord(record: Fields): Interpretation<HistoryEvent> {
     const lacksProcess = wordOf(record.type) === "info";
     return { problem: lacksProcess ? "an operation has a `process`" : "`type` is `invoke`, `ok`, `fail` or `info`" };
   }
-  const holder = Object.keys(record).find((name) => !loggerFields.includes(name) && holdsEvents(record[name]));
-  if (holder === undefined) return { skip: "unrelated record" };
+  const holder = Object.keys(record).find((name) => !envelopeFields.includes(name) && holdsEvents(record[name]));
+  if (holder === undefined) return { skip: unrelatedReason };
   return { problem: `the operations are inside the field \`${holder}\``, hint: "give the operations by themselves" };
 }
 
@@ -152,6 +162,16 @@ function holdsEvents(value: Datum | undefined): boolean {
 
 const nameOf = (value: Datum | undefined): string | undefined =>
   typeof value === "string" || typeof value === "number" || typeof value === "bigint" ? String(value) : undefined;
+
+/** The event with the time of its prefix or envelope, unless it has one of its own. */
+export function withLoggedTime(event: HistoryEvent, loggedAt: Datum | undefined): HistoryEvent {
+  if (loggedAt === undefined || event.from !== undefined) return event;
+  const [from, to] = timesOf(loggedAt);
+  return { ...event, from, to };
+}
+
+const timeFieldOf = (record: Fields): Datum | undefined =>
+  record.ts ?? record.time ?? record.timestamp ?? record["@timestamp"];
 
 /** A time, or an interval `[from, to]`. */
 function timesOf(value: Datum | undefined): readonly (Time | undefined)[] {

@@ -16,8 +16,15 @@ import {
 } from "../input/index.ts";
 import { datumOf, type Fields } from "./datum.ts";
 import { ednEntries } from "./edn-entries.ts";
-import { type HistoryEntry, resemblesOperation } from "./history-entry.ts";
-import { type EventOptions, EventReader, type HistoryEvent, operationFields } from "./history-event.ts";
+import { type HistoryEntry, quotesOperation, resemblesOperation } from "./history-entry.ts";
+import {
+  type EventOptions,
+  EventReader,
+  type HistoryEvent,
+  operationFields,
+  unrelatedReason,
+  withLoggedTime,
+} from "./history-event.ts";
 import { formatOf, type HistoryFormat } from "./history-format.ts";
 import { jepsenTextEntries } from "./jepsen-text.ts";
 import type { History } from "./operation.ts";
@@ -93,6 +100,15 @@ function entriesOf(
 ): Iterable<HistoryEntry> {
   if (format === "EDN") return ednEntries(readLines(open), events, ledger);
   if (format === "Jepsen's log") return jepsenTextEntries(readLines(open), events, ledger);
+  return jsonEntries(open, events, ledger);
+}
+
+const concealedOperation = {
+  problem: "this record is not an operation, but it has the fields of one",
+  hint: "write each operation as a JSON object of its own, with field names in lower case, or remove the line",
+};
+
+function* jsonEntries(open: ByteSource, events: EventReader, ledger: Ledger): Generator<HistoryEntry> {
   const json: JsonFormat<HistoryEvent> = {
     interpret({ value, duplicates }) {
       const found = events.read(datumOf(value) as Fields);
@@ -100,6 +116,11 @@ function entriesOf(
       return twice ? { problem: `the field \`${twice}\` occurs twice, with different values` } : found;
     },
     resembles: resemblesOperation,
+    refuseSkip: (text, reason) =>
+      reason === unrelatedReason && quotesOperation(text) ? concealedOperation : undefined,
   };
-  return readJson(open, json, ledger);
+  for (const entry of readJson(open, json, ledger)) {
+    if ("problem" in entry || entry.loggedAt === undefined) yield entry;
+    else yield { line: entry.line, value: withLoggedTime(entry.value, datumOf(entry.loggedAt)) };
+  }
 }

@@ -10,6 +10,7 @@ import {
   recordTooLong,
   skipReasons,
   stripDecoration,
+  timeInPrefix,
 } from "../input/index.ts";
 import { type Datum, wordOf } from "./datum.ts";
 import { EdnError, EdnReader } from "./edn.ts";
@@ -22,7 +23,6 @@ const messageStart = /(?:^|\bjepsen\.[\w.-]+(?:\s+-|:|\])?)$/;
 /** A process followed by a tab and a keyword, or by what is left of one. */
 const damagedColumns =
   /(?:^|\bjepsen\.(?:util|print)(?:\s+-|:)?\s+)\d{1,7}(?: *\t|\s+:|\s*$)|\t:(?:invoke|ok|fail|info)/;
-const timestamp = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/;
 const lastLines = /jepsen\.(?:core|cli|store)\b|Everything looks good|Analysis invalid|Errors occurred/;
 /** A prefix is looked for in this many characters. */
 const maxPrefixLength = 2000;
@@ -62,7 +62,7 @@ export function* jepsenTextEntries(
     const line = { ...raw, text: stripDecoration(raw.text) };
     let found: Interpretation<HistoryEvent> & { readonly column?: number };
     try {
-      found = interpret(line, events);
+      found = interpret(line, raw.text.slice(0, raw.text.length - line.text.length), events);
     } catch (error) {
       if (!(error instanceof EdnError)) throw error;
       found = { problem: error.message, column: error.position.column, ...(!line.terminated && { hint: cutOffHint }) };
@@ -78,7 +78,8 @@ const mayBeCutOff = {
   hint: "add a line end if the line is complete, and remove the line if it is not",
 };
 
-function interpret(line: Line, events: EventReader): Interpretation<HistoryEvent> {
+/** `decoration` is the prefix that a container tool had added to the line. */
+function interpret(line: Line, decoration: string, events: EventReader): Interpretation<HistoryEvent> {
   const { text, terminated, problem } = line;
   const columns = columnsOf(text);
   if (problem !== undefined && (columns || line.illegible)) return { problem };
@@ -97,7 +98,7 @@ function interpret(line: Line, events: EventReader): Interpretation<HistoryEvent
   };
   const process = columns.process.replace(/^"|"$/g, "");
   const f = readAt(rest);
-  const time = timestamp.exec(prefix)?.[0] ?? null;
+  const time = timeInPrefix(prefix) ?? timeInPrefix(decoration) ?? null;
   // In place of the value, a failed operation may have the text of an exception.
   if (type === "fail" || type === "info") return events.read({ process, type, f, time });
   const value = readAt(reader.column);

@@ -14,6 +14,8 @@ const hashBase = 0x9e3779b1;
 /** Hashes are shortened by this many bits, which keeps the map of buckets below V8's limit of 2^24 entries. */
 const bucketShift = 9;
 const bytesPerState = 130;
+/** No value has this canonical form. */
+const unseenKey = "";
 const root = 0;
 const emptyQueue = 0;
 
@@ -21,6 +23,7 @@ export class QueueStates implements States {
   readonly initial: number;
   private readonly steps: readonly QueueStep[];
   private readonly stayOf: ((item: Datum) => Stay | undefined) | undefined;
+  private readonly mergesUnseen: boolean;
   private readonly items: Datum[] = [];
   private readonly itemNumbers = new Map<string, number>();
   /** For each step that enqueues: the number of its item. */
@@ -44,7 +47,17 @@ export class QueueStates implements States {
   private readonly buckets = new Map<number, number>([[0, emptyQueue]]);
   private readonly powers = [1];
 
-  constructor(steps: readonly QueueStep[], initial: readonly Datum[], stayOf?: (item: Datum) => Stay | undefined) {
+  /**
+   * With `mergesUnseen`, all items that no dequeue returned count as one. No step tells them apart, so the search need not try
+   * their orders; but `state` then shows the first of them in place of each.
+   */
+  constructor(
+    steps: readonly QueueStep[],
+    initial: readonly Datum[],
+    stayOf?: (item: Datum) => Stay | undefined,
+    mergesUnseen = false,
+  ) {
+    this.mergesUnseen = mergesUnseen;
     this.steps = steps;
     this.stayOf = stayOf;
     this.enqueued = Int32Array.from(steps, (step) => (step.kind === "enqueue" ? this.itemNumber(step.item) : -1));
@@ -82,7 +95,8 @@ export class QueueStates implements States {
   }
 
   private itemNumber(item: Datum): number {
-    const key = canonical(item);
+    const isUnseen = this.mergesUnseen && this.stayOf?.(item)?.to === Number.POSITIVE_INFINITY;
+    const key = isUnseen ? unseenKey : canonical(item);
     let number = this.itemNumbers.get(key);
     if (number === undefined) {
       number = this.items.push(item) - 1;

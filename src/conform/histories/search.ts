@@ -40,10 +40,10 @@ const farthestSource = 64;
 const start = -2;
 const none = -1;
 
-function statesFor({ effects, outlook, stayOf }: Timetable, initial: Datum): States {
+function statesFor({ effects, outlook, stayOf }: Timetable, initial: Datum, mergesUnseen: boolean): States {
   const steps = effects.flatMap(({ queueStep }) => queueStep ?? []);
   const isQueue = isList(initial) && steps.length === effects.length && !outlook;
-  return isQueue ? new QueueStates(steps, initial, stayOf) : new StateTable(effects, initial, outlook);
+  return isQueue ? new QueueStates(steps, initial, stayOf, mergesUnseen) : new StateTable(effects, initial, outlook);
 }
 
 export class LinearizationSearch {
@@ -77,7 +77,8 @@ export class LinearizationSearch {
     this.table = table;
     this.looksAhead =
       looksAhead && (table.grows || table.hasSources || table.outlook !== undefined || table.stayOf !== undefined);
-    this.states = statesFor(table, initial);
+    // The states of a search with a target are shown, so they must have the real items.
+    this.states = statesFor(table, initial, this.looksAhead && target === Number.POSITIVE_INFINITY);
     this.slotWords = Math.ceil(table.slots / 32);
     this.width = 2 + this.slotWords + Math.ceil(table.twin.length / 32);
     this.known = new KnownConfigurations(this.width, 2 + this.slotWords);

@@ -1,10 +1,11 @@
 /** The input layer for logs and histories (docs/input.md): bytes to lines, lines to JSON records, and a ledger of both. */
 export { stripDecoration } from "./decoration.ts";
-export type { Interpretation, JsonFormat, JsonRecord } from "./json-format.ts";
+export { envelopeFields, type Interpretation, type JsonFormat, type JsonRecord } from "./json-format.ts";
 export { type JsonEntry, readJson } from "./json-records.ts";
 export { type InputSummary, Ledger, type SkipCount, skipReasons } from "./ledger.ts";
 export { InputError, inputLimits, megabytes, ReadingStopped, recordTooLong, tooDeep } from "./limits.ts";
 export { type Line, lineSpan, lineText, readLines } from "./lines.ts";
+export { loggerTimeFields, timeInFields, timeInPrefix } from "./logged-time.ts";
 export { exactInteger, isBigInteger, parseTimestamp, showJson } from "./numbers.ts";
 export { isObject, type JsonObject, parseJson } from "./parse-json.ts";
 export type { ByteSource, StopCheck } from "./source.ts";

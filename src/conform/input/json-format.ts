@@ -1,5 +1,6 @@
 /** What a format of JSON records tells the reader, and how a record that a logger has wrapped in its own is found. */
 import type { Json } from "../../log/index.ts";
+import { timeInFields } from "./logged-time.ts";
 import { showJson } from "./numbers.ts";
 import { isObject, type JsonObject, type ParsedJson, parseJson } from "./parse-json.ts";
 
@@ -22,20 +23,22 @@ export interface JsonFormat<T> {
   interpret(record: JsonRecord): Interpretation<T>;
   /** Whether text that is not JSON looks like part of a record of this format. */
   resembles(text: string): boolean;
+  /** What is wrong with skipping this object, in which no record was found. */
+  refuseSkip?(text: string, reason: string): { readonly problem: string; readonly hint?: string } | undefined;
 }
 
 /** Docker's `json-file` driver wraps a line in `log`; loggers put their argument in one of the others. */
-const envelopeFields = ["log", "msg", "message", "event", "MESSAGE", "payload", "trace"];
+export const envelopeFields: readonly string[] = ["log", "msg", "message", "event", "MESSAGE", "payload", "trace"];
 /** A logger's envelope inside Docker's. */
 const maxEnvelopes = 2;
 
-/** `unwrapped` is the text of the record if it was inside another. */
+/** `unwrapped` is the text of the record if it was inside another, and `loggedAt` the time of that one. */
 export function interpretRecord<T>(
   format: JsonFormat<T>,
   parsed: ParsedJson,
   text: string,
   envelopes = 0,
-): Interpretation<T> & { readonly unwrapped?: string } {
+): Interpretation<T> & { readonly unwrapped?: string; readonly loggedAt?: Json } {
   const { value, duplicates, nestedDuplicate } = parsed as ParsedJson & { readonly value: JsonObject };
   const found = format.interpret({ value, text, duplicates, isWrapped: envelopes > 0 });
   if ("value" in found && nestedDuplicate !== undefined)
@@ -51,8 +54,10 @@ export function interpretRecord<T>(
         continue;
       }
       const wrapped = interpretRecord(format, inner, innerText, envelopes + 1);
-      if (!("skip" in wrapped)) return "value" in wrapped ? { unwrapped: innerText, ...wrapped } : wrapped;
+      if ("problem" in wrapped) return wrapped;
+      if ("value" in wrapped)
+        return { unwrapped: innerText, ...wrapped, loggedAt: wrapped.loggedAt ?? timeInFields(value) };
     }
   }
-  return found;
+  return format.refuseSkip?.(text, found.skip) ?? found;
 }

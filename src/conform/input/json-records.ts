@@ -3,12 +3,14 @@
  * output. A format says which objects are its own. Every line goes into the ledger, and a line that could be a damaged
  * record is reported, never skipped.
  */
+import type { Json } from "../../log/index.ts";
 import { BracketScanner } from "./brackets.ts";
 import { stripDecoration } from "./decoration.ts";
 import { interpretRecord, type JsonFormat } from "./json-format.ts";
 import { type Ledger, skipReasons } from "./ledger.ts";
 import { inputLimits, recordTooLong, tooDeep } from "./limits.ts";
 import { type Line, readLines } from "./lines.ts";
+import { timeInPrefix } from "./logged-time.ts";
 import { type ParsedJson, parseJson } from "./parse-json.ts";
 import type { ByteSource } from "./source.ts";
 
@@ -18,6 +20,8 @@ export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
       readonly value: T;
       /** It follows other text on its line or is wrapped in another record, so it may be only a quotation. */
       readonly embedded: boolean;
+      /** The time in the record that wraps it, or else in the prefix of its last line. */
+      readonly loggedAt: Json | undefined;
     }
   | {
       readonly problem: string;
@@ -70,6 +74,9 @@ class RecordReader<T> {
   /** Records of the format were found behind a logger's prefix. */
   private hasPrefixes = false;
   private lastLine = 0;
+  /** The line that is being read, and the last one that had a record, with their prefixes. */
+  private rawText = "";
+  private rawRecordText = "";
 
   constructor(format: JsonFormat<T>, ledger: Ledger) {
     this.format = format;
@@ -79,6 +86,7 @@ class RecordReader<T> {
   /** The fast path, for a line that is empty or exactly one object. Undefined for any other line. */
   wholeLine({ number, text, problem }: Line): JsonEntry<T> | "skipped" | undefined {
     this.lastLine = number;
+    this.rawText = text;
     if (this.record || this.array || problem !== undefined) return undefined;
     if (text === "") {
       this.ledger.skip(skipReasons.blank, number);
@@ -97,6 +105,8 @@ class RecordReader<T> {
       if (line.terminated || line.illegible) yield this.damaged(line, problem);
       else yield this.notJson(line);
     } else if (this.record) yield* this.continueRecord(this.record, line);
+    else if (!line.terminated && this.endsInPrefix(raw.text, text))
+      yield { ...this.damaged(raw, "the file was cut off in the prefix of this line"), truncated: true };
     else if (text.trim() === "") this.ledger.skip(skipReasons.blank, number);
     else yield* this.readFrom(line, 0);
   }
@@ -184,6 +194,14 @@ class RecordReader<T> {
     else this.ledger.skip(skipReasons.text, line.number);
   }
 
+  /** Whether a line stops where the last record's line still had its prefix. Digits may differ, as in times. */
+  private endsInPrefix(raw: string, text: string): boolean {
+    const length = this.rawRecordText.indexOf("{");
+    if (length <= 0 || this.array || raw.trim() === "" || raw.startsWith("\x1b[0m")) return false;
+    const masked = (prefix: string) => prefix.replace(/\d/g, "0");
+    return text === "" || (raw.length <= length && masked(this.rawRecordText.slice(0, raw.length)) === masked(raw));
+  }
+
   private isSuspect(text: string): boolean {
     return text.includes("{") || this.format.resembles(text);
   }
@@ -256,7 +274,9 @@ class RecordReader<T> {
     }
     this.ledger.use(line, last);
     this.hasPrefixes ||= embedded;
-    return { line, text: found.unwrapped ?? text, value: found.value, embedded: embedded || "unwrapped" in found };
+    this.rawRecordText = this.rawText;
+    const { value, unwrapped, loggedAt = timeInPrefix(this.rawText) } = found;
+    return { line, text: unwrapped ?? text, value, embedded: embedded || unwrapped !== undefined, loggedAt };
   }
 
   private notJson(line: Line, problem = "is not JSON"): JsonEntry<T> {

@@ -21,6 +21,8 @@ import { hasShape, type WrittenValues } from "./written-values.ts";
 export interface ResultContext extends Conventions {
   readonly open: ReadonlySet<Type>;
   readonly written: WrittenValues;
+  /** From `namesReportingSuccess`. */
+  readonly reportingSuccess: ReadonlySet<string>;
 }
 
 /** `answer` is absent where the operation returns nothing, or the log gives nothing. */
@@ -63,6 +65,17 @@ export function resultOf({ result, taggedResult }: Operation, { resultField }: C
 /** Jepsen repeats the argument where an operation has no result. */
 export function repeatsArgument({ call }: Operation, result: Datum): boolean {
   return [call.value, call.key].some((argument) => argument !== undefined && sameDatum(argument, result));
+}
+
+/** The operations that sometimes complete with `true` or a word such as `"OK"`. Their `null` may be a refusal, as in Redis. */
+export function namesReportingSuccess(operations: readonly Operation[]): ReadonlySet<string> {
+  const reportsSuccess = (logged: Operation): boolean => {
+    const { result } = logged;
+    return (
+      (result === true || (typeof result === "string" && meansSuccess(result))) && !repeatsArgument(logged, result)
+    );
+  };
+  return new Set(operations.filter(reportsSuccess).map(({ call }) => call.name));
 }
 
 /** `isAttempt`: the operation changes the object if it can, and returns whether it did. */
@@ -124,7 +137,8 @@ function isAcknowledgement(logged: Operation, result: Datum, context: ResultCont
 
 function successOf(logged: Operation, result: Datum, context: ResultContext): boolean | undefined {
   if (typeof result === "boolean") return result;
-  if (result === null || repeatsArgument(logged, result)) return true;
+  if (result === null) return context.reportingSuccess.has(logged.call.name) ? undefined : true;
+  if (repeatsArgument(logged, result)) return true;
   if (typeof result === "string") return meansSuccess(result) ? true : meansRefusal(result) ? false : undefined;
   if (!isFields(result)) return undefined;
   const { tag = "", flags, isAbsent, payload } = replyOf(result, context);

@@ -11,7 +11,7 @@ import { interpretedObject } from "./interpreted-object.ts";
 import { likelyObject } from "./likely-object.ts";
 import { argumentsOf, isCalled } from "./logged-arguments.ts";
 import { type CallContext, type LoggedCall, loggedCall, operationNamed } from "./logged-call.ts";
-import { repeatsArgument } from "./logged-result.ts";
+import { namesReportingSuccess, repeatsArgument } from "./logged-result.ts";
 import { LoggedValues } from "./logged-values.ts";
 import { objectOfOneKey } from "./per-key.ts";
 import { primitiveObject } from "./primitive-object.ts";
@@ -81,7 +81,8 @@ function objectFor(
       isInteger(one.result) &&
       !repeatsArgument(one, one.result),
   );
-  const context: CallContext = { ...conventions, object, open, takesKey, written, addsReturnSums };
+  const reportingSuccess = namesReportingSuccess(operations);
+  const context: CallContext = { ...conventions, object, open, takesKey, written, addsReturnSums, reportingSuccess };
   const hasKeys = !takesKey && operations.some(({ call }) => (call.key ?? null) !== null);
   const calls = new Map<Operation, LoggedCall>();
   const problems = new Map<Operation, Problem>();

@@ -77,9 +77,11 @@ export function historyText(account: HistoryAccount, paint: Paint, width: number
   ].join("\n");
 }
 
-function hintOf({ firstValue, result }: HistoryAccount): string | undefined {
+function hintOf({ firstValue, result, object }: HistoryAccount): string | undefined {
   if (firstValue) return beginning(firstValue);
   const operation = result.partitions.find((item) => item.violation)?.violation?.operation;
+  if (object === "lock" && operation && ["release", "unlock"].includes(operation.call.name))
+    return "only its holder releases a lock. If any client may, as in Knossos, give --object mutex";
   if (!operation?.isJepsen || !isNilRead(operation)) return undefined;
   return "a read of nil found no value. If nil means that the value is not known, as in Knossos, give --ignore-nil-reads";
 }

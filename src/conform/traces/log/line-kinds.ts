@@ -1,6 +1,6 @@
 /** The kinds of line in a log and the shapes of their fields, as `docs/traces.md` defines them. */
 import type { Json } from "../../../log/index.ts";
-import { isBigInteger, isObject, parseTimestamp } from "../../input/index.ts";
+import { isBigInteger, isObject, loggerTimeFields, parseTimestamp } from "../../input/index.ts";
 
 type Shape = (value: Json | undefined) => boolean;
 
@@ -121,10 +121,7 @@ export const messagesFields = fields({
 });
 export const messageFields = fields({ message: name, from: name, to: name, fields: optional(isObject, "an object") });
 
-/** The time fields of pino, winston, zap, slog, structlog and similar loggers. */
-export const loggerTimeFields: readonly string[] = ["ts", "time", "timestamp", "@timestamp"];
-
-/** What those loggers add to a record. */
+/** What pino, winston, zap, slog, structlog and similar loggers add to a record. */
 export const loggerFields: ReadonlySet<string> = new Set([
   ...loggerTimeFields,
   ...["level", "severity", "log_level", "levelname", "msg", "message", "event"],

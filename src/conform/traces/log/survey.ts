@@ -3,7 +3,7 @@
  * the log itself is found here, so that the search can rely on the order of what it is given. Numbers are kept, not lines:
  * a log may be longer than memory.
  */
-import type { EventLine, FaultLine, HeaderLine, MessageView } from "../../../log/index.ts";
+import type { EventLine, FaultLine, HeaderLine, Json, MessageView } from "../../../log/index.ts";
 import { type ByteSource, type InputSummary, Ledger, skipReasons } from "../../input/index.ts";
 import type { Damage } from "./damage.ts";
 import { Numbers } from "./numbers.ts";
@@ -176,10 +176,10 @@ class Surveyor {
       this.doubtful ??= { line: entry.line, text: entry.text, count: 0 };
       this.doubtful.count += 1;
     }
-    return this.enter(entry.value);
+    return this.enter(entry.value, entry.loggedAt);
   }
 
-  private enter(parsed: ParsedLine): boolean {
+  private enter(parsed: ParsedLine, loggedAt: Json | undefined): boolean {
     const { line } = parsed;
     if ("trace" in line) {
       if (this.header) {
@@ -198,7 +198,7 @@ class Surveyor {
     }
     if ("action" in line) {
       this.enterEvent(line, this.header);
-      this.times?.enter(line, parsed, this.number, this.text);
+      this.times?.enter(line, parsed, this.number, this.text, loggedAt);
     } else if ("fault" in line) this.enterFault(line);
     else if ("gap" in line) this.enterGap(line.gap, line.from, line.to);
     else if ("operation" in line) this.operations += 1;

@@ -1,7 +1,7 @@
 /** Checks during the survey that the times of events can be compared and agree with the other orders of the log. */
-import type { EventLine, HeaderLine } from "../../../log/index.ts";
+import type { EventLine, HeaderLine, Json } from "../../../log/index.ts";
+import { loggerTimeFields, timeInFields } from "../../input/index.ts";
 import type { Damage } from "./damage.ts";
-import { loggerTimeFields } from "./line-kinds.ts";
 import type { ParsedLine } from "./parse-line.ts";
 import { intervalOf, notationOf } from "./times.ts";
 
@@ -12,7 +12,8 @@ export class TimeCheck {
   private first: { readonly notation: string; readonly line: number } | undefined;
   private readonly latest = new Map<string, { readonly from: bigint; readonly i: number }>();
   private latestOfAll: bigint | undefined;
-  private againstLines: number | undefined;
+  /** The first event whose time is before that of an earlier line. */
+  private againstLines: { readonly line: number; readonly isOwnTime: boolean } | undefined;
   private untimed = 0;
   /** The first event without `ts` that has a logger's time under another name. */
   private otherField: { readonly name: string; readonly line: number; readonly text: string } | undefined;
@@ -23,9 +24,10 @@ export class TimeCheck {
     this.followsLines = order.includes("lines");
   }
 
-  enter(event: EventLine, { ts, record }: ParsedLine, line: number, text: string): void {
+  /** `loggedAt` is the time in the prefix or envelope of the line. */
+  enter(event: EventLine, { ts, record }: ParsedLine, line: number, text: string, loggedAt: Json | undefined): void {
     if (!this.isOrdered) {
-      if (this.followsLines && event.ts) this.compareWithLines(event, line, text);
+      if (this.followsLines) this.compareWithLines(event.ts ?? timeInFields(record) ?? loggedAt, line, text);
       return;
     }
     if (ts === undefined) {
@@ -64,15 +66,16 @@ export class TimeCheck {
     return [
       this.first?.notation.startsWith("a single") && "each `ts` is a single time, taken as the moment of its event",
       this.untimed > 0 && `${this.untimed} of the events had no \`ts\`, and were not ordered by time`,
-      this.againstLines !== undefined &&
-        `\`ts\` contradicts the order of lines at line ${this.againstLines}; the lines decide, because the header's \`order\` has no "ts"`,
+      this.againstLines &&
+        `${this.againstLines.isOwnTime ? "`ts`" : "the logger's time"} contradicts the order of lines at line ${this.againstLines.line}; the lines decide, because the header's \`order\` has no "ts"`,
     ].filter((note) => typeof note === "string");
   }
 
-  private compareWithLines({ ts }: EventLine, line: number, text: string): void {
-    const interval = this.againstLines === undefined ? intervalOf(ts, text) : undefined;
+  private compareWithLines(ts: Json | undefined, line: number, text: string): void {
+    const interval = this.againstLines || ts === undefined ? undefined : intervalOf(ts, text);
     if (!interval) return;
-    if (this.latestOfAll !== undefined && interval[1] < this.latestOfAll) this.againstLines = line;
+    if (this.latestOfAll !== undefined && interval[1] < this.latestOfAll)
+      this.againstLines = { line, isOwnTime: Array.isArray(ts) };
     else if (this.latestOfAll === undefined || interval[0] > this.latestOfAll) this.latestOfAll = interval[0];
   }
 }
