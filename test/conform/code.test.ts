@@ -184,10 +184,12 @@ describe("somebody's project", () => {
   it("says what it did not find under the names that it was given", async () => {
     const without = theirs.filter((word) => word !== "--variable" && word !== "votedFor=vote");
     const { code, output } = await check(filesIn(project), ...without);
-    expect(code).toBe(0);
-    expect(output).toContain("not checked, because no code changes it by this name: votedFor (--variable)");
-    const silent = await check(filesIn(project), project, "--model", `${project}/vote.spec`, "--trace-point", "step");
-    expect(silent.output).toContain("no code sends anything by the names that were looked for (--send)");
+    expect(code).toBe(3);
+    expect(output).toContain("undecided: votedFor is durable before sent: no code changes it");
+    expect((await check(filesIn(project), ...without, "--unchecked", "votedFor")).code).toBe(0);
+    const silent = await check(filesIn(project), ...theirs.map((word) => (word === "network.post" ? "emit" : word)));
+    expect(silent.code).toBe(3);
+    expect(silent.output).toContain("undecided: durable before sent: no code sends anything");
   });
 
   it("lets an action go untraced, and a change that gives its reason", async () => {

@@ -9,12 +9,15 @@ import type { CodeReport } from "../../conform/code/check-code.ts";
 import { usualNames, type Vocabulary } from "../../conform/code/names.ts";
 import type { Model } from "../../ir/index.ts";
 import {
-  type Checked,
+  type Conclusion,
+  conclusionOf,
   diagnosticText,
   type JsonResult,
   jsonDiagnostic,
   jsonDocument,
+  openCheckLines,
   plural,
+  verdictMark,
 } from "../../report/index.ts";
 import { type Diagnostic, positionAt, type Span } from "../../source/index.ts";
 import { createLibrary } from "../host/files.ts";
@@ -25,6 +28,7 @@ import { mistakesCode } from "../invocation/mistakes.ts";
 import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";
+import { checksOfCode } from "./code-checks.ts";
 import { readCodeFiles } from "./code-files.ts";
 import { loadCodeReader } from "./code-reader.ts";
 
@@ -38,6 +42,7 @@ interface CodeRequest extends ReportRequest {
   readonly send: readonly string[];
   readonly variable: readonly string[];
   readonly untraced: readonly string[];
+  readonly unchecked: readonly string[];
   readonly set: readonly string[];
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -61,6 +66,7 @@ export const code: Subcommand = {
       )
       .option("--variable <model=code>", "what the code calls a durable variable (repeatable)", collect, [])
       .option("--untraced <action>", "an action that needs no trace point (repeatable)", collect, [])
+      .option("--unchecked <variable>", "a durable variable that this code does not have (repeatable)", collect, [])
       .option("-s, --set <parameter=value>", "give a parameter another value (repeatable)", collect, [])
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print what is wrong only");
@@ -77,7 +83,7 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   const opened = openModel(request, context);
   if (!opened.model) return refuse(request, context, opened.diagnostics, opened.exit);
   const { model, name } = opened;
-  const unknown = unknownVariables(variables.pairs, model);
+  const unknown = unknownVariables([...variables.pairs.keys(), ...request.unchecked], model);
   if (unknown.length > 0) return refuse(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
   if (diagnostics.length > 0) return refuse(request, context, diagnostics, exitCodes.usage);
@@ -97,19 +103,27 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
   const report = reader.checkCode(files, model, names);
   if (report.mistakes.length > 0) return refuse(request, context, report.mistakes, exitCodes.input);
   const seconds = (host.now() - started) / 1000;
-  const failed = report.findings.length > 0;
+  const checks = checksOfCode(report, model, request.paths[0] ?? "", request.unchecked);
+  const { verdict } = conclusionOf(checks);
   if (!request.json) {
     for (const finding of report.findings) print(`${diagnosticText(finding, paint, width)}\n`);
-    if (failed || !request.quiet) {
-      const title = `${request.paths.join(", ")} ${failed ? `does not conform to ${name}: ${plural(report.findings.length, "finding")}` : `conforms to ${name}, as far as can be read off`}`;
-      say(failed ? `${paint.bad("✗")} ${title}` : `${paint.good("✓")} ${title}`);
+    if (verdict !== "holds" || !request.quiet) {
+      const said =
+        verdict === "violated"
+          ? `does not conform to ${name}: ${plural(report.findings.length, "finding")}`
+          : verdict === "holds"
+            ? `conforms to ${name}, as far as can be read off`
+            : `was checked against ${name} only in part`;
+      say(`${verdictMark(checks, paint)} ${request.paths.join(", ")} ${said}`);
       for (const line of notes(report, files.filter((file) => file.isChecked).length)) say(`  ${paint.faint(line)}`);
-      for (const line of warnings(report)) say(`  ${paint.warning(line)}`);
+      for (const line of excuseLines(report)) say(`  ${paint.warning(line)}`);
+      for (const line of openCheckLines(checks, paint, width)) print(line);
     }
   }
+  const result = jsonResult(request, report, model, seconds, verdict);
   return conclude(request, context, {
-    checks: checksOf(request, report, name, seconds),
-    json: (conclusion) => jsonDocument([jsonResult(request, report, model, seconds)], [], conclusion),
+    checks: checks.map((check, at) => (at === 0 ? { ...check, seconds } : check)),
+    json: (conclusion) => jsonDocument([result], [], conclusion),
   });
 }
 
@@ -155,9 +169,9 @@ function parseVariables(texts: readonly string[]) {
 const durableOf = (model: Model): readonly string[] =>
   model.variables.filter(({ storage, role }) => storage === "durable" && role === "field").map(({ name }) => name);
 
-function unknownVariables(pairs: ReadonlyMap<string, string>, model: Model): readonly Diagnostic[] {
+function unknownVariables(names: readonly string[], model: Model): readonly Diagnostic[] {
   const known = durableOf(model);
-  return [...pairs.keys()]
+  return names
     .filter((name) => !known.includes(name))
     .map((name) => ({
       rule: "usage",
@@ -175,26 +189,25 @@ function notes({ actions, points, durability }: CodeReport, files: number): read
   ];
 }
 
-function warnings({ durability: { unseen, excuses, sends } }: CodeReport): readonly string[] {
-  return [
-    ...(unseen.length > 0
-      ? [`not checked, because no code changes it by this name: ${unseen.join(", ")} (--variable)`]
-      : []),
-    ...(sends === 0 ? ["no code sends anything by the names that were looked for (--send)"] : []),
-    ...excuses.map(({ span, reason }) => `not durable, as the code says at ${lineOf(span)}: ${reason}`),
-  ];
-}
+const excuseLines = ({ durability }: CodeReport): readonly string[] =>
+  durability.excuses.map(({ span, reason }) => `not durable, as the code says at ${lineOf(span)}: ${reason}`);
 
 const lineOf = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
 
-function jsonResult(request: CodeRequest, report: CodeReport, model: Model, seconds: number): JsonResult {
+function jsonResult(
+  request: CodeRequest,
+  report: CodeReport,
+  model: Model,
+  seconds: number,
+  verdict: Conclusion["verdict"],
+): JsonResult {
   const { changed, unseen, sends, persists, excuses } = report.durability;
   return {
     file: request.paths.join(", "),
     model: model.name,
     config: "default",
     params: {},
-    verdict: report.findings.length > 0 ? "rejected" : "accepted",
+    verdict: verdict === "violated" ? "rejected" : verdict === "holds" ? "accepted" : "unknown",
     actions: report.actions,
     tracePoints: report.points,
     sends,
@@ -205,32 +218,4 @@ function jsonResult(request: CodeRequest, report: CodeReport, model: Model, seco
     findings: report.findings.map(jsonDiagnostic),
     seconds: Math.round(seconds * 1000) / 1000,
   };
-}
-
-/** One check for each of the two questions, and one for each finding. */
-function checksOf(request: CodeRequest, report: CodeReport, model: string, seconds: number): readonly Checked[] {
-  const suite = `code of ${model}`;
-  const about = { suite, file: request.paths[0] ?? "" };
-  const ofDurability = new Set<Diagnostic>(report.durability.diagnostics);
-  const questions = [
-    {
-      name: "trace points are the model's actions",
-      findings: report.findings.filter((item) => !ofDurability.has(item)),
-    },
-    { name: "durable before sent", findings: report.durability.diagnostics },
-  ];
-  return questions.flatMap(({ name, findings }, at): readonly Checked[] =>
-    findings.length === 0
-      ? [{ ...about, name, verdict: "holds", seconds: at === 0 ? seconds : 0 }]
-      : findings.map((finding) => ({
-          ...about,
-          name: `${name}: ${finding.message}`,
-          verdict: "violated",
-          rule: finding.rule,
-          reason: finding.message,
-          file: finding.span?.source.path ?? about.file,
-          ...(finding.hint ? { details: () => finding.hint ?? "" } : {}),
-          ...(finding.span ? { place: finding.span } : {}),
-        })),
-  );
 }
