@@ -3,13 +3,13 @@
  * own errors into one short message: a user never sees a stack trace that was not asked for.
  */
 import { limitOf, stopped } from "../checker/index.ts";
+import { codeOfLimit, type ExitCode, exitCodes } from "../report/index.ts";
 import { unreachable } from "../source/index.ts";
 import { parseArguments } from "./arguments.ts";
 import type { Host } from "./host/host.ts";
 import { whereabouts } from "./host/whereabouts.ts";
 import { refuse } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
-import { codeOfLimit, type ExitCode, exitCodes } from "./invocation/exit.ts";
 import type { CommandListener } from "./invocation/listener.ts";
 
 export async function main(args: readonly string[], given: Host, listener?: CommandListener): Promise<ExitCode> {

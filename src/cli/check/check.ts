@@ -18,7 +18,10 @@ import {
   type Checked,
   checkedDiagnostic,
   checksOfResult,
+  codeOfLimit,
   conclusionOf,
+  type ExitCode,
+  exitCodes,
   jsonDiagnostic,
   jsonDocument,
   limitTexts,
@@ -28,7 +31,6 @@ import { type Diagnostic, worthTelling } from "../../source/index.ts";
 import { createLibrary, expandPaths } from "../host/files.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { codeOfLimit, type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { worldOf } from "../invocation/world.ts";
 import { checkFamily } from "./family.ts";

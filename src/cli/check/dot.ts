@@ -1,13 +1,12 @@
 /** `check FILE --dot`: the states and steps of a small model, for Graphviz. It draws what is wrong, and gives no verdict. */
 import { type Job, limitOf, limitsOfJobs, stopped, Watch } from "../../checker/index.ts";
 import { createMachine } from "../../interpreter/index.ts";
-import { count } from "../../report/index.ts";
+import { codeOfLimit, count, type ExitCode, exitCodes, worst } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { Atlas, dotOf, mostNodes, Stepper } from "../../view/space/index.ts";
 import { expandPaths } from "../host/files.ts";
 import { shellWord } from "../host/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { codeOfLimit, type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { jobsOf } from "../invocation/jobs.ts";
 import { mistakeCode } from "../invocation/mistakes.ts";
 import type { CheckRequest } from "./requests.ts";

@@ -3,9 +3,17 @@
  * shown in full, all of them in a summary. `--max-time` is for the whole family, the other limits are for each member.
  */
 import { checkMembers, type Family, type JobRequest, limitOf, Watch } from "../../checker/index.ts";
-import { allHold, checksOfResult, conclusionOf, diagnosticText, FamilySummary } from "../../report/index.ts";
+import {
+  allHold,
+  checksOfResult,
+  conclusionOf,
+  diagnosticText,
+  type ExitCode,
+  exitCodes,
+  FamilySummary,
+  worst,
+} from "../../report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { worldOf } from "../invocation/world.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
 import type { Results } from "./results.ts";

@@ -1,12 +1,11 @@
 /** `--watch`: the same check again whenever something is saved that the last one has read, or has looked for in vain. */
 import { once } from "node:events";
 import { resolve } from "node:path";
-import { eraseLine } from "../../report/index.ts";
+import { type ExitCode, eraseLine, exitCodes } from "../../report/index.ts";
 import { runApart } from "../host/apart.ts";
 import { expandPaths } from "../host/files.ts";
 import { watchSaves } from "../host/saves.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 
 /** `args`: the command line without `--watch`. Its own lines go to the errors, so that the output is that of the checks. */
 export async function checkOnSave(

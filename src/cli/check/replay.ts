@@ -6,13 +6,12 @@
 import { dirname, isAbsolute, join } from "node:path";
 import { type Job, limitOf, selectJobs, stopped, Watch } from "../../checker/index.ts";
 import { createMachine, type Machine } from "../../interpreter/index.ts";
-import { type Checked, card, jsonDocument } from "../../report/index.ts";
+import { type Checked, card, codeOfLimit, type ExitCode, exitCodes, jsonDocument } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { account, asRun, readDocument, replay } from "../../trace/index.ts";
 import { createLibrary, readSource } from "../host/files.ts";
 import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { codeOfLimit, type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { failingStep } from "./present.ts";

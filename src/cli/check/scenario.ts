@@ -3,12 +3,12 @@
 import { type Job, Watch } from "../../checker/index.ts";
 import { createMachine } from "../../interpreter/index.ts";
 import type { Run } from "../../ir/index.ts";
+import type { ExitCode } from "../../report/index.ts";
 import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../report/index.ts";
 import { closest, type Diagnostic } from "../../source/index.ts";
 import { runScenario } from "../../trace/index.ts";
 import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import type { ExitCode } from "../invocation/exit.ts";
 import { jobsOf } from "../invocation/jobs.ts";
 import type { CheckRequest } from "./requests.ts";
 

@@ -9,6 +9,8 @@ import {
   type CheckOutcome,
   type Claim,
   checkedWarning,
+  type ExitCode,
+  exitCodes,
   jsonDiagnostic,
   jsonDocument,
   type TracedTheory,
@@ -21,7 +23,6 @@ import type { Diagnostic } from "../../source/index.ts";
 import type { SpecLibrary } from "../host/files.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import type { CheckRequest } from "./requests.ts";
 import { modelFolders, traceTheories } from "./traceability.ts";
 

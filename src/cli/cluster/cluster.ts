@@ -20,9 +20,8 @@ import {
   showAddress,
   storedIdentity,
 } from "../../cluster/index.ts";
-import { conclusionOf } from "../../report/index.ts";
+import { conclusionOf, type ExitCode, exitCodes } from "../../report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 import { type CommandResult, holdConversation } from "./conversation.ts";
 import { legacyWaits, storedNodeCount } from "./legacy.ts";

@@ -5,10 +5,9 @@
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Cluster, LegacyProtocol, Shell } from "../../cluster/index.ts";
-import { type CheckOutcome, pad } from "../../report/index.ts";
+import { type CheckOutcome, type ExitCode, exitCodes, pad } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { performLegacy } from "./legacy.ts";
 import { diagnosticOf } from "./options.ts";
 

@@ -1,10 +1,10 @@
 /** `merge`: the traces of several nodes, and the history of their clients, as one file. */
 import { type Failure, isFailure, type Merged, mergeTraces } from "../../cluster/index.ts";
+import { type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { type InputHost, openInput } from "../host/open-input.ts";
 import type { Snapshot } from "../host/spool.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { exitWith } from "./options.ts";
 import { TraceFile, UnreadableTrace } from "./trace-file.ts";

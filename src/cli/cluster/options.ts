@@ -4,9 +4,9 @@
  */
 import { type Command, InvalidArgumentError } from "commander";
 import type { Failure, Range } from "../../cluster/index.ts";
+import { type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Diagnostic, RuleId } from "../../source/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import { collect } from "../invocation/subcommand.ts";
 import type { RunnableSystem } from "./runnable-system.ts";

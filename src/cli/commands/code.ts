@@ -12,6 +12,8 @@ import {
   type Conclusion,
   conclusionOf,
   diagnosticText,
+  type ExitCode,
+  exitCodes,
   type JsonResult,
   jsonDiagnostic,
   jsonDocument,
@@ -23,7 +25,6 @@ import { type Diagnostic, positionAt, type Span } from "../../source/index.ts";
 import { createLibrary } from "../host/files.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { parseSettings } from "../invocation/settings.ts";

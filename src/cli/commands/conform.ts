@@ -11,6 +11,8 @@ import {
   allHold,
   type Checked,
   createPaint,
+  type ExitCode,
+  exitCodes,
   jsonDocument,
   plural,
   printable,
@@ -19,7 +21,6 @@ import {
 import { openInput } from "../host/open-input.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { offerReports, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";

@@ -1,11 +1,10 @@
 /** `explain WORD`: what a rule, a keyword, a built-in function or a figure of a verdict means; without a word, a list. */
 
-import { pad, verdictWords } from "../../report/index.ts";
+import { type ExitCode, exitCodes, pad, verdictWords } from "../../report/index.ts";
 import { type Rule, rules } from "../../source/index.ts";
 import { withCommand } from "../host/command-name.ts";
 import { whereabouts } from "../host/whereabouts.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { closestTopic, explanationOf } from "../invocation/topics.ts";
 

@@ -2,11 +2,11 @@
 import { normalize } from "node:path";
 import { Option } from "commander";
 import { modernizeSources } from "../../language/index.ts";
+import { type ExitCode, exitCodes, worst } from "../../report/index.ts";
 import type { Diagnostic, Source } from "../../source/index.ts";
 import { type File, parse, print as printFile } from "../../syntax/index.ts";
 import { createLibrary, expandPaths, readSource } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 
 interface FormatRequest {

@@ -4,11 +4,10 @@
  */
 import { Option } from "commander";
 import { historyChecks, historyJson, historyText, historyTimeline } from "../../report/conform/index.ts";
-import { allHold, type Checked, createPaint, verdictMark } from "../../report/index.ts";
+import { allHold, type Checked, createPaint, type ExitCode, exitCodes, verdictMark } from "../../report/index.ts";
 import { saveText } from "../host/files.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { objectFiles } from "../invocation/objects.ts";
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { offerReports, type ReportRequest } from "../invocation/reports.ts";

@@ -1,14 +1,13 @@
 /** `check lockstep` for everything that is a definition: the user's folders, programs in any language, and protocols of the package. */
 import { dirname } from "node:path";
 import { type ComparisonResult, comparisonJson, comparisonText } from "../../report/conform/index.ts";
-import { createPaint } from "../../report/index.ts";
+import { createPaint, type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
 import { compareFile } from "../invocation/comparison.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Definition } from "../invocation/definition.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { commandRunner } from "../invocation/runner.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-lockstep.ts";

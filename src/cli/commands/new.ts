@@ -2,11 +2,11 @@
  * `new NAME`, `new protocol NAME`: a small model that passes, or one with code beside it, with comments that say what the parts are.
  */
 import { basename, join } from "node:path";
+import { type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { readSource, saveText } from "../host/files.ts";
 import { shellWord } from "../host/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 
 export const newModel: Subcommand = {

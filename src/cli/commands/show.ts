@@ -1,9 +1,9 @@
 /** `show`: a file as it is, but each variant in it as the model that it stands for. */
 import { link } from "../../ir/index.ts";
+import { type ExitCode, exitCodes, worst } from "../../report/index.ts";
 import { parse, print as printFile } from "../../syntax/index.ts";
 import { createLibrary, expandPaths } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { variantText } from "./variant-text.ts";

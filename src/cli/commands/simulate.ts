@@ -8,7 +8,7 @@ import {
   simulatedRunsJson,
   simulatedRunsText,
 } from "../../report/conform/index.ts";
-import { allHold, type Conclusion, createPaint } from "../../report/index.ts";
+import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../report/index.ts";
 import { endPrograms, runSeeds } from "../../simulation/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { saveText } from "../host/files.ts";
@@ -16,7 +16,6 @@ import { shellWord } from "../host/shell-word.ts";
 import { conclude, refuse } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Definition } from "../invocation/definition.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { prepareRuns, type RunWishes } from "../invocation/protocol-runs.ts";

@@ -2,10 +2,10 @@
 import { mappingTypes } from "../../conform/index.ts";
 import { configurations, link, lower, standardOf } from "../../ir/index.ts";
 import { kindTypes } from "../../lockstep/index.ts";
+import { type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { createLibrary, saveText } from "../host/files.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import { parseSettings } from "../invocation/settings.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";

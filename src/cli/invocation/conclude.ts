@@ -2,10 +2,17 @@
  * The end of every checking command. The command passes its list of checks; the exit code, the report files, the JSON document and
  * the listener's verdict are derived from that list here. A command returns the code unchanged.
  */
-import { type Checked, type Conclusion, checkedDiagnostic, conclusionOf, jsonDocument } from "../../report/index.ts";
+import {
+  type Checked,
+  type Conclusion,
+  checkedDiagnostic,
+  conclusionOf,
+  type ExitCode,
+  exitCodes,
+  jsonDocument,
+} from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { CommandContext } from "./context.ts";
-import { type ExitCode, exitCodes } from "./exit.ts";
 import { mistakeCode } from "./mistakes.ts";
 import { type ReportRequest, saveReports } from "./reports.ts";
 

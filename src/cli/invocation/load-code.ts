@@ -1,6 +1,7 @@
 /** The code that `lockstep` and `simulate` are asked about: a definition, programs given with `--run`, or both. */
 import type { Processes, Protocol, Stop } from "../../lockstep/index.ts";
 import { stoppedWhileLoading } from "../../report/conform/index.ts";
+import type { ExitCode } from "../../report/index.ts";
 import { printable, verdictMark } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
@@ -8,7 +9,6 @@ import { programIn } from "../host/program.ts";
 import { conclude } from "./conclude.ts";
 import type { CommandContext } from "./context.ts";
 import { type Definition, loadDefinition } from "./definition.ts";
-import type { ExitCode } from "./exit.ts";
 import type { ReportRequest } from "./reports.ts";
 
 export interface CodeRequest {

@@ -1,6 +1,7 @@
 /** The exit code of a user's mistakes, the same in every command. */
+
+import { type ExitCode, exitCodes, worst } from "../../report/index.ts";
 import { commandLinePath, type Diagnostic } from "../../source/index.ts";
-import { type ExitCode, exitCodes, worst } from "./exit.ts";
 
 /** A mistake on the command line, or in a file that cannot be read, is not one in a file; a false assumption is neither. */
 export function mistakeCode(diagnostic: Diagnostic): ExitCode {

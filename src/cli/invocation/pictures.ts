@@ -3,9 +3,8 @@
  * within `withPictures`, and hands each result to `context.listener`. The code that draws is loaded only when it is wanted.
  */
 import { type Command, Option } from "commander";
-import { printable } from "../../report/index.ts";
+import { exitCodes, printable, worst } from "../../report/index.ts";
 import { saveText } from "../host/files.ts";
-import { exitCodes, worst } from "./exit.ts";
 import type { Work } from "./subcommand.ts";
 
 export interface PictureRequest {

@@ -3,8 +3,8 @@
  * back what to do when it is called. `arguments.ts` knows the list, and nothing about any of them.
  */
 import { type Command, InvalidArgumentError } from "commander";
+import type { ExitCode } from "../../report/index.ts";
 import type { CommandContext } from "./context.ts";
-import type { ExitCode } from "./exit.ts";
 
 /** What a call of the program does, with its arguments already in it. */
 export type Work = (context: CommandContext) => ExitCode | Promise<ExitCode>;

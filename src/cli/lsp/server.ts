@@ -1,7 +1,7 @@
 /** The life of the language server, from `initialize` to `exit` or the end of its input. */
 import { TextDocumentSyncKind } from "vscode-languageserver";
+import { type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Host } from "../host/host.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { offerActions } from "./actions.ts";
 import { Checks } from "./checks.ts";
 import { connectEditor } from "./connection.ts";

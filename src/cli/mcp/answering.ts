@@ -1,9 +1,17 @@
 /** In the process of one call: runs the command, makes an answer of what it finds, and then looks for edits to suggest. */
 import type { RepairState, RepairWatch } from "../../repair/index.ts";
-import { createProgressLine, exitCodeOf, guardedEraseLine, guardOutput, jsonFix } from "../../report/index.ts";
+import {
+  createProgressLine,
+  type ExitCode,
+  exitCodeOf,
+  exitCodes,
+  guardedEraseLine,
+  guardOutput,
+  jsonFix,
+  worst,
+} from "../../report/index.ts";
 import type { Fix } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
-import { type ExitCode, exitCodes, worst } from "../invocation/exit.ts";
 import type { CommandListener, CommandNews } from "../invocation/listener.ts";
 import { answerPlace, listFields, reportLines, type ToolAnswer } from "./answer.ts";
 import type { AnswerDraft, ToolCall } from "./call.ts";

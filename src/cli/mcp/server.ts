@@ -6,12 +6,11 @@ import {
   ErrorCode,
   ListResourcesRequestSchema,
   ListToolsRequestSchema,
-  McpError,
   ReadResourceRequestSchema,
 } from "@modelcontextprotocol/sdk/types.js";
 import * as z from "zod/v4";
+import { type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Host } from "../host/host.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { skillText } from "../invocation/topics.ts";
 import { compacted, listFields, type ToolAnswer, withinBound } from "./answer.ts";
 import { CallQueue, type ToolCall } from "./call.ts";
@@ -74,7 +73,7 @@ export async function serveAgent(host: Host): Promise<ExitCode> {
   offerTools(server, calls, host);
   server.setRequestHandler(ListResourcesRequestSchema, () => ({ resources: [skill] }));
   server.setRequestHandler(ReadResourceRequestSchema, ({ params: { uri } }) => {
-    if (uri !== skill.uri) throw new McpError(ErrorCode.InvalidParams, `the only resource is ${skill.uri}`);
+    if (uri !== skill.uri) throw invalidParams(`the only resource is ${skill.uri}`);
     return { contents: [{ uri, mimeType: skill.mimeType, text: skillText(host) }] };
   });
   if (process.stdin.isTTY)
@@ -114,8 +113,7 @@ function offerTools(server: Server, calls: CallQueue, host: Host): void {
 
   server.setRequestHandler(CallToolRequestSchema, async ({ params }, { signal, sendNotification }) => {
     const tool = tools.get(params.name);
-    if (!tool)
-      throw new McpError(ErrorCode.InvalidParams, `there is no such tool; there are ${[...tools.keys()].join(", ")}`);
+    if (!tool) throw invalidParams(`there is no such tool; there are ${[...tools.keys()].join(", ")}`);
     const progressToken = params._meta?.progressToken;
     let progress = 0;
     let last = Number.NEGATIVE_INFINITY;
@@ -144,3 +142,6 @@ const misuse = ({ issues }: z.ZodError): ToolAnswer => ({
   next: "Correct the arguments, and call again.",
   diagnostics: issues.map(({ path, message }) => ({ rule: "usage", message: [...path, message].join(": ") })),
 });
+
+/** `McpError` puts its code in front of the message, and so does the client that receives it. */
+const invalidParams = (message: string): Error => Object.assign(new Error(message), { code: ErrorCode.InvalidParams });

@@ -1,13 +1,13 @@
 /** `view`: the page, in a browser or as files for any static host. */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
+import { type ExitCode, exitCodes } from "../../report/index.ts";
 import type { Diagnostic } from "../../source/index.ts";
 import { expandPaths, readSource, saveText } from "../host/files.ts";
 import type { Host } from "../host/host.ts";
 import { pageFiles } from "../host/page-files.ts";
 import { watchSaves } from "../host/saves.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { type ExitCode, exitCodes } from "../invocation/exit.ts";
 import { jobsOf } from "../invocation/jobs.ts";
 import { mistakesCode } from "../invocation/mistakes.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";

@@ -1,2 +1,0 @@
-/** The exit codes, for the commands. */
-export { codeOfLimit, type ExitCode, exitCodes, worst } from "../../report/index.ts";
