@@ -2,6 +2,7 @@
  * `--max-time` and Ctrl-C in every phase of `lockstep` and `simulate`. No test races with a timer: the user's code calls a hook, and
  * at a chosen call the hook either moves the fake clock past the limit, or sends SIGINT and never returns.
  */
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -53,6 +54,12 @@ type Ending = "time" | "time inside a step" | "interrupt" | "interrupt inside a 
 const endings: readonly Ending[] = ["time", "time inside a step", "interrupt", "interrupt inside a step"];
 const exitOf = (ending: Ending): number => (ending.startsWith("time") ? 3 : 130);
 
+/** The signal comes from a child: `process.kill` would take it for fatal, and detach the inspector that later test files need. */
+function interruptAndSpin(): never {
+  spawnSync("sh", ["-c", `kill -s INT ${process.pid}`]);
+  for (;;);
+}
+
 /** `isDue` sees the places of all calls of the hook so far. */
 async function run(args: readonly string[], ending: Ending, isDue: (places: readonly string[]) => boolean) {
   const places: string[] = [];
@@ -65,7 +72,7 @@ async function run(args: readonly string[], ending: Ending, isDue: (places: read
     hasEnded = true;
     if (ending === "time") now = 1e9;
     else if (ending === "interrupt") for (const handler of handlers) handler();
-    else for (process.kill(process.pid, "SIGINT"); ; );
+    else interruptAndSpin();
   };
   const fake = createFakeHost(new Map());
   const host: Host = {
