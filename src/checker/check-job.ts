@@ -62,7 +62,7 @@ export async function checkJob(job: Job, request: JobRequest, world: World): Pro
   const watch = new Watch(world, request);
   try {
     const result = await examineJob(job, request, world, watch);
-    if (!result.mismatch || verdictKind(result.verdict) !== "holds") return result;
+    if (!isExpectedViolationAbsent(result, request)) return result;
     // The search looked for the expected violation only, and there is none: the other properties have not been checked yet.
     const whole = watch.endable(() => job.withAllProperties?.());
     if (!whole || (request.engine === "compiled" && limitsOfJobs([whole]).length > 0)) return result;
@@ -72,6 +72,12 @@ export async function checkJob(job: Job, request: JobRequest, world: World): Pro
   } finally {
     watch.end();
   }
+}
+
+/** Random walks cannot show that the expectation is stale, but they can still find another violation. */
+function isExpectedViolationAbsent({ mismatch, verdict }: JobResult, { simulate, compares }: JobRequest): boolean {
+  if (!simulate) return mismatch !== undefined && verdictKind(verdict) === "holds";
+  return !compares && verdict.findings.length === 0 && verdict.limit !== "time" && verdict.limit !== "interrupted";
 }
 
 /** A member of a family that expects one violation, where a known counterexample shows it. */

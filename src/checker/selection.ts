@@ -155,9 +155,13 @@ function override(configured: readonly Setting[], given: readonly Setting[]): re
 function selectModel(path: string, program: Program, unit: Unit, choice: Choice): Phase<readonly (Job | Family)[]> {
   const known = configurations(unit);
   const chosen = chosenOf(known, unit, choice);
+  if (chosen.length === 0 && choice.config === undefined) {
+    const message = `${unit.name.text} has only the configuration \`deep\`, which \`--all\` skips`;
+    return { diagnostics: [{ rule: "unknown-configuration", message, hint: "check it with `--config deep`" }] };
+  }
   if (chosen.length === 0) {
     const names = known.map((item) => item.name);
-    const near = choice.config === undefined ? undefined : closest(choice.config, names);
+    const near = closest(choice.config!, names);
     return {
       diagnostics: [
         {

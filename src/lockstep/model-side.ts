@@ -126,7 +126,7 @@ export class ModelSide {
     const expected = this.expected(states[0]!, opening, part);
     let unsent = false;
     const bySettled = new Map<string, Explained[]>();
-    this.explore(states, actor, opening, whole, (explained) => {
+    const finish = (explained: Explained): readonly Explained[] => {
       const lost = [...this.mail.inFlight(explained.state)];
       if (!this.memory.differences(states[0]!, part.writes, explained.state).next().done) return [];
       const settled = this.mail.settled(expected, explained.steps, isInner(actor));
@@ -142,7 +142,11 @@ export class ModelSide {
       const key = settled.join("\n");
       bySettled.set(key, [...(bySettled.get(key) ?? []), ...without]);
       return without;
-    });
+    };
+    const isExplained = this.explore(states, actor, opening, whole, finish).length > 0 || unsent;
+    // If the code has only written what the model does not have, the model may lose the message instead of handling it.
+    if (!isExplained && typeof opening === "object" && this.machine.model.actions.some(({ kind }) => kind === "loss"))
+      for (const state of states) finish({ state, steps: [], origin: state });
     // Where several messages may be late, the fewest are. What a network has dropped is nobody's choice: each way counts.
     const found = [...bySettled.values()].flatMap((list) => this.sight.grouped(list)[0] ?? []);
     return { found, unsent };

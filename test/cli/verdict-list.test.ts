@@ -40,6 +40,12 @@ invariant Sane: level ≥ 0
 ${rest}
 `;
 
+it("says why `--all` has nothing to check in a model whose only configuration is `deep`", async () => {
+  const { exit, checks } = await run({ "m.spec": tank("check deep { } expect deadlocks") }, ["m.spec", "--all"]);
+  expect(exit).toBe(151);
+  expect(checks[0]!.reason).toContain("only the configuration `deep`");
+});
+
 describe("an expectation that is out of date", () => {
   it.each([
     ["another invariant", "invariant Low: level < 3\nterminal when True", 12],
@@ -61,6 +67,11 @@ describe("an expectation that is out of date", () => {
     expect(exit).toBe(1);
     expect(verdicts).toMatchObject({ "no deadlock": "holds", [`expect ${expectation}`]: "violated" });
     expect((await check({ file: "m.spec", text: model })).card).toContain(`expected ${expectation}; found holds`);
+  });
+
+  it("does not hide another violation from random walks", async () => {
+    const model = tank("invariant Low: level < 3\nterminal when True\ncheck default { } expect violates Sane");
+    expect((await run({ "m.spec": model }, ["m.spec", "--simulate", "--walks", "5"])).exit).toBe(12);
   });
 
   it("does not apply to the properties or values that the user chooses", async () => {

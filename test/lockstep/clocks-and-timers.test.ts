@@ -1,6 +1,7 @@
 /** A call of a clock, a random source or a timer is a warning with its location, and an error if the result depends on it. */
 import { getRandomValues, randomBytes, randomInt, randomUUID } from "node:crypto";
 import { setTimeout as importedTimeout } from "node:timers";
+import { types } from "node:util";
 import { runInNewContext } from "node:vm";
 import { lockstep, type Process } from "lockstep";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -16,6 +17,16 @@ const elapsed = performance.now.bind(performance);
 const capturedTimeout = setTimeout;
 const CapturedDate = Date;
 const clock = { now: Date.now };
+class Moment extends Date {}
+class Stopwatch {
+  readonly #now = Date.now;
+
+  read(): number {
+    return this.#now();
+  }
+}
+const stopwatch = new Stopwatch();
+const inOtherRealm = (text: string) => runInNewContext(text, {}, { filename: import.meta.filename });
 
 /** Refuses a request wrongly if `isWrong`. */
 const serverThat = (isWrong: () => unknown): Process => ({
@@ -52,8 +63,12 @@ it.each<[string, () => unknown]>([
   ["new Date", () => new CapturedDate().getTime() === 0],
   ["Math.random", () => random() === 0],
   ["performance.now", () => elapsed() === 0],
+  ["Date.now", () => stopwatch.read() === 0],
+  ["new Date", () => new Moment().getTime() === 0],
+  ["new Date", () => new (new Date(1).constructor as DateConstructor)().getTime() === 0],
   // As in Jest, where each test file has its own global object.
-  ["Date.now", runInNewContext("() => Date.now() === 0", {}, { filename: import.meta.filename })],
+  ["Date.now", inOtherRealm("() => Date.now() === 0")],
+  ["Date.now", inOtherRealm("const read = Date.now; () => read() === 0")],
 ])("fails when the result depends on %s: %s", async (name, isWrong) => {
   const card = await failureOf("lock.spec", { Server: serverThat(isWrong) }, { set });
   expect(card).toContain(`server is no function: its result depends on \`${name}()\``);
@@ -137,6 +152,19 @@ it("restores them when the code is terminated from outside", () => {
   expect(endable(() => step({}, { type: "Request" }, {} as never), 50)).toEqual({ ended: "time" });
   restoreGlobals();
   expect(globals()).toEqual(before);
+});
+
+it("keeps the identity of `Date` for code that tests constructors, and restores it", async () => {
+  const Server = serverThat(() => new Moment(1).getTime() !== 1 || new Date(1).constructor !== Date);
+  expect((await lockstep("lock.spec", { Server }, { set })).warnings).toBeUndefined();
+  expect([Object.getPrototypeOf(Moment), Date.prototype.constructor].map(types.isProxy)).toEqual([false, false]);
+});
+
+it("ends, and keeps its time limit, when all timers are fake", async () => {
+  vi.useFakeTimers();
+  expect((await lockstep("lock.spec", { Server: server }, { set })).never).toEqual([]);
+  const late = lockstep("lock.spec", { Server: server }, { set: { Clients: 4 }, maxTime: 0.001 });
+  await expect(late).rejects.toThrow("time");
 });
 
 it("works with fake timers, and leaves them in place", async () => {

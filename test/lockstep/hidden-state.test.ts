@@ -78,6 +78,7 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
     "met",
     () => serverThat(runInNewContext("const met = new Set(); (client) => met.size < met.add(client).size")),
   ],
+  "a counter in another realm": ["calls", () => serverThat(runInNewContext("let calls = 0; () => ++calls > 1e6"))],
   "a private flag": [
     "ticket.#isUsed",
     () => {

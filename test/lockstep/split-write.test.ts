@@ -30,6 +30,28 @@ it("passes one write", async () => {
   expect(await report(bank((next) => [{ store: next, send: receipt }]))).toBe("passed");
 });
 
+it("passes a crash after a first write that the model does not have: the message is lost", async () => {
+  const code = bank((next) => [{ store: { intent: 1 } }, { store: next, send: receipt }]);
+  expect(await report(code)).toBe("passed");
+  expect(await messageOf(simulate({ model, processes: { Bank: code } }, { seeds: 50 }))).toBe("passed");
+});
+
+it("finds a payment that is marked as done before it is booked", async () => {
+  const code: Process = {
+    recover: ({ booked = [], balance = 0, isDone = false }) => ({ booked, balance, isDone }),
+    step(state, { type }) {
+      if (type !== "Payment") return undefined;
+      if (state.isDone) return { send: receipt };
+      const book = { booked: [1], balance: 1 };
+      return [
+        { state: { ...book, isDone: true }, store: { isDone: true } },
+        { store: book, send: receipt },
+      ];
+    },
+  };
+  expect(await report(code)).toContain("`isDone`, `booked` and `balance` have to be one write");
+});
+
 const splits: readonly (readonly [string, (next: Book) => readonly Step[]])[] = [
   [
     "`balance` and `booked` have to be one write",

@@ -30,3 +30,16 @@ export function hookVariables(variables: readonly Capture[], inspector: Inspecto
         entry.replace(name, value, hookFor(source, value));
     });
 }
+
+/** A private field can only be set from inside its class, so this also waits until a function that names it is entered. */
+export function hookPrivateFields({ capturingFields, variables }: Reachable, inspector: Inspector): void {
+  for (const { owner, key, value, source } of capturingFields) {
+    // Another class may have a field of the same name.
+    const setter = `(owner$, value$) => { if (${key} in owner$) owner$.${key} = value$; }`;
+    for (const holder of [...variables.keys()].filter((fn) => Function.prototype.toString.call(fn).includes(`.${key}`)))
+      inspector.onEntry(holder, (entry) => {
+        const set = entry.evaluate(setter) as ((owner: object, hook: AnyFunction) => void) | undefined;
+        set?.(owner, hookFor(source, value as AnyFunction));
+      });
+  }
+}

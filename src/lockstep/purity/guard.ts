@@ -5,7 +5,7 @@
 import { NoFunction, refuseDeferred } from "../../runtime/index.ts";
 import type { CodeWarning, Processes } from "../definition/process.ts";
 import type { Protocol } from "../definition/protocol.ts";
-import { hookCaptured, hookVariables } from "./captured.ts";
+import { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
 import { Inspector } from "./inspector.ts";
@@ -46,6 +46,7 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
     const variables = hookCaptured(reachable, observer, inspector);
     if (inspects) {
       hookVariables(variables, inspector);
+      hookPrivateFields(reachable, inspector);
       hiddenState = new HiddenState(inspector, reachable, observer);
     } else inspector.close();
   }

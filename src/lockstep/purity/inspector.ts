@@ -29,6 +29,12 @@ type Properties = Runtime.GetPropertiesReturnType & {
   readonly privateProperties?: readonly Runtime.PropertyDescriptor[];
 };
 
+interface Breakpoint {
+  readonly fn: AnyFunction;
+  readonly realm: typeof globalThis;
+  readonly handlers: ((entry: Entry) => void)[];
+}
+
 const boxName = "lockstep.inspector";
 
 /** A session in this thread, where every request is answered before `post` returns. */
@@ -37,7 +43,7 @@ export class Inspector {
   /** Carries values between this program and the inspector. */
   private readonly box: { value?: unknown } = {};
   private readonly boxId: string;
-  private readonly breakpoints = new Map<string, { fn: AnyFunction; handlers: ((entry: Entry) => void)[] }>();
+  private readonly breakpoints = new Map<string, Breakpoint>();
   private isDebugging = false;
 
   /** Undefined where there is no inspector, as under Node's permission model. */
@@ -52,11 +58,7 @@ export class Inspector {
   private constructor() {
     this.session = new (builtin("node:inspector")!.Session)();
     this.session.connect();
-    const key = Symbol.for(boxName);
-    Reflect.set(globalThis, key, this.box);
-    const expression = `globalThis[Symbol.for("${boxName}")]`;
-    const { objectId } = this.post<Runtime.EvaluateReturnType>("Runtime.evaluate", { expression }).result;
-    Reflect.deleteProperty(globalThis, key);
+    const objectId = this.boxIdIn(globalThis, "Runtime.evaluate", {});
     if (objectId === undefined) {
       this.close();
       throw new Error("this program runs in another context than its inspector");
@@ -107,7 +109,8 @@ export class Inspector {
     try {
       const request = { objectId: this.idOf(fn) };
       const { breakpointId } = this.post<{ breakpointId: string }>("Debugger.setBreakpointOnFunctionCall", request);
-      this.breakpoints.set(breakpointId, { fn, handlers: [handler] });
+      const { realm = globalThis } = this.internalsOf(fn);
+      this.breakpoints.set(breakpointId, { fn, realm, handlers: [handler] });
     } catch {
       // V8 cannot stop in it: the caller sees that `handler` was never called.
     }
@@ -116,46 +119,63 @@ export class Inspector {
   private paused({ callFrames: [frame], hitBreakpoints = [] }: Debugger.PausedEventDataType): void {
     try {
       for (const breakpointId of hitBreakpoints) {
-        for (const handler of this.breakpoints.get(breakpointId)?.handlers ?? []) handler(this.entryOf(frame!));
-        if (this.breakpoints.delete(breakpointId)) this.post("Debugger.removeBreakpoint", { breakpointId });
+        const breakpoint = this.breakpoints.get(breakpointId);
+        if (!breakpoint) continue;
+        this.breakpoints.delete(breakpointId);
+        this.post("Debugger.removeBreakpoint", { breakpointId });
+        const entry = this.entryOf(frame!, breakpoint.realm);
+        for (const handler of breakpoint.handlers) handler(entry);
       }
     } finally {
       this.post("Debugger.resume", {});
     }
   }
 
-  private entryOf({ callFrameId, scopeChain }: Debugger.CallFrame): Entry {
+  private entryOf({ callFrameId, scopeChain }: Debugger.CallFrame, realm: typeof globalThis): Entry {
+    const boxId = this.boxIdIn(realm, "Debugger.evaluateOnCallFrame", { callFrameId });
     return {
       evaluate: (expression) => {
         const request = { callFrameId, expression, silent: true };
         const answer = this.post<Debugger.EvaluateOnCallFrameReturnType>("Debugger.evaluateOnCallFrame", request);
-        return answer.exceptionDetails ? undefined : this.valueOf(answer.result);
+        return answer.exceptionDetails ? undefined : this.valueOf(answer.result, boxId);
       },
       replace: (variableName, expected, value) => {
         const scopeNumber = scopeChain.findIndex(
           ({ type, object }) =>
-            type !== "global" && (this.valueOf(object) as Scope["object"])[variableName] === expected,
+            type !== "global" && (this.valueOf(object, boxId) as Scope["object"])[variableName] === expected,
         );
-        const request = { callFrameId, scopeNumber, variableName, newValue: { objectId: this.idOf(value) } };
+        const request = { callFrameId, scopeNumber, variableName, newValue: { objectId: this.idOf(value, boxId) } };
         if (scopeNumber >= 0) this.session.post("Debugger.setVariableValue", request);
       },
     };
+  }
+
+  /** An object's id is valid in one context only, and Jest runs each test file in a context of its own. */
+  private boxIdIn(realm: typeof globalThis, method: string, request: object): string | undefined {
+    const key = Symbol.for(boxName);
+    const expression = `globalThis[Symbol.for("${boxName}")]`;
+    Reflect.set(realm, key, this.box);
+    try {
+      return this.post<Runtime.EvaluateReturnType>(method, { ...request, expression }).result.objectId;
+    } finally {
+      Reflect.deleteProperty(realm, key);
+    }
   }
 
   private propertiesOf(object: object): Properties {
     return this.post("Runtime.getProperties", { objectId: this.idOf(object), ownProperties: true });
   }
 
-  private idOf(value: object): string {
+  private idOf(value: object, boxId = this.boxId): string {
     this.box.value = value;
-    const request = { objectId: this.boxId, functionDeclaration: "function () { return this.value; }" };
+    const request = { objectId: boxId, functionDeclaration: "function () { return this.value; }" };
     return this.post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", request).result.objectId!;
   }
 
-  private valueOf(remote: Runtime.RemoteObject | undefined): unknown {
+  private valueOf(remote: Runtime.RemoteObject | undefined, boxId = this.boxId): unknown {
     if (remote?.objectId === undefined) return remote?.value;
     this.post("Runtime.callFunctionOn", {
-      objectId: this.boxId,
+      objectId: boxId,
       functionDeclaration: "function (value) { this.value = value; }",
       arguments: [{ objectId: remote.objectId }],
     });

@@ -136,7 +136,7 @@ function replace(source: Source): readonly (() => void)[] {
     () => {
       // Fake timers that were installed in the meantime stay.
       if (Reflect.get(owner, key) !== hook) return;
-      if (isOwn) Reflect.set(owner, key, original);
+      if (isOwn || key === "__proto__") Reflect.set(owner, key, original);
       else Reflect.deleteProperty(owner, key);
     },
   ];

@@ -49,6 +49,8 @@ export class Reachable {
   /** The sources of code that runs with another global object than Lockstep does. */
   readonly otherRealms: Source[] = [];
   readonly privateFields: PrivateField[] = [];
+  /** Private fields that hold a source, as in `#now = Date.now`. */
+  readonly capturingFields: (PrivateField & { readonly source: Source })[] = [];
   /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
   mayImportSources = false;
   private readonly inspector: Inspector;
@@ -113,6 +115,11 @@ export class Reachable {
       this.add(Reflect.getOwnPropertyDescriptor(realm, global!)?.value, global!);
     }
     if (/\bstatic\s+#/.test(text)) this.visitPrivateFields(fn, name);
+    // `super()` in a subclass of `Date` reads the clock.
+    for (let child: object | null = fn; child; child = Object.getPrototypeOf(child)) {
+      const parent: unknown = Object.getPrototypeOf(child);
+      if (this.sources.has(parent)) this.follow(parent, "__proto__", child, false);
+    }
     this.keep(fn, name);
   }
 
@@ -139,8 +146,13 @@ export class Reachable {
   private visitPrivateFields(owner: object, ownerName: string): void {
     for (const [key, value] of this.inspector.privateFieldsOf(owner)) {
       const name = `${ownerName}.${key}`;
-      this.privateFields.push({ owner, key, name, value });
-      this.add(value, name);
+      const source = typeof value === "function" ? this.sourceOf(value as AnyFunction) : undefined;
+      const field = { owner, key, name, value };
+      if (source) this.capturingFields.push({ ...field, source });
+      else {
+        this.privateFields.push(field);
+        this.add(value, name);
+      }
     }
   }
 

@@ -94,6 +94,8 @@ export function currentSources(realm: typeof globalThis = globalThis): readonly 
   };
   const { performance, process } = realm as Partial<typeof globalThis>;
   add("clock", realm.Date, "Date.", { now });
+  // So that `date.constructor === Date` stays true while `Date` is a hook.
+  sources.push({ name: "Date", kind: "clock", owner: realm.Date.prototype, key: "constructor", substitute: now });
   add("clock", realm, "", { Date: now });
   add("clock", performance, "performance.", { now });
   add("clock", process?.hrtime, "process.hrtime.", { bigint: nanoseconds });
