@@ -34,6 +34,17 @@ const withoutAjv = {
   setup: ({ onLoad }) =>
     onLoad({ filter: /ajv-provider\.js$/ }, () => ({ contents: "export class AjvJsonSchemaValidator {}" })),
 };
+/** An imported protocol cannot say where it lies. The mark lets `src/cli/host/model-path.ts` find its model in the package. */
+const markBundled = {
+  name: "mark the bundled protocols",
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /src[\\/]protocols[\\/][\w-]+[\\/]index\.ts$/ }, ({ path }) => {
+      const [before, name, after] = readFileSync(path, "utf8").split(/^export default (\w+);$/m);
+      if (name === undefined) throw new Error(`${path} must end with \`export default NAME;\``);
+      const marked = `export default { ...${name}, [Symbol.for("lockstep.bundledProtocol")]: true };`;
+      return { contents: `${before}${marked}${after}`, loader: "ts" };
+    }),
+};
 const { outputFiles, metafile } = await build({
   entryPoints: {
     cli: "src/cli.ts",
@@ -71,7 +82,7 @@ const { outputFiles, metafile } = await build({
   chunkNames: "part-[hash]",
   // Only `check code` needs it, and it is several times as large as all the rest: it is the project's.
   external: ["ts-morph"],
-  plugins: [beside(/\/dist\/jiti\.cjs$/, "./jiti.cjs"), withoutAjv],
+  plugins: [beside(/\/dist\/jiti\.cjs$/, "./jiti.cjs"), withoutAjv, markBundled],
   minifyIdentifiers: !keepsNames,
   minifyWhitespace: true,
   minifySyntax: true,

@@ -41,13 +41,25 @@ console.log(Object.keys(imported).join(), check === imported.check, check === re
 it("has protocols, which can be held against their models", () => {
   const file = write(
     "paxos.mjs",
-    `import { lockstep } from "lockstep";
+    `import { lockstep, simulate } from "lockstep";
 import paxos from "lockstep/protocols/paxos";
 const { pairs } = await lockstep(paxos, {}, { pairs: 5, partial: true });
-console.log(pairs);
+const { runs } = await simulate({ ...paxos }, { seeds: 1 });
+const own = await simulate({ model: "models/paxos.spec", processes: paxos.processes }).catch((error) => error.message);
+console.log(JSON.stringify({ pairs, runs, own }));
 `,
   );
-  expect(Number(execFileSync(process.execPath, [file], { encoding: "utf8" }))).toBeGreaterThanOrEqual(5);
+  // Not in the repository, whose `models` folder would be found.
+  const { pairs, runs, own } = JSON.parse(execFileSync(process.execPath, [file], { cwd: folder, encoding: "utf8" }));
+  expect(pairs).toBeGreaterThanOrEqual(5);
+  expect(runs).toBe(1);
+  expect(own).toContain("there is no model models/paxos.spec");
+});
+
+it("finds the model of a user's protocol that is derived from a bundled one", () => {
+  const file = write("mine.mjs", 'import paxos from "lockstep/protocols/paxos";\nexport default { ...paxos };\n');
+  const args = ["../node_modules/lockstep/dist/cli.js", "simulate", file, "--seeds", "1"];
+  expect(execFileSync(process.execPath, args, { cwd: folder, encoding: "utf8" })).toMatch(/^✓ /);
 });
 
 it("has types for either kind of module", { timeout: 60_000 }, () => {

@@ -4,7 +4,7 @@ import { savedTestText } from "../../lockstep/index.ts";
 import { type ComparisonResult, comparisonText } from "../../report/conform/index.ts";
 import { createPaint } from "../../report/index.ts";
 import type { Host } from "../host/host.ts";
-import { pathOfModel } from "../host/model-path.ts";
+import { pathOfProtocolModel } from "../host/model-path.ts";
 import { ownProtocols } from "../host/own-modules.ts";
 import type { Definition } from "../invocation/definition.ts";
 import type { LockstepRequest } from "./lockstep-request.ts";
@@ -30,7 +30,7 @@ export function testText(
       .replace(/^(?!\.)/, "./");
   const isOwn = host.kind(wanted) === undefined && ownProtocols().includes(wanted);
   // A test that lies elsewhere would not find what the definition finds beside it.
-  const isFound = isOwn || pathOfModel(definition.protocol.model, path, host) === definition.model;
+  const isFound = isOwn || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
   const other = model === undefined && isFound ? {} : { model: beside(model ?? definition.model) };
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",

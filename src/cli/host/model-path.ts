@@ -4,7 +4,7 @@
  */
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Model } from "../../lockstep/index.ts";
+import type { Model, Protocol } from "../../lockstep/index.ts";
 import type { Host } from "./host.ts";
 import { shortest } from "./whereabouts.ts";
 
@@ -23,6 +23,21 @@ export function pathOfModel(
   const places = isUrl ? [fileURLToPath(file)] : folders.map((above) => resolve(above, file));
   const found = places.find((path) => kind(path) === "file");
   return found === undefined ? undefined : shortest(found);
+}
+
+/** `build.js` sets it on the protocols of the package. Spreading a protocol keeps it. */
+const bundledMark = Symbol.for("lockstep.bundledProtocol");
+
+/** The package is searched last, and only for its own protocols: a bundled model must not stand in for a user's missing file. */
+export function pathOfProtocolModel(
+  protocol: Protocol,
+  program: string | undefined,
+  files: Pick<Host, "kind" | "packageFolder">,
+): string | undefined {
+  const found = pathOfModel(protocol.model, program, files);
+  const file = fileOfModel(protocol.model);
+  if (found !== undefined || !(bundledMark in protocol) || typeof file !== "string") return found;
+  return pathOfModel(resolve(files.packageFolder, file), undefined, files);
 }
 
 /** This one and all above it. */

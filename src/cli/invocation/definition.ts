@@ -6,7 +6,7 @@ import { basename, dirname, extname, join, resolve } from "node:path";
 import { type Protocol, problemWithDefinition } from "../../lockstep/index.ts";
 import { closest, type Diagnostic } from "../../source/index.ts";
 import type { Host } from "../host/host.ts";
-import { fileOfModel, pathOfModel } from "../host/model-path.ts";
+import { fileOfModel, pathOfProtocolModel } from "../host/model-path.ts";
 import { importOwn, ownProtocol, ownProtocols } from "../host/own-modules.ts";
 import { loadModule } from "../host/user-module.ts";
 import { shortest } from "../host/whereabouts.ts";
@@ -39,7 +39,7 @@ export async function loadDefinition(
     return { diagnostic: { rule: "protocol", message: `\`${file}\` defines no protocol: ${problem}`, hint } };
   }
   const protocol = value as Protocol;
-  const model = pathOfModel(protocol.model, file, host);
+  const model = pathOfProtocolModel(protocol, file, host);
   if (model === undefined) {
     const message = `there is no model \`${fileOfModel(protocol.model)}\`, neither beside \`${file}\` nor above it`;
     return { diagnostic: { rule: "missing-file", message } };

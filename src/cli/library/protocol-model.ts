@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import { type Protocol, problemWithDefinition } from "../../lockstep/index.ts";
 import { printableLines } from "../../report/index.ts";
-import { fileOfModel, pathOfModel } from "../host/model-path.ts";
+import { fileOfModel, pathOfProtocolModel } from "../host/model-path.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { files } from "./model-file.ts";
 
@@ -13,7 +13,7 @@ export function modelOf(protocol: Protocol, options: object, names: readonly str
   if (strange !== undefined) throw refuse(`there is no option \`${strange}\`; there are ${names.join(", ")}`);
   const wrong = problemWithDefinition(protocol);
   if (wrong !== undefined) throw refuse(`this is no protocol: ${wrong}`);
-  const path = pathOfModel(protocol.model, caller.file, files);
+  const path = pathOfProtocolModel(protocol, caller.file, files);
   if (path !== undefined) return path;
   const file = fileOfModel(protocol.model);
   const places = `neither beside the test, nor above it, nor in ${resolve(".")}`;
