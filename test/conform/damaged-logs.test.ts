@@ -49,7 +49,7 @@ describe("the header", () => {
       whole.with(0, header.replace('"nodes":["c1","c2"],', "")),
       "this line (`trace`) has no field `nodes`",
     ],
-    ["another version", whole.with(0, header.replace("lockstep/1", "lockstep/9")), '`trace` must be "lockstep/1"'],
+    ["another version", whole.with(0, header.replace("lockstep/1", "lockstep/9")), 'has the format "lockstep/9"'],
   ];
   it.each(cases)("%s", (_name, lines, message) => {
     const [verdict, ...told] = judge(lines.length === 0 ? new Uint8Array() : lines);

@@ -2,7 +2,7 @@
  * Reads a record as the invocation or completion of an operation. A record is an `operation` line of a trace (`docs/traces.md`),
  * or a map as Jepsen writes it in EDN, JSON and text.
  */
-import { envelopeFields, type Interpretation, parseTimestamp } from "../input/index.ts";
+import { envelopeFields, type Interpretation, newerLogProblem, parseTimestamp } from "../input/index.ts";
 import { canonical, type Datum, type Fields, isFields, isInteger, isList, wordOf } from "./datum.ts";
 import type { Call, Time } from "./operation.ts";
 
@@ -60,6 +60,8 @@ export class EventReader {
   }
 
   read(record: Fields): Interpretation<HistoryEvent> {
+    const newer = newerLogProblem(record.trace);
+    if (newer) return newer;
     const ownKind = kinds.find((kind) => kind === record.operation);
     if (ownKind) return this.traceEvent(record, ownKind);
     if (wordOf(record.process) === "nemesis") return { skip: nemesisReason };

@@ -5,6 +5,7 @@ export { type JsonEntry, readJson } from "./json-records.ts";
 export { type InputSummary, Ledger, type SkipCount, skipReasons } from "./ledger.ts";
 export { InputError, inputLimits, megabytes, ReadingStopped, recordTooLong, tooDeep } from "./limits.ts";
 export { type Line, lineSpan, lineText, readLines } from "./lines.ts";
+export { newerLogProblem } from "./log-version.ts";
 export { loggerTimeFields, timeInFields, timeInPrefix } from "./logged-time.ts";
 export { exactInteger, isBigInteger, parseTimestamp, showJson } from "./numbers.ts";
 export { isObject, type JsonObject, parseJson } from "./parse-json.ts";

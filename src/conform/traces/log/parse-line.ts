@@ -12,6 +12,7 @@ import {
   type JsonObject,
   type JsonRecord,
   type Ledger,
+  newerLogProblem,
   readJson,
   skipReasons,
 } from "../../input/index.ts";
@@ -65,6 +66,8 @@ class LogFormat implements JsonFormat<ParsedLine> {
 
   interpret({ value, duplicates, isWrapped = false }: JsonRecord): Interpretation<ParsedLine> {
     const record = duplicates ? withOwnValues(value, duplicates) : value;
+    const newer = newerLogProblem(record.trace);
+    if (newer) return newer;
     const kind = kindOf(record, this.nodes, isWrapped);
     if (kind === undefined) return { skip: skipReasons.otherJson };
     try {
