@@ -1,4 +1,6 @@
 /** Deprecated forms of the language: their warnings, what `fmt` makes of them, and their limits. */
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse, print } from "../../src/syntax/index.ts";
 import { createSession } from "../docs/session.ts";
@@ -33,6 +35,38 @@ describe("a warning", () => {
     const { results, diagnostics } = JSON.parse((await run(counter, "--json")).output);
     expect(results[0].warnings).toMatchObject([{ rule: "deprecated", line: 3 }]);
     expect(diagnostics).toEqual([]);
+  });
+
+  it("is printed by --replay and conform, and leaves their exit codes alone", async () => {
+    const session = sessionWith({
+      "m.spec": `${counter}process Node as n { action idle { } }\ninvariant Small: x < 2\n`,
+      "log.jsonl": `{"trace":"lockstep/1","model":"M","constants":{},"nodes":["n"],"logged":{"variables":[],"args":true,"msg":false,"pre":false,"faults":false},"order":["lines"]}
+{"node":"n","i":1,"action":"idle"}
+{"end":{"n":1}}
+`,
+    });
+    await session.run(["m.spec", "--trace-out", "m.itf.json"]);
+    for (const args of [
+      ["--replay", "m.itf.json"],
+      ["conform", "m.spec", "log.jsonl"],
+    ]) {
+      const { code, text } = await session.run(args);
+      expect(text.match(/m\.spec:3:26 warning\[deprecated\]/g)).toHaveLength(1);
+      expect(code).toBe(0);
+      expect((await session.run([...args, "--quiet"])).text).toBe("");
+    }
+  });
+
+  it.each([
+    ["lockstep", "--set", "Managers=1"],
+    ["simulate", "--seeds", "1"],
+  ])("is printed by %s", async (command, ...options) => {
+    const path = "models/two-phase-commit.spec";
+    const old = `${readFileSync(path, "utf8")}\ndefine bitOr = 1\n`;
+    const session = sessionWith({ [path]: old, [resolve(path)]: old });
+    const { code, text } = await session.run([command, "two-phase-commit", ...options]);
+    expect(text.match(/warning\[deprecated\].*`bitOr`/g)).toHaveLength(1);
+    expect(code).toBe(0);
   });
 
   it("is given for a theory without a model", async () => {

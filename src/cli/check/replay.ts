@@ -57,6 +57,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   const mistakes = [...library.diagnostics, ...selected.diagnostics];
   const job: Job | undefined = selected.value?.jobs[0];
   if (mistakes.length > 0 || !job) return refuse(mistakes, mistakesCode(mistakes));
+  if (!request.json && !request.quiet) context.tell(job.model.deprecations, "warning");
 
   const started = host.now();
   const watch = new Watch(host, request);

@@ -19,7 +19,9 @@ export interface ModelRequest {
   readonly maxTime?: number;
 }
 
-export type LoadedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping">;
+export type LoadedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping"> & {
+  readonly deprecations: readonly Diagnostic[];
+};
 
 interface Failed {
   readonly diagnostics: readonly Diagnostic[];
@@ -79,5 +81,5 @@ function readModel(request: ModelRequest, host: Host) {
     return failed([{ rule: "usage", message }]);
   }
   const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true });
-  return model ? { program, unit, settings, model } : failed(diagnostics);
+  return model ? { program, unit, settings, model, deprecations: model.deprecations } : failed(diagnostics);
 }

@@ -80,6 +80,7 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
   const model = await loadModel(request, host);
   if ("exit" in model) return refuse(request, context, model.diagnostics, model.exit);
   if ("ended" in model) return reportStop(request, context, stoppedIn("loading", model.ended));
+  if (!request.json && !request.quiet) context.tell(model.deprecations, "warning");
   const watch = new Watch(host, request, seconds());
   try {
     const outcome = await checkLog(request, model, watch, context);

@@ -68,6 +68,7 @@ async function compare(
   if ("problem" in compared)
     return refuse(request, context, [{ rule: "protocol", message: compared.problem }], exitCodes.usage);
   if ("diagnostics" in compared) return refuse(request, context, compared.diagnostics);
+  if (!request.json && !request.quiet) context.tell(compared.deprecations, "warning");
   const seconds = (host.now() - started) / 1000;
   const result: ComparisonResult = { ...compared.result, seconds, again: again(wanted, request, context) };
   context.listener?.({

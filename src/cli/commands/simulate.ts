@@ -90,6 +90,7 @@ async function simulate(
   if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
   if ("diagnostics" in prepared.value) return refuse(request, context, prepared.value.diagnostics);
   const { simulator, model } = prepared.value;
+  if (!request.json && !request.quiet) context.tell(model.deprecations, "warning");
   if (traceOut !== undefined && simulator.isPlayed)
     return misused(
       request,

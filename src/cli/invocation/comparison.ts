@@ -32,6 +32,8 @@ export interface ComparisonQuestion extends Pick<CodeAndModel, "runner" | "legac
 export interface ComparedFile {
   readonly result: ComparisonResult;
   readonly isComplete: boolean;
+  /** Warnings about the deprecated forms in the model. */
+  readonly deprecations: readonly Diagnostic[];
   /** To a violation, to be replayed. */
   readonly way?: readonly string[] | undefined;
   readonly scene?: PartingScene | undefined;
@@ -84,5 +86,5 @@ export async function compareFile(question: ComparisonQuestion): Promise<
       morePairs,
     },
   });
-  return { result, isComplete, way, scene };
+  return { result, isComplete, way, scene, deprecations: model.deprecations };
 }
