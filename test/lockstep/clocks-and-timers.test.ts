@@ -154,6 +154,19 @@ it("restores them when the code is terminated from outside", () => {
   expect(globals()).toEqual(before);
 });
 
+const frozen = Object.freeze({ now: Date.now });
+const table = new Map([["now", Date.now]]);
+const isZero = ((read: () => number) => read() === 0).bind(null, Date.now);
+
+it.each<[string, () => unknown]>([
+  ["frozen", () => frozen.now() === 0],
+  ["table", () => table.get("now")!() === 0],
+  ["isZero", () => isZero()],
+])("warns of a clock that cannot be replaced, in `%s`", async (holder, isWrong) => {
+  const { warnings } = await lockstep("lock.spec", { Server: serverThat(isWrong) }, { set });
+  expect(warnings).toMatchObject([{ call: "Date.now", message: expect.stringContaining(`\`${holder}\` holds`) }]);
+});
+
 it("keeps the identity of `Date` for code that tests constructors, and restores it", async () => {
   const Server = serverThat(() => new Moment(1).getTime() !== 1 || new Date(1).constructor !== Date);
   expect((await lockstep("lock.spec", { Server }, { set })).warnings).toBeUndefined();

@@ -8,7 +8,7 @@ import type { Capture, Reachable } from "./reachable.ts";
  * paused, so that is done when one is first entered, and the hook stays there. `inspector` must stay open until then.
  */
 export function hookCaptured(
-  { captures, mayImportSources, otherRealms }: Reachable,
+  { captures, mayImportSources, otherRealms, unreplaceable }: Reachable,
   observer: Observer,
   inspector: Inspector,
 ): readonly Capture[] {
@@ -16,6 +16,10 @@ export function hookCaptured(
   observer.captured.push(...otherRealms);
   for (const { source, holder, name, isVariable } of captures)
     if (!isVariable) observer.captured.push({ ...source, owner: holder, key: name });
+  for (const [holder, { name, kind }] of unreplaceable) {
+    const message = `\`${holder}\` holds \`${name}\`, a ${kind}, where its calls cannot be checked: pass its values in as part of an input`;
+    observer.warnings.set(`${name} ${holder}`, { message, call: name });
+  }
   // Of the variables, those that are imports have a hook while the hooks are installed.
   const isCaptured = ({ holder, name, value }: Capture) =>
     inspector.internalsOf(holder as AnyFunction).scopes.some(({ object }) => object[name] === value);

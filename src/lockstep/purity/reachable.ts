@@ -51,6 +51,8 @@ export class Reachable {
   readonly privateFields: PrivateField[] = [];
   /** Private fields that hold a source, as in `#now = Date.now`. */
   readonly capturingFields: (PrivateField & { readonly source: Source })[] = [];
+  /** Clocks and random sources that are held where they cannot be replaced, by the name of what holds them. */
+  readonly unreplaceable = new Map<string, Source>();
   /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
   mayImportSources = false;
   private readonly inspector: Inspector;
@@ -98,6 +100,7 @@ export class Reachable {
     const { scopes, bound, realm = globalThis } = this.inspector.internalsOf(fn);
     if (!this.seen.has(realm)) this.addRealm(realm);
     if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.add(part, name);
+    for (const argument of bound?.given ?? []) this.noteUnreplaceable(argument, name);
     const text = Function.prototype.toString.call(fn);
     if (text.endsWith("{ [native code] }")) return;
     const words = new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
@@ -106,6 +109,8 @@ export class Reachable {
     const variables = variablesIn(scopes, names);
     this.variables.set(fn, variables);
     for (const variable of variables) {
+      // The frozen copy of the built-in functions that Node's own modules use.
+      if (variable.name === "primordials") continue;
       if (isModule(variable.value)) this.visitModule(variable.value, words);
       else this.follow(variable.value, variable.name, fn, true);
     }
@@ -163,6 +168,8 @@ export class Reachable {
     for (const [key, value] of snapshot.properties)
       if (typeof key === "string") this.follow(value, key, object, false, `${name}.${key}`);
     for (const entry of snapshot.entries) for (const part of entry) this.add(part, name);
+    for (const [, value] of snapshot.entries) this.noteUnreplaceable(value, name);
+    if (Object.isFrozen(object)) for (const value of snapshot.properties.values()) this.noteUnreplaceable(value, name);
     if (ArrayBuffer.isView(object) || Array.isArray(object)) return;
     for (const { get } of Object.values(Object.getOwnPropertyDescriptors(object))) this.add(get, name);
   }
@@ -172,6 +179,12 @@ export class Reachable {
     const source = typeof value === "function" ? this.sourceOf(fn) : undefined;
     if (source) this.captures.push({ source, value: fn, name, holder, isVariable });
     else this.add(value, path);
+  }
+
+  /** `Date` itself is left out: tables of constructors hold it without reading the clock. */
+  private noteUnreplaceable(value: unknown, holderName: string): void {
+    const source = typeof value === "function" ? this.sourceOf(value as AnyFunction) : undefined;
+    if (source && source.kind !== "timer" && source.name !== "Date") this.unreplaceable.set(holderName, source);
   }
 
   private sourceOf(fn: AnyFunction): Source | undefined {
