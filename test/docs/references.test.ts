@@ -38,7 +38,7 @@ describe.each(documentation())("%s", (page) => {
     const names = [...proseOf(textOf(page)).matchAll(/`((?:[\w.*-]+\/)*[\w.*-]*)(?::(#?\w+))?`/g)];
     const lost = names.filter(([, file = "", content]) => {
       const isOurs = content === undefined ? folders.has(file.split("/")[0] ?? "") && file.includes("/") : file !== "";
-      if (!isOurs) return false;
+      if (!isOurs || formatVersion.test(file) || importSpecifier.test(file)) return false;
       const found = [file, `src/${file}`].flatMap(filesCalled);
       if (content === undefined) return found.length === 0;
       const word = new RegExp(`(?<![\\w#])${content}\\b`);
@@ -47,6 +47,10 @@ describe.each(documentation())("%s", (page) => {
     expect(lost.map(([name]) => name)).toEqual([]);
   });
 });
+
+/** Names that look like paths below `src/` and are none: `log/2`, `lockstep/protocols/raft`. */
+const formatVersion = /\/\d+$/;
+const importSpecifier = /^lockstep\/(protocols|dist)\//;
 
 /** The first folders of names that are the repository's, and not those of a reader's project. */
 const folders = new Set(
