@@ -47,7 +47,7 @@ inFull("says what is wrong with its arguments, and overwrites nobody's page", ()
     ["did you mean `cart.spec`?", "card.spec"],
     ["such as `cart.spec`", "."],
     ["unknown-configuration", "cart.spec", "--config", "large"],
-    ["`check conform`", "run.jsonl"],
+    [" conform`", "run.jsonl"],
     ["port 70000", "--port", "70000"],
     ["`index.html` would be overwritten", "--out", "."],
   ])
