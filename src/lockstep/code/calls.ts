@@ -58,11 +58,15 @@ export class Calls {
   /** The first rule that a step does not keep. The contract must say the same of every variant of its arguments. */
   breachOfStep(node: CodeNode, call: Call): Breach | undefined {
     if (this.contract.length === 0) return undefined;
-    const breach = this.breachOf(call);
-    node.requireOfVariants(call.before, call.input, (before, input, steps) => {
+    const breachOfSteps = (before: unknown, input: object, steps: Call["steps"]) => {
       const { state: after = before } = steps.findLast(({ state }) => state !== undefined) ?? {};
-      return this.breachOf({ me: call.me, before, input, steps, after })?.rule === breach?.rule;
-    });
+      return this.breachOf({ me: call.me, before, input, steps, after });
+    };
+    let breach = this.breachOf(call);
+    // A cached answer may stem from a copy of `before`, and a rule may compare their parts with `===`.
+    if (breach && call.after !== call.before)
+      breach = breachOfSteps(call.before, call.input, node.uncachedSteps(call.before, call.input));
+    node.requireOfVariants(call.before, call.input, (...variant) => breachOfSteps(...variant)?.rule === breach?.rule);
     return breach;
   }
 

@@ -94,6 +94,11 @@ export class Core {
     return stepsOf(answer) as readonly Step[];
   }
 
+  /** Like `steps`, but never a cached answer: the result shares its unchanged parts with this very `state`. */
+  uncachedSteps(state: unknown, input: object): readonly Step[] {
+    return stepsOf(this.ask("step", [state, input])) as readonly Step[];
+  }
+
   /** Requires `holds` of what the step does with every other variant of its arguments. */
   requireOfVariants(
     state: unknown,
@@ -103,7 +108,7 @@ export class Core {
     const given = [this.domain.variantOf(state, "a state"), this.payloads.of(input).variant];
     this.payloads.variants.require(given, (data, payload) => {
       const other = withPayload(input, payload);
-      return holds(data, other, stepsOf(this.ask("step", [data, other])) as readonly Step[]);
+      return holds(data, other, this.uncachedSteps(data, other));
     });
   }
 

@@ -150,6 +150,11 @@ export class CodeNode {
     return this.values.payloads.of(input).key;
   }
 
+  /** See `Core.uncachedSteps`. */
+  uncachedSteps(memory: unknown, input: object): readonly Step[] {
+    return this.core.uncachedSteps(memory, input);
+  }
+
   /** Requires `holds` of what a step does with every other variant of its arguments. */
   requireOfVariants(...given: Parameters<Core["requireOfVariants"]>): void {
     this.core.requireOfVariants(...given);
