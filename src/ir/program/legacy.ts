@@ -37,14 +37,18 @@ export const nameDeclaredAt = ({ declarations }: Unit, span: Span): Name | undef
     (node) => node.span.start === span.start && node.span.source === span.source,
   )?.name;
 
+const firstByName = <Node extends { readonly name: Name }>(nodes: readonly Node[]): ReadonlyMap<string, Node> =>
+  new Map(nodes.toReversed().map((node) => [node.name.text, node]));
+
 /** `fair weak X` where X has two meanings: a process wins over an action, and either over the whole `model`. */
 export function ambiguousFairTargets({ declarations }: Unit): readonly Deprecation[] {
   const atoms = declarations.flatMap((node) => (node.kind === "fair" ? node.targets.flatMap((one) => one.atoms) : []));
+  const processes = firstByName(declarations.filter((node) => node.kind === "process"));
+  const actions = firstByName(actionsIn(declarations));
   return atoms.flatMap((atom) => {
     if (atom.kind !== "name" || atom.process) return [];
     const { text } = atom.name;
-    const process = declarations.filter((node) => node.kind === "process").find(({ name }) => name.text === text);
-    const action = actionsIn(declarations).find(({ name }) => name.text === text);
+    const [process, action] = [processes.get(text), actions.get(text)];
     if (process && action)
       return collidingName(action.name, `\`fair\` means the process \`${text}\`, and an action has its name`);
     const own = text === "model" ? (process ?? action) : undefined;
