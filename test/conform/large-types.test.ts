@@ -36,6 +36,9 @@ it.runIf(isFull)("gives up a property that is too expensive for one state, and l
   const logged = { variables: [], args: false, msg: false, pre: false, faults: true };
   const header = { trace: "lockstep/1", model: "Plans", constants: {}, nodes: ["planner"], logged, order: ["lines"] };
   const outcome = hold(model + claims, `${JSON.stringify(header)}\n{"end":{"planner":0}}\n`);
-  const looked = new Map(Object.entries({ Endless: 0, Cheap: 1 }));
-  expect(outcome).toMatchObject({ conformance: { path: { abandoned: ["Endless"], looked } } });
+  const invariants = [
+    { property: { name: "Endless" }, states: 0, ending: { kind: "given up" } },
+    { property: { name: "Cheap" }, states: 1 },
+  ];
+  expect(outcome).toMatchObject({ conformance: { path: { invariants } } });
 });

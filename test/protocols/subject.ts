@@ -58,6 +58,8 @@ export interface Mistake {
   readonly shows: string;
   /** Who has to find it, if not lock-step alone. With both, `shows` is of lock-step. */
   readonly by?: "simulation" | "both";
+  /** The code retries for ever and never repeats a state: lock-step fails, but can only leave the goal undecided. */
+  readonly isUndecided?: boolean;
   /** The place among `searches` of one that finds it: that saves trying them in turn. */
   readonly search?: number;
   /** Likewise a seed whose run finds it. */

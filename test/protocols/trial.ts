@@ -109,7 +109,7 @@ export async function trial(name: string): Promise<void> {
       const inLockStep = (tried: Protocol) => firstCard(searches.slice(mistake.search), (one) => search(tried, one));
       if (by !== "simulation") {
         const card = await inLockStep(wrong);
-        expect(card).toContain("✗");
+        expect(card).toContain(mistake.isUndecided ? "undecided: reaches its goal" : "✗");
         expect(card).toContain(shows);
       }
       if (by === "simulation" || (by === "both" && isFull)) {

@@ -21,6 +21,7 @@ export const mistakes = {
     rule: "§3.1, condition 1",
     edits: [["store.ts", "version === (pages[page] ?? blank).version", "!pages[page]"]],
     shows: "has a transaction that has not committed",
+    isUndecided: true,
   },
   "only what is written is validated: write skew": {
     rule: "§3.1, condition 2",
@@ -70,5 +71,6 @@ export const mistakes = {
     link: "https://github.com/CorfuDB/CorfuDB/issues/111",
     edits: [["store.ts", "if (!part ||", "if (!part || !commit ||"]],
     shows: "has a transaction that has not committed",
+    isUndecided: true,
   },
 } as const;
