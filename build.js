@@ -34,7 +34,7 @@ const withoutAjv = {
   setup: ({ onLoad }) =>
     onLoad({ filter: /ajv-provider\.js$/ }, () => ({ contents: "export class AjvJsonSchemaValidator {}" })),
 };
-/** An imported protocol cannot say where it lies. The mark lets `src/cli/host/model-path.ts` find its model in the package. */
+/** An imported protocol cannot say where it lies. The mark lets `src/node/model-path.ts` find its model in the package. */
 const markBundled = {
   name: "mark the bundled protocols",
   setup: ({ onLoad }) =>
@@ -50,13 +50,13 @@ const { outputFiles, metafile } = await build({
     cli: "src/cli.ts",
     index: "src/index.ts",
     // The writer of traces.
-    log: "src/log/index.ts",
+    log: "src/base/log/index.ts",
     // The threads of a search.
-    worker: "src/cli/host/worker.ts",
+    worker: "src/node/worker.ts",
     // A command in a process of its own.
-    child: "src/cli/child.ts",
+    child: "src/apps/cli/child.ts",
     // As `stdin` below, and apart from it: it brings `immutable` along.
-    map: "src/runtime/persistent-map.ts",
+    map: "src/conformance/protocol/runtime/persistent-map.ts",
     ...Object.fromEntries(protocols.map((name) => [`protocols/${name}/index`, `src/protocols/${name}/index.ts`])),
     // How a protocol's data and commands of release 0f38c42 are read.
     ...Object.fromEntries(
@@ -156,7 +156,7 @@ const page = await build({
     "isolation.ts",
     "style.css",
     "index.html",
-  ].map((name) => `src/page/${name}`),
+  ].map((name) => `src/apps/web/${name}`),
   outdir: "page",
   bundle: true,
   format: "esm",

@@ -1,7 +1,7 @@
 /**
- * The program: arguments of the process in, its exit code out. Everything in between is `cli/main.ts`. It is imported when
+ * The program: arguments of the process in, its exit code out. Everything in between is `apps/cli/main.ts`. It is imported when
  * it runs, so that it is a file of its own in the bundle: whoever calls this one many times in a process loads that once.
  */
-const [{ mainOfProcess }, { createHost }] = await Promise.all([import("./cli/main.ts"), import("./cli/host/host.ts")]);
+const [{ mainOfProcess }, { createHost }] = await Promise.all([import("./apps/cli/main.ts"), import("./node/host.ts")]);
 
 await mainOfProcess(process.argv.slice(2), createHost(import.meta.url));

@@ -1,15 +1,15 @@
 /** `import { … } from "lockstep"`: what the package offers to programs and tests. */
 
-export type { ModelOptions } from "./cli/invocation/jobs.ts";
-export { type CheckOptions, type CheckResult, check } from "./cli/library/check.ts";
-export type { WithChecks } from "./cli/library/code-checks.ts";
-export { type LoadedModel, type LoadOptions, load } from "./cli/library/load.ts";
-export { lockstep } from "./cli/library/lockstep.ts";
-export type { Mistake, ModelText } from "./cli/library/model-file.ts";
-export { program } from "./cli/library/program.ts";
-export { type SimulateOptions, type SimulateResult, simulate } from "./cli/library/simulate.ts";
-export type { ModelState, ModelStep, ModelTrace } from "./cli/library/state-data.ts";
-export type { ModelEvent } from "./conform/index.ts";
+export { type CheckOptions, type CheckResult, check } from "./api/check.ts";
+export type { WithChecks } from "./api/code-checks.ts";
+export type { ModelOptions } from "./api/internal/jobs.ts";
+export { type LoadedModel, type LoadOptions, load } from "./api/load.ts";
+export { lockstep } from "./api/lockstep.ts";
+export type { Mistake, ModelText } from "./api/model-file.ts";
+export { program } from "./api/program.ts";
+export { type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
+export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
+export type { ModelEvent } from "./conformance/index.ts";
 export {
   type Ask,
   type Call,
@@ -32,6 +32,6 @@ export {
   type Step,
   type Turn,
   type Workload,
-} from "./lockstep/index.ts";
-export type { CheckItem } from "./report/index.ts";
-export { isSame, type PersistentMap, persistentMap } from "./runtime/index.ts";
+} from "./conformance/lockstep/index.ts";
+export { isSame, type PersistentMap, persistentMap } from "./conformance/protocol/runtime/index.ts";
+export type { CheckItem } from "./output/report/index.ts";

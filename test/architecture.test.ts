@@ -101,33 +101,33 @@ const touchesTheWorld = (name: string): boolean =>
   ["cli", "cluster", "page"].includes(roomOf(name)) || name.startsWith("lockstep/purity/");
 
 /** Files that other rooms may import beside a room's `index.ts`: the tree is all that `ir` knows of syntax. */
-const doors = new Set(["syntax/tree.ts"]);
+const doors = new Set(["language/syntax/tree.ts"]);
 /** A room that imports only part of another: it sees trees, not the parser. */
 const narrow: Readonly<Record<string, readonly string[]>> = {
-  "ir → syntax": ["syntax/tree.ts"],
+  "ir → syntax": ["language/syntax/tree.ts"],
 };
 
 /** Two files whose ideas need each other, and why: no other circles may stay. */
 const mutual: readonly { readonly files: readonly [string, string]; readonly because: string }[] = [
   {
-    files: ["ir/model/code.ts", "ir/model/declarations.ts"],
+    files: ["language/ir/model/code.ts", "language/ir/model/declarations.ts"],
     because: "expressions mention what is declared, and declarations have bodies of expressions",
   },
   {
-    files: ["ir/code/procedures.ts", "ir/code/statements.ts"],
+    files: ["language/ir/code/procedures.ts", "language/ir/code/statements.ts"],
     because: "a statement may be a call, and a procedure's body is statements",
   },
 ];
 /** Where the program and its threads start. */
 const entries = new Set([
   "cli.ts",
-  "cli/child.ts",
-  "cli/host/worker.ts",
-  "page/start.ts",
-  "page/alone.tsx",
-  "page/worker.ts",
-  "page/thread.ts",
-  "page/isolation.ts",
+  "apps/cli/child.ts",
+  "node/worker.ts",
+  "apps/web/start.ts",
+  "apps/web/alone.tsx",
+  "apps/web/worker.ts",
+  "apps/web/thread.ts",
+  "apps/web/isolation.ts",
 ]);
 
 /** Protocols are written as anybody would write them: a default export, and their tests beside it. */

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { parse } from "../src/syntax/index.ts";
-import { type OperatorName, operatorSpelt, operators } from "../src/syntax/lexer/operators.ts";
+import { parse } from "../src/language/syntax/index.ts";
+import { type OperatorName, operatorSpelt, operators } from "../src/language/syntax/lexer/operators.ts";
 import { scopeOf } from "./editors/textmate.ts";
 import { constructs } from "./engine/constructs.ts";
 import { modelOf } from "./soundness/whole-model.ts";

@@ -29,7 +29,7 @@ typedef struct { u32 votes, rest; } State;
 #define ABORT (3u + 2 * N)
 #define EVERYBODY ((1u << N) - 1)
 
-/* Multilinear hashes with random keys, as in src/engine/code/keys.ts. */
+/* Multilinear hashes with random keys, as in src/checker/engine/code/keys.ts. */
 static const u64 key[6] = { 0x9a3cf1b7e0452d6bull, 0x5d1e8f23b96c7a41ull, 0xc7b24e95106fd38dull,
                             0x31f6a8d0e57b9c27ull, 0xe84d0b6f92a35c19ull, 0x276c95da4ef1b083ull };
 

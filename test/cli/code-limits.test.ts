@@ -7,10 +7,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it, vi } from "vitest";
-import { endable } from "../../src/cli/host/endable.ts";
-import { disk, type Host } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
-import type { CheckItem } from "../../src/report/index.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { endable } from "../../src/node/endable.ts";
+import { disk, type Host } from "../../src/node/host.ts";
+import type { CheckItem } from "../../src/output/report/index.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-limits-"));

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { rules } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
-import { disk } from "../../src/cli/host/host.ts";
-import { loadDefinition } from "../../src/cli/invocation/definition.ts";
+import { loadDefinition } from "../../src/api/internal/definition.ts";
+import { disk } from "../../src/node/host.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-definition-"));

@@ -1,6 +1,6 @@
 /** The options that choose how a model is explored: what is found does not depend on them. */
 import { expect, test } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const model = `model Grid

@@ -1,11 +1,11 @@
 /** `check explain` and the MCP tool of that name know every word of the language, and the same about each. */
 import { expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
-import { explainTopic } from "../../src/cli/mcp/explain.ts";
-import { builtinNames } from "../../src/ir/expressions/calls.ts";
-import { meaningsOf } from "../../src/language/index.ts";
-import { operators } from "../../src/syntax/lexer/operators.ts";
-import { allKeywords } from "../../src/syntax/lexer/tokens.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { meaningsOf } from "../../src/apps/lsp/language/index.ts";
+import { explainTopic } from "../../src/apps/mcp/explain.ts";
+import { builtinNames } from "../../src/language/ir/expressions/calls.ts";
+import { operators } from "../../src/language/syntax/lexer/operators.ts";
+import { allKeywords } from "../../src/language/syntax/lexer/tokens.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const newHost = () =>

@@ -1,7 +1,7 @@
 /** A host whose files are in memory and whose clock stands still, so that the whole program runs inside a test. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, normalize } from "node:path";
-import type { Host } from "../../src/cli/host/host.ts";
+import type { Host } from "../../src/node/host.ts";
 
 export interface FakeHost extends Host {
   readonly files: Map<string, string | Uint8Array>;

@@ -1,6 +1,6 @@
 /** Families beyond what `families.story` shows: counterexamples that are tried on other members, values of all types, reports, limits. */
 import { describe, expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { isFull } from "../sample.ts";
 import { createFakeHost, type FakeSettings } from "./fake-host.ts";
 

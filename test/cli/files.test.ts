@@ -1,7 +1,7 @@
 /** Files that are no UTF-8 text, and words of a command line that are nearly those of a subcommand. */
 import { expect, test } from "vitest";
-import { subcommands } from "../../src/cli/commands/index.ts";
-import { readSource, subcommandNames } from "../../src/cli/host/files.ts";
+import { subcommands } from "../../src/apps/cli/commands/index.ts";
+import { readSource, subcommandNames } from "../../src/node/files.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const model = "model Small\nstate x: 0..3 = 0\n";

@@ -3,7 +3,7 @@
  * terminal, begins a line of its own, or is markup.
  */
 import { describe, expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 /** A line that looks like a verdict, another order of reading, HTML, Markdown. */

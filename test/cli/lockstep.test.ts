@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { disk } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { disk } from "../../src/node/host.ts";
 import { createFakeHost, type FakeSettings } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-command-"));

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const root = join(import.meta.dirname, "../..");

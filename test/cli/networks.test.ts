@@ -1,6 +1,6 @@
 /** What `check` reports about networks: a full one, and properties that use `inFlight`. */
 import { describe, expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 async function run(files: Readonly<Record<string, string>>, ...args: readonly string[]) {

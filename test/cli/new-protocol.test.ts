@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import ts from "typescript";
 import { afterAll, expect, it } from "vitest";
-import { disk } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
-import { protocolParts } from "../../src/lockstep/definition/parts.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { protocolParts } from "../../src/conformance/protocol/definition/parts.ts";
+import { disk } from "../../src/node/host.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const home = mkdtempSync(path.join(tmpdir(), "lockstep-new-"));

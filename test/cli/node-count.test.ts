@@ -1,9 +1,9 @@
 /** `--nodes N` makes so many nodes, whatever the model calls that, or says why there can't be. */
 import { describe, expect, it } from "vitest";
-import { disk } from "../../src/cli/host/host.ts";
-import { protocolModels } from "../../src/cli/invocation/protocol-runs.ts";
-import { files } from "../../src/cli/library/model-file.ts";
-import { spanText } from "../../src/source/index.ts";
+import { protocolModels } from "../../src/api/internal/protocol-runs.ts";
+import { files } from "../../src/api/model-file.ts";
+import { spanText } from "../../src/base/source/index.ts";
+import { disk } from "../../src/node/host.ts";
 import { modelPathOf } from "../simulation/simulators.ts";
 
 /** How many there are of each kind, or what is said instead. */

@@ -2,7 +2,7 @@
  * A counter that climbs, and a condition that is false on one rung, or has no value there. The condition may stand wherever one can,
  * and the whole command is asked, in one of its ways: its exit code follows from whether that rung is reached.
  */
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { createFakeHost } from "./fake-host.ts";
 

@@ -1,7 +1,7 @@
 /** Settings of the command line as syntax, with places in the command line's own words. */
 import { describe, expect, test } from "vitest";
-import { parseSettings } from "../../src/cli/invocation/settings.ts";
-import { spanText } from "../../src/source/index.ts";
+import { parseSettings } from "../../src/api/internal/settings.ts";
+import { spanText } from "../../src/base/source/index.ts";
 
 describe("--set and --fault", () => {
   test("keep their places", () => {

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
-import { parse, type Unit } from "../../src/syntax/index.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { parse, type Unit } from "../../src/language/syntax/index.ts";
 import { root, textUnitOf, unitOf } from "../models/model.ts";
 import { createFakeHost } from "./fake-host.ts";
 

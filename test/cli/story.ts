@@ -3,7 +3,7 @@
  * commands behind `$`, what they print behind `|` (standard output) and `!` (standard error), and the exit code. Running
  * a story gives its text with the outputs of today: equal to what is saved, or the test fails.
  */
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost, type FakeSettings } from "./fake-host.ts";
 
 /** The story's text as it is with today's program. `given` are files that every story finds. */

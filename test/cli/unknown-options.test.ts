@@ -1,6 +1,6 @@
 /** The hint for an option that a command does not have. */
 import { expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 async function errorOf(...args: readonly string[]): Promise<string> {

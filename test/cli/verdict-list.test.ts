@@ -1,9 +1,9 @@
 /** `check` derives every output from one list of checks: stale expectations, and limits that expire in each phase. */
 import { describe, expect, it } from "vitest";
-import type { Host } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { check } from "../../src/index.ts";
-import { type CheckItem, conclusionOf } from "../../src/report/index.ts";
+import type { Host } from "../../src/node/host.ts";
+import { type CheckItem, conclusionOf } from "../../src/output/report/index.ts";
 import { readXml } from "../conform/xml.ts";
 import { createFakeHost, type FakeSettings } from "./fake-host.ts";
 

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { isAnsweredInModel } from "../../src/cli/cluster/answered-messages.ts";
-import { disk } from "../../src/cli/host/host.ts";
-import { jobsOf } from "../../src/cli/invocation/jobs.ts";
-import { files } from "../../src/cli/library/model-file.ts";
-import { type RequestProgress, RequestTracker } from "../../src/cluster/node/request-tracker.ts";
+import { jobsOf } from "../../src/api/internal/jobs.ts";
+import { files } from "../../src/api/model-file.ts";
+import { isAnsweredInModel } from "../../src/apps/cli/cluster/answered-messages.ts";
+import { type RequestProgress, RequestTracker } from "../../src/conformance/cluster/node/request-tracker.ts";
+import { disk } from "../../src/node/host.ts";
 import { runProgram } from "./run-program.ts";
 
 const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-answers-"));

@@ -2,14 +2,14 @@
 import { connect, createServer, type Socket } from "node:net";
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { type Address, addressesOf, isFailure, parsePeers } from "../../src/cluster/index.ts";
-import { findFreeAddresses } from "../../src/cluster/network/addresses.ts";
-import { Channel } from "../../src/cluster/network/channel.ts";
-import { Entrance, type Quotas, type Visitors } from "../../src/cluster/network/entrance.ts";
-import { FrameReader, FrameWriter } from "../../src/cluster/network/frames.ts";
-import type { PeerHello } from "../../src/cluster/network/hello.ts";
-import { Link } from "../../src/cluster/network/link.ts";
-import type { Json } from "../../src/log/index.ts";
+import type { Json } from "../../src/base/log/index.ts";
+import { type Address, addressesOf, isFailure, parsePeers } from "../../src/conformance/cluster/index.ts";
+import { findFreeAddresses } from "../../src/conformance/cluster/network/addresses.ts";
+import { Channel } from "../../src/conformance/cluster/network/channel.ts";
+import { Entrance, type Quotas, type Visitors } from "../../src/conformance/cluster/network/entrance.ts";
+import { FrameReader, FrameWriter } from "../../src/conformance/cluster/network/frames.ts";
+import type { PeerHello } from "../../src/conformance/cluster/network/hello.ts";
+import { Link } from "../../src/conformance/cluster/network/link.ts";
 
 const closing: (() => void)[] = [];
 afterEach(() => {

@@ -1,7 +1,7 @@
 /** The handshake: two who know the key agree, however the bytes are cut; nobody else gets past it, whatever they have heard. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Hand, type Progress, type Role, shakeHands } from "../../src/cluster/network/handshake.ts";
+import { type Hand, type Progress, type Role, shakeHands } from "../../src/conformance/cluster/network/handshake.ts";
 
 const bytes = fc.uint8Array({ minLength: 32, maxLength: 32 });
 const hand = (role: Role, key: Uint8Array, nonce: Uint8Array): Hand => ({ role, key, nonce });

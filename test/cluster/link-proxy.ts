@@ -1,6 +1,6 @@
 /** A TCP proxy that stands between two nodes: it can cut the link, or let it go silent, and mend it. */
 import { connect, createServer, type Server, type Socket } from "node:net";
-import type { Address } from "../../src/cluster/index.ts";
+import type { Address } from "../../src/conformance/cluster/index.ts";
 
 export class LinkProxy {
   readonly address: Address;

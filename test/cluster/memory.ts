@@ -1,5 +1,5 @@
 /** Bytes in memory, as a disk would hold them. */
-import type { Storage } from "../../src/cluster/disk/storage.ts";
+import type { Storage } from "../../src/conformance/cluster/disk/storage.ts";
 
 export class Memory implements Storage {
   bytes: Buffer;

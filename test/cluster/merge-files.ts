@@ -1,8 +1,8 @@
 /** `check merge` as a function of files on the disk, for tests. */
-import { mergeTraceFiles } from "../../src/cli/cluster/merge.ts";
-import { disk } from "../../src/cli/host/host.ts";
-import type { Failure, Merged } from "../../src/cluster/index.ts";
-import { positionAt } from "../../src/source/index.ts";
+import { mergeTraceFiles } from "../../src/apps/cli/cluster/merge.ts";
+import { positionAt } from "../../src/base/source/index.ts";
+import type { Failure, Merged } from "../../src/conformance/cluster/index.ts";
+import { disk } from "../../src/node/host.ts";
 
 export async function mergeTraces(files: readonly string[], out: string): Promise<Merged | Failure> {
   const result = await mergeTraceFiles(disk, files, out);

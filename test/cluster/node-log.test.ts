@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { lockFolder } from "../../src/cluster/disk/folder-lock.ts";
-import { type Identity, type NodeLog, openNodeLog } from "../../src/cluster/disk/node-log.ts";
-import { encodeRecord, scanRecords } from "../../src/cluster/disk/record-format.ts";
-import { createForgetfulStorage, openFile, type Storage } from "../../src/cluster/disk/storage.ts";
-import type { Failure } from "../../src/cluster/index.ts";
-import { natural, record } from "../../src/cluster/outside/shape.ts";
+import { lockFolder } from "../../src/conformance/cluster/disk/folder-lock.ts";
+import { type Identity, type NodeLog, openNodeLog } from "../../src/conformance/cluster/disk/node-log.ts";
+import { encodeRecord, scanRecords } from "../../src/conformance/cluster/disk/record-format.ts";
+import { createForgetfulStorage, openFile, type Storage } from "../../src/conformance/cluster/disk/storage.ts";
+import type { Failure } from "../../src/conformance/cluster/index.ts";
+import { natural, record } from "../../src/conformance/cluster/outside/shape.ts";
 import { Memory } from "./memory.ts";
 
 const identity: Identity = { lockstep: "log/1", protocol: "test", node: "s1", nodes: ["s1", "s2"] };

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { openFile } from "../../src/cluster/disk/storage.ts";
-import { ClientRecords } from "../../src/cluster/index.ts";
-import { NodeTrace, type Past } from "../../src/cluster/traces/node-trace.ts";
-import type { EventLine, HeaderLine, TraceLine } from "../../src/log/index.ts";
+import type { EventLine, HeaderLine, TraceLine } from "../../src/base/log/index.ts";
+import { openFile } from "../../src/conformance/cluster/disk/storage.ts";
+import { ClientRecords } from "../../src/conformance/cluster/index.ts";
+import { NodeTrace, type Past } from "../../src/conformance/cluster/traces/node-trace.ts";
 import { mergeTraces } from "./merge-files.ts";
 import { readTrace } from "./witness.ts";
 

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { estimateFreeMemory } from "../../src/cli/host/free-memory.ts";
-import { createComputer } from "../../src/cli/host/host.ts";
+import { estimateFreeMemory } from "../../src/node/free-memory.ts";
+import { createComputer } from "../../src/node/host.ts";
 import { runProgram } from "./run-program.ts";
 
 const cwd = realpathSync(mkdtempSync(path.join(tmpdir(), "lockstep-platforms-")));

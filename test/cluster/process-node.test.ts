@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { type Identity, isFailure, openNodeLog } from "../../src/cluster/index.ts";
-import { Clientele } from "../../src/cluster/node/clientele.ts";
-import { DurableData, writtenShape } from "../../src/cluster/node/durable-data.ts";
-import { codecOf } from "../../src/cluster/node/encoding.ts";
-import { Gate } from "../../src/cluster/node/gate.ts";
+import { type Identity, isFailure, openNodeLog } from "../../src/conformance/cluster/index.ts";
+import { Clientele } from "../../src/conformance/cluster/node/clientele.ts";
+import { DurableData, writtenShape } from "../../src/conformance/cluster/node/durable-data.ts";
+import { codecOf } from "../../src/conformance/cluster/node/encoding.ts";
+import { Gate } from "../../src/conformance/cluster/node/gate.ts";
 import type { Process, Protocol } from "../../src/index.ts";
 import { server } from "../lockstep/lock.ts";
 import { Memory } from "./memory.ts";

@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { build } from "esbuild";
-import { isFailure, openKey } from "../../src/cluster/index.ts";
+import { isFailure, openKey } from "../../src/conformance/cluster/index.ts";
 import { installedProject } from "../installed/package.ts";
 
 export interface Program {

@@ -6,9 +6,9 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isFailure } from "../../src/cluster/index.ts";
-import { checkHistory, readHistory } from "../../src/conform/index.ts";
-import type { EventLine } from "../../src/log/index.ts";
+import type { EventLine } from "../../src/base/log/index.ts";
+import { isFailure } from "../../src/conformance/cluster/index.ts";
+import { checkHistory, readHistory } from "../../src/conformance/index.ts";
 import { objectOf } from "../conform/objects.ts";
 import { isFull } from "../sample.ts";
 import { mergeTraces } from "./merge-files.ts";
@@ -105,7 +105,7 @@ describe("the test finds it when", () => {
     "nothing is synced",
     async () => {
       const mistaken = await bundleProgram({
-        file: "cluster/node/durable-data.ts",
+        file: "conformance/cluster/node/durable-data.ts",
         replace: "log.sync();",
         by: "",
       });

@@ -5,6 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import type { OperationLine } from "../../src/base/log/index.ts";
 import {
   type Address,
   Cluster,
@@ -12,10 +13,9 @@ import {
   type Failure,
   findFreeAddresses,
   isFailure,
-} from "../../src/cluster/index.ts";
-import type { OperationLine } from "../../src/log/index.ts";
+} from "../../src/conformance/cluster/index.ts";
+import { createRandom, type Random } from "../../src/conformance/simulation/random.ts";
 import raft from "../../src/protocols/raft/index.ts";
-import { createRandom, type Random } from "../../src/simulation/random.ts";
 import { LinkProxy } from "./link-proxy.ts";
 import { makeKey } from "./program.ts";
 import { systemWith } from "./running-system.ts";

@@ -1,6 +1,6 @@
 /** Requests as people write them, with what is left out, and what is misspelt. */
 import { expect, it } from "vitest";
-import { requestOf } from "../../src/cluster/clients/requests.ts";
+import { requestOf } from "../../src/conformance/cluster/clients/requests.ts";
 import { register } from "../simulation/register.ts";
 import { systemWith } from "./running-system.ts";
 

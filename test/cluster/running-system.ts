@@ -5,9 +5,8 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { disk } from "../../src/cli/host/host.ts";
-import { protocolModels } from "../../src/cli/invocation/protocol-runs.ts";
-import { files } from "../../src/cli/library/model-file.ts";
+import { protocolModels } from "../../src/api/internal/protocol-runs.ts";
+import { files } from "../../src/api/model-file.ts";
 import {
   type Address,
   createSystemShell,
@@ -19,9 +18,10 @@ import {
   type System,
   startNode,
   systemOf,
-} from "../../src/cluster/index.ts";
-import { ClientRecords } from "../../src/cluster/traces/client-records.ts";
+} from "../../src/conformance/cluster/index.ts";
+import { ClientRecords } from "../../src/conformance/cluster/traces/client-records.ts";
 import type { Protocol } from "../../src/index.ts";
+import { disk } from "../../src/node/host.ts";
 import { hold, verdictOf } from "../conform/logs.ts";
 import { mergeTraces } from "./merge-files.ts";
 

@@ -3,14 +3,20 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { disk } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
-import { type Identity, logVersion, openNodeLog } from "../../src/cluster/disk/node-log.ts";
-import { encodeRecord, encodeRecords, scanRecords } from "../../src/cluster/disk/record-format.ts";
-import { findFreeAddresses, isFailure, type LegacyProtocol, openFile, openKey } from "../../src/cluster/index.ts";
-import { migrateJournal } from "../../src/cluster/legacy/journal.ts";
-import { DurableData, writtenShape } from "../../src/cluster/node/durable-data.ts";
-import { codecOf } from "../../src/cluster/node/encoding.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { type Identity, logVersion, openNodeLog } from "../../src/conformance/cluster/disk/node-log.ts";
+import { encodeRecord, encodeRecords, scanRecords } from "../../src/conformance/cluster/disk/record-format.ts";
+import {
+  findFreeAddresses,
+  isFailure,
+  type LegacyProtocol,
+  openFile,
+  openKey,
+} from "../../src/conformance/cluster/index.ts";
+import { migrateJournal } from "../../src/conformance/cluster/legacy/journal.ts";
+import { DurableData, writtenShape } from "../../src/conformance/cluster/node/durable-data.ts";
+import { codecOf } from "../../src/conformance/cluster/node/encoding.ts";
+import { disk } from "../../src/node/host.ts";
 import raftLegacy from "../../src/protocols/raft/legacy.ts";
 import commitLegacy from "../../src/protocols/two-phase-commit/legacy.ts";
 import { createFakeHost } from "../cli/fake-host.ts";

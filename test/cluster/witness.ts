@@ -4,10 +4,10 @@
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { openFile, openNodeLog } from "../../src/cluster/index.ts";
-import { DurableData, writtenShape } from "../../src/cluster/node/durable-data.ts";
-import { codecOf } from "../../src/cluster/node/encoding.ts";
-import type { Json, OperationLine, TraceLine } from "../../src/log/index.ts";
+import type { Json, OperationLine, TraceLine } from "../../src/base/log/index.ts";
+import { openFile, openNodeLog } from "../../src/conformance/cluster/index.ts";
+import { DurableData, writtenShape } from "../../src/conformance/cluster/node/durable-data.ts";
+import { codecOf } from "../../src/conformance/cluster/node/encoding.ts";
 import { applyCommand, type Command, emptyStore, findResult } from "../../src/protocols/raft/store.ts";
 import type { Entry } from "../../src/protocols/raft/types.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
-import { parse, print } from "../../src/syntax/index.ts";
+import { parse, print } from "../../src/language/syntax/index.ts";
 import { createSession } from "../docs/session.ts";
 import { opened } from "../language/files.ts";
 import { parseCleanly } from "../syntax/compare.ts";

@@ -1,7 +1,7 @@
 /** What a log may make larger: parameters that only bound what is explored, and none that a process goes by. */
 import { expect, it } from "vitest";
-import { boundingParameters } from "../../src/conform/index.ts";
-import { parse } from "../../src/syntax/index.ts";
+import { boundingParameters } from "../../src/conformance/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 
 const model = (start: string) => `model Lease
 param Most = 2

@@ -1,7 +1,8 @@
 /** Holds snippets of code against a model with one durable variable, for tests: `x` is durable, `y` is not. */
-import { checkCode } from "../../src/conform/code/check-code.ts";
-import { usualNames, type Vocabulary } from "../../src/conform/code/names.ts";
-import { positionAt } from "../../src/source/index.ts";
+
+import { positionAt } from "../../src/base/source/index.ts";
+import { checkCode } from "../../src/conformance/static/check-code.ts";
+import { usualNames, type Vocabulary } from "../../src/conformance/static/names.ts";
 import { modelOf } from "../ir/program.ts";
 
 const spec = `model Tiny

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, vi } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { readSarif } from "./sarif-essentials.ts";
 import { readXml } from "./xml.ts";

@@ -1,7 +1,7 @@
 /** Runs `check conform` in memory, and checks that its exit code, headline, JSON, JUnit and SARIF agree with each other. */
 import { expect } from "vitest";
-import { main } from "../../src/cli/main.ts";
-import type { CheckItem } from "../../src/report/index.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import type { CheckItem } from "../../src/output/report/index.ts";
 import { createFakeHost, type FakeHost } from "../cli/fake-host.ts";
 import { readSarif } from "./sarif-essentials.ts";
 import { readXml } from "./xml.ts";

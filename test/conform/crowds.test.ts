@@ -3,8 +3,8 @@
  * accepted after few places, whatever orders them, and whatever else is left out.
  */
 import { describe, expect, it } from "vitest";
-import type { HeaderLine, TraceLine } from "../../src/log/index.ts";
-import { createRandom } from "../../src/simulation/random.ts";
+import type { HeaderLine, TraceLine } from "../../src/base/log/index.ts";
+import { createRandom } from "../../src/conformance/simulation/random.ts";
 import { isFull, isSampled } from "../sample.ts";
 import { election, twoPhase } from "./crowds.ts";
 import { hold, isEvent, isHeader, tell, textOf, verdictOf } from "./logs.ts";

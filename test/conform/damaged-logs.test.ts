@@ -3,8 +3,8 @@
  * accepted, and none ends in anything but a diagnostic.
  */
 import { describe, expect, it } from "vitest";
-import { conform, readLines } from "../../src/conform/index.ts";
-import { positionAt } from "../../src/source/index.ts";
+import { positionAt } from "../../src/base/source/index.ts";
+import { conform, readLines } from "../../src/conformance/index.ts";
 import { hold, requestOf, verdictOf } from "./logs.ts";
 
 const model = `model Counter

@@ -1,6 +1,7 @@
 /** Runs `history` in-process on a text, and writes small histories in each format. */
-import type { Host } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
+
+import { main } from "../../src/apps/cli/main.ts";
+import type { Host } from "../../src/node/host.ts";
 import { createFakeHost, type FakeHost, type FakeSettings } from "../cli/fake-host.ts";
 
 export interface HistoryRun {

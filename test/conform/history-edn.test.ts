@@ -1,8 +1,8 @@
 /** The EDN reader: every form that Clojure prints, malformed forms, limits, and seeded fuzzing of it and of the text reader. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { EdnError, EdnReader } from "../../src/conform/histories/edn.ts";
-import { type Datum, InputError, inputLimits, readHistory, readLines } from "../../src/conform/index.ts";
+import { EdnError, EdnReader } from "../../src/conformance/histories/edn.ts";
+import { type Datum, InputError, inputLimits, readHistory, readLines } from "../../src/conformance/index.ts";
 import { isFull } from "../sample.ts";
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

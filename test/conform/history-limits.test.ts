@@ -1,7 +1,7 @@
 /** A time limit and an interrupt end `history` in each of its phases, and the result is never a pass. */
 import { describe, expect, it } from "vitest";
-import type { Host } from "../../src/cli/host/host.ts";
-import { ReadingStopped } from "../../src/conform/index.ts";
+import { ReadingStopped } from "../../src/conformance/index.ts";
+import type { Host } from "../../src/node/host.ts";
 import { op, runHistory } from "./history-command.ts";
 
 const [good, stale] = ["2", "1"].map((read) => op("write", "1") + op("write", "2") + op("read", "nil", read)) as [

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "vitest";
-import type * as Histories from "../../src/conform/index.ts";
-import type { Operation } from "../../src/conform/index.ts";
+import type * as Histories from "../../src/conformance/index.ts";
+import type { Operation } from "../../src/conformance/index.ts";
 import { isSampled } from "../sample.ts";
 import { explainable } from "./history-oracle.ts";
 import { declaredIn, objectNames } from "./objects.ts";

@@ -1,12 +1,12 @@
 /** The compact states of a queue behave like plain arrays: same contents, same equality and same pruning. */
 import { expect, it } from "vitest";
-import { QueueStates } from "../../src/conform/histories/queue-states.ts";
-import { LinearizationSearch } from "../../src/conform/histories/search.ts";
-import type { QueueStep, Stay } from "../../src/conform/histories/sequential-object.ts";
-import { unfit } from "../../src/conform/histories/state-table.ts";
-import { layOutOperations } from "../../src/conform/histories/timetable.ts";
-import type { Datum } from "../../src/conform/index.ts";
-import { createRandom } from "../../src/simulation/random.ts";
+import { QueueStates } from "../../src/conformance/histories/queue-states.ts";
+import { LinearizationSearch } from "../../src/conformance/histories/search.ts";
+import type { QueueStep, Stay } from "../../src/conformance/histories/sequential-object.ts";
+import { unfit } from "../../src/conformance/histories/state-table.ts";
+import { layOutOperations } from "../../src/conformance/histories/timetable.ts";
+import type { Datum } from "../../src/conformance/index.ts";
+import { createRandom } from "../../src/conformance/simulation/random.ts";
 import { objectOf } from "./objects.ts";
 import { createHistory } from "./random-history.ts";
 

@@ -2,11 +2,11 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { objectFiles } from "../../src/cli/invocation/objects.ts";
-import { StateTable } from "../../src/conform/histories/state-table.ts";
-import { type History, isFields, likelyObject, prefixOf, prepareHistory } from "../../src/conform/index.ts";
-import type { Json } from "../../src/log/index.ts";
-import { positionAt } from "../../src/source/index.ts";
+import { objectFiles } from "../../src/api/internal/objects.ts";
+import type { Json } from "../../src/base/log/index.ts";
+import { positionAt } from "../../src/base/source/index.ts";
+import { StateTable } from "../../src/conformance/histories/state-table.ts";
+import { type History, isFields, likelyObject, prefixOf, prepareHistory } from "../../src/conformance/index.ts";
 import { expectations } from "./history-expectations.ts";
 import { specified } from "./objects.ts";
 import { createHistory, smallShape } from "./random-history.ts";

@@ -1,9 +1,9 @@
 /** The timeline is a picture that browsers read, with every operation in it and nothing outside; texts keep their width. */
 
 import { describe, expect, it } from "vitest";
-import { checkHistory, firstValue, type Operation } from "../../src/conform/index.ts";
-import { type HistoryAccount, historyText, historyTimeline } from "../../src/report/conform/index.ts";
-import { createPaint, displayWidth } from "../../src/report/index.ts";
+import { checkHistory, firstValue, type Operation } from "../../src/conformance/index.ts";
+import { type HistoryAccount, historyText, historyTimeline } from "../../src/output/report/conform/index.ts";
+import { createPaint, displayWidth } from "../../src/output/report/index.ts";
 import { objectNames, objectOf, specified } from "./objects.ts";
 import { createHistory, smallShape } from "./random-history.ts";
 import { type Element, readXml } from "./xml.ts";

@@ -10,8 +10,8 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { guessObject, loadObject } from "../../src/cli/invocation/objects.ts";
-import { checkHistory, type Operation, prepareHistory } from "../../src/conform/index.ts";
+import { guessObject, loadObject } from "../../src/api/internal/objects.ts";
+import { checkHistory, type Operation, prepareHistory } from "../../src/conformance/index.ts";
 import { scriptOptions } from "../script-options.ts";
 import { expectations } from "./history-expectations.ts";
 import { packageFiles } from "./objects.ts";

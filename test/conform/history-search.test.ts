@@ -1,7 +1,7 @@
 /** The search for linearizations agrees with trying every order, on random histories of every object. */
 
 import { describe, expect, it } from "vitest";
-import { checkHistory, HistoryCheck, locateViolation, type Operation, prefixOf } from "../../src/conform/index.ts";
+import { checkHistory, HistoryCheck, locateViolation, type Operation, prefixOf } from "../../src/conformance/index.ts";
 import { explainable } from "./history-oracle.ts";
 import { type ObjectName, objectNames, objectOf, specified } from "./objects.ts";
 import { createHistory, type Shape, smallShape } from "./random-history.ts";

@@ -1,8 +1,8 @@
 /** Sets as bit masks, and growing sets as sizes, get the verdict that the interpreter gives for the same object. */
 import { expect, it } from "vitest";
-import { loadObject } from "../../src/cli/invocation/objects.ts";
-import { checkHistory, locateViolation, type Operation, type SequentialObject } from "../../src/conform/index.ts";
-import { createRandom } from "../../src/simulation/random.ts";
+import { loadObject } from "../../src/api/internal/objects.ts";
+import { checkHistory, locateViolation, type Operation, type SequentialObject } from "../../src/conformance/index.ts";
+import { createRandom } from "../../src/conformance/simulation/random.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { isFull } from "../sample.ts";
 import { objectOf, specified } from "./objects.ts";

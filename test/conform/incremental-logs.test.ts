@@ -1,9 +1,9 @@
 /** Along the paths of real logs, and of damaged copies of those paths, incremental evaluation agrees with the interpreter. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { conform } from "../../src/conform/index.ts";
-import { isSameEnvelope } from "../../src/conform/traces/code-steps.ts";
-import { createMachine, equal } from "../../src/interpreter/index.ts";
+import { createMachine, equal } from "../../src/checker/interpreter/index.ts";
+import { conform } from "../../src/conformance/index.ts";
+import { isSameEnvelope } from "../../src/conformance/logs/code-steps.ts";
 import { compareAlong, mixed } from "../interpreter/incremental-comparison.ts";
 import { isFull } from "../sample.ts";
 import { rolled } from "../soundness/dice.ts";

@@ -4,8 +4,8 @@
  * meaning is wrong, some mistakes leave a log that could have been: which ones is said, and checked, here.
  */
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { EventLine, TraceLine, VectorClock } from "../../src/log/index.ts";
-import { createRandom, type Random } from "../../src/simulation/random.ts";
+import type { EventLine, TraceLine, VectorClock } from "../../src/base/log/index.ts";
+import { createRandom, type Random } from "../../src/conformance/simulation/random.ts";
 import { bundleProgram } from "../cluster/program.ts";
 import { couldHaveBeen, type Mutant, mutantKinds, mutate } from "./log-mutants.ts";
 import { hold, isEvent, textOf, verdictOf } from "./logs.ts";

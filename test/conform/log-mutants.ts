@@ -2,8 +2,8 @@
  * Logs with one mistake in them: a value that is another one, an event that is not there, two events that changed places.
  * Each is made so that only the meaning is wrong: numbers, clocks and the last line are put right afterwards.
  */
-import type { EventLine, Json, TraceLine } from "../../src/log/index.ts";
-import type { Random } from "../../src/simulation/random.ts";
+import type { EventLine, Json, TraceLine } from "../../src/base/log/index.ts";
+import type { Random } from "../../src/conformance/simulation/random.ts";
 import { isEvent, isHeader } from "./logs.ts";
 
 export type MutantKind = "altered value" | "dropped event" | "swapped pair";

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, normalize } from "node:path";
 import type { Protocol } from "lockstep";
+import type { EventLine, HeaderLine, TraceLine } from "../../src/base/log/index.ts";
 import {
   type ConformanceOutcome,
   type ConformanceRequest,
@@ -9,13 +10,12 @@ import {
   defaultLimits,
   type TraceMapping,
   verdictOf as verdictOfLog,
-} from "../../src/conform/index.ts";
-import { type Library, link } from "../../src/ir/index.ts";
-import type { EventLine, HeaderLine, TraceLine } from "../../src/log/index.ts";
-import { runOnce } from "../../src/simulation/run.ts";
-import type { RunPlan } from "../../src/simulation/run-plan.ts";
-import { drawnPlan } from "../../src/simulation/scene.ts";
-import { parse, type Setting } from "../../src/syntax/index.ts";
+} from "../../src/conformance/index.ts";
+import { runOnce } from "../../src/conformance/simulation/run.ts";
+import type { RunPlan } from "../../src/conformance/simulation/run-plan.ts";
+import { drawnPlan } from "../../src/conformance/simulation/scene.ts";
+import { type Library, link } from "../../src/language/ir/index.ts";
+import { parse, type Setting } from "../../src/language/syntax/index.ts";
 import { sceneIn } from "../simulation/simulators.ts";
 
 export const calm: Partial<RunPlan> = { faults: [], loss: 0, duplication: 0, reordering: true };

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { Project, ts } from "ts-morph";
 import { expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
-import { mappingTypes } from "../../src/conform/traces/model/type-writer.ts";
-import { lower } from "../../src/ir/index.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { mappingTypes } from "../../src/conformance/logs/model/type-writer.ts";
+import { lower } from "../../src/language/ir/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { requestOf } from "./logs.ts";
 

@@ -1,9 +1,10 @@
 /** The package's objects, as the tests of histories need them. */
-import { createLibrary } from "../../src/cli/host/files.ts";
-import { disk } from "../../src/cli/host/host.ts";
-import { loadObject } from "../../src/cli/invocation/objects.ts";
-import type { Operation, SequentialObject, Specification } from "../../src/conform/index.ts";
-import { type DeclaredObject, objectsIn } from "../../src/ir/index.ts";
+
+import { loadObject } from "../../src/api/internal/objects.ts";
+import type { Operation, SequentialObject, Specification } from "../../src/conformance/index.ts";
+import { type DeclaredObject, objectsIn } from "../../src/language/ir/index.ts";
+import { createLibrary } from "../../src/node/files.ts";
+import { disk } from "../../src/node/host.ts";
 
 /** Those that the slow way knows. */
 export const objectNames = ["register", "kv", "queue", "lock", "counter"] as const;

@@ -6,8 +6,8 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import type { TraceLine } from "../../src/log/index.ts";
-import { createRandom, type Random } from "../../src/simulation/random.ts";
+import type { TraceLine } from "../../src/base/log/index.ts";
+import { createRandom, type Random } from "../../src/conformance/simulation/random.ts";
 
 export interface ProcessLog {
   /** `models/raft.spec`. */

@@ -4,8 +4,8 @@
  * histories are wrong. The same seed gives the same history.
  */
 
-import type { Call, Datum, Operation } from "../../src/conform/index.ts";
-import { createRandom, type Random } from "../../src/simulation/random.ts";
+import type { Call, Datum, Operation } from "../../src/conformance/index.ts";
+import { createRandom, type Random } from "../../src/conformance/simulation/random.ts";
 import type { ObjectName } from "./objects.ts";
 
 export interface Shape {

@@ -2,10 +2,11 @@
  * Logs of correct runs: a random walk through a model's steps, told as a system would tell it, with clocks, times and
  * messages. `tell` of `logs.ts` leaves out what a test does not want.
  */
-import { createMachine, type Label, type State, type Step, type Value } from "../../src/interpreter/index.ts";
-import { lower, type Type } from "../../src/ir/index.ts";
-import { type Json, mergeClocks, type TraceLine, type VectorClock } from "../../src/log/index.ts";
-import { createRandom } from "../../src/simulation/random.ts";
+
+import { type Json, mergeClocks, type TraceLine, type VectorClock } from "../../src/base/log/index.ts";
+import { createMachine, type Label, type State, type Step, type Value } from "../../src/checker/interpreter/index.ts";
+import { createRandom } from "../../src/conformance/simulation/random.ts";
+import { lower, type Type } from "../../src/language/ir/index.ts";
 import { requestOf } from "./logs.ts";
 
 export interface Walk {

@@ -3,8 +3,8 @@
  * step leads away from the truth, where a handler has several versions, and where the log begins beyond the model's bounds.
  */
 import { describe, expect, it } from "vitest";
-import { conformanceText } from "../../src/report/conform/index.ts";
-import { createPaint } from "../../src/report/index.ts";
+import { conformanceText } from "../../src/output/report/conform/index.ts";
+import { createPaint } from "../../src/output/report/index.ts";
 import { type Asked, hold, verdictOf } from "./logs.ts";
 
 const header = (model: string, nodes: readonly string[], more: object = {}) =>

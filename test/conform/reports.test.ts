@@ -1,7 +1,7 @@
 /** JUnit and SARIF: whole, valid, and saying what the exit code says, for every way in which a check can end. */
 import { describe, expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
-import { type Checked, conclusionOf, junitText, sarifText } from "../../src/report/index.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { type Checked, conclusionOf, junitText, sarifText } from "../../src/output/report/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { readSarif } from "./sarif-essentials.ts";
 import { readXml } from "./xml.ts";

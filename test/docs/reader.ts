@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { wordsOfCommand } from "../../src/cli/host/program.ts";
+import { wordsOfCommand } from "../../src/node/program.ts";
 import { installedProject } from "../installed/package.ts";
 import { type Called, installedProgram } from "../installed/program.ts";
 

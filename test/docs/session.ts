@@ -1,8 +1,8 @@
 /** The real program in-process: a host whose files are a page's own, with the repository's behind them. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { Host } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import type { Host } from "../../src/node/host.ts";
 
 export interface Session {
   readonly files: Map<string, string>;

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { builtinNames } from "../../src/ir/expressions/calls.ts";
-import { allKeywords } from "../../src/syntax/lexer/tokens.ts";
+import { builtinNames } from "../../src/language/ir/expressions/calls.ts";
+import { allKeywords } from "../../src/language/syntax/lexer/tokens.ts";
 import { scopeOf, tokenize } from "./textmate.ts";
 
 describe("the TextMate grammar", () => {

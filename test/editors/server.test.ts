@@ -11,7 +11,7 @@ import type {
   TextEdit,
   WorkspaceEdit,
 } from "vscode-languageserver";
-import { tokenLegend } from "../../src/cli/lsp/kinds.ts";
+import { tokenLegend } from "../../src/apps/lsp/kinds.ts";
 import { isFull } from "../sample.ts";
 import { edited, startEditor } from "./client.ts";
 import { counter, large, program, project, variant } from "./project.ts";

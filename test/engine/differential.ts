@@ -5,14 +5,20 @@
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { firstDifference, toPlain } from "../../src/checker/plain-states.ts";
-import { compile } from "../../src/engine/compile.ts";
-import { type Layout, layOut } from "../../src/engine/layout/layout.ts";
-import { ModuleBuilder } from "../../src/engine/wasm/module.ts";
-import { asSearchable, createMachine, type Expansion, type Machine, type State } from "../../src/interpreter/index.ts";
-import { configurations, type Library, link, lower, type Model } from "../../src/ir/index.ts";
-import { spanText } from "../../src/source/index.ts";
-import { parse } from "../../src/syntax/index.ts";
+import { spanText } from "../../src/base/source/index.ts";
+import { firstDifference, toPlain } from "../../src/checker/checker/plain-states.ts";
+import { compile } from "../../src/checker/engine/compile.ts";
+import { type Layout, layOut } from "../../src/checker/engine/layout/layout.ts";
+import { ModuleBuilder } from "../../src/checker/engine/wasm/module.ts";
+import {
+  asSearchable,
+  createMachine,
+  type Expansion,
+  type Machine,
+  type State,
+} from "../../src/checker/interpreter/index.ts";
+import { configurations, type Library, link, lower, type Model } from "../../src/language/ir/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 
 export interface Comparison {
   readonly states: number;

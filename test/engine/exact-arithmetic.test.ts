@@ -1,7 +1,7 @@
 /** Euclidean division is exact for all integers, up to those that are the largest: compared with integers without bounds. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { euclidean } from "../../src/ir/index.ts";
+import { euclidean } from "../../src/language/ir/index.ts";
 
 const most = Number.MAX_SAFE_INTEGER;
 const integer = fc.oneof(

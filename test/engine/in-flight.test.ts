@@ -1,6 +1,6 @@
 /** `inFlight(…)`: against the list of envelopes in each state, in the engine against the interpreter, and where it is refused. */
 import { describe, expect, test } from "vitest";
-import { createMachine, type State } from "../../src/interpreter/index.ts";
+import { createMachine, type State } from "../../src/checker/interpreter/index.ts";
 import { machineOf, verdict } from "../interpreter/spec.ts";
 import { compare, modelOfText } from "./differential.ts";
 

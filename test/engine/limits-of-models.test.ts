@@ -1,7 +1,7 @@
 /** Models that the engine refuses, each with the place that is at fault; and some that come close. */
 import { describe, expect, it } from "vitest";
-import { limitsOf } from "../../src/engine/index.ts";
-import { spanText } from "../../src/source/index.ts";
+import { spanText } from "../../src/base/source/index.ts";
+import { limitsOf } from "../../src/checker/engine/index.ts";
 import { modelOfText } from "./differential.ts";
 
 const found = (text: string) =>

@@ -3,7 +3,7 @@
  * compiles again with more room, and then says what the interpreter says. Where nobody has so much memory, it says so.
  */
 import { describe, expect, it } from "vitest";
-import { searchCompiled } from "../../src/explore/index.ts";
+import { searchCompiled } from "../../src/checker/explore/index.ts";
 import { compare } from "../soundness/compare.ts";
 import { evaluators } from "../soundness/evaluators.ts";
 import { type Toy, toyEngine, toyMachine } from "./toy.ts";

@@ -4,8 +4,8 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { isTestedByStructure } from "../../src/ir/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { isTestedByStructure } from "../../src/language/ir/index.ts";
 import { verdict } from "../interpreter/spec.ts";
 import { isFull } from "../sample.ts";
 import { compare, modelOfText } from "./differential.ts";

@@ -1,7 +1,13 @@
 /** The table of a search that writes steps down: every fingerprint keeps the number with which it was entered, however it grows. */
 import { describe, expect, it } from "vitest";
-import { type TableExports, tableBytes, tableCapacity, tablePages, wholeLines } from "../../src/engine/index.ts";
-import { tableModule } from "../../src/engine/search/table.ts";
+import {
+  type TableExports,
+  tableBytes,
+  tableCapacity,
+  tablePages,
+  wholeLines,
+} from "../../src/checker/engine/index.ts";
+import { tableModule } from "../../src/checker/engine/search/table.ts";
 
 const module = new WebAssembly.Module(tableModule("numbered"));
 

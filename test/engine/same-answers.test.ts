@@ -6,10 +6,10 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { compileAndSearch } from "../../src/checker/compiled.ts";
-import { search } from "../../src/explore/index.ts";
-import { asSearchable, createMachine, type Machine } from "../../src/interpreter/index.ts";
-import type { Model } from "../../src/ir/index.ts";
+import { compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import { search } from "../../src/checker/explore/index.ts";
+import { asSearchable, createMachine, type Machine } from "../../src/checker/interpreter/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import { bundleWorker, type WorkerBundle } from "../explore/worker-bundle.ts";
 import { modelOf, root, type Variation } from "../models/model.ts";
 import { isSampled } from "../sample.ts";

@@ -3,9 +3,9 @@
  * is wrong: figures, verdicts and paths are equal, state for state; also with other keys and when states are compared.
  */
 import { expect, it } from "vitest";
-import { compileAndSearch } from "../../src/checker/compiled.ts";
-import { search } from "../../src/explore/index.ts";
-import { asSearchable, createMachine, type Machine } from "../../src/interpreter/index.ts";
+import { compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import { search } from "../../src/checker/explore/index.ts";
+import { asSearchable, createMachine, type Machine } from "../../src/checker/interpreter/index.ts";
 import type { Found } from "../soundness/examine.ts";
 import { modelOf, modelOfText } from "./differential.ts";
 

@@ -1,8 +1,8 @@
 /** Several threads enter the same fingerprints into one table at the same time: each is new for exactly one of them. */
 import { Worker } from "node:worker_threads";
 import { expect, it } from "vitest";
-import { type TableExports, tablePages, wholeLines } from "../../src/engine/index.ts";
-import { tableModule } from "../../src/engine/search/table.ts";
+import { type TableExports, tablePages, wholeLines } from "../../src/checker/engine/index.ts";
+import { tableModule } from "../../src/checker/engine/search/table.ts";
 
 const count = 400_000;
 

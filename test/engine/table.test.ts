@@ -1,7 +1,7 @@
 /** The table of visited states by itself: what was entered is found again, exactly once, however often the table grows. */
 import { describe, expect, it } from "vitest";
-import { type TableExports, tableCapacity, tablePages, wholeLines } from "../../src/engine/index.ts";
-import { tableModule } from "../../src/engine/search/table.ts";
+import { type TableExports, tableCapacity, tablePages, wholeLines } from "../../src/checker/engine/index.ts";
+import { tableModule } from "../../src/checker/engine/search/table.ts";
 
 const module = new WebAssembly.Module(tableModule());
 

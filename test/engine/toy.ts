@@ -3,12 +3,22 @@
  * It stands in for compiled models where only the search is tested, and its number of states is known: (limit + 1) ^ counters.
  */
 
-import type { Compile } from "../../src/engine/code/compiled-model.ts";
-import { type Assembly, type AssemblyOptions, assemble } from "../../src/engine/index.ts";
-import type { Layout } from "../../src/engine/layout/layout.ts";
-import { type Code, call, global, i32, i64, local, nothing, ret, when } from "../../src/engine/wasm/instructions.ts";
-import type { Engine, PropertyOutline, Searchable } from "../../src/explore/index.ts";
-import type { Model } from "../../src/ir/index.ts";
+import type { Compile } from "../../src/checker/engine/code/compiled-model.ts";
+import { type Assembly, type AssemblyOptions, assemble } from "../../src/checker/engine/index.ts";
+import type { Layout } from "../../src/checker/engine/layout/layout.ts";
+import {
+  type Code,
+  call,
+  global,
+  i32,
+  i64,
+  local,
+  nothing,
+  ret,
+  when,
+} from "../../src/checker/engine/wasm/instructions.ts";
+import type { Engine, PropertyOutline, Searchable } from "../../src/checker/explore/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 
 export interface Toy {
   readonly counters: number;

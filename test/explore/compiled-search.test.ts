@@ -1,6 +1,6 @@
 /** The search with a compiled model: the same outcome as the search over the machine, whatever is wrong and however many look. */
 import { describe, expect, it } from "vitest";
-import { type CompiledSearchOptions, type Outcome, search, searchCompiled } from "../../src/explore/index.ts";
+import { type CompiledSearchOptions, type Outcome, search, searchCompiled } from "../../src/checker/explore/index.ts";
 import { type Counters, type Step, type Toy, toyEngine, toyMachine } from "../engine/toy.ts";
 
 const timeout = 30_000;

@@ -1,5 +1,5 @@
 /** Graphs written down as machines: `{ a: ["b", "c"] }`. What a state is, fails or satisfies is told by its name. */
-import type { Answer, PropertyOutline, Searchable } from "../../src/explore/index.ts";
+import type { Answer, PropertyOutline, Searchable } from "../../src/checker/explore/index.ts";
 
 export interface Step {
   readonly target: string;

@@ -3,14 +3,14 @@
  * them, and not about what was only tried out.
  */
 import { describe, expect, test } from "vitest";
-import { measureCoverage } from "../../src/checker/coverage.ts";
-import { profile } from "../../src/checker/profile.ts";
-import { checkSafety } from "../../src/checker/safety.ts";
-import { DistinctValues } from "../../src/explore/profile/distinct-values.ts";
-import { NumberedRows } from "../../src/explore/search/numbered-rows.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { lcovText } from "../../src/report/index.ts";
-import { positionAt, spanText } from "../../src/source/index.ts";
+import { positionAt, spanText } from "../../src/base/source/index.ts";
+import { measureCoverage } from "../../src/checker/checker/coverage.ts";
+import { profile } from "../../src/checker/checker/profile.ts";
+import { checkSafety } from "../../src/checker/checker/safety.ts";
+import { DistinctValues } from "../../src/checker/explore/profile/distinct-values.ts";
+import { NumberedRows } from "../../src/checker/explore/search/numbered-rows.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { lcovText } from "../../src/output/report/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { modelOf, modelOfText } from "../engine/differential.ts";
 

@@ -3,9 +3,9 @@
  * figures are products, and each claim hangs on a single state or step somewhere inside.
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
-import { checkModel } from "../../src/checker/check-model.ts";
-import type { StartWorker } from "../../src/explore/index.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
+import { checkModel } from "../../src/checker/checker/check-model.ts";
+import type { StartWorker } from "../../src/checker/explore/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { usualRequest } from "../liveness/check.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";

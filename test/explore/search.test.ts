@@ -1,6 +1,6 @@
 /** The rules of the search, each on the smallest graph that would give another answer if the rule were broken. */
 import { expect, test } from "vitest";
-import { type SearchOptions, search } from "../../src/explore/index.ts";
+import { type SearchOptions, search } from "../../src/checker/explore/index.ts";
 import { type Graph, graph } from "./graph.ts";
 
 const find = (description: Graph, options: Partial<SearchOptions> = {}) =>

@@ -1,11 +1,12 @@
 /** Random walks: the same for every number of workers, only real behaviours, and nothing overlooked that they came through. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { findingOf } from "../../src/checker/findings.ts";
-import { toPlain } from "../../src/checker/plain-states.ts";
-import { assembleProbe, withEnoughRoom } from "../../src/engine/index.ts";
-import { randomWalks, type SimulationOptions } from "../../src/explore/index.ts";
-import { createGenerator } from "../../src/explore/simulation/generator.ts";
-import { SeenStates } from "../../src/explore/simulation/seen.ts";
+import { findingOf } from "../../src/checker/checker/findings.ts";
+import { toPlain } from "../../src/checker/checker/plain-states.ts";
+import { lastState, minimise, type Traced } from "../../src/checker/counterexample/index.ts";
+import { assembleProbe, withEnoughRoom } from "../../src/checker/engine/index.ts";
+import { randomWalks, type SimulationOptions } from "../../src/checker/explore/index.ts";
+import { createGenerator } from "../../src/checker/explore/simulation/generator.ts";
+import { SeenStates } from "../../src/checker/explore/simulation/seen.ts";
 import {
   asSearchable,
   type Failure,
@@ -13,8 +14,7 @@ import {
   type Machine,
   type State,
   type Step,
-} from "../../src/interpreter/index.ts";
-import { lastState, minimise, type Traced } from "../../src/trace/index.ts";
+} from "../../src/checker/interpreter/index.ts";
 import { machineOf } from "../interpreter/spec.ts";
 import { bundleWorker, type WorkerBundle } from "./worker-bundle.ts";
 

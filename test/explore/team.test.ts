@@ -6,7 +6,7 @@ import {
   type StartWorker,
   searchCompiled,
   type Task,
-} from "../../src/explore/index.ts";
+} from "../../src/checker/explore/index.ts";
 import { type Toy, toyEngine, toyMachine } from "../engine/toy.ts";
 import { isFull } from "../sample.ts";
 import { bundleWorker, type WorkerBundle } from "./worker-bundle.ts";

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { createWorkerStarter } from "../../src/cli/host/workers.ts";
-import type { StartWorker } from "../../src/explore/index.ts";
+import type { StartWorker } from "../../src/checker/explore/index.ts";
+import { createWorkerStarter } from "../../src/node/workers.ts";
 
 export interface WorkerBundle {
   readonly startWorker: StartWorker;
@@ -14,7 +14,7 @@ export interface WorkerBundle {
 export async function bundleWorker(): Promise<WorkerBundle> {
   const folder = mkdtempSync(join(tmpdir(), "lockstep-"));
   const outfile = join(folder, "worker.mjs");
-  const entryPoints = ["src/cli/host/worker.ts"];
+  const entryPoints = ["src/node/worker.ts"];
   await build({ entryPoints, outfile, bundle: true, platform: "node", format: "esm", logLevel: "error" });
   return {
     startWorker: createWorkerStarter(outfile),

@@ -1,6 +1,6 @@
 /** Histories where other constructs hide them: in the mapping of a refinement, and in the handler of a handshake. */
 import { expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 
 const forgetful = `model Forgetful

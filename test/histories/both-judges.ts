@@ -2,7 +2,9 @@
  * A random history before two judges: the monitor of a model, which follows it step by step, and `check history`, which reads it
  * as a log. Operations take effect on a real object, some are never answered, and some answers are made up.
  */
-import { checkHistory, prepareHistory, type Specification, specificationOf } from "../../src/conform/index.ts";
+
+import type { Json } from "../../src/base/log/index.ts";
+import { unexplainedIn } from "../../src/checker/counterexample/unexplained.ts";
 import {
   createMachine,
   createObjectRunner,
@@ -15,11 +17,10 @@ import {
   type Value,
   type Variant,
   variant,
-} from "../../src/interpreter/index.ts";
-import type * as ir from "../../src/ir/index.ts";
-import type { Json } from "../../src/log/index.ts";
-import { createRandom, type Random } from "../../src/simulation/random.ts";
-import { unexplainedIn } from "../../src/trace/unexplained.ts";
+} from "../../src/checker/interpreter/index.ts";
+import { checkHistory, prepareHistory, type Specification, specificationOf } from "../../src/conformance/index.ts";
+import { createRandom, type Random } from "../../src/conformance/simulation/random.ts";
+import type * as ir from "../../src/language/ir/index.ts";
 import { declarationOf, freeClients, modelFrom, type Subject } from "./free-clients.ts";
 
 function draw(type: ir.Type, random: Random): Value {

@@ -1,8 +1,9 @@
 /** Models in which clients may ask anything of an object and be told anything: their behaviours are all its histories. */
-import { createLibrary } from "../../src/cli/host/files.ts";
-import * as ir from "../../src/ir/index.ts";
-import { type Diagnostic, spanText } from "../../src/source/index.ts";
-import { parse } from "../../src/syntax/index.ts";
+
+import { type Diagnostic, spanText } from "../../src/base/source/index.ts";
+import * as ir from "../../src/language/ir/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
+import { createLibrary } from "../../src/node/files.ts";
 import { packageFiles } from "../conform/objects.ts";
 
 export interface Subject {

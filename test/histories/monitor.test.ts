@@ -1,7 +1,7 @@
 /** `linearizable(ops)` says what `check history` says, in both evaluators; and the comparison shows mistakes planted in it. */
 
 import { describe, expect, it } from "vitest";
-import type * as ir from "../../src/ir/index.ts";
+import type * as ir from "../../src/language/ir/index.ts";
 import { plantIn } from "../conform/variant.ts";
 import { compare } from "../engine/differential.ts";
 import { isFull, isSampled } from "../sample.ts";

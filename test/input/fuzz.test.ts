@@ -1,7 +1,7 @@
 /** Seeded random inputs for the input layer: what is written is read back, and no damage makes a record vanish unreported. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { InputError, parseJson, readLines, showJson } from "../../src/conform/input/index.ts";
+import { InputError, parseJson, readLines, showJson } from "../../src/conformance/input/index.ts";
 import { isFull } from "../sample.ts";
 import { encodings, read, sourceOf } from "./read.ts";
 

@@ -1,6 +1,6 @@
 /** Logs as loggers write them: a right run is accepted, a wrong one rejected, and a doubtful line is an error. */
 import { describe, expect, it } from "vitest";
-import { verdictOf } from "../../src/conform/index.ts";
+import { verdictOf } from "../../src/conformance/index.ts";
 import { hold } from "../conform/logs.ts";
 
 const model = `model Relay

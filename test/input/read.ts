@@ -6,7 +6,7 @@ import {
   Ledger,
   readJson,
   skipReasons,
-} from "../../src/conform/input/index.ts";
+} from "../../src/conformance/input/index.ts";
 
 const format: JsonFormat<JsonObject> = {
   interpret({ value, duplicates }) {

@@ -1,8 +1,8 @@
 /** The input layer on chosen inputs: encodings, layouts, other output, damage, numbers and limits. */
 import { describe, expect, it } from "vitest";
-import { exactInteger, lineSpan, parseJson, parseTimestamp, showJson } from "../../src/conform/input/index.ts";
-import { skippedLinesText } from "../../src/report/conform/skipped-lines.ts";
-import { lineText, positionAt } from "../../src/source/index.ts";
+import { lineText, positionAt } from "../../src/base/source/index.ts";
+import { exactInteger, lineSpan, parseJson, parseTimestamp, showJson } from "../../src/conformance/input/index.ts";
+import { skippedLinesText } from "../../src/output/report/conform/skipped-lines.ts";
 import { encodings, read } from "./read.ts";
 
 const records = [{ op: 1, text: 'é 日本 😀 "}' }, { op: 2, list: [{ a: null }] }, { op: 3 }];

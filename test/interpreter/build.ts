@@ -1,5 +1,7 @@
 /** Typed models by hand, for tests of the interpreter that should not depend on the language: nodes without their noise. */
-import { bool, type Type } from "../../src/ir/index.ts";
+
+import type { Span } from "../../src/base/source/index.ts";
+import { bool, type Type } from "../../src/language/ir/index.ts";
 import type {
   Action,
   Expr,
@@ -10,9 +12,8 @@ import type {
   Property,
   Stmt,
   Variable,
-} from "../../src/ir/model/model.ts";
-import type { ProcessKind } from "../../src/ir/model/types.ts";
-import type { Span } from "../../src/source/index.ts";
+} from "../../src/language/ir/model/model.ts";
+import type { ProcessKind } from "../../src/language/ir/model/types.ts";
 
 export const span: Span = { source: { path: "by-hand.spec", text: "" }, start: 0, end: 0 };
 const any: Type = { kind: "int", low: -1000, high: 1000 };

@@ -1,9 +1,9 @@
 /** The interpreter and the explorer on models that no language made: the smallest ones, counted by hand. */
 import { expect, test } from "vitest";
-import { search } from "../../src/explore/index.ts";
-import { asSearchable, createMachine } from "../../src/interpreter/index.ts";
-import { integer } from "../../src/ir/index.ts";
-import type { Model } from "../../src/ir/model/model.ts";
+import { search } from "../../src/checker/explore/index.ts";
+import { asSearchable, createMachine } from "../../src/checker/interpreter/index.ts";
+import { integer } from "../../src/language/ir/index.ts";
+import type { Model } from "../../src/language/ir/model/model.ts";
 import {
   action,
   assign,

@@ -1,6 +1,6 @@
 /** Networks of `capacity 0`: what is refused, and steps that are counted by hand, in both evaluators. */
 import { expect, it } from "vitest";
-import { dispatches } from "../../src/trace/text/label.ts";
+import { dispatches } from "../../src/checker/counterexample/text/label.ts";
 import { compare } from "../engine/differential.ts";
 import { diagnose, modelOf } from "../ir/program.ts";
 import { machineOf, verdict } from "./spec.ts";

@@ -1,8 +1,13 @@
 /** Compares incremental evaluation with the interpreter in every state of a path. */
 import { expect } from "vitest";
-import type { CacheSettings } from "../../src/interpreter/incremental/graph.ts";
-import { type Evaluation, IncrementalEvaluator, type Machine, type State } from "../../src/interpreter/index.ts";
-import type { Expr, Property } from "../../src/ir/index.ts";
+import type { CacheSettings } from "../../src/checker/interpreter/incremental/graph.ts";
+import {
+  type Evaluation,
+  IncrementalEvaluator,
+  type Machine,
+  type State,
+} from "../../src/checker/interpreter/index.ts";
+import type { Expr, Property } from "../../src/language/ir/index.ts";
 import type { Dice } from "../soundness/dice.ts";
 
 /** The default, and settings under which small models have blocks, cache everything, fill the cache and rebuild it. */

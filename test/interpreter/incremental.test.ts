@@ -1,7 +1,7 @@
 /** Incremental evaluation agrees with the interpreter in every state of a path, and its work grows slowly with the path. */
 import { describe, expect, it } from "vitest";
-import { createMachine, IncrementalEvaluator } from "../../src/interpreter/index.ts";
-import type { Model } from "../../src/ir/index.ts";
+import { createMachine, IncrementalEvaluator } from "../../src/checker/interpreter/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import { modelOf } from "../engine/differential.ts";
 import { isFull } from "../sample.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";

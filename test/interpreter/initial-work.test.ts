@@ -1,7 +1,7 @@
 /** Work for initial states: it grows with their number, and not with its square. */
 import { hash, Set as ImmutableSet } from "immutable";
 import { expect, test } from "vitest";
-import { createMachine } from "../../src/interpreter/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { modelIn } from "../soundness/examine.ts";
 
 /** How many expressions are evaluated until all initial states are known. */

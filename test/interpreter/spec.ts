@@ -1,10 +1,11 @@
 /** From the text of a `.spec` to what the interpreter and the explorer make of it. */
-import type { SearchOptions } from "../../src/explore/index.ts";
-import { search } from "../../src/explore/index.ts";
-import { asSearchable, createMachine, type Machine } from "../../src/interpreter/index.ts";
-import { configurations, type Library, link, lower } from "../../src/ir/index.ts";
-import { spanText } from "../../src/source/index.ts";
-import { parse } from "../../src/syntax/index.ts";
+
+import { spanText } from "../../src/base/source/index.ts";
+import type { SearchOptions } from "../../src/checker/explore/index.ts";
+import { search } from "../../src/checker/explore/index.ts";
+import { asSearchable, createMachine, type Machine } from "../../src/checker/interpreter/index.ts";
+import { configurations, type Library, link, lower } from "../../src/language/ir/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 
 /** The machine of the first model in `text`, under its configuration `name`. */
 export function machineOf(text: string, name = "default"): Machine {

@@ -1,10 +1,10 @@
 /** Types as sets of values and the one order of values: enumerations are complete, sorted, told apart by their texts. */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { expect, test } from "vitest";
-import { bagOf, enumerate, misfit } from "../../src/interpreter/values/domains.ts";
-import { Order } from "../../src/interpreter/values/order.ts";
-import { equal, mapValue, some, variant } from "../../src/interpreter/values/values.ts";
-import { bool, cardinality, integer, type Type } from "../../src/ir/index.ts";
+import { bagOf, enumerate, misfit } from "../../src/checker/interpreter/values/domains.ts";
+import { Order } from "../../src/checker/interpreter/values/order.ts";
+import { equal, mapValue, some, variant } from "../../src/checker/interpreter/values/values.ts";
+import { bool, cardinality, integer, type Type } from "../../src/language/ir/index.ts";
 
 const order = new Order(
   new Map([

@@ -1,7 +1,7 @@
 /** The fixes of diagnostics: with them alone, a text with a slip becomes the one that was meant. */
 import { expect, it } from "vitest";
-import { jobsOf } from "../../src/cli/invocation/jobs.ts";
-import { applyEdits } from "../../src/source/index.ts";
+import { jobsOf } from "../../src/api/internal/jobs.ts";
+import { applyEdits } from "../../src/base/source/index.ts";
 
 const right = `model Fixes
 // a note

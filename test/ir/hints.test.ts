@@ -1,6 +1,6 @@
 /** The hints for a missing `Some(…)` and for a private field: a model that follows them has no error left. */
 import { expect, it } from "vitest";
-import { applyEdits, type Diagnostic } from "../../src/source/index.ts";
+import { applyEdits, type Diagnostic } from "../../src/base/source/index.ts";
 import { diagnose } from "./program.ts";
 
 const model = (declarations: string, statements = "") => `model Hints

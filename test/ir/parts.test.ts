@@ -3,7 +3,7 @@
  * here are all expressions of models that use the whole language, found by looking at every object in them.
  */
 import { expect, it } from "vitest";
-import { type Expr, partsOf } from "../../src/ir/index.ts";
+import { type Expr, partsOf } from "../../src/language/ir/index.ts";
 import { constructs } from "../engine/constructs.ts";
 import { modelOf } from "./program.ts";
 

@@ -1,7 +1,8 @@
 /** Text to typed models for tests, without files: what is wrong with it, or the models that it holds. */
-import { configurations, link, lower, type Model } from "../../src/ir/index.ts";
-import { type Diagnostic, positionAt } from "../../src/source/index.ts";
-import { parse, type Setting } from "../../src/syntax/index.ts";
+
+import { type Diagnostic, positionAt } from "../../src/base/source/index.ts";
+import { configurations, link, lower, type Model } from "../../src/language/ir/index.ts";
+import { parse, type Setting } from "../../src/language/syntax/index.ts";
 
 export interface Told extends Pick<Diagnostic, "rule" | "message" | "expected" | "found" | "hint"> {
   readonly line: number;

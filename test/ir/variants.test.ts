@@ -3,9 +3,9 @@
  * A variant is its base's text after the edits, so most cases compare it with that text, written out.
  */
 import { describe, expect, it } from "vitest";
-import { link, lower, type Model, type Program } from "../../src/ir/index.ts";
-import { type Diagnostic, positionAt } from "../../src/source/index.ts";
-import { type File, parse, type Unit } from "../../src/syntax/index.ts";
+import { type Diagnostic, positionAt } from "../../src/base/source/index.ts";
+import { link, lower, type Model, type Program } from "../../src/language/ir/index.ts";
+import { type File, parse, type Unit } from "../../src/language/syntax/index.ts";
 
 /** The program of the last of these files; files are called by their names. */
 function linked(files: Readonly<Record<string, string>>): { program: Program; told: readonly Diagnostic[] } {

@@ -1,10 +1,10 @@
 /** The package's models and theories, and texts of a test's own, as an editor has them. */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { EditedFile } from "../../src/language/document.ts";
-import type { FileEdit } from "../../src/language/index.ts";
-import type { Source } from "../../src/source/index.ts";
-import { textLibrary } from "../../src/view/site.ts";
+import { EditedFile } from "../../src/apps/lsp/language/document.ts";
+import type { FileEdit } from "../../src/apps/lsp/language/index.ts";
+import type { Source } from "../../src/base/source/index.ts";
+import { textLibrary } from "../../src/output/view/site.ts";
 
 export const packaged: readonly Source[] = ["models", "spec", "examples"]
   .flatMap((folder) =>

@@ -2,16 +2,16 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { isJob, selectJobs } from "../../src/checker/index.ts";
-import { configurations, type Library, link, lower } from "../../src/ir/index.ts";
-import { nameSpansIn } from "../../src/language/colours.ts";
-import { EditedFile } from "../../src/language/document.ts";
-import { asRenamable } from "../../src/language/rename.ts";
-import { distinctNamesakes, renamingEdits } from "../../src/language/rename-edits.ts";
-import { occurrenceKey } from "../../src/language/resolve-expressions.ts";
-import { SpecWorkspace } from "../../src/language/workspace.ts";
-import { applyEdits, positionAt, type Source, spanText, worthTelling } from "../../src/source/index.ts";
-import { lexemesOf } from "../../src/syntax/index.ts";
+import { nameSpansIn } from "../../src/apps/lsp/language/colours.ts";
+import { EditedFile } from "../../src/apps/lsp/language/document.ts";
+import { asRenamable } from "../../src/apps/lsp/language/rename.ts";
+import { distinctNamesakes, renamingEdits } from "../../src/apps/lsp/language/rename-edits.ts";
+import { occurrenceKey } from "../../src/apps/lsp/language/resolve-expressions.ts";
+import { SpecWorkspace } from "../../src/apps/lsp/language/workspace.ts";
+import { applyEdits, positionAt, type Source, spanText, worthTelling } from "../../src/base/source/index.ts";
+import { isJob, selectJobs } from "../../src/checker/checker/index.ts";
+import { configurations, type Library, link, lower } from "../../src/language/ir/index.ts";
+import { lexemesOf } from "../../src/language/syntax/index.ts";
 import { isFull, isSampled } from "../sample.ts";
 import { libraryOf, packaged } from "./files.ts";
 

@@ -1,9 +1,9 @@
 /** Each question of an editor, on small texts. `‸` is the cursor. */
 import { describe, expect, it } from "vitest";
-import { builtinNames } from "../../src/ir/expressions/calls.ts";
-import { builtIn, keywordEntries } from "../../src/language/glossary.ts";
-import { classify, type OutlineItem, openDocument } from "../../src/language/index.ts";
-import { allKeywords } from "../../src/syntax/lexer/tokens.ts";
+import { builtIn, keywordEntries } from "../../src/apps/lsp/language/glossary.ts";
+import { classify, type OutlineItem, openDocument } from "../../src/apps/lsp/language/index.ts";
+import { builtinNames } from "../../src/language/ir/expressions/calls.ts";
+import { allKeywords } from "../../src/language/syntax/lexer/tokens.ts";
 import { isFull } from "../sample.ts";
 import { libraryOf, opened } from "./files.ts";
 

@@ -1,5 +1,6 @@
 /** `lockstep` and `simulate` reject unless everything that they were asked is decided, and list each item in `checks`. */
 import { describe, expect, it } from "vitest";
+import { programProcess } from "../../src/conformance/lockstep/index.ts";
 import {
   type CheckItem,
   lockstep,
@@ -9,7 +10,6 @@ import {
   simulate,
   type Workload,
 } from "../../src/index.ts";
-import { programProcess } from "../../src/lockstep/index.ts";
 import { simulatorIn } from "../simulation/simulators.ts";
 
 const model = new URL("switch.spec", import.meta.url);

@@ -1,6 +1,6 @@
 /** Formulas that a finite beginning decides, at the edge of what a model looks at, whatever is fair. */
 import { describe, expect, it } from "vitest";
-import { warningsOf } from "../../src/trace/index.ts";
+import { warningsOf } from "../../src/checker/counterexample/index.ts";
 import { check, summary } from "./check.ts";
 import { compare, type Sample } from "./compare.ts";
 import { edgeModel } from "./random-edges.ts";

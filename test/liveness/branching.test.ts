@@ -3,7 +3,7 @@
  * interpreter from every single state, and against the property that says the opposite.
  */
 import { describe, expect, it } from "vitest";
-import { holdsOn, reachingBySearch, type Trace } from "../../src/trace/index.ts";
+import { holdsOn, reachingBySearch, type Trace } from "../../src/checker/counterexample/index.ts";
 import { isFull } from "../sample.ts";
 import { type Checked, check, summary } from "./check.ts";
 import { livenessModel } from "./random.ts";

@@ -1,9 +1,9 @@
 /** From the text of a model to what becomes of its properties of behaviours, with either engine. */
-import { checkModel } from "../../src/checker/check-model.ts";
-import type { SearchRequest } from "../../src/checker/request.ts";
-import { createMachine, type Machine } from "../../src/interpreter/index.ts";
-import type { Model } from "../../src/ir/index.ts";
-import type { Finding, Verdict } from "../../src/trace/index.ts";
+import { checkModel } from "../../src/checker/checker/check-model.ts";
+import type { SearchRequest } from "../../src/checker/checker/request.ts";
+import type { Finding, Verdict } from "../../src/checker/counterexample/index.ts";
+import { createMachine, type Machine } from "../../src/checker/interpreter/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { modelIn } from "../soundness/examine.ts";
 

@@ -3,10 +3,10 @@
  * nothing changes where something does tell them apart.
  */
 import { describe, expect, it } from "vitest";
-import { representatives } from "../../src/explore/liveness/formulas/alike.ts";
-import { casesOf } from "../../src/explore/liveness/formulas/cases.ts";
-import { normalForm } from "../../src/explore/liveness/formulas/formula.ts";
-import { exchanges, interchangeable } from "../../src/ir/index.ts";
+import { representatives } from "../../src/checker/explore/liveness/formulas/alike.ts";
+import { casesOf } from "../../src/checker/explore/liveness/formulas/cases.ts";
+import { normalForm } from "../../src/checker/explore/liveness/formulas/formula.ts";
+import { exchanges, interchangeable } from "../../src/language/ir/index.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { check, summary } from "./check.ts";
 

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Formula, findBehaviour } from "../../src/explore/index.ts";
+import { type Formula, findBehaviour } from "../../src/checker/explore/index.ts";
 import { type Dice, madeWithDice } from "../soundness/dice.ts";
 import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";
 

@@ -1,5 +1,5 @@
 /** Graphs with a single fair behaviour, where the value of a formula can be computed from its meaning, place by place. */
-import { type Formula, GraphDraft, type StateGraph } from "../../src/explore/index.ts";
+import { type Formula, GraphDraft, type StateGraph } from "../../src/checker/explore/index.ts";
 
 /** Places, the last of which is followed by `loop`; by place, which predicates are true. */
 export interface Line {

@@ -2,7 +2,7 @@
  * Random formulas on graphs that no model stands behind, so that they are very many: deep ones on a single behaviour, where each
  * rule of rewriting shows, and small ones on graphs with fairness, events and steps that are cut.
  */
-import { type Formula, findBehaviour, GraphDraft } from "../../src/explore/index.ts";
+import { type Formula, findBehaviour, GraphDraft } from "../../src/checker/explore/index.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { range } from "../twins/types.ts";
 import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";

@@ -1,10 +1,10 @@
 /** Cases of formulas that workers search side by side come out as if one thread had searched them in their order. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { checkModel } from "../../src/checker/check-model.ts";
-import type { World } from "../../src/checker/world.ts";
-import { beginTask, type StartWorker } from "../../src/explore/index.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
+import { checkModel } from "../../src/checker/checker/check-model.ts";
+import type { World } from "../../src/checker/checker/world.ts";
+import { beginTask, type StartWorker } from "../../src/checker/explore/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { bundleWorker } from "../explore/worker-bundle.ts";
 import { isFull } from "../sample.ts";

@@ -3,7 +3,7 @@
  * of which temporal parts are true are carried along; the formula is lost when none is left that anything at all could make
  * come true.
  */
-import type { Model } from "../../src/ir/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import { onwardFrom, temporalIn, type Walkable } from "./slow.ts";
 import { edgesOf, partsOf } from "./slow-parts.ts";
 

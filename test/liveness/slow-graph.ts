@@ -2,7 +2,7 @@
  * The graph of a model for the slow procedure: the interpreter's states and steps, with what formulas and fairness say of
  * each of them found by the meaning of their patterns. Conditions of fairness are bits of a number.
  */
-import type { Label, Machine, State } from "../../src/interpreter/index.ts";
+import type { Label, Machine, State } from "../../src/checker/interpreter/index.ts";
 
 export interface SlowStep {
   readonly to: number;

@@ -4,7 +4,7 @@
  * 1985). Steps must agree with the guesses; a behaviour that is false of the formula, fair and keeps all promises lies in a
  * part of the graph that is searched for with reachability alone.
  */
-import type { Model } from "../../src/ir/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import type { SlowGraph, SlowStep } from "./slow-graph.ts";
 import { type Edges, edgesOf, partsOf } from "./slow-parts.ts";
 

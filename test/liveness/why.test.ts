@@ -1,7 +1,7 @@
 /** The `why` lines of liveness counterexamples: their text on small models, and their evaluator against the verdicts of random ones. */
 import { describe, expect, it } from "vitest";
-import { LassoValues } from "../../src/trace/behaviours/lasso-values.ts";
-import { whyViolated } from "../../src/trace/temporal-reason.ts";
+import { LassoValues } from "../../src/checker/counterexample/behaviours/lasso-values.ts";
+import { whyViolated } from "../../src/checker/counterexample/temporal-reason.ts";
 import { check } from "./check.ts";
 import { livenessModel } from "./random.ts";
 

@@ -5,8 +5,8 @@ import { types } from "node:util";
 import { runInNewContext } from "node:vm";
 import { lockstep, type Process } from "lockstep";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { endable } from "../../src/cli/host/endable.ts";
-import { guardProtocol, restoreGlobals } from "../../src/lockstep/index.ts";
+import { guardProtocol, restoreGlobals } from "../../src/conformance/lockstep/index.ts";
+import { endable } from "../../src/node/endable.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 

@@ -1,6 +1,6 @@
 /** What the steps of a call come to, whichever way the code says them. */
 import { expect, it } from "vitest";
-import { effectsOf } from "../../src/lockstep/definition/effects.ts";
+import { effectsOf } from "../../src/conformance/protocol/definition/effects.ts";
 
 it("has one message for each receiver, one write for each step that writes, and all timers", () => {
   const steps = [

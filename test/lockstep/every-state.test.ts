@@ -7,16 +7,16 @@
  * with three managers and two crashes.
  */
 import { expect, it } from "vitest";
-import { jobsOf } from "../../src/cli/invocation/jobs.ts";
-import { files } from "../../src/cli/library/model-file.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { Calls } from "../../src/lockstep/code/calls.ts";
-import { nodesOf } from "../../src/lockstep/code/membership.ts";
-import { CodeNode } from "../../src/lockstep/code/node.ts";
-import { Values } from "../../src/lockstep/code/values.ts";
-import { ModelSide } from "../../src/lockstep/model-side.ts";
-import type { StatePair } from "../../src/lockstep/pairs.ts";
-import { Successors } from "../../src/lockstep/successors.ts";
+import { jobsOf } from "../../src/api/internal/jobs.ts";
+import { files } from "../../src/api/model-file.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { Calls } from "../../src/conformance/lockstep/code/calls.ts";
+import { nodesOf } from "../../src/conformance/lockstep/code/membership.ts";
+import { CodeNode } from "../../src/conformance/lockstep/code/node.ts";
+import { Values } from "../../src/conformance/lockstep/code/values.ts";
+import { ModelSide } from "../../src/conformance/lockstep/model-side.ts";
+import type { StatePair } from "../../src/conformance/lockstep/pairs.ts";
+import { Successors } from "../../src/conformance/lockstep/successors.ts";
 import { statesAlone, textOf } from "./alone.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
 

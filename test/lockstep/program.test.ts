@@ -1,10 +1,10 @@
 /** Programs that answer in lines of JSON, and what they do wrong: each is told with the question, and nobody waits for ever. */
 import { expect, it } from "vitest";
-import { Coprocess } from "../../src/cli/host/coprocess.ts";
-import { wordsOfCommand } from "../../src/cli/host/program.ts";
+import { programProcess } from "../../src/conformance/lockstep/index.ts";
+import type { Complaint } from "../../src/conformance/protocol/runtime/index.ts";
 import { type Process, program } from "../../src/index.ts";
-import { programProcess } from "../../src/lockstep/index.ts";
-import type { Complaint } from "../../src/runtime/index.ts";
+import { Coprocess } from "../../src/node/coprocess.ts";
+import { wordsOfCommand } from "../../src/node/program.ts";
 import { failureOf } from "./failure.ts";
 
 const me = { name: "server", names: {}, peers: [], nodes: {}, parameters: {} };

@@ -1,7 +1,7 @@
 /** The way to a parting is taken again: red until the code is repaired, and not silent when there is no such way any more. */
 import { expect, it } from "vitest";
+import { savedTestText } from "../../src/conformance/lockstep/saved-test.ts";
 import { lockstep, type Options, type Process, type Protocol } from "../../src/index.ts";
-import { savedTestText } from "../../src/lockstep/saved-test.ts";
 import { server } from "./lock.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
 

@@ -2,9 +2,9 @@
 import { Map as ImmutableMap } from "immutable";
 import { lockstep, type Process } from "lockstep";
 import { expect, it } from "vitest";
-import { joinEvents } from "../../src/conform/traces/log/joined-events.ts";
-import type { Json } from "../../src/log/index.ts";
-import { traceEntries } from "../../src/runtime/trace-values.ts";
+import type { Json } from "../../src/base/log/index.ts";
+import { joinEvents } from "../../src/conformance/logs/log/joined-events.ts";
+import { traceEntries } from "../../src/conformance/protocol/runtime/trace-values.ts";
 
 const shelf = (content: (slot: number) => boolean): Process => ({
   recover: (disk) => ({ slots: {}, used: 0, ...disk }),

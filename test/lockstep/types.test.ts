@@ -3,8 +3,8 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
-import { disk } from "../../src/cli/host/host.ts";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { disk } from "../../src/node/host.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { isSampled } from "../sample.ts";
 

@@ -2,9 +2,9 @@
 import { Set as ImmutableSet } from "immutable";
 import { lockstep, type Process, type Protocol, persistentMap, program, simulate } from "lockstep";
 import { describe, expect, it } from "vitest";
-import { parseAnswer, questionText } from "../../src/lockstep/code/program-json.ts";
-import { exactText } from "../../src/lockstep/purity/exact-text.ts";
-import { Domain, Variants } from "../../src/lockstep/purity/variants.ts";
+import { parseAnswer, questionText } from "../../src/conformance/lockstep/code/program-json.ts";
+import { exactText } from "../../src/conformance/lockstep/purity/exact-text.ts";
+import { Domain, Variants } from "../../src/conformance/lockstep/purity/variants.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 

@@ -4,12 +4,12 @@
  */
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
-import { jobsOf } from "../../src/cli/invocation/jobs.ts";
-import { files } from "../../src/cli/library/model-file.ts";
-import { withoutGhosts } from "../../src/conform/index.ts";
-import { createMachine, type Machine, type State } from "../../src/interpreter/index.ts";
-import { comparedVariables } from "../../src/lockstep/code/compared-fields.ts";
-import { isOfCode, NodeView } from "../../src/lockstep/memo/view.ts";
+import { jobsOf } from "../../src/api/internal/jobs.ts";
+import { files } from "../../src/api/model-file.ts";
+import { createMachine, type Machine, type State } from "../../src/checker/interpreter/index.ts";
+import { withoutGhosts } from "../../src/conformance/index.ts";
+import { comparedVariables } from "../../src/conformance/lockstep/code/compared-fields.ts";
+import { isOfCode, NodeView } from "../../src/conformance/lockstep/memo/view.ts";
 import { isFull } from "../sample.ts";
 
 const mostStates = isFull ? 400 : 40;

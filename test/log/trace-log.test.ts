@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { createTraceLog, type HeaderLine, type TraceLine } from "../../src/log/index.ts";
+import { createTraceLog, type HeaderLine, type TraceLine } from "../../src/base/log/index.ts";
 
 const header: HeaderLine = {
   trace: "lockstep/1",

@@ -1,6 +1,6 @@
 /** The bound on answers: nothing is longer, and nothing is left out without saying so. */
 import { expect, it } from "vitest";
-import { compacted, mostAnswerBytes, withinBound } from "../../src/cli/mcp/answer.ts";
+import { compacted, mostAnswerBytes, withinBound } from "../../src/apps/mcp/answer.ts";
 
 it("keeps both ends of a long report, and accounts for the rest", () => {
   const report = Array.from({ length: 5000 }, (_, at) => `步 ${at} `.repeat(10));

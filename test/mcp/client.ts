@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { Client } from "@modelcontextprotocol/sdk/client/index.js";
 import { StdioClientTransport } from "@modelcontextprotocol/sdk/client/stdio.js";
 import type { RequestOptions } from "@modelcontextprotocol/sdk/shared/protocol.js";
-import type { ToolAnswer } from "../../src/cli/mcp/answer.ts";
+import type { ToolAnswer } from "../../src/apps/mcp/answer.ts";
 
 type Fix = NonNullable<ToolAnswer["suggestions"]>[number];
 

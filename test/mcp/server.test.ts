@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { mostAnswerBytes } from "../../src/cli/mcp/answer.ts";
+import { mostAnswerBytes } from "../../src/apps/mcp/answer.ts";
 import { isFull } from "../sample.ts";
 import { connect } from "./client.ts";
 import { bank, dedup, forks, lock, peterson } from "./models.ts";

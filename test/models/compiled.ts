@@ -2,11 +2,11 @@
  * The models of this package, explored by the compiled engine: for what takes the interpreter long. Which actions were taken
  * is counted in a second pass over the same states. That both evaluators agree is what `test/engine` holds.
  */
-import { compileAndSearch } from "../../src/checker/compiled.ts";
-import { toPlain } from "../../src/checker/plain-states.ts";
-import { layOut } from "../../src/engine/index.ts";
-import { profileStates } from "../../src/explore/index.ts";
-import type { Machine } from "../../src/interpreter/index.ts";
+import { compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import { toPlain } from "../../src/checker/checker/plain-states.ts";
+import { layOut } from "../../src/checker/engine/index.ts";
+import { profileStates } from "../../src/checker/explore/index.ts";
+import type { Machine } from "../../src/checker/interpreter/index.ts";
 import { type Explored, machineOf, nameOf, type Variation } from "./model.ts";
 
 const memoryBytes = 2 ** 31;

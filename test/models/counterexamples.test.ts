@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, normalize } from "node:path";
 import { describe, expect, it } from "vitest";
-import { readDocument, replay } from "../../src/trace/index.ts";
+import { readDocument, replay } from "../../src/checker/counterexample/index.ts";
 import { configurationsOf, machineOf, root, savedTraces } from "./model.ts";
 
 const saved = readdirSync(join(root, "counterexamples")).filter((name) => name.endsWith(".itf.json"));

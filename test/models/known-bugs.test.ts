@@ -5,10 +5,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { checkExpectation } from "../../src/checker/expectation.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { expectationText } from "../../src/report/index.ts";
-import { readDocument, replay, runScenario } from "../../src/trace/index.ts";
+import { checkExpectation } from "../../src/checker/checker/expectation.ts";
+import { readDocument, replay, runScenario } from "../../src/checker/counterexample/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { expectationText } from "../../src/output/report/index.ts";
 import { isSampled } from "../sample.ts";
 import {
   configurationsOf,

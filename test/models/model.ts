@@ -6,9 +6,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { membersOfFamily } from "../../src/checker/families/members.ts";
-import { type SearchOptions, search } from "../../src/explore/index.ts";
-import { asSearchable, createMachine, type Machine, type State } from "../../src/interpreter/index.ts";
+import { type Phase, spanText } from "../../src/base/source/index.ts";
+import { membersOfFamily } from "../../src/checker/checker/families/members.ts";
+import { type SearchOptions, search } from "../../src/checker/explore/index.ts";
+import { asSearchable, createMachine, type Machine, type State } from "../../src/checker/interpreter/index.ts";
 import {
   type Configuration,
   configurations,
@@ -18,9 +19,8 @@ import {
   type Model,
   type Program,
   violationsOf,
-} from "../../src/ir/index.ts";
-import { type Phase, spanText } from "../../src/source/index.ts";
-import { type File, parse, type Setting, type Unit } from "../../src/syntax/index.ts";
+} from "../../src/language/ir/index.ts";
+import { type File, parse, type Setting, type Unit } from "../../src/language/syntax/index.ts";
 
 export const root = fileURLToPath(new URL("../../", import.meta.url));
 

@@ -6,8 +6,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { checkExpectation } from "../../src/checker/expectation.ts";
-import { expectationText } from "../../src/report/index.ts";
+import { checkExpectation } from "../../src/checker/checker/expectation.ts";
+import { expectationText } from "../../src/output/report/index.ts";
 import { configurationsOf, membersOf, modelOfUnit, root, settingsOf, unitOf } from "./model.ts";
 import { type Reduced, reductions } from "./necessity.ts";
 import { verdictOf } from "./verdicts.ts";

@@ -10,7 +10,7 @@ import type {
   FieldDeclaration,
   Statement,
   Unit,
-} from "../../src/syntax/index.ts";
+} from "../../src/language/syntax/index.ts";
 
 export interface Reduced {
   /** `without Server.timeout`, `Server.term fixed`. */

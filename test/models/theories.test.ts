@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { parse } from "../../src/syntax/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 import { createSession } from "../docs/session.ts";
 import { root } from "./model.ts";
 import { type Symbols, type TheoryBehaviours, theoryBehaviours } from "./theory-behaviours.ts";

@@ -3,11 +3,11 @@
  * behaviours. In goes a machine; out comes one line, such as `holds`, `violates P`, `deadlocks` or a model error's message.
  */
 
-import { checkModel } from "../../src/checker/check-model.ts";
-import { needsGraph } from "../../src/checker/needs-graph.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import type { Model } from "../../src/ir/index.ts";
-import type { Verdict } from "../../src/trace/index.ts";
+import { checkModel } from "../../src/checker/checker/check-model.ts";
+import { needsGraph } from "../../src/checker/checker/needs-graph.ts";
+import type { Verdict } from "../../src/checker/counterexample/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { allSymmetry } from "../symmetry/behaviours.ts";
 

@@ -1,6 +1,6 @@
 /** Mutants as in `mutants.ts`, explored by the interpreter, which can start from the state behind given steps. */
 import { describe, expect, it } from "vitest";
-import type { Machine } from "../../src/interpreter/index.ts";
+import type { Machine } from "../../src/checker/interpreter/index.ts";
 import { exploreMachine, follow, machineOf } from "../models/model.ts";
 import { isSampled } from "../sample.ts";
 import { areNoticed, type Mutant } from "./mutants.ts";

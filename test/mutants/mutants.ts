@@ -6,7 +6,7 @@
  * Users have the settings of the file: what needs others here is noticed by one of the file's own checks as well.
  */
 import { describe, expect, it } from "vitest";
-import { checkExpectation, withoutCounts } from "../../src/checker/expectation.ts";
+import { checkExpectation, withoutCounts } from "../../src/checker/checker/expectation.ts";
 import { configurationsOf, type Edit, membersOf, modelOf } from "../models/model.ts";
 import { judge, verdictOf } from "../models/verdicts.ts";
 import { isFull, isSampled } from "../sample.ts";

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { Project } from "ts-morph";
-import { createRandom } from "../../src/simulation/random.ts";
+import { createRandom } from "../../src/conformance/simulation/random.ts";
 import { subjects } from "../protocols/subjects.ts";
 import { livingNodes, operators, placeOf, type Replacement } from "./operators.ts";
 

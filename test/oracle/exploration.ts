@@ -4,12 +4,19 @@
  * depend on it.
  */
 import { readFileSync } from "node:fs";
-import { compileAndSearch } from "../../src/checker/compiled.ts";
-import { type Figures, search } from "../../src/explore/index.ts";
-import { asSearchable, createMachine, type Machine } from "../../src/interpreter/index.ts";
-import { type Configuration, configurations, type Library, link, lower, type Model } from "../../src/ir/index.ts";
-import { type Phase, positionAt } from "../../src/source/index.ts";
-import { type File, parse, type Unit } from "../../src/syntax/index.ts";
+import { type Phase, positionAt } from "../../src/base/source/index.ts";
+import { compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import { type Figures, search } from "../../src/checker/explore/index.ts";
+import { asSearchable, createMachine, type Machine } from "../../src/checker/interpreter/index.ts";
+import {
+  type Configuration,
+  configurations,
+  type Library,
+  link,
+  lower,
+  type Model,
+} from "../../src/language/ir/index.ts";
+import { type File, parse, type Unit } from "../../src/language/syntax/index.ts";
 import type { Found } from "../soundness/examine.ts";
 
 export interface Exploration {

@@ -1,6 +1,6 @@
 /** What the checker says of the order of a loop, beside what all orders show. */
 import { deepStrictEqual } from "node:assert";
-import { createMachine } from "../../src/interpreter/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { inEveryOrder, outcomes } from "./orders.ts";
 

@@ -1,7 +1,7 @@
 /** A loop over unordered members is a model error exactly where two orders of them differ. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createMachine } from "../../src/interpreter/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { compare } from "../soundness/compare.ts";
 import { evaluators } from "../soundness/evaluators.ts";
 import { modelIn } from "../soundness/examine.ts";

@@ -1,6 +1,6 @@
 /** Orders that are easily overlooked: the middle one of three is the same forwards and backwards. */
 import { describe, expect, it } from "vitest";
-import { exchanges, namedOrders, symmetryOf } from "../../src/ir/index.ts";
+import { exchanges, namedOrders, symmetryOf } from "../../src/language/ir/index.ts";
 import { interpreted } from "../soundness/compare.ts";
 import { evaluators } from "../soundness/evaluators.ts";
 import { modelIn } from "../soundness/examine.ts";

@@ -2,9 +2,10 @@
  * What a loop does in every order of its members, without asking whether its order counts: its domain is written out as a
  * sequence, once for each permutation.
  */
-import { createMachine, type State } from "../../src/interpreter/index.ts";
-import type { Expr, Model, Stmt } from "../../src/ir/index.ts";
-import { assert } from "../../src/source/index.ts";
+
+import { assert } from "../../src/base/source/index.ts";
+import { createMachine, type State } from "../../src/checker/interpreter/index.ts";
+import type { Expr, Model, Stmt } from "../../src/language/ir/index.ts";
 
 type Loop = Extract<Stmt, { kind: "for" }>;
 

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { pageAlone } from "../../src/cli/host/page-files.ts";
-import type { PageData } from "../../src/view/run/index.ts";
+import { pageAlone } from "../../src/node/page-files.ts";
+import type { PageData } from "../../src/output/view/run/index.ts";
 import { message, result, run, step } from "./runs.ts";
 
 describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {

@@ -1,13 +1,13 @@
 /** Where the steps of a run stand, and what is drawn for them. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { overlap } from "../../src/page/result/diagram/captions.ts";
-import { coursesOf } from "../../src/page/result/diagram/courses.ts";
-import { marks } from "../../src/page/result/diagram/marks.ts";
-import { measure } from "../../src/page/result/diagram/sheet.ts";
-import { tablesByKind } from "../../src/page/result/tabulate.ts";
-import type { MessageData, RunData } from "../../src/view/run/index.ts";
-import { Traffic } from "../../src/view/run/traffic.ts";
+import { overlap } from "../../src/apps/web/result/diagram/captions.ts";
+import { coursesOf } from "../../src/apps/web/result/diagram/courses.ts";
+import { marks } from "../../src/apps/web/result/diagram/marks.ts";
+import { measure } from "../../src/apps/web/result/diagram/sheet.ts";
+import { tablesByKind } from "../../src/apps/web/result/tabulate.ts";
+import type { MessageData, RunData } from "../../src/output/view/run/index.ts";
+import { Traffic } from "../../src/output/view/run/traffic.ts";
 import { message, run, step } from "./runs.ts";
 
 /** The pane in a window of 1440. */

@@ -2,7 +2,7 @@
 import { ChangeSet, Text } from "@codemirror/state";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { changesBetween, movedLines } from "../../src/page/editor/difference.ts";
+import { changesBetween, movedLines } from "../../src/apps/web/editor/difference.ts";
 
 it("changes any text into any other", () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b", " ", "\n", "😀"), maxLength: 6 });

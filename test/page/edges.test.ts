@@ -1,7 +1,7 @@
 /** Arrowheads and labels of the graph's edges. */
 import { expect, it } from "vitest";
-import { arrowheadPath, placeLabels } from "../../src/page/space/edges.ts";
-import { layOutGraph } from "../../src/page/space/layout.ts";
+import { arrowheadPath, placeLabels } from "../../src/apps/web/space/edges.ts";
+import { layOutGraph } from "../../src/apps/web/space/layout.ts";
 import { chartOf, spaceOf } from "../view/space-models.ts";
 
 const { space } = spaceOf(`model Dial

@@ -1,7 +1,7 @@
 /** The playground on a plain file server: one core without special headers, all of them with, and the same verdict. */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { isolationHeaders } from "../../src/view/index.ts";
+import { isolationHeaders } from "../../src/output/view/index.ts";
 import { launch } from "./browser.ts";
 import { hostSite } from "./site.ts";
 

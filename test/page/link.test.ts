@@ -1,7 +1,14 @@
 /** What a link carries, and what becomes of one that is damaged or hostile. */
 import { deflateSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { linkVersion, packTexts, readLink, unpackTexts, versionProblem, writeLink } from "../../src/page/app/link.ts";
+import {
+  linkVersion,
+  packTexts,
+  readLink,
+  unpackTexts,
+  versionProblem,
+  writeLink,
+} from "../../src/apps/web/app/link.ts";
 
 const file = "模型/a b&c.spec";
 const files = new Map([

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { packTexts, writeLink } from "../../src/page/app/link.ts";
+import { packTexts, writeLink } from "../../src/apps/web/app/link.ts";
 import { isFull } from "../sample.ts";
 import { barriers, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";

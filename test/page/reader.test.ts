@@ -1,8 +1,8 @@
 /** Where the reader of a result is, and what the model's lines show there. */
 import { expect, it } from "vitest";
-import { lineMarks } from "../../src/page/result/line-marks.ts";
-import { createReader, stepAfter } from "../../src/page/result/reader.ts";
-import type { ResultData } from "../../src/view/run/index.ts";
+import { lineMarks } from "../../src/apps/web/result/line-marks.ts";
+import { createReader, stepAfter } from "../../src/apps/web/result/reader.ts";
+import type { ResultData } from "../../src/output/view/run/index.ts";
 import { result, run, step } from "./runs.ts";
 
 const failing = (steps: string) => result([run(["a", "b"], [...steps])]);

@@ -1,5 +1,5 @@
 /** Runs made by hand, for what is drawn from them. */
-import type { MessageData, ResultData, RunData, StepData } from "../../src/view/run/index.ts";
+import type { MessageData, ResultData, RunData, StepData } from "../../src/output/view/run/index.ts";
 
 export const step = (process: string, more?: Partial<StepData>): StepData => ({
   process,

@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
-import { mediaTypes } from "../../src/cli/view/server.ts";
+import { mediaTypes } from "../../src/apps/web/server/server.ts";
 
 export interface HostedSite {
   /** In a folder of the host, as on GitHub Pages. */

@@ -1,6 +1,6 @@
 /** Where states and folds stand. */
 import { describe, expect, it } from "vitest";
-import { foldBeside, layOutBars, layOutGraph, stateBelow, stateNear } from "../../src/page/space/layout.ts";
+import { foldBeside, layOutBars, layOutGraph, stateBelow, stateNear } from "../../src/apps/web/space/layout.ts";
 import { chartOf, spaceOf } from "../view/space-models.ts";
 
 const { space } = spaceOf(`model Cube

@@ -1,7 +1,7 @@
 /** The state space in a browser, by keyboard alone. */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { packTexts } from "../../src/page/app/link.ts";
+import { packTexts } from "../../src/apps/web/app/link.ts";
 import { isFull } from "../sample.ts";
 import { flawed } from "../view/space-models.ts";
 import { barriers, launch } from "./browser.ts";

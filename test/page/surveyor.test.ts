@@ -1,7 +1,7 @@
 /** The search for a chart ends when it is told to, also where the worker does not answer. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { RemoteSpace } from "../../src/page/space/remote.ts";
-import { Surveyor } from "../../src/page/space/surveyor.ts";
+import { RemoteSpace } from "../../src/apps/web/space/remote.ts";
+import { Surveyor } from "../../src/apps/web/space/surveyor.ts";
 import { spaceOf } from "../view/space-models.ts";
 
 beforeEach(() => vi.useFakeTimers());

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, it, onTestFinished } from "vitest";
-import type { Site } from "../../src/view/index.ts";
+import type { Site } from "../../src/output/view/index.ts";
 
 const command = [resolve("dist/cli.js"), "view"];
 const view = (cwd: string, ...args: readonly string[]) =>

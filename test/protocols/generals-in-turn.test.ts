@@ -4,10 +4,10 @@
  */
 import { effectsOf, type Process } from "lockstep";
 import { expect, it } from "vitest";
-import type { Machine, State, Step } from "../../src/interpreter/index.ts";
-import { nodesOf } from "../../src/lockstep/index.ts";
+import type { Machine, State, Step } from "../../src/checker/interpreter/index.ts";
+import { nodesOf } from "../../src/conformance/lockstep/index.ts";
+import { createRandom } from "../../src/conformance/simulation/random.ts";
 import generals from "../../src/protocols/byzantine-generals/index.ts";
-import { createRandom } from "../../src/simulation/random.ts";
 import { machineOf } from "../models/model.ts";
 import { isFull } from "../sample.ts";
 

@@ -1,7 +1,7 @@
 /** What both evaluators find of a refinement: the interpreter's search, and the engine's with one worker or several. */
-import { compileAndSearch } from "../../src/checker/compiled.ts";
-import { type StartWorker, search } from "../../src/explore/index.ts";
-import { asSearchable, createMachine } from "../../src/interpreter/index.ts";
+import { compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import { type StartWorker, search } from "../../src/checker/explore/index.ts";
+import { asSearchable, createMachine } from "../../src/checker/interpreter/index.ts";
 import { modelOf } from "../ir/program.ts";
 import type { Found as Searched } from "../soundness/examine.ts";
 

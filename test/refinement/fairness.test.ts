@@ -3,8 +3,8 @@
  * Both evaluators decide it, and the behaviour that is shown has been judged by the interpreter before anybody sees it.
  */
 import { describe, expect, it } from "vitest";
-import { symmetryOf } from "../../src/ir/index.ts";
-import { account } from "../../src/trace/index.ts";
+import { account } from "../../src/checker/counterexample/index.ts";
+import { symmetryOf } from "../../src/language/ir/index.ts";
 import { modelOf } from "../ir/program.ts";
 import { check, summary } from "../liveness/check.ts";
 

@@ -4,7 +4,7 @@
  * find the same, at the same depth, and with several workers too.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createGenerator } from "../../src/explore/simulation/generator.ts";
+import { createGenerator } from "../../src/checker/explore/simulation/generator.ts";
 import { bundleWorker, type WorkerBundle } from "../explore/worker-bundle.ts";
 import { compiled, interpreted } from "./compare.ts";
 

@@ -1,9 +1,17 @@
 /** Widths on a terminal, and tables and diagnostics that line up because of them. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createPaint, diagnosticText, displayWidth, pad, printable, wantsColor, wrap } from "../../src/report/index.ts";
-import { columnWidths, fill, rowLines, table } from "../../src/report/text/table.ts";
-import type { Source } from "../../src/source/index.ts";
+import type { Source } from "../../src/base/source/index.ts";
+import {
+  createPaint,
+  diagnosticText,
+  displayWidth,
+  pad,
+  printable,
+  wantsColor,
+  wrap,
+} from "../../src/output/report/index.ts";
+import { columnWidths, fill, rowLines, table } from "../../src/output/report/text/table.ts";
 
 const plain = createPaint(false);
 

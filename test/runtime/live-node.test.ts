@@ -1,6 +1,13 @@
 /** A node carries out its steps in their order, tells of each what the model has of it, and stops where a crash comes. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { type Code, type Ground, LiveNode, type ModelNames, type TypedData, waitOf } from "../../src/runtime/index.ts";
+import {
+  type Code,
+  type Ground,
+  LiveNode,
+  type ModelNames,
+  type TypedData,
+  waitOf,
+} from "../../src/conformance/protocol/runtime/index.ts";
 
 interface LockState {
   readonly holder: string | null;

@@ -6,7 +6,7 @@ import {
   OperationDraw,
   type TypedData,
   WorkloadClient,
-} from "../../src/runtime/index.ts";
+} from "../../src/conformance/protocol/runtime/index.ts";
 
 const randomOf = (...values: readonly number[]) => {
   let at = 0;

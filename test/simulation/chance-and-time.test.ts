@@ -1,7 +1,7 @@
 /** What simulated runs stand on: numbers that stay the same for ever, and time that runs forwards. */
 import { describe, expect, it } from "vitest";
-import { Agenda } from "../../src/simulation/agenda.ts";
-import { createRandom } from "../../src/simulation/random.ts";
+import { Agenda } from "../../src/conformance/simulation/agenda.ts";
+import { createRandom } from "../../src/conformance/simulation/random.ts";
 
 describe("random numbers", () => {
   const draw = (seed: number) => {

@@ -1,14 +1,15 @@
 /** Simulated runs of the protocols in this folder, without the command line. */
-import { disk } from "../../src/cli/host/host.ts";
-import { pathOfModel } from "../../src/cli/host/model-path.ts";
-import { objectOfProtocol } from "../../src/cli/invocation/objects.ts";
-import { prepareRuns, protocolModels } from "../../src/cli/invocation/protocol-runs.ts";
-import { files } from "../../src/cli/library/model-file.ts";
+
+import { objectOfProtocol } from "../../src/api/internal/objects.ts";
+import { prepareRuns, protocolModels } from "../../src/api/internal/protocol-runs.ts";
+import { files } from "../../src/api/model-file.ts";
+import { pollingRunner } from "../../src/conformance/lockstep/index.ts";
+import { type CampaignResult, runSeeds, type Simulator } from "../../src/conformance/simulation/index.ts";
+import type { Scene } from "../../src/conformance/simulation/run.ts";
+import { sceneOf } from "../../src/conformance/simulation/scene.ts";
 import type { Protocol } from "../../src/index.ts";
-import { pollingRunner } from "../../src/lockstep/index.ts";
-import { type CampaignResult, runSeeds, type Simulator } from "../../src/simulation/index.ts";
-import type { Scene } from "../../src/simulation/run.ts";
-import { sceneOf } from "../../src/simulation/scene.ts";
+import { disk } from "../../src/node/host.ts";
+import { pathOfModel } from "../../src/node/model-path.ts";
 
 const reach = { ...files, ...disk };
 

@@ -1,8 +1,8 @@
 /** Who is compared with the interpreter: the engine in its several ways, and the interpreter on what the formatter wrote. */
 
-import { type CompiledRequest, compileAndSearch } from "../../src/checker/compiled.ts";
-import type { StartWorker } from "../../src/explore/index.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
+import { type CompiledRequest, compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import type { StartWorker } from "../../src/checker/explore/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { bundleWorker } from "../explore/worker-bundle.ts";
 import { type Examiner, interpretedFormatted } from "./compare.ts";
 import { findingsOf, modelIn } from "./examine.ts";

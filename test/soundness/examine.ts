@@ -1,6 +1,8 @@
 /** From the text of a model to what the explorer finds with an evaluator: everything that two evaluators must agree on. */
-import { type Job, selectJobs } from "../../src/checker/selection.ts";
-import { type Outcome, search, type Violation } from "../../src/explore/index.ts";
+
+import { type Diagnostic, positionAt, spanText } from "../../src/base/source/index.ts";
+import { type Job, selectJobs } from "../../src/checker/checker/selection.ts";
+import { type Outcome, search, type Violation } from "../../src/checker/explore/index.ts";
 import {
   asSearchable,
   createMachine,
@@ -9,10 +11,9 @@ import {
   type Machine,
   type State,
   type Step,
-} from "../../src/interpreter/index.ts";
-import { configurations, type Library, link, lower, type Model } from "../../src/ir/index.ts";
-import { type Diagnostic, positionAt, spanText } from "../../src/source/index.ts";
-import { parse, print } from "../../src/syntax/index.ts";
+} from "../../src/checker/interpreter/index.ts";
+import { configurations, type Library, link, lower, type Model } from "../../src/language/ir/index.ts";
+import { parse, print } from "../../src/language/syntax/index.ts";
 
 /** Everything that must be equal. */
 export interface Findings {

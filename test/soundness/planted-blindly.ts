@@ -5,7 +5,7 @@ export const plantedBlindly = [
     name: "time passes only while each kind of timer runs somewhere",
     edits: [
       [
-        "src/ir/environment/ticks.ts",
+        "src/language/ir/environment/ticks.ts",
         'return { kind: "logic", operator: "or", operands, type: bool, span };',
         'return { kind: "logic", operator: "and", operands, type: bool, span };',
       ],
@@ -15,7 +15,7 @@ export const plantedBlindly = [
     name: "`atOnce` of a crash is counted for each kind of process by itself",
     edits: [
       [
-        "src/ir/environment/fault-actions.ts",
+        "src/language/ir/environment/fault-actions.ts",
         "...room(context, plan, up, false),",
         '...room(context, { ...plan, of: { kind: "process", kinds: [kind] } }, up, false),',
       ],
@@ -25,7 +25,7 @@ export const plantedBlindly = [
     name: "on a fifo, what one process sends to different receivers waits in one queue",
     edits: [
       [
-        "src/engine/actions/instances.ts",
+        "src/checker/engine/actions/instances.ts",
         "    const shift = i32.const(Math.min(plan.from.shift, plan.to.shift));\n    const other =",
         "    const shift = i32.const(Math.max(plan.from.shift, plan.to.shift));\n    const other =",
       ],
@@ -35,7 +35,7 @@ export const plantedBlindly = [
     name: "strong fairness gives up a whole component where the condition is enabled somewhere",
     edits: [
       [
-        "src/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fair.ts",
         "const left = members.filter(",
         "const left = members.slice(0, 0).filter(",
       ],
@@ -45,7 +45,7 @@ export const plantedBlindly = [
     name: "□ (a until b) no longer asks that b comes at last",
     edits: [
       [
-        "src/explore/liveness/formulas/formula.ts",
+        "src/checker/explore/liveness/formulas/formula.ts",
         "return disjunction([until(yes, conjunction([right.left, right.right])), lasting(right.right)]);",
         "return until(yes, conjunction([right.left, right.right]));",
       ],
@@ -55,7 +55,7 @@ export const plantedBlindly = [
     name: "members inside of messages keep their names when symmetry renames the others",
     edits: [
       [
-        "src/engine/symmetry/images.ts",
+        "src/checker/engine/symmetry/images.ts",
         "const image = imageValue(routine, renaming, content);\n  return {",
         "const image = { before: [] as Code, value: content };\n  return {",
       ],
@@ -64,9 +64,9 @@ export const plantedBlindly = [
   {
     name: "what a refinement may do next is remembered by the abstract state before the step only",
     edits: [
-      ["src/engine/refinement.ts", "hash(routine, before, 2 * wordCount)", "hash(routine, before, wordCount)"],
+      ["src/checker/engine/refinement.ts", "hash(routine, before, 2 * wordCount)", "hash(routine, before, wordCount)"],
       [
-        "src/engine/refinement.ts",
+        "src/checker/engine/refinement.ts",
         "sameCells(routine, slot, before, 2 * wordCount)",
         "sameCells(routine, slot, before, wordCount)",
       ],
@@ -76,7 +76,7 @@ export const plantedBlindly = [
     name: "a disabled action whose bound is false hides a deadlock",
     edits: [
       [
-        "src/engine/actions/instances.ts",
+        "src/checker/engine/actions/instances.ts",
         "            late.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), skip)),\n            bound ? when(i32.eqz(holds(bound, scope)), [visitor.cut(instance, scope), jump(skip)]) : [],",
         "            bound ? when(i32.eqz(holds(bound, scope)), [visitor.cut(instance, scope), jump(skip)]) : [],\n            late.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), skip)),",
       ],
@@ -86,7 +86,7 @@ export const plantedBlindly = [
     name: "half of the members are a quorum, too, where a model starts",
     edits: [
       [
-        "src/interpreter/expressions/builtins.ts",
+        "src/checker/interpreter/expressions/builtins.ts",
         "return 2 * (first as ImmutableSet<Value>).size > (second as ImmutableSet<Value>).size;",
         "return 2 * (first as ImmutableSet<Value>).size >= (second as ImmutableSet<Value>).size;",
       ],
@@ -96,7 +96,7 @@ export const plantedBlindly = [
     name: "the least difference of two ranges is thought to be that of their least values",
     edits: [
       [
-        "src/ir/expressions/operators.ts",
+        "src/language/ir/expressions/operators.ts",
         "return integer(left.low - right.high, left.high - right.low);",
         "return integer(left.low - right.low, left.high - right.low);",
       ],
@@ -105,13 +105,19 @@ export const plantedBlindly = [
   // The second ten.
   {
     name: "a drift uses up one of its budget, however many processes miss the tick",
-    edits: [["src/ir/environment/ticks.ts", "countOf(late, span), span), span)]", "literalOf(1, span), span), span)]"]],
+    edits: [
+      [
+        "src/language/ir/environment/ticks.ts",
+        "countOf(late, span), span), span)]",
+        "literalOf(1, span), span), span)]",
+      ],
+    ],
   },
   {
     name: "rows of a loop that insert into a collection commute with rows that remove from it",
     edits: [
       [
-        "src/ir/analysis/independence.ts",
+        "src/language/ir/analysis/independence.ts",
         "{ what: stored.name, operands: [item] }",
         '{ what: "membership", operands: [item] }',
       ],
@@ -120,14 +126,18 @@ export const plantedBlindly = [
   {
     name: "fairness of the delivery of a message is owed to each receiver separately",
     edits: [
-      ["src/ir/properties/fairness.ts", "isOneKind && !isDelivery ?", "isOneKind && !(isDelivery && target.grouped) ?"],
+      [
+        "src/language/ir/properties/fairness.ts",
+        "isOneKind && !isDelivery ?",
+        "isOneKind && !(isDelivery && target.grouped) ?",
+      ],
     ],
   },
   {
     name: "all members of a process start with the same value where a field starts as any value of a type",
     edits: [
       [
-        "src/interpreter/initial.ts",
+        "src/checker/interpreter/initial.ts",
         "    for (const self of variable.process?.members ?? [undefined]) {\n      const value = initialValue(variable, new Scope(evaluator, branch, { self }), choices);",
         '    let value: Value | undefined;\n    for (const self of variable.process?.members ?? [undefined]) {\n      // A whole type is the same for every member.\n      if (value === undefined || variable.initial.value.kind !== "domain")\n        value = initialValue(variable, new Scope(evaluator, branch, { self }), choices);',
       ],
@@ -135,13 +145,15 @@ export const plantedBlindly = [
   },
   {
     name: "a remainder is never larger than the largest dividend, even where the dividend may be negative",
-    edits: [["src/engine/values/arithmetic.ts", "int(0, a.low >= 0 ? Math.min", "int(0, a.high >= 0 ? Math.min"]],
+    edits: [
+      ["src/checker/engine/values/arithmetic.ts", "int(0, a.low >= 0 ? Math.min", "int(0, a.high >= 0 ? Math.min"],
+    ],
   },
   {
     name: "a message that is in a set network already competes for room when a send overflows and drops",
     edits: [
       [
-        "src/engine/actions/sending.ts",
+        "src/checker/engine/actions/sending.ts",
         "i32.add(local.get(left), takesRoom(item))",
         "i32.add(local.get(left), i32.const(1))",
       ],
@@ -150,14 +162,18 @@ export const plantedBlindly = [
   {
     name: "whether a message was sent depends on the channels of its first sender only, so a remembered answer stays good when another one sends",
     edits: [
-      ["src/engine/code/reads.ts", "shapes.space(message.from) * shapes.space(message.to)", "shapes.space(message.to)"],
+      [
+        "src/checker/engine/code/reads.ts",
+        "shapes.space(message.from) * shapes.space(message.to)",
+        "shapes.space(message.to)",
+      ],
     ],
   },
   {
     name: "a fair behaviour cannot stay in any part of a component in which two conditions of strong fairness fail",
     edits: [
       [
-        "src/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fair.ts",
         "const left = members.filter(",
         "if (this.#conditions.filter((_one, at) => has(failing, at)).length > 1) return rejected; const left = members.filter(",
       ],
@@ -167,7 +183,7 @@ export const plantedBlindly = [
     name: "`always (a until b)` fails only where neither side holds, not by b staying away for ever",
     edits: [
       [
-        "src/explore/liveness/formulas/formula.ts",
+        "src/checker/explore/liveness/formulas/formula.ts",
         "disjunction([until(yes, conjunction([right.left, right.right])), lasting(right.right)])",
         "until(yes, conjunction([right.left, right.right]))",
       ],
@@ -177,7 +193,7 @@ export const plantedBlindly = [
     name: "what is strongly fair in the abstract model is met by being disabled again and again",
     edits: [
       [
-        "src/checker/abstract-fairness.ts",
+        "src/checker/checker/abstract-fairness.ts",
         '{ kind: "eventually", operand: { kind: "always", operand: disabled } }',
         '{ kind: "always", operand: { kind: "eventually", operand: disabled } }',
       ],
@@ -188,7 +204,7 @@ export const plantedBlindly = [
     name: "a restart that is a fault of its own runs `on restart` before the volatile fields start anew",
     edits: [
       [
-        "src/ir/environment/fault-actions.ts",
+        "src/language/ir/environment/fault-actions.ts",
         "...resets(context, kind, parts.variables, span),\n            ...(parts.restarts.get(kind) ?? []),",
         "...(parts.restarts.get(kind) ?? []),\n            ...resets(context, kind, parts.variables, span),",
       ],
@@ -196,37 +212,45 @@ export const plantedBlindly = [
   },
   {
     name: "fairness to a group of actions of several kinds of processes is owed to each kind by itself",
-    edits: [["src/ir/properties/fairness.ts", "kinds.length === 1 || target.grouped", "kinds.length === 1"]],
+    edits: [["src/language/ir/properties/fairness.ts", "kinds.length === 1 || target.grouped", "kinds.length === 1"]],
   },
   {
     name: "a drift need not wait for urgent actions",
-    edits: [["src/ir/environment/ticks.ts", "conditions: waits,", "conditions: [],"]],
+    edits: [["src/language/ir/environment/ticks.ts", "conditions: waits,", "conditions: [],"]],
   },
   {
     name: "only the first `initially` clause can refuse an initial state",
     edits: [
-      ["src/interpreter/initial.ts", "if (!formula) return state;", "if (!formula || refusing > 0) return state;"],
+      [
+        "src/checker/interpreter/initial.ts",
+        "if (!formula) return state;",
+        "if (!formula || refusing > 0) return state;",
+      ],
     ],
   },
   {
     name: "an argument of a procedure follows later changes of the variable that was passed",
     edits: [
-      ["src/engine/actions/statements.ts", "return keep(routine, asParameter(", "return hold(routine, asParameter("],
+      [
+        "src/checker/engine/actions/statements.ts",
+        "return keep(routine, asParameter(",
+        "return hold(routine, asParameter(",
+      ],
     ],
   },
   {
     name: "an action whose send is cut by `overflow bound` is not enabled",
-    edits: [["src/engine/actions/enabled.ts", "cut: yes,", "cut: [],"]],
+    edits: [["src/checker/engine/actions/enabled.ts", "cut: yes,", "cut: [],"]],
   },
   {
     name: "the least and the greatest item of a small set of integers are counted from zero, wherever their range begins",
-    edits: [["src/engine/expressions/builtins.ts", "i32.add(ordinal, i32.const(item.low))", "ordinal"]],
+    edits: [["src/checker/engine/expressions/builtins.ts", "i32.add(ordinal, i32.const(item.low))", "ordinal"]],
   },
   {
     name: "of two alternatives that something lasts for ever, only the first can come true",
     edits: [
       [
-        "src/explore/liveness/formulas/cases.ts",
+        "src/checker/explore/liveness/formulas/cases.ts",
         "if (second || (again.length > 0 && mentionsSteps(first)))",
         "if (again.length > 0 && (second || mentionsSteps(first)))",
       ],
@@ -236,7 +260,7 @@ export const plantedBlindly = [
     name: "a goal is within reach wherever a bound cuts a way on",
     edits: [
       [
-        "src/explore/liveness/formulas/reach.ts",
+        "src/checker/explore/liveness/formulas/reach.ts",
         "this.formula(formula, false)), false)",
         "this.formula(formula, false)), true)",
       ],
@@ -245,7 +269,11 @@ export const plantedBlindly = [
   {
     name: "time can stand still only in a model that has a property of behaviours",
     edits: [
-      ["src/checker/needs-graph.ts", "properties.length > 0 || timelock !== undefined ||", "properties.length > 0 ||"],
+      [
+        "src/checker/checker/needs-graph.ts",
+        "properties.length > 0 || timelock !== undefined ||",
+        "properties.length > 0 ||",
+      ],
     ],
   },
   // The fourth ten.
@@ -253,7 +281,7 @@ export const plantedBlindly = [
     name: "a process that comes back keeps the volatile values that were computed when it crashed",
     edits: [
       [
-        "src/ir/environment/fault-actions.ts",
+        "src/language/ir/environment/fault-actions.ts",
         "[set(true), ...resets(context, kind, parts.variables, span), ",
         "[set(true), ",
       ],
@@ -263,7 +291,7 @@ export const plantedBlindly = [
     name: "a crash stops durable timers, too",
     edits: [
       [
-        "src/ir/environment/fault-actions.ts",
+        "src/language/ir/environment/fault-actions.ts",
         'variable.storage === "volatile")',
         '(variable.storage === "volatile" || variable.role === "timer"))',
       ],
@@ -271,13 +299,13 @@ export const plantedBlindly = [
   },
   {
     name: "fairness for each of two parameters tells only the values of the last one apart",
-    edits: [["src/ir/properties/fairness.ts", "[...pattern.where, { local: locals", "[{ local: locals"]],
+    edits: [["src/language/ir/properties/fairness.ts", "[...pattern.where, { local: locals", "[{ local: locals"]],
   },
   {
     name: "of several initial states, only the first has to be one at which the abstract model starts",
     edits: [
       [
-        "src/interpreter/refinement.ts",
+        "src/checker/interpreter/refinement.ts",
         "if (!old) return this.#startsAt(after.value.key);",
         "if (!old) return this.#initial ? { value: true } : this.#startsAt(after.value.key);",
       ],
@@ -285,17 +313,17 @@ export const plantedBlindly = [
   },
   {
     name: "actions of the same name share the compiled code that says whether they are enabled",
-    edits: [["src/engine/actions/enabled.ts", "action.id}`", "action.name}`"]],
+    edits: [["src/checker/engine/actions/enabled.ts", "action.id}`", "action.name}`"]],
   },
   {
     name: "taking an item of several cells out of a list clears only the first cell of the place that is freed",
-    edits: [["src/engine/values/lists.ts", "offset: at.offset + 4 }, cells),", "offset: at.offset + 4 }, 1),"]],
+    edits: [["src/checker/engine/values/lists.ts", "offset: at.offset + 4 }, cells),", "offset: at.offset + 4 }, 1),"]],
   },
   {
     name: "among orbits, eventually is thought to distribute over what is said of all members, as always does",
     edits: [
       [
-        "src/ir/analysis/followed.ts",
+        "src/language/ir/analysis/followed.ts",
         'formula.kind === (ofAll ? "always" : "eventually");',
         'formula.kind === "always" || formula.kind === "eventually";',
       ],
@@ -303,13 +331,13 @@ export const plantedBlindly = [
   },
   {
     name: "a witness of an exists over a temporal formula may also be a value outside of its set",
-    edits: [["src/ir/properties/temporal.ts", ": conjunction([inside, formula]);", ": formula;"]],
+    edits: [["src/language/ir/properties/temporal.ts", ": conjunction([inside, formula]);", ": formula;"]],
   },
   {
     name: "`eventually (a until b)` is taken for `eventually a` in place of `eventually b`",
     edits: [
       [
-        "src/explore/liveness/formulas/formula.ts",
+        "src/checker/explore/liveness/formulas/formula.ts",
         'if (right.kind === "release") return release(no, right.right);',
         'if (right.kind === "release") return release(no, right.left);',
       ],
@@ -319,7 +347,7 @@ export const plantedBlindly = [
     name: "a parameter of the same name wins over what the mapping of a refinement says",
     edits: [
       [
-        "src/ir/properties/refinement.ts",
+        "src/language/ir/properties/refinement.ts",
         "entry ? evaluateConstant(entry.value, this.#names) : own;",
         "own ?? (entry && evaluateConstant(entry.value, this.#names));",
       ],

@@ -4,7 +4,7 @@ export const plantedLast = [
     name: "a paused process still takes part in synchronous rounds",
     edits: [
       [
-        "src/ir/code/actions.ts",
+        "src/language/ir/code/actions.ts",
         "processConditions(names, kind, node.span).map((one) => one.condition);",
         'processConditions(names, kind, node.span).filter((one) => one.blocked !== "it is paused").map((one) => one.condition);',
       ],
@@ -13,18 +13,28 @@ export const plantedLast = [
   {
     name: "time that nobody declared fair is strongly fair, not weakly",
     edits: [
-      ["src/ir/properties/fairness.ts", '{ name: "tick", strength: "weak",', '{ name: "tick", strength: "strong",'],
+      [
+        "src/language/ir/properties/fairness.ts",
+        '{ name: "tick", strength: "weak",',
+        '{ name: "tick", strength: "strong",',
+      ],
     ],
   },
   {
     name: "a forged message that could be received hides a deadlock",
-    edits: [["src/engine/compile.ts", "return living.has(action.kind) && !forged;", "return living.has(action.kind);"]],
+    edits: [
+      [
+        "src/checker/engine/compile.ts",
+        "return living.has(action.kind) && !forged;",
+        "return living.has(action.kind);",
+      ],
+    ],
   },
   {
     name: "the fingerprint of an orbit forgets the order of the messages in a fifo",
     edits: [
       [
-        "src/engine/symmetry/parts.ts",
+        "src/checker/engine/symmetry/parts.ts",
         'network.kind === "slots" && network.network.discipline !== "fifo"',
         'network.kind === "slots"',
       ],
@@ -34,7 +44,7 @@ export const plantedLast = [
     name: "a fair action of the abstract model is not owed where its bound cuts it",
     edits: [
       [
-        "src/explore/liveness/abstract-engine.ts",
+        "src/checker/explore/liveness/abstract-engine.ts",
         "        for (const at of probe.label()?.fair ?? []) this.#known.at(-1)?.enabled.add(at);\n",
         "",
       ],
@@ -44,7 +54,7 @@ export const plantedLast = [
     name: "what a property said is remembered by the variables it names, even where it asks what is enabled",
     edits: [
       [
-        "src/engine/remembered/properties.ts",
+        "src/checker/engine/remembered/properties.ts",
         "  if ([...reads.values()].some(({ everything }) => everything)) return code;\n",
         "",
       ],
@@ -54,7 +64,7 @@ export const plantedLast = [
     name: "an initial state outside the constraints is not checked",
     edits: [
       [
-        "src/explore/compiled/search.ts",
+        "src/checker/explore/compiled/search.ts",
         "      this.#findings.check(state, undefined, !known.has(key), 1, arrival);\n      const inside = this.#machine.inside(state);",
         '      const inside = this.#machine.inside(state);\n      if ("failure" in inside || inside.value) this.#findings.check(state, undefined, !known.has(key), 1, arrival);',
       ],
@@ -64,7 +74,7 @@ export const plantedLast = [
     name: "messages of several cells are sorted by their first cell only, so one bag of messages is several states",
     edits: [
       [
-        "src/engine/network/changes.ts",
+        "src/checker/engine/network/changes.ts",
         "code = i32.or(i32.gtU(other, own), i32.and(i32.eq(other, own), code));",
         "code = i32.gtU(other, own);",
       ],
@@ -74,7 +84,7 @@ export const plantedLast = [
     name: "a temporal part nested inside what recurs or lasts is required to be true: the case in which it is false is forgotten",
     edits: [
       [
-        "src/explore/liveness/formulas/formula.ts",
+        "src/checker/explore/liveness/formulas/formula.ts",
         "return disjunction([conjunction([first, given(yes)]), given(no)]);",
         "return conjunction([first, given(yes)]);",
       ],
@@ -84,7 +94,7 @@ export const plantedLast = [
     name: "in the interpreter, which computes initial states, a union of bags keeps the larger multiplicity in place of the sum",
     edits: [
       [
-        "src/interpreter/expressions/operators.ts",
+        "src/checker/interpreter/expressions/operators.ts",
         "inLeft(item) + inRight(item)",
         "Math.max(inLeft(item), inRight(item))",
       ],
@@ -94,7 +104,7 @@ export const plantedLast = [
     name: "on a fifo, `capacity N each` is counted for each kind of message, not for the whole channel",
     edits: [
       [
-        "src/engine/network/changes.ts",
+        "src/checker/engine/network/changes.ts",
         'network.discipline === "fifo" ? [plan.from, plan.to] : [plan.tag, plan.from, plan.to]',
         "[plan.tag, plan.from, plan.to]",
       ],
@@ -104,7 +114,7 @@ export const plantedLast = [
     name: "the guard of a round's handler sees what earlier handlers of the same round have changed",
     edits: [
       [
-        "src/engine/actions/rounds.ts",
+        "src/checker/engine/actions/rounds.ts",
         "holds(guard, { ...past, past: past.state, inboxes })",
         "holds(guard, { ...scope, inboxes })",
       ],
@@ -113,9 +123,9 @@ export const plantedLast = [
   {
     name: "the `where` of a loop is asked of each item when its turn comes, not of all before the first",
     edits: [
-      ["src/engine/actions/statements.ts", "if (!where && binders.every(", "if (binders.every("],
+      ["src/checker/engine/actions/statements.ts", "if (!where && binders.every(", "if (binders.every("],
       [
-        "src/engine/actions/statements.ts",
+        "src/checker/engine/actions/statements.ts",
         "eachAssignment(binders, undefined, scope,",
         "eachAssignment(binders, where, scope,",
       ],
@@ -125,17 +135,17 @@ export const plantedLast = [
     name: "the timers of a process stand still while it is paused",
     edits: [
       [
-        "src/ir/environment/ticks.ts",
+        "src/language/ir/environment/ticks.ts",
         "body: countDown(context, timers, undefined, span),",
         "body: countDown(context, timers, undefined, span, parts.variables),",
       ],
       [
-        "src/ir/environment/ticks.ts",
+        "src/language/ir/environment/ticks.ts",
         "except: Expr | undefined, span: Span): Stmt[] {",
         "except: Expr | undefined, span: Span, all: readonly Variable[] = []): Stmt[] {",
       ],
       [
-        "src/ir/environment/ticks.ts",
+        "src/language/ir/environment/ticks.ts",
         'return [{ kind: "for", binders: [{ local, domain: domainOf(of, span) }], where, body,',
         'const paused = all.find(({ role, process }) => role === "paused" && process === timer.process);\n    const awake = paused && negation(readOf(paused, owner, span), span);\n    return [{ kind: "for", binders: [{ local, domain: domainOf(of, span) }], where: where ?? awake, body,',
       ],
@@ -145,7 +155,7 @@ export const plantedLast = [
     name: "fairness to a whole process also owes its restart and its resumption",
     edits: [
       [
-        "src/ir/properties/fairness.ts",
+        "src/language/ir/properties/fairness.ts",
         "candidate.process === kind && ownKinds.has(candidate.kind)",
         "candidate.process === kind && isOwed(candidate)",
       ],
@@ -155,7 +165,7 @@ export const plantedLast = [
     name: "among orbits, alternatives about different members count as clauses of their own, so too few members are followed",
     edits: [
       [
-        "src/ir/analysis/followed.ts",
+        "src/language/ir/analysis/followed.ts",
         "more.map((other) => clauseOf([...one, ...other]))",
         "more.flatMap((other) => [one, other])",
       ],
@@ -165,7 +175,7 @@ export const plantedLast = [
     name: "a step of one fair action of the abstract model counts for all that are fair and enabled there",
     edits: [
       [
-        "src/explore/liveness/abstract-engine.ts",
+        "src/checker/explore/liveness/abstract-engine.ts",
         "return [...(this.#known[before]!.taken.get(after) ?? [])];",
         "return this.#known[before]!.taken.has(after) ? this.enabled(before) : [];",
       ],
@@ -175,12 +185,12 @@ export const plantedLast = [
     name: "of `a recurs or b lasts`, a is met only by steps that change something, not by staying where it is true",
     edits: [
       [
-        "src/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fair.ts",
         "      for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
         "",
       ],
       [
-        "src/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fair.ts",
         "      count += staying;\n",
         "      count += staying;\n      if (staying > 0 && graph.changes(state, step))\n        for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
       ],
@@ -190,7 +200,7 @@ export const plantedLast = [
     name: "in the interpreter, which computes initial states, a sum over assignments counts equal summands once",
     edits: [
       [
-        "src/interpreter/expressions/bind.ts",
+        "src/checker/interpreter/expressions/bind.ts",
         "sumOf(summands, expr, scope)",
         "sumOf([...new Set(summands)], expr, scope)",
       ],
@@ -200,7 +210,7 @@ export const plantedLast = [
     name: "the guard of who takes a handshake is asked in the state before the sender's code ran",
     edits: [
       [
-        "src/engine/actions/handshake.ts",
+        "src/checker/engine/actions/handshake.ts",
         "holds(formula, scope)",
         "holds(formula, { ...scope, state: scope.past, changes: false })",
       ],

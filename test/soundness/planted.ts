@@ -13,18 +13,18 @@ export const planted: readonly Planted[] = [
     name: "members without an order: there and back is all orders",
     edits: [
       [
-        "src/interpreter/actions/commute.ts",
+        "src/checker/interpreter/actions/commute.ts",
         'proof === "all" ? otherOrders(rows) : [rows.toReversed()]',
         "[rows.toReversed()]",
       ],
-      ["src/engine/actions/orders.ts", 'if (proof === "some") {', 'if (proof === "some" || proof === "all") {'],
+      ["src/checker/engine/actions/orders.ts", 'if (proof === "some") {', 'if (proof === "some" || proof === "all") {'],
     ],
   },
   {
     name: "a beginning refutes nothing where steps are cut",
     edits: [
       [
-        "src/checker/temporal.ts",
+        "src/checker/checker/temporal.ts",
         'if (found.kind !== "none" || !this.#isCut) return found;',
         "if (this.#isCut || !this.#isCut) return found;",
       ],
@@ -32,29 +32,31 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "a set forgets what is lost",
-    edits: [["src/ir/environment/environment.ts", "if (kept.length === 0) return;", "if (kept.length >= 0) return;"]],
+    edits: [
+      ["src/language/ir/environment/environment.ts", "if (kept.length === 0) return;", "if (kept.length >= 0) return;"],
+    ],
   },
   {
     name: "a step that changes nothing breaks step invariants",
     edits: [
       [
-        "src/interpreter/create-machine.ts",
+        "src/checker/interpreter/create-machine.ts",
         'const isOfStep = property.kind === "step invariant" && old !== undefined;',
         "const isOfStep = false;",
       ],
       [
-        "src/engine/compile.ts",
+        "src/checker/engine/compile.ts",
         "when(i32.eqz(isSame(routine, plan, next, past)), call(tell, i32.const(position))),",
         "call(tell, i32.const(position + 0 * Number(isSame(routine, plan, next, past) === undefined))),",
       ],
-      ["src/engine/compile.ts", "i32.eqz(sameCells(stepping,", "i32.or(i32.const(1), sameCells(stepping,"],
+      ["src/checker/engine/compile.ts", "i32.eqz(sameCells(stepping,", "i32.or(i32.const(1), sameCells(stepping,"],
     ],
   },
   {
     name: "what holds until a step is taken need not hold where it is taken",
     edits: [
       [
-        "src/ir/properties/temporal.ts",
+        "src/language/ir/properties/temporal.ts",
         "const then = paused === at ? at : ",
         "const then = paused !== undefined ? at : ",
       ],
@@ -64,7 +66,7 @@ export const planted: readonly Planted[] = [
     name: "of a model that starts nowhere, everything holds",
     edits: [
       [
-        "src/interpreter/initial.ts",
+        "src/checker/interpreter/initial.ts",
         "if (states.length === 0 && failures.length === 0) failures.push(obstacle.failure());",
         "if (states.length < 0) failures.push(obstacle.failure());",
       ],
@@ -72,20 +74,20 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "what is fair is the environment's, whatever the model's own action is called",
-    edits: [["src/ir/properties/fairness.ts", "const environment = action || ", "const environment = "]],
+    edits: [["src/language/ir/properties/fairness.ts", "const environment = action || ", "const environment = "]],
   },
   {
     name: "byzantine processes owe messages",
     edits: [
-      ["src/interpreter/create-machine.ts", "!(honest && label.forged) &&", "(honest || !honest) &&"],
-      ["src/ir/analysis/step-classes.ts", "own.filter(({ pattern }) => !pattern.honest)", "own"],
+      ["src/checker/interpreter/create-machine.ts", "!(honest && label.forged) &&", "(honest || !honest) &&"],
+      ["src/language/ir/analysis/step-classes.ts", "own.filter(({ pattern }) => !pattern.honest)", "own"],
     ],
   },
   {
     name: "drift is not counted",
     edits: [
       [
-        "src/ir/environment/ticks.ts",
+        "src/language/ir/environment/ticks.ts",
         'comparison("<=", plus(readOf(used, undefined, span), countOf(chosen, span), span), literalOf(total, span), span)',
         'comparison("<=", readOf(used, undefined, span), literalOf(total, span), span)',
       ],
@@ -93,13 +95,15 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "a crash leaves a process paused",
-    edits: [["src/ir/environment/fault-actions.ts", "set(false), ...wake(paused, kind, span),", "set(false),"]],
+    edits: [
+      ["src/language/ir/environment/fault-actions.ts", "set(false), ...wake(paused, kind, span),", "set(false),"],
+    ],
   },
   {
     name: "a restart runs no code",
     edits: [
       [
-        "src/ir/environment/fault-actions.ts",
+        "src/language/ir/environment/fault-actions.ts",
         "body: [set(true), ...resets(context, kind, parts.variables, span), ...(parts.restarts.get(kind) ?? [])]",
         "body: [set(true), ...resets(context, kind, parts.variables, span)]",
       ],
@@ -109,7 +113,7 @@ export const planted: readonly Planted[] = [
     name: "a partition keeps out whom it does not concern",
     edits: [
       [
-        "src/ir/code/actions.ts",
+        "src/language/ir/code/actions.ts",
         "operands: [together, free(sender), free(receiver)]",
         "operands: [together, free(sender)]",
       ],
@@ -119,7 +123,7 @@ export const planted: readonly Planted[] = [
     name: "fair to one value is fair to each",
     edits: [
       [
-        "src/ir/properties/fairness.ts",
+        "src/language/ir/properties/fairness.ts",
         "return values.map((value: Expr) => ({",
         "return values.slice(0, 1).map((value: Expr) => ({",
       ],
@@ -129,7 +133,7 @@ export const planted: readonly Planted[] = [
     name: "fair to one process is fair to each",
     edits: [
       [
-        "src/ir/properties/fairness.ts",
+        "src/language/ir/properties/fairness.ts",
         "patterns: actions.map((action) => ({ action, self, honest: true, where: [] })),",
         "patterns: actions.map((action) => ({ action, honest: true, where: [] })),",
       ],
@@ -139,7 +143,7 @@ export const planted: readonly Planted[] = [
     name: "a fifo doubles messages at its end",
     edits: [
       [
-        "src/interpreter/states/network.ts",
+        "src/checker/interpreter/states/network.ts",
         "? parcels.toSpliced(position, 0, item)",
         "? parcels.toSpliced(parcels.length, 0, item)",
       ],
@@ -147,19 +151,19 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "among orbits, what is fair to one member stays with its place",
-    edits: [["src/explore/liveness/fairness/threads.ts", "(images?.[at] ?? at)", "at"]],
+    edits: [["src/checker/explore/liveness/fairness/threads.ts", "(images?.[at] ?? at)", "at"]],
   },
   {
     name: "among orbits, no way round exchanges members",
-    edits: [["src/explore/liveness/fairness/threads.ts", "else if (names[place] !== name)", "else if (false)"]],
+    edits: [["src/checker/explore/liveness/fairness/threads.ts", "else if (names[place] !== name)", "else if (false)"]],
   },
   {
     name: "among orbits, a step to the same one is a pause",
-    edits: [["src/explore/liveness/graph/graph.ts", "!== state || (orbits?", "!== state || false && (orbits?"]],
+    edits: [["src/checker/explore/liveness/graph/graph.ts", "!== state || (orbits?", "!== state || false && (orbits?"]],
   },
   {
     name: "among orbits, a refinement sees the step to the representative",
-    edits: [["src/explore/liveness/refined-graph.ts", "(graph.orbits && abstract", "(graph.none && abstract"]],
+    edits: [["src/checker/explore/liveness/refined-graph.ts", "(graph.orbits && abstract", "(graph.none && abstract"]],
   },
   ...plantedBlindly,
   ...plantedLast,

@@ -3,7 +3,7 @@
  * out declarations, code and statements, replaces expressions by their parts or by literals. What no longer is a model does
  * not keep the property, so nothing here has to know about types.
  */
-import { parse } from "../../src/syntax/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 
 /** Whether the text still shows what it is about. */
 export type Keeps = (text: string) => Promise<boolean>;

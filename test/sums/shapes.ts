@@ -2,7 +2,7 @@
  * Random types, nested and wide, with their values. A value is a number or a list of values, arranged so that lists compared item by
  * item are in the order of the language: a case begins with its number, and a set with its greatest item.
  */
-import type { ImmutableMap, MapValue, Value, Variant } from "../../src/interpreter/index.ts";
+import type { ImmutableMap, MapValue, Value, Variant } from "../../src/checker/interpreter/index.ts";
 import type { Dice } from "../soundness/dice.ts";
 
 export type Tree = number | readonly Tree[];

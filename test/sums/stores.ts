@@ -3,9 +3,9 @@
  * has to come out, or against an error where that does not fit; the engine has to come to the same state, bit for bit.
  */
 
-import { limitsOf } from "../../src/engine/index.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import type { Action } from "../../src/ir/index.ts";
+import { limitsOf } from "../../src/checker/engine/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import type { Action } from "../../src/language/ir/index.ts";
 import { differenceIn } from "../engine/differential.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { modelIn } from "../soundness/examine.ts";

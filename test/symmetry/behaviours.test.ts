@@ -1,6 +1,6 @@
 /** Properties of behaviours on orbits: who is followed, what is fair to each, and lassos with everybody's name. */
 import { describe, expect, it } from "vitest";
-import { Followed, symmetryOf } from "../../src/ir/index.ts";
+import { Followed, symmetryOf } from "../../src/language/ir/index.ts";
 import { check, summary } from "../liveness/check.ts";
 import { isFull } from "../sample.ts";
 import { modelIn } from "../soundness/examine.ts";

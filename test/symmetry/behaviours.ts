@@ -2,8 +2,8 @@
  * Properties of behaviours, decided on orbits and on all states: each has the same verdict, for the same reasons. That a lasso is a
  * fair behaviour which shows what it should, the interpreter has seen to: otherwise the checker throws.
  */
-import type { SymmetryPlan } from "../../src/checker/request.ts";
-import { type Model, symmetryOf } from "../../src/ir/index.ts";
+import type { SymmetryPlan } from "../../src/checker/checker/request.ts";
+import { type Model, symmetryOf } from "../../src/language/ir/index.ts";
 import { type Checked, check } from "../liveness/check.ts";
 import { modelIn } from "../soundness/examine.ts";
 

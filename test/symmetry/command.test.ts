@@ -1,6 +1,6 @@
 /** `--symmetry`, as people and programs see it. */
 import { describe, expect, it } from "vitest";
-import { main } from "../../src/cli/main.ts";
+import { main } from "../../src/apps/cli/main.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 
 const model = `model Counters

@@ -2,10 +2,10 @@
  * One model, searched through with symmetry and without it: the verdicts must be the same, there must be as many representatives
  * as orbits, and what is shown must be a behaviour of the model.
  */
-import { compileAndSearch } from "../../src/checker/compiled.ts";
-import { toPlain } from "../../src/checker/plain-states.ts";
-import { layOut, type PlainState } from "../../src/engine/index.ts";
-import type { Violation } from "../../src/explore/index.ts";
+import { compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import { toPlain } from "../../src/checker/checker/plain-states.ts";
+import { layOut, type PlainState } from "../../src/checker/engine/index.ts";
+import type { Violation } from "../../src/checker/explore/index.ts";
 import {
   asSearchable,
   createMachine,
@@ -14,8 +14,8 @@ import {
   type Machine,
   type State,
   type Step,
-} from "../../src/interpreter/index.ts";
-import { type Model, type Sort, symmetryOf } from "../../src/ir/index.ts";
+} from "../../src/checker/interpreter/index.ts";
+import { type Model, type Sort, symmetryOf } from "../../src/language/ir/index.ts";
 import { isFull } from "../sample.ts";
 import type { Found } from "../soundness/examine.ts";
 import { countOrbits } from "./orbits.ts";

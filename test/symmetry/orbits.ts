@@ -2,8 +2,8 @@
  * Orbits counted without any normal form: all states are known, each is renamed by every exchange of two neighbours, and what comes
  * out is put together with it. Slow, sure, and sharing nothing with the engine's representatives but how states are written.
  */
-import type { Layout, PlainCase, PlainState, PlainValue } from "../../src/engine/index.ts";
-import type { Sort, Type } from "../../src/ir/index.ts";
+import type { Layout, PlainCase, PlainState, PlainValue } from "../../src/checker/engine/index.ts";
+import type { Sort, Type } from "../../src/language/ir/index.ts";
 
 type Names = ReadonlyMap<string, string>;
 

@@ -1,6 +1,6 @@
 /** Where members have to keep their names, they do, and it is said why. */
 import { describe, expect, it } from "vitest";
-import { symmetryOf } from "../../src/ir/index.ts";
+import { symmetryOf } from "../../src/language/ir/index.ts";
 import { modelIn } from "../soundness/examine.ts";
 
 const head = "model Small process Node as n[1..3] { durable up: Bool = False action go when not up { up := True } }";

@@ -3,8 +3,8 @@
  * orbits, their numbers are the oracle; elsewhere all states are put into orbits one by one.
  */
 import { describe, expect, it } from "vitest";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { symmetryOf } from "../../src/ir/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { symmetryOf } from "../../src/language/ir/index.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { compareReduced, exploreReduced } from "./comparison.ts";
 

@@ -1,7 +1,7 @@
 /** Two-phase commit up to renaming of its managers: as many orbits as were counted elsewhere, without going through N! renamings. */
 import { describe, expect, it } from "vitest";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { symmetryOf } from "../../src/ir/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { symmetryOf } from "../../src/language/ir/index.ts";
 import { modelOf } from "../models/model.ts";
 import { exploreReduced } from "./comparison.ts";
 

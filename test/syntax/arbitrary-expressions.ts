@@ -3,8 +3,8 @@
  * them, so that the text of a tree reads as that tree again.
  */
 import fc from "fast-check";
-import type { Span } from "../../src/source/index.ts";
-import { level, operators } from "../../src/syntax/lexer/operators.ts";
+import type { Span } from "../../src/base/source/index.ts";
+import { level, operators } from "../../src/language/syntax/lexer/operators.ts";
 import type {
   Binder,
   Comprehension,
@@ -16,7 +16,7 @@ import type {
   Text,
   TypedName,
   TypeNode,
-} from "../../src/syntax/tree.ts";
+} from "../../src/language/syntax/tree.ts";
 
 export const nowhere: Span = { source: { path: "", text: "" }, start: 0, end: 0 };
 

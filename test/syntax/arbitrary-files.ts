@@ -19,7 +19,7 @@ import type {
   TaskStep,
   Unit,
   VariantEdits,
-} from "../../src/syntax/tree.ts";
+} from "../../src/language/syntax/tree.ts";
 import {
   binders,
   call,

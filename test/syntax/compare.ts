@@ -1,7 +1,7 @@
 /** What the tests of the syntax share: sources, trees without places, and how often to try. */
 import { readdirSync, readFileSync } from "node:fs";
-import { positionAt, type Source } from "../../src/source/index.ts";
-import { type File, parse } from "../../src/syntax/index.ts";
+import { positionAt, type Source } from "../../src/base/source/index.ts";
+import { type File, parse } from "../../src/language/syntax/index.ts";
 
 export const source = (text: string): Source => ({ path: "test.spec", text });
 

@@ -1,8 +1,8 @@
 /** Hints for several storage words and for variants written in place: following each gives a model without mistakes. */
 import { describe, expect, it } from "vitest";
-import { link, lower } from "../../src/ir/index.ts";
-import { applyEdits, type Diagnostic, spanText } from "../../src/source/index.ts";
-import { parse } from "../../src/syntax/index.ts";
+import { applyEdits, type Diagnostic, spanText } from "../../src/base/source/index.ts";
+import { link, lower } from "../../src/language/ir/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 
 function mistakesOf(text: string): readonly Diagnostic[] {
   const { value: file, diagnostics } = parse({ path: "m.spec", text });

@@ -1,6 +1,6 @@
 /** What the canonical form looks like, case by case: each text and what `fmt` makes of it. */
 import { describe, expect, it } from "vitest";
-import { print } from "../../src/syntax/index.ts";
+import { print } from "../../src/language/syntax/index.ts";
 import { parseCleanly } from "./compare.ts";
 
 const format = (text: string) => print(parseCleanly(text));

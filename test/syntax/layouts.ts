@@ -2,7 +2,7 @@
  * Random formulas with lists in them, and random layouts of their text, as people write them: lists behind `:` or on lines
  * of their own, operators at either end of a line, brackets that close anywhere, comments in between.
  */
-import type { Expression } from "../../src/syntax/tree.ts";
+import type { Expression } from "../../src/language/syntax/tree.ts";
 import { Dice } from "../soundness/dice.ts";
 import { nowhere, parenthesise } from "./arbitrary-expressions.ts";
 

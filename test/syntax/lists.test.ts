@@ -4,9 +4,9 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
-import { positionAt } from "../../src/source/index.ts";
-import { type File, parse, print } from "../../src/syntax/index.ts";
-import type { Expression } from "../../src/syntax/tree.ts";
+import { positionAt } from "../../src/base/source/index.ts";
+import { type File, parse, print } from "../../src/language/syntax/index.ts";
+import type { Expression } from "../../src/language/syntax/tree.ts";
 import { complaintsOf, parseCleanly, source, withoutPlaces } from "./compare.ts";
 import { formula, layOut, seeded } from "./layouts.ts";
 

@@ -1,6 +1,6 @@
 /** What the parser says about mistakes: one diagnostic for each, with its place, and none that only follow. */
 import { describe, expect, it } from "vitest";
-import { parse } from "../../src/syntax/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 import { complaintsOf, parseCleanly, source, withoutPlaces } from "./compare.ts";
 
 describe("a file with five mistakes", () => {

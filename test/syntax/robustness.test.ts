@@ -1,8 +1,8 @@
 /** Whatever it is given, the parser gives back a tree or diagnostics, soon, and throws nothing. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type Diagnostic, rules } from "../../src/source/index.ts";
-import { parse, print } from "../../src/syntax/index.ts";
+import { type Diagnostic, rules } from "../../src/base/source/index.ts";
+import { parse, print } from "../../src/language/syntax/index.ts";
 import { isFull } from "../sample.ts";
 import { examples, runs, source } from "./compare.ts";
 

@@ -1,7 +1,7 @@
 /** Printing and parsing undo each other: for the examples and the language's listings, and for random trees. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parse, print } from "../../src/syntax/index.ts";
+import { parse, print } from "../../src/language/syntax/index.ts";
 import { isSampled } from "../sample.ts";
 import { file } from "./arbitrary-files.ts";
 import { commentsOf, examples, parseCleanly, runs, source, withoutPlaces } from "./compare.ts";

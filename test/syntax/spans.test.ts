@@ -1,7 +1,7 @@
 /** Spans say where things stand: the text that an expression's span covers reads as that expression. */
 import { expect, it } from "vitest";
-import { type Span, spanText } from "../../src/source/index.ts";
-import type { Declaration } from "../../src/syntax/tree.ts";
+import { type Span, spanText } from "../../src/base/source/index.ts";
+import type { Declaration } from "../../src/language/syntax/tree.ts";
 import { examples, parseCleanly, withoutPlaces } from "./compare.ts";
 
 interface Placed {

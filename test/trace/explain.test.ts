@@ -1,6 +1,6 @@
 /** Why formulas fail: the sub-expression at fault, with the values put in. */
 import { describe, expect, test } from "vitest";
-import { explain, lastState, stateBeforeLast } from "../../src/trace/index.ts";
+import { explain, lastState, stateBeforeLast } from "../../src/checker/counterexample/index.ts";
 import { machineOf, walk } from "./story.ts";
 
 const model = (formula: string) => `model Explained

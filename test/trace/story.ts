@@ -1,9 +1,9 @@
 /** Models of a few lines for the tests of traces: from text to a machine, and from a machine to a trace by named steps. */
 
-import { createMachine, type Machine } from "../../src/interpreter/index.ts";
-import { configurations, link, lower, type Model } from "../../src/ir/index.ts";
-import { parse } from "../../src/syntax/index.ts";
-import { runScenario, type Trace } from "../../src/trace/index.ts";
+import { runScenario, type Trace } from "../../src/checker/counterexample/index.ts";
+import { createMachine, type Machine } from "../../src/checker/interpreter/index.ts";
+import { configurations, link, lower, type Model } from "../../src/language/ir/index.ts";
+import { parse } from "../../src/language/syntax/index.ts";
 
 /** The first model in `text` with its first configuration; mistakes are errors of the test. */
 export function machineOf(text: string): Machine {

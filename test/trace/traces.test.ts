@@ -1,6 +1,5 @@
 /** What is made of traces: changes in words, ITF and back, replay, scenarios, a better order of steps. */
 import { describe, expect, test } from "vitest";
-import { is } from "../../src/interpreter/index.ts";
 import {
   account,
   asRun,
@@ -12,7 +11,8 @@ import {
   replay,
   storedDocument,
   type TraceOrigin,
-} from "../../src/trace/index.ts";
+} from "../../src/checker/counterexample/index.ts";
+import { is } from "../../src/checker/interpreter/index.ts";
 import { machineOf, scenarioOf, walk } from "./story.ts";
 
 const everything = `model Everything

@@ -1,11 +1,11 @@
 /** One twin: what the checker says of its text, held against what the definitions say. */
 
-import { checkModel } from "../../src/checker/check-model.ts";
-import type { SearchRequest } from "../../src/checker/request.ts";
-import type { Job } from "../../src/checker/selection.ts";
-import { traceDocument } from "../../src/cli/check/trace-document.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { readDocument, replay, type Verdict, verdictKind } from "../../src/trace/index.ts";
+import { traceDocument } from "../../src/apps/cli/check/trace-document.ts";
+import { checkModel } from "../../src/checker/checker/check-model.ts";
+import type { SearchRequest } from "../../src/checker/checker/request.ts";
+import type { Job } from "../../src/checker/checker/selection.ts";
+import { readDocument, replay, type Verdict, verdictKind } from "../../src/checker/counterexample/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { usualRequest } from "../liveness/check.ts";
 import { jobIn, NotAModel } from "../soundness/examine.ts";

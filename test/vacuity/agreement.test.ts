@@ -3,9 +3,9 @@
  * package and on random ones. Where a model warns although it is meant to be as it is, the reason stands here.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { compileAndSearch } from "../../src/checker/compiled.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import type { Model } from "../../src/ir/index.ts";
+import { compileAndSearch } from "../../src/checker/checker/compiled.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import { bundleWorker, type WorkerBundle } from "../explore/worker-bundle.ts";
 import { livenessModel } from "../liveness/random.ts";
 import { modelOf } from "../models/model.ts";

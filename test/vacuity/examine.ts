@@ -1,10 +1,11 @@
 /** From the text of a model to the warnings about it, with either engine. */
-import { checkModel } from "../../src/checker/check-model.ts";
-import type { SearchRequest } from "../../src/checker/request.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import type { Model } from "../../src/ir/index.ts";
-import { positionAt } from "../../src/source/index.ts";
-import { type Verdict, warningsOf } from "../../src/trace/index.ts";
+
+import { positionAt } from "../../src/base/source/index.ts";
+import { checkModel } from "../../src/checker/checker/check-model.ts";
+import type { SearchRequest } from "../../src/checker/checker/request.ts";
+import { type Verdict, warningsOf } from "../../src/checker/counterexample/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import type { Model } from "../../src/language/ir/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { modelIn } from "../soundness/examine.ts";
 

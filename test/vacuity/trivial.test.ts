@@ -1,6 +1,6 @@
 /** Which properties can't fail, whatever the state is: found out by trying states, reached or not. */
 import { describe, expect, it } from "vitest";
-import { couldFail } from "../../src/trace/index.ts";
+import { couldFail } from "../../src/checker/counterexample/index.ts";
 import { modelIn } from "../soundness/examine.ts";
 
 const model = (property: string) =>

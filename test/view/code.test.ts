@@ -1,13 +1,13 @@
 /** Planted mistakes and long logs of the package's protocols, as data: they say what their cards say, and can be drawn. */
 import type { Protocol } from "lockstep";
 import { describe, expect, test } from "vitest";
-import { disk } from "../../src/cli/host/host.ts";
-import { compareFile } from "../../src/cli/invocation/comparison.ts";
-import { prepareRuns } from "../../src/cli/invocation/protocol-runs.ts";
-import { files } from "../../src/cli/library/model-file.ts";
-import { conform } from "../../src/conform/index.ts";
-import { pollingRunner } from "../../src/lockstep/index.ts";
-import { comparisonData, logData, shownMoves, simulatedData } from "../../src/view/conform/index.ts";
+import { compareFile } from "../../src/api/internal/comparison.ts";
+import { prepareRuns } from "../../src/api/internal/protocol-runs.ts";
+import { files } from "../../src/api/model-file.ts";
+import { conform } from "../../src/conformance/index.ts";
+import { pollingRunner } from "../../src/conformance/lockstep/index.ts";
+import { disk } from "../../src/node/host.ts";
+import { comparisonData, logData, shownMoves, simulatedData } from "../../src/output/view/conform/index.ts";
 import { isEvent, requestOf, simulated } from "../conform/logs.ts";
 import { load, loadEdited } from "../mutation/load.ts";
 import { subjects } from "../protocols/subjects.ts";

@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { selectJobs } from "../../src/checker/index.ts";
-import { parseSettings } from "../../src/cli/invocation/settings.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { card, createPaint } from "../../src/report/index.ts";
-import { account, messageText, readDocument, replay, shower, stateAt } from "../../src/trace/index.ts";
-import { liveFinding } from "../../src/view/index.ts";
+import { parseSettings } from "../../src/api/internal/settings.ts";
+import { selectJobs } from "../../src/checker/checker/index.ts";
+import { account, messageText, readDocument, replay, shower, stateAt } from "../../src/checker/counterexample/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { card, createPaint } from "../../src/output/report/index.ts";
+import { liveFinding } from "../../src/output/view/index.ts";
 import { isSampled } from "../sample.ts";
 import { expectDrawable, libraryOf } from "./runs.ts";
 

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
-import { main } from "../../src/cli/main.ts";
-import { mermaid, type PageData } from "../../src/view/index.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { mermaid, type PageData } from "../../src/output/view/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { words } from "../cli/story.ts";
 import { isFull } from "../sample.ts";

@@ -1,6 +1,6 @@
 /** Results as data: each fate of a message, each kind of result, and what is asked about a run. */
 import { describe, expect, test } from "vitest";
-import { standalone } from "../../src/view/index.ts";
+import { standalone } from "../../src/output/view/index.ts";
 import { brief, resultOf } from "./runs.ts";
 
 const pair = (network: string, steps: string) => `model Pair

@@ -1,8 +1,8 @@
 /** Results of small models as data, and what holds of every run, whatever it came from. */
 import { existsSync, readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { checkJob, type JobRequest, selectJobs } from "../../src/checker/index.ts";
-import { liveResult, type MessageData, type RunData, textLibrary } from "../../src/view/index.ts";
+import { checkJob, type JobRequest, selectJobs } from "../../src/checker/checker/index.ts";
+import { liveResult, type MessageData, type RunData, textLibrary } from "../../src/output/view/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 
 export const libraryOf = (files: Readonly<Record<string, string>> = {}) =>

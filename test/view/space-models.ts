@@ -1,9 +1,9 @@
 /** Models for the tests of state spaces, and their spaces. */
 import { readFileSync } from "node:fs";
-import { selectJobs } from "../../src/checker/index.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
-import { textLibrary } from "../../src/view/site.ts";
-import { type Chart, type Grouping, type LiveSpace, liveSpace } from "../../src/view/space/index.ts";
+import { selectJobs } from "../../src/checker/checker/index.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
+import { textLibrary } from "../../src/output/view/site.ts";
+import { type Chart, type Grouping, type LiveSpace, liveSpace } from "../../src/output/view/space/index.ts";
 
 /** With something wrong of every kind, several starts, a bound and a constraint. */
 export const flawed = `model Flawed

@@ -1,9 +1,16 @@
 /** State spaces against the checker's counts and against the interpreter; steps by hand; `--dot`. */
 import { describe, expect, it } from "vitest";
-import { checkJob, type Job } from "../../src/checker/index.ts";
-import { main } from "../../src/cli/main.ts";
-import { readExpression } from "../../src/view/run/index.ts";
-import { Atlas, type Chart, type LiveSpace, liveSpace, type Route, Stepper } from "../../src/view/space/index.ts";
+import { main } from "../../src/apps/cli/main.ts";
+import { checkJob, type Job } from "../../src/checker/checker/index.ts";
+import { readExpression } from "../../src/output/view/run/index.ts";
+import {
+  Atlas,
+  type Chart,
+  type LiveSpace,
+  liveSpace,
+  type Route,
+  Stepper,
+} from "../../src/output/view/space/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { isFull } from "../sample.ts";
 import { chartOf, flawed, spaceOf } from "./space-models.ts";

@@ -1,6 +1,6 @@
 /** States and steps of a twin and of the interpreter, as texts that are equal where they are the same. */
-import type * as checker from "../../src/interpreter/index.ts";
-import type { Model, Type, Variable } from "../../src/ir/index.ts";
+import type * as checker from "../../src/checker/interpreter/index.ts";
+import type { Model, Type, Variable } from "../../src/language/ir/index.ts";
 import type { Label } from "../twins/actions.ts";
 import { arranged } from "../twins/networks.ts";
 import { bagOf, type State, type Value } from "../twins/state.ts";

@@ -2,8 +2,9 @@
  * Random walks through twins that are far too large to search. In each state, twin, interpreter and engine have to agree on every
  * step, every value and every claim: a mistake shows where it is made, whether or not it would change a verdict.
  */
-import * as checker from "../../src/interpreter/index.ts";
-import { runScenario } from "../../src/trace/index.ts";
+
+import { runScenario } from "../../src/checker/counterexample/index.ts";
+import * as checker from "../../src/checker/interpreter/index.ts";
 import { differenceIn } from "../engine/differential.ts";
 import { rolled } from "../soundness/dice.ts";
 import { jobIn } from "../soundness/examine.ts";

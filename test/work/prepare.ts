@@ -1,6 +1,6 @@
 /** Everything that happens before states are visited: reading, lowering, compiling, and what properties need. */
-import { checkModel } from "../../src/checker/check-model.ts";
-import { createMachine } from "../../src/interpreter/index.ts";
+import { checkModel } from "../../src/checker/checker/check-model.ts";
+import { createMachine } from "../../src/checker/interpreter/index.ts";
 import { createFakeHost } from "../cli/fake-host.ts";
 import { usualRequest } from "../liveness/check.ts";
 import { modelIn } from "../soundness/examine.ts";

@@ -1,0 +1,91 @@
+/** Holds the code of a protocol against its model as it lies in a file: for tests, which call a function, and for the command. */
+
+import type { Diagnostic } from "../../base/source/index.ts";
+import {
+  type CodeAndModel,
+  compareWithModel,
+  type PartingScene,
+  type Protocol,
+  problemWithMessages,
+  problemWithPlay,
+  type Stop,
+} from "../../conformance/lockstep/index.ts";
+import { Complaint } from "../../conformance/protocol/runtime/index.ts";
+import type { Files } from "../../node/files.ts";
+import { type ComparisonResult, comparisonResult } from "../../output/report/conform/index.ts";
+import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
+
+export interface ComparisonQuestion extends Pick<CodeAndModel, "runner" | "legacy"> {
+  readonly protocol: Protocol;
+  /** The path of the model. */
+  readonly path: string;
+  /** What is said of the model beside the protocol. */
+  readonly choice?: ModelChoice;
+  readonly files: Files;
+  /** What the code is called. */
+  readonly name?: string;
+  /** One way to take, and no other. */
+  readonly replay?: readonly string[] | undefined;
+  /** What to say when the limit on pairs is reached. */
+  readonly morePairs: string;
+}
+
+export interface ComparedFile {
+  readonly result: ComparisonResult;
+  readonly isComplete: boolean;
+  /** Warnings about the deprecated forms in the model. */
+  readonly deprecations: readonly Diagnostic[];
+  /** To a violation, to be replayed. */
+  readonly way?: readonly string[] | undefined;
+  readonly scene?: PartingScene | undefined;
+}
+
+/** A function of the definition may fail before there is a step to show it in. Any other error is thrown again. */
+export function problemOfDefinition(error: unknown): { readonly problem: string } {
+  if (!(error instanceof Complaint)) throw error;
+  return { problem: [error.message, ...error.details.map((line) => line.replace(/\s+/g, " "))].join("; ") };
+}
+
+export async function compareFile(question: ComparisonQuestion): Promise<
+  | { readonly diagnostics: readonly Diagnostic[] }
+  /** Why this code can't be held against this model, in one sentence. */
+  | { readonly problem: string }
+  /** A limit was reached before the search began. */
+  | Stop
+  | ComparedFile
+> {
+  const { protocol, path, choice, files, name, replay, runner, legacy, morePairs } = question;
+  const { config, set, processes, contract = {}, goal, partial } = protocol;
+  const meant = { config, set, ...choice };
+  const selected = runner.runBriefly(() => jobsOf(path, meant, files));
+  if ("stop" in selected) return selected.stop;
+  if ("diagnostics" in selected.value) return selected.value;
+  const [job] = selected.value.jobs;
+  const { model } = job;
+  const problem = problemWithPlay(model, processes, goal) ?? problemWithMessages(model, protocol);
+  if (problem !== undefined) return { problem };
+  const larger = () => enlarged(job, meant, files);
+  const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy }).catch(
+    problemOfDefinition,
+  );
+  if ("limit" in outcome || "problem" in outcome) return outcome;
+  const { account, isComplete, way, scene } = outcome;
+  const result = comparisonResult({
+    code: name ?? Object.keys(processes).join(", "),
+    model,
+    name: job.name,
+    file: path,
+    configuration: job.configuration.name,
+    figures: outcome,
+    account,
+    asked: {
+      contractRules: Object.keys(contract).length,
+      hasGoal: goal !== undefined,
+      isPartial: Boolean(partial),
+      isReplay: replay !== undefined,
+      progress: legacy?.progress,
+      morePairs,
+    },
+  });
+  return { result, isComplete, way, scene, deprecations: model.deprecations };
+}

@@ -1,0 +1,96 @@
+/**
+ * The protocol that a command is about: a folder or a file of the user whose default export is a `Protocol`, or the name of one
+ * that comes with the package.
+ */
+import { basename, dirname, extname, join, resolve } from "node:path";
+import { closest, type Diagnostic } from "../../base/source/index.ts";
+import { type Protocol, problemWithDefinition } from "../../conformance/lockstep/index.ts";
+import type { Host } from "../../node/host.ts";
+import { fileOfModel, pathOfProtocolModel } from "../../node/model-path.ts";
+import { importOwn, ownProtocol, ownProtocols } from "../../node/own-modules.ts";
+import { loadModule } from "../../node/user-module.ts";
+import { shortest } from "../../node/whereabouts.ts";
+
+export interface Definition {
+  /** That of its folder: `my-lock`. */
+  readonly name: string;
+  /** Where it stands. */
+  readonly file: string;
+  /** The path of its model. */
+  readonly model: string;
+  readonly protocol: Protocol;
+}
+
+const endings = ["ts", "mts", "cts", "js", "mjs", "cjs"];
+
+export async function loadDefinition(
+  host: Host,
+  wanted: string,
+): Promise<Definition | { readonly diagnostic: Diagnostic }> {
+  const found = findDefinition(host, wanted);
+  if ("diagnostic" in found) return found;
+  const { file, isOurs } = found;
+  const loaded = isOurs ? { exports: await importOwn(file) } : await loadModule(host, file, "protocol");
+  if ("diagnostic" in loaded) return loaded;
+  const value = defaultOf(loaded.exports);
+  const problem = value === undefined ? "it has no default export" : problemWithDefinition(value);
+  if (problem !== undefined) {
+    const hint = 'a protocol is `export default { model: "lock.spec", processes: { Server: server } }`';
+    return { diagnostic: { rule: "protocol", message: `\`${file}\` defines no protocol: ${problem}`, hint } };
+  }
+  const protocol = value as Protocol;
+  const model = pathOfProtocolModel(protocol, file, host);
+  if (model === undefined) {
+    const message = `there is no model \`${fileOfModel(protocol.model)}\`, neither beside \`${file}\` nor above it`;
+    return { diagnostic: { rule: "missing-file", message } };
+  }
+  const path = resolve(file);
+  const name = basename(path, extname(path));
+  return {
+    name: name === "index" ? basename(dirname(path)) : name,
+    file,
+    model,
+    protocol,
+  };
+}
+
+type Found = { readonly file: string; readonly isOurs: boolean } | { readonly diagnostic: Diagnostic };
+
+/** A folder of the user comes before a protocol of the package that is called alike. */
+function findDefinition(host: Host, wanted: string): Found {
+  const kind = host.kind(wanted);
+  if (kind === "file") {
+    if (endings.includes(extname(wanted).slice(1))) return { file: wanted, isOurs: false };
+    const message = `\`${wanted}\` is no program: a protocol is defined in TypeScript or JavaScript`;
+    return { diagnostic: { rule: "protocol", message } };
+  }
+  const entry = endings.map((ending) => join(wanted, `index.${ending}`)).find((file) => host.kind(file) === "file");
+  if (entry !== undefined) return { file: entry, isOurs: false };
+  const own = ownProtocol(wanted);
+  if (own !== undefined) return { file: shortest(own), isOurs: true };
+  if (kind === "folder") {
+    const message = `there is no \`index.ts\` or \`index.js\` in \`${wanted}\``;
+    return { diagnostic: { rule: "protocol", message, hint: "its default export is the protocol" } };
+  }
+  const names = ownProtocols();
+  const near = closest(wanted, [...names, ...foldersBeside(host, wanted)]);
+  const others = names.length > 0 ? `, or one of the package's: ${names.join(", ")}` : "";
+  const hint = near ? `did you mean \`${near}\`?` : `name the folder of a protocol${others}`;
+  return { diagnostic: { rule: "usage", message: `there is no protocol \`${wanted}\``, hint } };
+}
+
+/** As they would have been written. */
+const foldersBeside = (host: Host, wanted: string): readonly string[] => {
+  const [, before = "", after = ""] = /^(.*?)[^/\\]*([/\\]*)$/.exec(wanted) ?? [];
+  return host
+    .list(before || ".")
+    .filter((name) => host.kind(join(before, name)) === "folder")
+    .map((name) => `${before}${name}${after}`);
+};
+
+/** A CommonJS module is its own export; one that a compiler made has `default` in it. */
+export function defaultOf(exports: Readonly<Record<string, unknown>>): unknown {
+  const value = exports.default ?? ("processes" in exports ? exports : undefined);
+  const isNested = typeof value === "object" && value !== null && "__esModule" in value && "default" in value;
+  return isNested ? value.default : value;
+}

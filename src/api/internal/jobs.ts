@@ -1,0 +1,64 @@
+/** The configurations of a model that somebody asks for: by options of a function, or by those of the command line. */
+
+import { type Diagnostic, worthTelling } from "../../base/source/index.ts";
+import { type Job, selectJobs } from "../../checker/checker/index.ts";
+import { boundingParameters } from "../../conformance/index.ts";
+import { link } from "../../language/ir/index.ts";
+import { namesIn } from "../../language/syntax/index.ts";
+import { createLibrary, type Files } from "../../node/files.ts";
+import { parseSettings, settingTexts } from "./settings.ts";
+
+export interface ModelOptions {
+  /** Which model of the file, where it has several. */
+  readonly model?: string;
+  /** One of the model's `check`s; `default`, or the first. */
+  readonly config?: string;
+  /** Other values for parameters of the model, `Clients: 3`, and budgets of its faults, `"crash.total": 2`. */
+  readonly set?: { readonly [parameter: string]: number | boolean | string };
+}
+
+export interface ModelChoice extends ModelOptions {
+  readonly only?: readonly string[];
+  /** As on the command line, where `--set` and `--fault` say it; they win. */
+  readonly settings?: readonly string[];
+  readonly faults?: readonly string[];
+  readonly largeSets?: boolean;
+  /** It is for a search, which looks for the violation that it expects alone. Code is held to all properties. */
+  readonly isSearched?: boolean;
+}
+
+/** The configurations that are meant, or what is wrong. */
+export function jobsOf(
+  path: string,
+  { model, config, set = {}, only = [], settings = [], faults = [], largeSets, isSearched }: ModelChoice,
+  from: Files,
+): { readonly jobs: readonly [Job, ...Job[]] } | { readonly diagnostics: readonly Diagnostic[] } {
+  const given = settingTexts(set);
+  const parsed = parseSettings([...given.set, ...settings], [...given.fault, ...faults]);
+  if (!parsed.value) return { diagnostics: parsed.diagnostics };
+  const library = createLibrary(from);
+  const choice = { config, all: false, only, settings: parsed.value, model, largeSets, continue: !isSearched };
+  const selected = selectJobs(path, library, choice);
+  const diagnostics = worthTelling(library.diagnostics, selected.diagnostics);
+  const [first, ...others] = selected.value?.jobs ?? [];
+  if (first && diagnostics.length === 0) return { jobs: [first, ...others] };
+  return {
+    diagnostics: diagnostics.length > 0 ? diagnostics : [{ rule: "usage", message: `\`${path}\` has no model` }],
+  };
+}
+
+/** The model with more room in everything that only bounds its exploration; as it is, where that is not possible. */
+export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): Job["model"] {
+  const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
+  const bounding = unit ? boundingParameters(unit) : new Set<string>();
+  // A budget of 0 takes a fault out of the model, with its variables: the larger model has to have the same ones.
+  const budgets = unit?.declarations.filter(({ kind }) => kind === "fault").flatMap(namesIn) ?? [];
+  const isOff = (name: string, shown: string) => shown === "0" && budgets.includes(name);
+  const more = model.parameters.flatMap(({ name, shown }) =>
+    bounding.has(name) && !isOff(name, shown) && Number.isSafeInteger(Number(shown))
+      ? [`${name}=${Math.max(4, 2 * Number(shown))}`]
+      : [],
+  );
+  const found = jobsOf(path, { ...wanted, settings: [...(wanted.settings ?? []), ...more], largeSets: true }, from);
+  return "jobs" in found ? found.jobs[0].model : model;
+}

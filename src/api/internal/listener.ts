@@ -1,0 +1,41 @@
+/** What a command finds, as data, for those who want more than it prints: pictures, and answers to agents. */
+
+import type { Diagnostic } from "../../base/source/index.ts";
+import type { Job, JobResult } from "../../checker/checker/index.ts";
+import type { Finding } from "../../checker/counterexample/index.ts";
+import type { Machine } from "../../checker/interpreter/index.ts";
+import type { ConformanceAccount, HistoryAccount, SimulatedRuns } from "../../output/report/conform/index.ts";
+import type { Checked, Conclusion, FamilySummary, Severity } from "../../output/report/index.ts";
+import type { liveResult } from "../../output/view/index.ts";
+import type { ComparedFile, ComparisonQuestion } from "./comparison.ts";
+
+export interface ModelNews {
+  readonly kind: "model";
+  readonly result: JobResult;
+  readonly checks: readonly Checked[];
+  /** How it was asked for, and the command that asks again. */
+  readonly asked: Parameters<typeof liveResult>[1];
+}
+
+export interface CodeNews extends ComparedFile {
+  readonly kind: "code";
+  readonly question: ComparisonQuestion;
+  /** The file that defines the protocol, unless other programs play some of it. */
+  readonly file?: string;
+}
+
+export type CommandNews =
+  | { readonly kind: "diagnostics"; readonly diagnostics: readonly Diagnostic[]; readonly severity: Severity }
+  /** The last news of every checking command. */
+  | { readonly kind: "conclusion"; readonly conclusion: Conclusion }
+  | ModelNews
+  /** After its members. `member` stands for them: the worst, or else the first with a counterexample. */
+  | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelNews }
+  | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
+  | { readonly kind: "scenario"; readonly job: Job; readonly name: string }
+  | CodeNews
+  | { readonly kind: "runs"; readonly runs: SimulatedRuns }
+  | ({ readonly kind: "log" } & ConformanceAccount)
+  | { readonly kind: "history"; readonly account: HistoryAccount };
+
+export type CommandListener = (news: CommandNews) => void;

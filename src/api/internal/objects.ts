@@ -1,0 +1,77 @@
+/** The object that somebody names: one of the package's files, or a file of their own. */
+
+import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import {
+  likelyObject,
+  type Operation,
+  objectByValues,
+  type Specification,
+  specificationOf,
+} from "../../conformance/index.ts";
+import type { Protocol } from "../../conformance/lockstep/index.ts";
+import { link, objectsIn } from "../../language/ir/index.ts";
+import { createLibrary, type Files } from "../../node/files.ts";
+import { pathOfModel } from "../../node/model-path.ts";
+
+/** The files of `spec/objects`. A log that several of them could be about is held against the first. */
+export const objectFiles = [
+  "register",
+  "store",
+  "queue",
+  "lock",
+  "counter",
+  "registers",
+  "leased-lock",
+  "set",
+  "lists",
+  "mutex",
+];
+
+const ownFileOf = (wanted: unknown) => objectFiles.find((name) => name === (wanted === "kv" ? "store" : wanted));
+
+export function loadObject(wanted: string, files: Files): Phase<Specification> {
+  const library = createLibrary(files);
+  const own = ownFileOf(wanted);
+  const path = own ? library.resolve(`lockstep/objects/${own}`, ".") : wanted;
+  if (files.kind(path) !== "file") {
+    const expected = `a .spec file, or one of ${objectFiles.join(", ")}`;
+    return { diagnostics: [{ rule: "usage", message: `there is no object \`${path}\``, expected }] };
+  }
+  const linked = link(path, library);
+  const diagnostics = [...library.diagnostics, ...linked.diagnostics];
+  if (diagnostics.length > 0) return { diagnostics };
+  const objects = objectsIn(linked.value?.units ?? []);
+  if (objects.length > 0)
+    return specificationOf(own ? wanted : objects.map(({ node }) => node.name.text).join(" or "), objects);
+  const hint = "`object Stack { state … op … }` says what operations mean: docs/histories.md";
+  return { diagnostics: [{ rule: "usage", message: `\`${path}\` declares no object`, hint }] };
+}
+
+/** Its file is looked for as that of the model is. `file`: where the protocol is defined. */
+export function objectOfProtocol(
+  { protocol: { object }, file }: { readonly protocol: Protocol; readonly file?: string },
+  files: Files,
+): Phase<Specification> | undefined {
+  if (object === undefined) return undefined;
+  const path = ownFileOf(object) ? undefined : pathOfModel(object, file, files);
+  const loaded = loadObject(path ?? String(object), files);
+  if (!loaded.value) return loaded;
+  const { name, operations } = loaded.value.first.object;
+  const fresh = operations.length === 0 ? `${name} has no operation for clients to call` : loaded.value.objectFor([]);
+  return typeof fresh === "string" ? { diagnostics: [{ rule: "usage", message: fresh }] } : loaded;
+}
+
+/** The package's object that has the operations of a log. */
+export function guessObject(operations: readonly Operation[], files: Files): Phase<Specification> {
+  const byValues = objectByValues(operations);
+  if (byValues) return loadObject(byValues, files);
+  const diagnostics: Diagnostic[] = [];
+  function* candidates(): Generator<Specification> {
+    for (const name of objectFiles) {
+      const loaded = loadObject(name, files);
+      diagnostics.push(...loaded.diagnostics);
+      if (loaded.value) yield loaded.value;
+    }
+  }
+  return { value: likelyObject(candidates(), operations), diagnostics };
+}

@@ -1,0 +1,117 @@
+/**
+ * The models that a protocol is run with: in the configuration that its definition and the command line say, and the same with
+ * more room in everything that only bounds an exploration.
+ */
+
+import type { Diagnostic } from "../../base/source/index.ts";
+import { boundingParameters } from "../../conformance/index.ts";
+import { problemWithLiars, problemWithMessages, problemWithPlay } from "../../conformance/lockstep/index.ts";
+import { hasRules, type Models, type Simulator, simulatorOf } from "../../conformance/simulation/index.ts";
+import { link, type Model } from "../../language/ir/index.ts";
+import { createLibrary, type Files } from "../../node/files.ts";
+import { problemOfDefinition } from "./comparison.ts";
+import type { Definition } from "./definition.ts";
+import { jobsOf } from "./jobs.ts";
+import { resized, type Sizes, sizesIn } from "./node-count.ts";
+import { objectOfProtocol } from "./objects.ts";
+
+export interface RunWishes {
+  readonly config?: string;
+  readonly set: readonly string[];
+  readonly fault: readonly string[];
+  /** How many nodes, whatever parameter of the model that is. */
+  readonly nodes?: number;
+  /** How many that makes with those that the model does not number, where somebody has counted these, too. */
+  readonly nodesInAll?: number | undefined;
+  /** Where the trace of a run is wanted. */
+  readonly traceOut?: string;
+}
+
+/** What runs the protocol, or why nothing can. */
+export function prepareRuns(
+  definition: Pick<Definition, "model" | "protocol"> & { readonly file?: string },
+  wishes: RunWishes,
+  files: Files,
+): { readonly simulator: Simulator; readonly model: Model } | { readonly diagnostics: readonly Diagnostic[] } {
+  const { processes, workload, goal } = definition.protocol;
+  const models = protocolModels(definition, wishes, files);
+  if ("diagnostics" in models) return models;
+  const { model } = models;
+  const refuse = (message: string, hint?: string) => ({
+    diagnostics: [{ rule: "usage" as const, message, ...(hint === undefined ? {} : { hint }) }],
+  });
+  const problem =
+    problemWithPlay(model, processes) ??
+    problemWithLiars(model, definition.protocol) ??
+    problemWithMessages(model, definition.protocol);
+  if (problem !== undefined) return refuse(problem);
+  const loaded = objectOfProtocol(definition, files);
+  if (loaded && !loaded.value) return { diagnostics: loaded.diagnostics };
+  const isTraced = wishes.traceOut !== undefined;
+  let simulator: Simulator;
+  try {
+    simulator = simulatorOf(definition.protocol, { ...models, specification: loaded?.value, isTraced });
+  } catch (error) {
+    return refuse(problemOfDefinition(error).problem);
+  }
+  const unreachable = simulator.isPlayed ? problemWithPlay(model, processes, goal) : undefined;
+  if (unreachable !== undefined) return refuse(unreachable);
+  if (simulator.isPlayed && workload)
+    return refuse(
+      `${model.name} has shared memory or byzantine processes without \`liars\`, which only the model can play, and not with a \`workload\``,
+      "without it, the model plays the clients, too",
+    );
+  if (!simulator.isPlayed && !isTraced && !hasRules(definition.protocol))
+    return refuse(
+      "these runs would show nothing: the definition has a `workload`, and no rule to keep",
+      "`object` says what clients see, `properties` what holds of all nodes, `goal` what they come to; without `workload`, the model follows the code",
+    );
+  return { simulator, model };
+}
+
+export function protocolModels(
+  { model: path, protocol }: Pick<Definition, "model" | "protocol">,
+  { config = protocol.config, set, fault, nodes, nodesInAll }: RunWishes,
+  files: Files,
+): (Models & { readonly sizes: Sizes }) | { readonly diagnostics: readonly Diagnostic[] } {
+  const lowered = (more: readonly string[], given = set) => {
+    const wanted = { config, set: { ...protocol.set, ...protocol.runs }, settings: [...given, ...more], faults: fault };
+    // No run packs the states of its model.
+    const found = jobsOf(path, { ...wanted, largeSets: true }, files);
+    return "diagnostics" in found ? found : found.jobs[0].model;
+  };
+  // What is set may need the nodes that are still to come, as three traitors need more than four generals.
+  const first = lowered([], nodes === undefined ? set : []);
+  if ("diagnostics" in first) return first;
+  const unit = link(path, createLibrary(files)).value?.units.find(({ name }) => name.text === first.name);
+  const sizes = unit ? sizesIn(unit, first) : new Map<string, readonly string[]>();
+  const system = { usual: first, sizes, processes: protocol.processes, given: set, lowered };
+  const wanted = nodes === undefined ? { settings: [], model: first } : resized(system, nodes, nodesInAll);
+  if ("diagnostics" in wanted) return wanted;
+  const { settings: size, model } = wanted;
+  // What the definition says of runs holds of them, and bounds nothing.
+  const own = Object.keys(protocol.runs ?? {});
+  const bounding = new Set([...(unit ? boundingParameters(unit) : [])].filter((name) => !own.includes(name)));
+  return {
+    model,
+    bounding,
+    sizes,
+    sized(counts) {
+      const settings = [...counts].map(([kind, count]) => {
+        const [name, ...others] = sizes.get(kind) ?? [];
+        return name === undefined || others.length > 0 ? undefined : `${name}=${count}`;
+      });
+      if (settings.includes(undefined)) return undefined;
+      const found = lowered([...size, ...settings.filter((setting) => setting !== undefined)]);
+      return "diagnostics" in found ? undefined : found;
+    },
+    larger(least) {
+      const small = model.parameters.filter(
+        ({ name, shown }) => bounding.has(name) && Number.isSafeInteger(Number(shown)) && Number(shown) < least,
+      );
+      const found = lowered([...size, ...small.map(({ name }) => `${name}=${least}`)]);
+      // Where the model does not allow more, its own bounds are what there is.
+      return "diagnostics" in found ? model : found;
+    },
+  };
+}

@@ -1,0 +1,74 @@
+/** Runs user code under `--max-time` and Ctrl-C: the `Runner` of `lockstep` and `simulate`, as commands and as functions. */
+import { Watch, type World } from "../../checker/checker/index.ts";
+import { Ended } from "../../checker/explore/index.ts";
+import { type Pausable, type Runner, type RunResult, restoreGlobals } from "../../conformance/lockstep/index.ts";
+import type { Host } from "../../node/host.ts";
+import { count, createProgressLine } from "../../output/report/index.ts";
+
+/** How long work runs before events get a turn. Each slice starts a watchdog thread, so it should not be much shorter. */
+const sliceSeconds = 0.05;
+
+export interface TimeLimit {
+  /** Seconds. */
+  readonly maxTime?: number | undefined;
+}
+
+export class LimitedRunner implements Runner {
+  private readonly watch: Watch;
+  private readonly maxTime: number;
+
+  /** `seconds`: how much of the limit is used already. Call `end` afterwards. */
+  constructor(world: World, { maxTime }: TimeLimit, seconds = 0) {
+    this.watch = new Watch(world, { maxTime }, seconds);
+    this.maxTime = maxTime ?? Number.POSITIVE_INFINITY;
+    this.watch.enter("running");
+  }
+
+  async run<T>(work: Pausable<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>> {
+    const { watch } = this;
+    for (;;) {
+      const counts = Object.entries(progress?.() ?? {}).map(([name, number]) => `${count(number)} ${name}`);
+      if (counts.length > 0) watch.show(counts.join(", "));
+      await watch.pause();
+      if (watch.limit) return { stop: { limit: watch.limit, isForced: false } };
+      const slice = this.runBriefly(() => this.slice(work));
+      if ("stop" in slice) return slice;
+      if (slice.value.done) return { value: slice.value.value };
+    }
+  }
+
+  runBriefly<T>(work: () => T): RunResult<T> {
+    try {
+      return { value: this.watch.endable(work) };
+    } catch (problem) {
+      if (!(problem instanceof Ended)) throw problem;
+      restoreGlobals();
+      return { stop: { limit: problem.limit, isForced: true } };
+    }
+  }
+
+  end(): void {
+    this.watch.end();
+  }
+
+  private slice<T>(work: Pausable<T>): IteratorResult<void, T> {
+    const { watch } = this;
+    const end = Math.min(watch.seconds + sliceSeconds, this.maxTime);
+    for (;;) {
+      const next = work.next();
+      if (next.done || watch.limit || watch.seconds >= end) return next;
+    }
+  }
+}
+
+/** The runner of a command that began at `began` on the host's clock. It shows progress unless the command is to be silent. */
+export function commandRunner(
+  host: Host,
+  title: string,
+  request: TimeLimit & { readonly json?: boolean; readonly quiet?: boolean },
+  began: number,
+): LimitedRunner {
+  const showProgress = () => createProgressLine(host.errors, title, () => host.now());
+  const world = request.json || request.quiet ? host : { ...host, showProgress };
+  return new LimitedRunner(world, request, (host.now() - began) / 1000);
+}

@@ -1,0 +1,66 @@
+/**
+ * `--set N=5` and `--fault crash.total=1` become settings as if they stood in a configuration of the file. The text is
+ * parsed inside a small file of its own, and then its places are moved onto the words of the command line, so that a
+ * mistake is marked there.
+ */
+
+import { commandLinePath, type Diagnostic, type Phase, type Source, type Span } from "../../base/source/index.ts";
+import { type CheckDeclaration, parse, type Setting } from "../../language/syntax/index.ts";
+
+/** Values that a program gives, as they would stand behind `--set` and `--fault`. */
+export function settingTexts(values: Readonly<Record<string, number | boolean | string>>) {
+  const texts = Object.entries(values).map(
+    ([name, value]) => `${name}=${value === true ? "True" : value === false ? "False" : value}`,
+  );
+  const isFault = (text: string) => /^\w+\./.test(text);
+  return { set: texts.filter((text) => !isFault(text)), fault: texts.filter(isFault) };
+}
+
+/** All settings of the command line, in order. */
+export function parseSettings(set: readonly string[], fault: readonly string[]): Phase<readonly Setting[]> {
+  const settings: Setting[] = [];
+  const diagnostics: Diagnostic[] = [];
+  for (const [flag, texts] of [
+    ["--set", set],
+    ["--fault", fault],
+  ] as const) {
+    for (const text of texts) {
+      const phase = parseSetting(flag, text);
+      settings.push(...(phase.value ?? []));
+      diagnostics.push(...phase.diagnostics);
+    }
+  }
+  return { value: diagnostics.length === 0 ? settings : undefined, diagnostics };
+}
+
+function parseSetting(flag: "--set" | "--fault", text: string): Phase<readonly Setting[]> {
+  const before = "model CommandLine check command { ";
+  const shown: Source = { path: commandLinePath, text: `${flag} ${text}` };
+  const whole: Span = { source: shown, start: flag.length + 1, end: shown.text.length };
+  const example = flag === "--set" ? "--set Servers=5" : "--fault crash.total=1";
+  const refuse = (message: string): Phase<readonly Setting[]> => ({
+    diagnostics: [{ rule: "usage", span: whole, message, hint: `write for example \`${example}\`` }],
+  });
+  const shape = flag === "--set" ? /^\s*[\p{L}_][\p{L}\p{N}_.]*\s*[=:]/u : /^\s*[\p{L}_]\w*\s*\.\s*\w+\s*[=:]/u;
+  if (!shape.test(text) || /[\r\n]|\/\//.test(text))
+    return refuse(`\`${flag}\` takes ${flag === "--set" ? "NAME=VALUE" : "FAULT.SETTING=VALUE"}`);
+  const parsed = parse({ path: commandLinePath, text: `${before}${text} } expect holds` });
+  const moved = move(parsed, shown, flag.length + 1 - before.length) as typeof parsed;
+  const first = moved.diagnostics[0];
+  if (first) return { diagnostics: [{ ...first, rule: "usage" }] };
+  const declarations = moved.value?.units[0]?.declarations ?? [];
+  const check = declarations.find((item): item is CheckDeclaration => item.kind === "check");
+  if (!check || declarations.length !== 1 || check.settings.length === 0) return refuse(`\`${text}\` is no setting`);
+  return { value: check.settings, diagnostics: [] };
+}
+
+/** A copy of `node` with every span moved by `distance` into `source`. */
+function move(node: unknown, source: Source, distance: number): unknown {
+  if (Array.isArray(node)) return node.map((item) => move(item, source, distance));
+  if (typeof node !== "object" || node === null) return node;
+  if ("source" in node && "start" in node && "end" in node) {
+    const clamp = (offset: number) => Math.min(source.text.length, Math.max(0, offset + distance));
+    return { source, start: clamp(Number(node.start)), end: clamp(Number(node.end)) };
+  }
+  return Object.fromEntries(Object.entries(node).map(([key, value]) => [key, move(value, source, distance)]));
+}

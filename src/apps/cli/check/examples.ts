@@ -1,0 +1,89 @@
+/**
+ * For each theory a configuration that should keep all its axioms, and one that should violate some. They are chosen by what the
+ * files expect, and from the shortest models, which are mostly the quickest to check and to read.
+ */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { axiomsOf, isJob, type Job, selectJobs } from "../../../checker/checker/index.ts";
+import { couldFail } from "../../../checker/counterexample/index.ts";
+import { type Configuration, configurations, type Library, violationsOf } from "../../../language/ir/index.ts";
+import type { Unit } from "../../../language/syntax/index.ts";
+
+/** A model that says it `satisfies` these theories. */
+export interface Claimant {
+  readonly path: string;
+  readonly unit: Unit;
+  readonly theories: readonly Unit[];
+  /** It is there to show a mistake: its standard configuration expects one. */
+  readonly isFlawed: boolean;
+  readonly isVariant: boolean;
+}
+
+export const expectsFailure = ({ outcomes }: Configuration): boolean =>
+  outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks");
+
+export const keepsAll = (check: Configuration, axioms: readonly string[]): boolean =>
+  !expectsFailure(check) && axioms.every((name) => check.checks?.includes(name) ?? true);
+
+export const breaksSome = (check: Configuration, axioms: readonly string[]): boolean =>
+  violationsOf(check)?.every((name) => axioms.includes(name)) ?? false;
+
+export class Examples {
+  readonly diagnostics: Diagnostic[] = [];
+  readonly #claimants: readonly Claimant[];
+  readonly #library: Library;
+
+  constructor(claimants: readonly Claimant[], library: Library) {
+    const length = ({ unit }: Claimant) => unit.declarations.reduce((sum, { span }) => sum + span.end - span.start, 0);
+    this.#claimants = claimants.toSorted((a, b) => length(a) - length(b));
+    this.#library = library;
+  }
+
+  /** Of a model's configurations, the one in which most axioms could fail; one must. */
+  satisfying(theory: Unit): Job | undefined {
+    const axioms = axiomsOf(theory).map(({ name }) => name.text);
+    for (const claimant of this.#claimants.toSorted((a, b) => Number(a.isFlawed) - Number(b.isFlawed))) {
+      let best: { readonly job?: Job; readonly telling: number } = { telling: 0 };
+      for (const job of this.#jobs(claimant, theory, (one) => (keepsAll(one, axioms) ? axioms : undefined))) {
+        const telling = axioms.filter((name) => couldFail(job.model, name, theory.name.text) !== false).length;
+        if (telling > best.telling) best = { job, telling };
+        if (telling === axioms.length) break;
+      }
+      if (best.job) return best.job;
+    }
+    return undefined;
+  }
+
+  violating(theory: Unit): Job | undefined {
+    const axioms = axiomsOf(theory).map(({ name }) => name.text);
+    const broken = (one: Configuration) => (breaksSome(one, axioms) ? violationsOf(one) : undefined);
+    for (const claimant of this.#claimants) for (const job of this.#jobs(claimant, theory, broken)) return job;
+    return undefined;
+  }
+
+  /** The configurations that have the axioms which `wanted` names for them, with these only; of a family, its first member. */
+  *#jobs(
+    { path, unit, theories }: Claimant,
+    theory: Unit,
+    wanted: (configuration: Configuration) => readonly string[] | undefined,
+  ): Generator<Job> {
+    if (!theories.includes(theory)) return;
+    for (const configuration of configurations(unit)) {
+      const only = wanted(configuration);
+      if (!only || configuration.name === "deep") continue;
+      const choice = { model: unit.name.text, config: configuration.name, only, settings: [] };
+      const { value, diagnostics } = selectJobs(path, this.#library, {
+        ...choice,
+        all: false,
+        skips: true,
+        families: true,
+      });
+      this.diagnostics.push(...diagnostics);
+      const [check] = value?.checks ?? [];
+      const job = check && (isJob(check) ? check : check.jobOf(check.members[0]!).value);
+      if (!job) continue;
+      const { properties, behaviours } = job.model;
+      if ([...properties, ...behaviours.properties].every((one) => one.theory === theory.name.text)) yield job;
+    }
+  }
+}

@@ -1,0 +1,69 @@
+/**
+ * `check NAME for p in S`: one member after the other, each held against what the check expects. The first that misses it is
+ * shown in full, all of them in a summary. `--max-time` is for the whole family, the other limits are for each member.
+ */
+import { checkMembers, type Family, type JobRequest, limitOf, Watch } from "../../../checker/checker/index.ts";
+import {
+  allHold,
+  checksOfResult,
+  conclusionOf,
+  diagnosticText,
+  type ExitCode,
+  exitCodes,
+  FamilySummary,
+  worst,
+} from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { worldOf } from "../invocation/world.ts";
+import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
+import type { Results } from "./results.ts";
+
+export async function checkFamily(
+  family: Family,
+  request: CheckRequest,
+  context: CommandContext,
+  results: Results,
+): Promise<void> {
+  const { host, paint, print, width } = context;
+  const world = worldOf(host, family.name, hidesProgress(request, host));
+  // What is expected says nothing about another choice of properties.
+  const asked: JobRequest = { ...jobRequest(request), compares: request.only.length === 0 };
+  const showsEach = asked.profile || asked.coverage || request.asRun;
+  const summary = new FamilySummary(family);
+  const watch = new Watch(world, request);
+
+  // A member that has a line of its own says there what it says alone.
+  const mayRetrace = !showsEach && !summary.listsEach;
+
+  const first = results.checks.length;
+  let code: ExitCode = exitCodes.holds;
+  try {
+    for await (const { value: result, diagnostics } of checkMembers(family, asked, watch, mayRetrace)) {
+      if (!result) {
+        watch.clear();
+        context.tell(diagnostics);
+        results.mistakes.push(...diagnostics);
+        break;
+      }
+      summary.add(result);
+      // Only the warnings that all members share are reported, by the summary.
+      const member = { ...result, warnings: [] };
+      const checks = checksOfResult(member, request);
+      const worse = worst([code, conclusionOf(checks).exit]);
+      const isShown = showsEach || worse !== code;
+      if (isShown || request.traceOut !== undefined) watch.clear();
+      results.add(member, checks, isShown);
+      code = worse;
+    }
+    summary.end(watch.seconds, watch.limit);
+  } catch (error) {
+    if (limitOf(error) === undefined) throw error;
+    summary.end(watch.seconds, limitOf(error));
+  } finally {
+    watch.end();
+  }
+  results.addFamily(summary);
+  if (request.json || request.asRun || (request.quiet && allHold(results.checks.slice(first)))) return;
+  print(summary.text(paint, width));
+  for (const warning of summary.warnings) print(diagnosticText(warning, paint, width, "warning"));
+}

@@ -1,0 +1,176 @@
+/** What one configuration came to, as text for people or as JSON. */
+import { type Job, type JobResult, witnessesOf } from "../../../checker/checker/index.ts";
+import { account, asRun, type Finding } from "../../../checker/counterexample/index.ts";
+import { shellWord } from "../../../node/shell-word.ts";
+import {
+  allHold,
+  type Checked,
+  card,
+  checksAfterSearch,
+  coverageJson,
+  coverageText,
+  diagnosticText,
+  expectationOf,
+  figures,
+  footnoteLines,
+  footnotesOf,
+  imageJson,
+  type JsonResult,
+  jsonDiagnostic,
+  jsonResult,
+  openCheckLines,
+  profileJson,
+  profileText,
+  simulationJson,
+  verdictLine,
+  verdictMark,
+} from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import type { CheckRequest } from "./requests.ts";
+import { traceDocument } from "./trace-document.ts";
+
+export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResult {
+  const { job, machine, verdict, runs } = result;
+  const [first] = verdict.findings;
+  const isRefinement = first !== undefined && "property" in first && first.property?.kind === "refinement";
+  // Hundreds of traces that were expected would bury the one that was not.
+  const isBrief = job.member.length > 0 && result.expectation?.met === true;
+  const documents = (findings: readonly Finding[]) =>
+    isBrief ? [] : findings.flatMap((finding) => traceDocument(finding, job, request));
+  const traces = documents(verdict.findings);
+  return jsonResult(job.model, verdict, {
+    file: job.path,
+    config: job.configuration.name,
+    member: job.member,
+    trace: traces[0],
+    again: traces.slice(1),
+    witnesses: documents(witnessesOf(result)),
+    warnings: result.warnings.map(jsonDiagnostic),
+    expected: expectationOf(result),
+    profile: result.profile && profileJson(job.model, result.profile),
+    coverage: result.coverage && coverageJson(result.coverage),
+    simulation: result.simulation && simulationJson(job.model, result.simulation),
+    image: isRefinement ? imageJson(account(first, machine)) : undefined,
+    runs: runs.map((item) => ({
+      name: item.run.name,
+      passed: item.failure === undefined,
+      ...(item.failure ? { message: item.failure.message } : {}),
+    })),
+  });
+}
+
+/** `saves`: whether the first counterexample of this result is the one that `--trace-out` keeps. */
+export function present(
+  result: JobResult,
+  checks: readonly Checked[],
+  request: CheckRequest,
+  context: CommandContext,
+  saves: boolean,
+): void {
+  const { job, machine, verdict, runs, expectation } = result;
+  const { paint, print, width } = context;
+  const asExpected = expectation?.met === true;
+  if (request.asRun) {
+    for (const finding of verdict.findings)
+      if ("trace" in finding && finding.trace)
+        print(asRun(finding.trace, machine, runName(finding, job), failingStep(finding)).trimEnd());
+    if (verdict.findings.length > 0) return;
+  } else if (!asExpected) {
+    const kept = saves ? verdict.findings.find((finding) => "trace" in finding && finding.trace) : undefined;
+    for (const finding of verdict.findings)
+      print(`${findingCard(finding, result, request, context, finding === kept)}\n`);
+  }
+  if (!asExpected && !request.quiet)
+    for (const witness of witnessesOf(result)) print(`${findingCard(witness, result, request, context, false)}\n`);
+  for (const { failure } of runs) if (failure) print(diagnosticText(failure, paint, width));
+  const said = expectationOf(result);
+  const missed = asExpected ? undefined : said;
+  const violated = verdict.findings.length > 0;
+  if (!request.quiet || !allHold(checks)) {
+    if (asExpected && violated)
+      print(
+        `${verdictMark(checks, paint)} ${job.name} ${said?.found}, as expected  ${paint.faint(figures(verdict.statistics, verdict.symmetry))}`,
+      );
+    else print(verdictLine(job.name, job.model, verdict, checks, paint, width));
+    for (const line of footnoteLines(footnotesOf(result, request), paint, width)) print(line);
+    for (const line of openCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
+  }
+  if (!request.quiet || request.strict)
+    for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));
+  if (missed) {
+    const word = missed.met === "unchecked" ? paint.warning("undecided") : paint.bad("mismatch");
+    print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(place(job))}`);
+  }
+  if (result.profile) print(`\n${profileText(job.model, result.profile, paint, width)}`);
+  if (result.coverage) print(`\n${coverageText(result.coverage, paint, width)}`);
+}
+
+const place = (job: Job) => {
+  const { source, start } = job.configuration.span;
+  return `${source.path}:${source.text.slice(0, start).split("\n").length}`;
+};
+
+function findingCard(
+  finding: Finding,
+  { job, machine, simulation }: JobResult,
+  request: CheckRequest,
+  { host, paint, width }: CommandContext,
+  saved: boolean,
+): string {
+  return card(account(finding, machine), {
+    width,
+    paint,
+    trace: request.trace,
+    shortest: simulation?.found?.shortest ?? true,
+    path: job.path,
+    again: checkAgain(job, request, host.command, saved),
+  });
+}
+
+/** The command that shows the same again: from the saved trace when it is this one. */
+export function checkAgain(job: Job, request: CheckRequest, command: string, saved: boolean): string {
+  if (saved && request.traceOut !== undefined) return `${command} --replay ${shellWord(request.traceOut)}`;
+  const options = [
+    ...(request.model === undefined ? [] : ["--model", request.model]),
+    ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),
+    ...[...job.member, ...request.set].flatMap((text) => ["--set", shellWord(text)]),
+    ...request.fault.flatMap((text) => ["--fault", shellWord(text)]),
+    ...request.only.flatMap((name) => ["--only", name]),
+    ...walksAgain(request),
+  ];
+  return [command, shellWord(job.path), ...options].join(" ");
+}
+
+const walksAgain = ({ simulate, walks, depth, seed }: CheckRequest): readonly string[] =>
+  simulate
+    ? [
+        "--simulate",
+        ...Object.entries({ walks, depth, seed }).flatMap(([name, value]) =>
+          value === undefined ? [] : [`--${name}`, String(value)],
+        ),
+      ]
+    : [];
+
+/** The step that ends in a model error or a failed assertion: it leads to no state, so the trace ends in front of it. */
+export const failingStep = (finding: Finding) => (finding.kind === "error" ? finding.label : undefined);
+
+/** `AgreementViolated`: a name for the scenario that the trace becomes. */
+function runName(finding: Finding, job: Job): string {
+  const base = (() => {
+    switch (finding.kind) {
+      case "violated":
+      case "unreached":
+      case "liveness":
+      case "impossible":
+        return `violates${finding.property.name.slice(finding.property.name.lastIndexOf(".") + 1)}`;
+      case "deadlock":
+        return "deadlocks";
+      case "error":
+        return finding.failure.kind === "assertion" ? "failsAssertion" : "beforeModelError";
+    }
+  })();
+  const taken = new Set(job.model.runs.map((run) => run.name));
+  let name = base;
+  for (let number = 2; taken.has(name); number++) name = `${base}${number}`;
+  return name;
+}

@@ -1,0 +1,113 @@
+/**
+ * `--replay FILE`: is a saved counterexample still one? Its model is read as it is now, with the parameters of then. Exit
+ * 0: it is still a behaviour and still bad, so the file says the truth. Exit 1: it went stale, and why is said.
+ */
+
+import { dirname, isAbsolute, join } from "node:path";
+import { parseSettings } from "../../../api/internal/settings.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { type Job, limitOf, selectJobs, stopped, Watch } from "../../../checker/checker/index.ts";
+import { account, asRun, readDocument, replay } from "../../../checker/counterexample/index.ts";
+import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
+import { createLibrary, readSource } from "../../../node/files.ts";
+import {
+  type Checked,
+  card,
+  codeOfLimit,
+  type ExitCode,
+  exitCodes,
+  jsonDocument,
+} from "../../../output/report/index.ts";
+import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { mistakesCode } from "../invocation/mistakes.ts";
+import { failingStep } from "./present.ts";
+import type { CheckRequest } from "./requests.ts";
+
+export function replayTrace(request: CheckRequest, file: string, context: CommandContext): ExitCode {
+  const { host, print, say, paint, width } = context;
+  const refuse = (diagnostics: readonly Diagnostic[], code: ExitCode): ExitCode =>
+    refuseWith(request, context, diagnostics, code, (conclusion) =>
+      jsonDocument([], diagnostics, conclusion, { replay: file }),
+    );
+  const read = readSource(host, file);
+  if ("diagnostic" in read) return refuse([read.diagnostic], exitCodes.usage);
+  const opened = readDocument(read.source.text);
+  if ("failure" in opened)
+    return refuse(
+      [{ rule: "unreadable-file", message: `cannot replay \`${file}\`: ${opened.failure}` }],
+      exitCodes.usage,
+    );
+  const { document, origin } = opened;
+  if (request.paths.length > 1) {
+    const hint = "one file may be named beside it: where its model is now";
+    return refuse([{ rule: "usage", message: "`--replay` is about one saved trace", hint }], exitCodes.usage);
+  }
+  const path = request.paths[0] ?? (isAbsolute(origin.source) ? origin.source : join(dirname(file), origin.source));
+  if (host.kind(path) !== "file") {
+    const message = `cannot replay \`${file}\`: its model \`${path}\` is not there`;
+    const hint = `\`--replay ${file} models/that.spec\` says where it is now`;
+    return refuse([{ rule: "missing-file", message, hint }], exitCodes.usage);
+  }
+  const settings = parseSettings([...origin.set, ...request.set], [...origin.fault, ...request.fault]);
+  if (!settings.value) return refuse(settings.diagnostics, exitCodes.usage);
+  const library = createLibrary(host);
+  const selected = selectJobs(path, library, {
+    config: origin.configuration,
+    all: false,
+    only: [],
+    every: true,
+    judged: origin.property,
+    settings: settings.value,
+    model: origin.model,
+  });
+  const mistakes = [...library.diagnostics, ...selected.diagnostics];
+  const job: Job | undefined = selected.value?.jobs[0];
+  if (mistakes.length > 0 || !job) return refuse(mistakes, mistakesCode(mistakes));
+  if (!request.json && !request.quiet) context.tell(job.model.deprecations, "warning");
+
+  const started = host.now();
+  const watch = new Watch(host, request);
+  let machine: Machine;
+  let result: ReturnType<typeof replay>;
+  try {
+    machine = watch.endable(() => createMachine(job.model));
+    result = watch.endable(() => replay(document, origin, machine));
+  } catch (error) {
+    const limit = limitOf(error);
+    if (limit === undefined) throw error;
+    return refuse([stopped(limit)], codeOfLimit(limit));
+  } finally {
+    watch.end();
+  }
+  if (result.kind !== "stale") context.listener?.({ kind: "replay", job, machine, finding: result.finding });
+  const check: Checked = {
+    suite: job.name,
+    name: "the saved counterexample still is one",
+    file,
+    seconds: (host.now() - started) / 1000,
+    ...(result.kind === "stale"
+      ? { verdict: "violated", rule: "stale", reason: `${file} went stale: ${result.reason}` }
+      : { verdict: "holds" }),
+  };
+  const told = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
+  const replayed = { file, model: origin.model, config: origin.configuration, property: origin.property, ...told };
+  const code = conclude(request, context, {
+    checks: [check],
+    json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed }),
+  });
+  if (request.json) return code;
+  if (result.kind === "stale") {
+    say(`${paint.bad("✗")} ${file} went stale: ${result.reason}`);
+    return code;
+  }
+  if (request.asRun && "trace" in result.finding && result.finding.trace) {
+    print(asRun(result.finding.trace, machine, "replayed", failingStep(result.finding)).trimEnd());
+    return code;
+  }
+  if (!request.quiet) {
+    print(`${card(account(result.finding, machine), { width, paint, trace: request.trace, shortest: false, path })}\n`);
+    say(`${paint.good("✓")} ${file} is still a behaviour of ${job.name}, and still ends badly`);
+  }
+  return code;
+}

@@ -1,0 +1,104 @@
+/** What one call of `check` has found so far: each result is shown when it comes, and kept as far as files and JSON want it. */
+
+import type { ModelNews } from "../../../api/internal/listener.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { JobResult } from "../../../checker/checker/index.ts";
+import { saveText } from "../../../node/files.ts";
+import {
+  type Checked,
+  checkedWarning,
+  type FamilySummary,
+  type JsonResult,
+  lcovText,
+} from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { checkAgain, jsonOfResult, present } from "./present.ts";
+import type { CheckRequest } from "./requests.ts";
+import { saveTrace, traceDocument } from "./trace-document.ts";
+
+const placeOf = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
+
+export class Results {
+  readonly json: JsonResult[] = [];
+  readonly families: object[] = [];
+  readonly checks: Checked[] = [];
+  /** Without `--strict`, which makes them checks. */
+  readonly warnings: Checked[] = [];
+  /** Those that showed only in a later member of a family. */
+  readonly mistakes: Diagnostic[] = [];
+  /** Limits that ended a configuration before its search began. */
+  readonly stops: Diagnostic[] = [];
+  /** Files that could not be written. */
+  readonly unwritten: Diagnostic[] = [];
+  readonly #deprecated = new Set<string>();
+  readonly #request: CheckRequest;
+  readonly #context: CommandContext;
+  #traceOut: string | undefined;
+  #lcov = "";
+  /** The one that stands for the family at hand. */
+  #member: ModelNews | undefined;
+
+  constructor(request: CheckRequest, context: CommandContext) {
+    this.#request = request;
+    this.#context = context;
+    this.#traceOut = request.traceOut;
+  }
+
+  /** `checks`: the result's list, from `checksOfResult`. */
+  add(result: JobResult, checks: readonly Checked[], isShown = true): void {
+    const request = this.#request;
+    const warnings = this.unreported(result.warnings);
+    for (const warning of warnings)
+      if (isShown && warning.rule === "deprecated") this.#deprecated.add(placeOf(warning));
+    if (request.json) this.json.push(jsonOfResult(result, request));
+    else if (isShown) present({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
+    this.checks.push(...checks);
+    const about = { suite: result.job.name, file: result.job.path };
+    if (!request.strict) this.warnings.push(...result.warnings.map((warning) => checkedWarning(warning, about)));
+    if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
+    this.#saveFirstTrace(result);
+    const asked = { ...request, again: checkAgain(result.job, request, this.#context.host.command, false) };
+    const news: ModelNews = { kind: "model", result, checks, asked };
+    if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
+      this.#member = news;
+    this.#context.listener?.(news);
+  }
+
+  /** A deprecated form is printed once, however many configurations have it. */
+  unreported(warnings: readonly Diagnostic[]): readonly Diagnostic[] {
+    return warnings.filter((warning) => warning.rule !== "deprecated" || !this.#deprecated.has(placeOf(warning)));
+  }
+
+  /** After its members. */
+  addFamily(summary: FamilySummary): void {
+    const member = this.#member;
+    this.#member = undefined;
+    this.families.push(summary.json());
+    this.checks.push(...summary.checks(this.#request.strict));
+    this.#context.listener?.({ kind: "family", summary, member });
+  }
+
+  saveCoverage(): void {
+    const path = this.#request.coverage;
+    if (path && this.#lcov !== "")
+      this.#tell(saveText(this.#lcov, path, this.#context.host), `coverage saved in ${path}`);
+  }
+
+  #saveFirstTrace({ job, verdict }: JobResult): void {
+    const path = this.#traceOut;
+    if (path === undefined) return;
+    const [trace] = verdict.findings.flatMap((finding) => traceDocument(finding, job, this.#request));
+    if (!trace) return;
+    this.#traceOut = undefined;
+    this.#tell(saveTrace(trace, path, this.#context.host), `trace saved in ${path}`);
+  }
+
+  /** Says that a file was written, or why not. */
+  #tell(failure: Diagnostic | undefined, note: string): void {
+    const { tell, print, paint } = this.#context;
+    if (failure) {
+      tell([failure]);
+      this.unwritten.push(failure);
+    } else if (!this.#request.json && !this.#request.quiet) print(`  ${paint.faint(note)}`);
+  }
+}

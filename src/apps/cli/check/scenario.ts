@@ -1,0 +1,65 @@
+/** `check FILE --scenario NAME`: one `run` of a model, without the search that may take minutes. */
+
+import { jobsOf } from "../../../api/internal/jobs.ts";
+import { closest, type Diagnostic } from "../../../base/source/index.ts";
+import { type Job, Watch } from "../../../checker/checker/index.ts";
+import { runScenario } from "../../../checker/counterexample/index.ts";
+import { createMachine } from "../../../checker/interpreter/index.ts";
+import type { Run } from "../../../language/ir/index.ts";
+import type { ExitCode } from "../../../output/report/index.ts";
+import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../../output/report/index.ts";
+import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import type { CheckRequest } from "./requests.ts";
+
+const understood = ["scenario", "model", "max-time", "html", "mermaid"];
+
+/** `flags`: the names of those that were given. */
+export function checkScenario(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
+  const watch = new Watch(context.host, request);
+  try {
+    return watch.endable(() => tryNamed(request, flags, context));
+  } finally {
+    watch.end();
+  }
+}
+
+function tryNamed(
+  { paths, model, scenario = "" }: CheckRequest,
+  flags: readonly string[],
+  context: CommandContext,
+): ExitCode {
+  const refuse = (...mistakes: readonly Diagnostic[]) => refuseWith({}, context, mistakes);
+  const other = flags.find((flag) => !understood.includes(flag));
+  if (other || paths.length !== 1) {
+    const message = `\`--scenario\` ${other ? `does not go with \`--${other}\`` : "needs one file"}`;
+    return refuse({
+      rule: "usage",
+      message,
+      hint: "it runs one scenario with the file's own settings, and nothing else",
+    });
+  }
+  const found = jobsOf(paths[0]!, { model }, context.host);
+  if ("diagnostics" in found) return refuse(...found.diagnostics);
+  const all = found.jobs.flatMap((job) => job.model.runs.map((run) => ({ job, run })));
+  const named = all.filter(({ run }) => run.name === scenario);
+  if (named.length > 0)
+    return conclude({}, context, { checks: named.map(({ job, run }) => tryOne(job, run, context)) });
+  const names = all.map(({ run }) => run.name);
+  const near = closest(scenario, names);
+  return refuse({
+    rule: "usage",
+    message: `there is no scenario \`${scenario}\``,
+    expected: names.join(", ") || undefined,
+    hint: near && `did you mean \`${near}\`?`,
+  });
+}
+
+function tryOne(job: Job, run: Run, { print, paint, width, listener }: CommandContext): Checked {
+  const result = runScenario(createMachine(job.model), run);
+  const check = checkOfScenario(job, result);
+  if (result.failure) print(diagnosticText(result.failure, paint, width));
+  print(`${verdictMark([check], paint)} ${job.name}: run ${run.name} ${result.failure ? "failed" : "passed"}`);
+  listener?.({ kind: "scenario", job, name: run.name });
+  return check;
+}

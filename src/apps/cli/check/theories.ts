@@ -1,0 +1,118 @@
+/**
+ * What `check` prints of theories: where their models are known, the table of `traceability.ts` and an exit code from its
+ * verdicts; otherwise only that they are well-typed.
+ */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { onceEach } from "../../../checker/checker/index.ts";
+import type { SpecLibrary } from "../../../node/files.ts";
+import {
+  type Checked,
+  type CheckOutcome,
+  type Claim,
+  checkedWarning,
+  type ExitCode,
+  exitCodes,
+  jsonDiagnostic,
+  jsonDocument,
+  type TracedTheory,
+  traceabilityHtml,
+  traceabilityJson,
+  traceabilityMarkdown,
+  traceabilityText,
+} from "../../../output/report/index.ts";
+import { conclude } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import type { CheckRequest } from "./requests.ts";
+import { modelFolders, traceTheories } from "./traceability.ts";
+
+export interface WellTyped {
+  readonly path: string;
+  readonly name: string;
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** Prints the warnings about `theories`. Gives the items that `--strict` makes of them, and their JSON field. */
+export function tellWarnings(theories: readonly WellTyped[], { quiet, strict }: CheckRequest, context: CommandContext) {
+  const warnings = onceEach(theories.flatMap((theory) => theory.warnings));
+  if (!quiet || strict) context.tell(warnings, "warning");
+  const checks = theories.flatMap(({ name, path, warnings: own }) =>
+    (strict ? own : []).map((warning) => checkedWarning(warning, { suite: name, file: path })),
+  );
+  return { checks, json: warnings.length > 0 ? { warnings: warnings.map(jsonDiagnostic) } : {} };
+}
+
+/** Undefined when no folder of models is known: then there is nothing to decide. */
+export async function checkTheories(
+  theories: readonly WellTyped[],
+  library: SpecLibrary,
+  request: CheckRequest,
+  context: CommandContext,
+): Promise<ExitCode | undefined> {
+  const paths = [...new Set(theories.map(({ path }) => path))];
+  const folders = modelFolders(paths, request, context);
+  if (folders.length === 0) return undefined;
+  const { value = [], diagnostics } = await traceTheories(paths, folders, library, request, context);
+  context.tell(diagnostics);
+  if (!request.json && request.format !== "json") printTable(value, request, context);
+  const warned = tellWarnings(theories, request, context);
+  return conclude({ ...request, json: request.json || request.format === "json" }, context, {
+    errors: diagnostics,
+    errorCode: exitCodes.input,
+    checks: [...theories.map(checkOfTypes), ...value.flatMap(checksOfTheory), ...warned.checks],
+    json: (conclusion) =>
+      jsonDocument([], diagnostics, conclusion, { theories: traceabilityJson(value), ...warned.json }),
+  });
+}
+
+function printTable(
+  theories: readonly TracedTheory[],
+  { format, quiet }: CheckRequest,
+  { host, paint, print, width }: CommandContext,
+): void {
+  if (format === "md") print(traceabilityMarkdown(theories));
+  else if (format === "html") host.output.write(traceabilityHtml(theories));
+  else if (!quiet) print(traceabilityText(theories, paint, width));
+}
+
+export const checkOfTypes = ({ name, path }: WellTyped): Checked => ({
+  suite: name,
+  name: "the theory is well-typed",
+  file: path,
+  verdict: "holds",
+});
+
+/** One item for each axiom in each model that claims it. */
+const checksOfTheory = ({ name: suite, path: file, axioms }: TracedTheory): readonly Checked[] =>
+  axioms.flatMap(({ name, line, claims }) =>
+    claims.map(({ model, config, verdict }) => ({
+      suite,
+      file,
+      name: `axiom ${name} in ${model} (${config})`,
+      place: { file, line },
+      ...outcomeOf(verdict),
+    })),
+  );
+
+function outcomeOf(verdict: Claim["verdict"]): CheckOutcome {
+  switch (verdict.kind) {
+    case "violated":
+      return verdict.expected
+        ? { verdict: "holds" }
+        : { verdict: "violated", rule: "safety", reason: "the model violates the axiom" };
+    case "undecided":
+      return { verdict: "undecided", reason: "the search ended before the axiom was decided" };
+    case "excepted":
+      return { verdict: "not requested", reason: verdict.because };
+    case "unclaimed":
+      return { verdict: "not requested", reason: "the model does not claim the axiom" };
+    case "holds":
+    case "trivial":
+      return { verdict: "holds" };
+  }
+}
+
+export function tellWellTyped(theories: readonly WellTyped[], { paint, print }: CommandContext): void {
+  for (const { name, path } of theories)
+    print(`${paint.good("✓")} theory ${name} is well-typed    ${paint.faint(path)}`);
+}

@@ -1,0 +1,86 @@
+/** What the table says of one theory, from the verdicts of its models. */
+
+import { positionAt, type Span } from "../../../base/source/index.ts";
+import { axiomsOf, type CheckedAxiom, type Job } from "../../../checker/checker/index.ts";
+import { citations } from "../../../language/ir/index.ts";
+import type { Unit } from "../../../language/syntax/index.ts";
+import { type Claim, type Example, type TracedTheory, within } from "../../../output/report/index.ts";
+
+export class TheoryRow {
+  /** Models that claim it and whose turn is with `--all`. */
+  readonly skipped: string[] = [];
+  readonly #path: string;
+  readonly #unit: Unit;
+  readonly #satisfying: Job | undefined;
+  readonly #checked: CheckedAxiom[] = [];
+
+  /** `kept` and `broken`: what became of the axioms in its two examples. */
+  constructor(path: string, unit: Unit, kept: readonly CheckedAxiom[], broken: readonly CheckedAxiom[]) {
+    this.#path = path;
+    this.#unit = unit;
+    const holds = kept.every(({ verdict }) => verdict.kind === "holds" || verdict.kind === "trivial");
+    this.#satisfying = holds ? kept[0]?.job : undefined;
+    // That search has ended at the violation, and says nothing of other axioms.
+    this.add([...kept, ...(broken.some(isViolated) ? broken.filter(isViolated) : broken)]);
+  }
+
+  get isSatisfied(): boolean {
+    return this.#satisfying !== undefined;
+  }
+
+  /** Those that are about this theory, and say something new of their model. */
+  add(all: readonly CheckedAxiom[]): void {
+    for (const one of all) {
+      const isSame = ({ axiom, job, verdict }: CheckedAxiom) =>
+        axiom === one.axiom &&
+        job.path === one.job.path &&
+        job.model.name === one.job.model.name &&
+        JSON.stringify(verdict) === JSON.stringify(one.verdict);
+      if (this.#unit.declarations.includes(one.axiom) && !this.#checked.some(isSame)) this.#checked.push(one);
+    }
+  }
+
+  traced(): TracedTheory {
+    const unit = this.#unit;
+    const cites = citations(unit.cites);
+    return {
+      name: unit.name.text,
+      path: this.#path,
+      line: lineOf(unit.name.span),
+      cites,
+      satisfiedBy: this.#example(this.#satisfying, "satisfies"),
+      violatedBy: this.#example(this.#checked.find(isViolated)?.job, "violates"),
+      skipped: this.skipped.filter((name) => !this.#checked.some(({ job }) => job.model.name === name)),
+      axioms: axiomsOf(unit).map((axiom) => ({
+        name: axiom.name.text,
+        form: axiom.modifier === "step" ? "step axiom" : "axiom",
+        line: lineOf(axiom.name.span),
+        cites: axiom.cites.length > 0 ? citations(axiom.cites) : cites,
+        claims: this.#checked.filter((one) => one.axiom === axiom).map(claimOf),
+      })),
+    };
+  }
+
+  /** Why there can't be one is a paragraph of the theory's comment: `No model satisfies it: …`. */
+  #example(job: Job | undefined, verb: "satisfies" | "violates"): Example | undefined {
+    if (job) return { model: job.model.name, file: job.path, config: job.configuration.name };
+    const because = this.#unit.doc
+      ?.split(`No model ${verb} it:`)[1]
+      ?.split(/\n\s*\n/)[0]
+      ?.replace(/\s+/g, " ")
+      .trim();
+    return because ? { because } : undefined;
+  }
+}
+
+const isViolated = ({ verdict }: CheckedAxiom): boolean => verdict.kind === "violated";
+
+const claimOf = ({ job, statistics, verdict }: CheckedAxiom): Claim => ({
+  model: job.model.name,
+  path: job.path,
+  config: job.configuration.name,
+  within: within(job.model, statistics),
+  verdict,
+});
+
+const lineOf = ({ source, start }: Span): number => positionAt(source, start).line;

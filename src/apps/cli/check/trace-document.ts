@@ -1,0 +1,61 @@
+/** Counterexamples as ITF documents, and their files. */
+import { dirname, isAbsolute, relative, resolve } from "node:path";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { Job } from "../../../checker/checker/index.ts";
+import {
+  encodeTrace,
+  type Finding,
+  findingKind,
+  type ItfDocument,
+  storedDocument,
+} from "../../../checker/counterexample/index.ts";
+import { saveText } from "../../../node/files.ts";
+import type { Host } from "../../../node/host.ts";
+import { jsonText } from "../../../output/report/index.ts";
+import type { CheckRequest } from "./requests.ts";
+
+/** The document of a finding, if it has a trace. The model's path is relative to where the trace is to be saved. */
+export function traceDocument(
+  finding: Finding,
+  job: Job,
+  request: Pick<CheckRequest, "traceOut" | "set" | "fault">,
+): readonly ItfDocument[] {
+  if (!("trace" in finding) || !finding.trace) return [];
+  const folder = request.traceOut === undefined ? "." : dirname(request.traceOut);
+  const source = isAbsolute(job.path) ? job.path : relative(resolve(folder), resolve(job.path));
+  const kind = findingKind(finding);
+  if (kind === "holds" || kind === "inconclusive") return [];
+  const property =
+    finding.kind === "violated" || finding.kind === "liveness"
+      ? finding.property.name
+      : finding.kind === "error"
+        ? finding.failure.rule
+        : undefined;
+  return [
+    encodeTrace(
+      finding.trace,
+      {
+        source: source.replaceAll("\\", "/"),
+        model: job.model.name,
+        configuration: job.configuration.name,
+        parameters: Object.fromEntries(job.model.parameters.map((parameter) => [parameter.name, parameter.shown])),
+        set: [...job.member, ...request.set],
+        fault: request.fault,
+        kind: finding.kind === "liveness" && finding.property.kind === "possible" ? "witness" : kind,
+        ...(property === undefined ? {} : { property }),
+      },
+      finding.kind === "error" ? finding.label : undefined,
+    ),
+  ];
+}
+
+export function saveTrace(trace: ItfDocument, path: string, host: Host): Diagnostic | undefined {
+  return saveText(`${layOut(storedDocument(trace))}\n`, path, host);
+}
+
+/** One line per state, so that a change of a saved trace can be read as a difference. */
+function layOut(trace: ItfDocument): string {
+  const { states, ...rest } = trace;
+  const head = jsonText(rest, 1).replace(/\n}$/, "");
+  return `${head},\n "states": [\n${states.map((state) => `  ${jsonText(state)}`).join(",\n")}\n ]\n}`;
+}

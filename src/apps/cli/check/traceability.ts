@@ -1,0 +1,129 @@
+/**
+ * `check spec/`: for each theory a model that satisfies it and one that does not, and what became of each axiom there. Its other
+ * models are checked with `--all`, or where none satisfies it. They are looked for in the folder `models` beside the theories, or
+ * where `--models` says; configurations called `deep` are left out.
+ */
+import { dirname, join } from "node:path";
+import type { Phase } from "../../../base/source/index.ts";
+import { checkAxioms, type Job, onceEach, selectJobs, Watch } from "../../../checker/checker/index.ts";
+import { Ended } from "../../../checker/explore/index.ts";
+import { configurations, link, standardOf } from "../../../language/ir/index.ts";
+import type { Unit } from "../../../language/syntax/index.ts";
+import { expandPaths, readSource, type SpecLibrary } from "../../../node/files.ts";
+import type { TracedTheory } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { worldOf } from "../invocation/world.ts";
+import { type Claimant, Examples, expectsFailure } from "./examples.ts";
+import { type CheckRequest, hidesProgress } from "./requests.ts";
+import { TheoryRow } from "./theory-row.ts";
+
+interface Theory {
+  readonly path: string;
+  readonly unit: Unit;
+}
+
+/** The folders in which models of these theories are looked for. */
+export function modelFolders(
+  paths: readonly string[],
+  { models }: CheckRequest,
+  { host }: CommandContext,
+): readonly string[] {
+  if (models.length > 0) return models;
+  const beside = paths.map((path) => join(dirname(path), "..", "models"));
+  return [...new Set(beside)].filter((folder) => host.kind(folder) === "folder");
+}
+
+export async function traceTheories(
+  paths: readonly string[],
+  folders: readonly string[],
+  library: SpecLibrary,
+  request: CheckRequest,
+  context: CommandContext,
+): Promise<Phase<readonly TracedTheory[]>> {
+  const theories = paths.flatMap((path) =>
+    (library.open(path)?.units ?? []).flatMap((unit) =>
+      unit.kind === "theory" && !isOnlyObject(unit) && unit.name.text !== "LegacyPaxosSafety" ? [{ path, unit }] : [],
+    ),
+  );
+  const expanded = expandPaths(context.host, folders);
+  const diagnostics = [...expanded.diagnostics];
+  const watch = new Watch(worldOf(context.host, "the table", hidesProgress(request, context.host)), {});
+  try {
+    watch.enter("theories");
+    const claimants = expanded.files.flatMap((path, at) => {
+      watch.show(`${at + 1} of ${expanded.files.length} files read`);
+      const before = library.diagnostics.length;
+      const found = claimantsIn(path, theories, library);
+      // An error may hide a model's claim, and the table must not pass without that model.
+      if (found.length > 0 || namesTheory(path, theories, context))
+        diagnostics.push(...library.diagnostics.slice(before), ...link(path, library).diagnostics);
+      return found;
+    });
+    const examples = new Examples(claimants, library);
+    const check = async (jobs: readonly Job[], units: readonly Unit[], place: string, goesOn = true) => {
+      watch.show(place);
+      if (await watch.pause()) throw new Ended("interrupted");
+      return checkAxioms(jobs, units, { ...request, continue: goesOn }, () => watch.part(place));
+    };
+    const rows = new Map<Unit, TheoryRow>();
+    for (const [at, { path, unit }] of theories.entries()) {
+      const place = `${at + 1} of ${theories.length}, ${unit.name.text}`;
+      const [good, bad] = [examples.satisfying(unit), examples.violating(unit)];
+      const kept = good ? await check([good], [unit], place) : [];
+      rows.set(unit, new TheoryRow(path, unit, kept, bad ? await check([bad], [unit], place, false) : []));
+    }
+    for (const [at, { path, unit, theories: spoken, isFlawed, isVariant }] of claimants.entries()) {
+      // It inherits what its base satisfies, and is no model of it.
+      if (isFlawed && isVariant) continue;
+      const open = spoken.filter((theory) => request.all || !rows.get(theory)?.isSatisfied);
+      for (const theory of spoken) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
+      if (open.length === 0) continue;
+      const choice = { all: true, continue: true, families: true, only: [], settings: [], model: unit.name.text };
+      const selected = selectJobs(path, library, choice);
+      diagnostics.push(...selected.diagnostics);
+      const checked = await check(
+        selected.value?.jobs ?? [],
+        open,
+        `${at + 1} of ${claimants.length}, ${unit.name.text}`,
+      );
+      for (const theory of open) rows.get(theory)?.add(checked);
+    }
+    return {
+      value: [...rows.values()].map((row) => row.traced()),
+      diagnostics: onceEach([...diagnostics, ...examples.diagnostics]),
+    };
+  } finally {
+    watch.end();
+  }
+}
+
+/** Whether the text of a file has `satisfies` with one of these theories, whatever errors it has. */
+function namesTheory(path: string, theories: readonly Theory[], { host }: CommandContext): boolean {
+  const read = readSource(host, path);
+  const claims = "source" in read ? [...read.source.text.matchAll(/^\s*satisfies\s+([\p{L}\p{N}_]+)/gmu)] : [];
+  return claims.some(([, name]) => theories.some(({ unit }) => unit.name.text === name));
+}
+
+function claimantsIn(path: string, all: readonly Theory[], library: SpecLibrary): readonly Claimant[] {
+  const { value: program } = link(path, library);
+  return (program?.units ?? []).flatMap((unit) => {
+    const theories = satisfied(unit, all, program?.theories);
+    if (unit.kind !== "model" || theories.length === 0) return [];
+    const isFlawed = expectsFailure(standardOf(configurations(unit)));
+    return [{ path, unit, theories, isFlawed, isVariant: program?.variants.has(unit.name.text) === true }];
+  });
+}
+
+/** Those of `theories` that the model says it satisfies. */
+function satisfied(
+  unit: Unit,
+  theories: readonly Theory[],
+  known: ReadonlyMap<string, Unit> | undefined,
+): readonly Unit[] {
+  const names = unit.declarations.flatMap((item) => (item.kind === "satisfies" ? [item.target.text] : []));
+  return theories.flatMap(({ unit: theory }) => (names.some((name) => known?.get(name) === theory) ? [theory] : []));
+}
+
+/** It has nothing for a model to satisfy. */
+const isOnlyObject = ({ declarations }: Unit): boolean =>
+  declarations.some(({ kind }) => kind === "object") && declarations.every(({ kind }) => kind !== "property");

@@ -1,0 +1,210 @@
+/**
+ * `cluster PROTOCOL`: starts the nodes of a system as processes, or connects to nodes that were started by hand, and does
+ * what it is told: what clients ask, and what goes wrong. With `--trace-dir` it leaves a trace of all that happened.
+ */
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import {
+  addressesOf,
+  attempt,
+  ClientRecords,
+  Cluster,
+  type ClusterSettings,
+  type Failure,
+  isFailure,
+  migrateHistory,
+  openKey,
+  parsePeers,
+  type Reach,
+  showAddress,
+  storedIdentity,
+} from "../../../conformance/cluster/index.ts";
+import { conclusionOf, type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import { type CommandResult, holdConversation } from "./conversation.ts";
+import { legacyWaits, storedNodeCount } from "./legacy.ts";
+import { mergeFiles } from "./merge.ts";
+import { exitWith, refuse, untilTold, waitsOf, withSystem } from "./options.ts";
+import { type RunnableSystem, type SystemRequest, systemNamed } from "./runnable-system.ts";
+
+interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"> {
+  readonly nodes?: number;
+  readonly data?: string;
+  readonly key?: string;
+  readonly traceDir?: string;
+  readonly connect?: string;
+  readonly do: readonly string[];
+  /** Seconds. */
+  readonly answerTimeout?: number;
+  readonly wait: readonly string[];
+}
+
+export const cluster: Subcommand = {
+  declare(command, call) {
+    withSystem(
+      command
+        .description("runs a whole system of nodes, as processes of this machine, with a small client")
+        .argument("<protocol>", "the folder that defines it, or the name of one of the package")
+        .option("--nodes <n>", "how many nodes, of the kind that the model numbers", atLeast(1, true))
+        .option("--data <folder>", "keep what the nodes store here; without it, all is gone at the end")
+        .option(
+          "--key <file>",
+          "what nodes and clients know, made if it is not there (default: `key` in the data folder)",
+        )
+        .option("--trace-dir <folder>", "write traces of nodes and clients there, and all of them in trace.jsonl")
+        .option("--connect <addresses>", "start no nodes, but talk to these: :7001,:7002,:7003")
+        .option("--do <commands>", 'do this and end, instead of asking: "put x 1; get x" (repeatable)', collect, [])
+        .option(
+          "--answer-timeout <seconds>",
+          "how long to wait for the answer to a request (default: 10)",
+          atLeast(0, false),
+        ),
+    ).action((protocol: string, request: ClusterRequest) => call((context) => runCluster(protocol, request, context)));
+  },
+};
+
+async function runCluster(name: string, request: ClusterRequest, context: CommandContext): Promise<ExitCode> {
+  const peers = request.connect === undefined ? undefined : parsePeers(request.connect);
+  if (isFailure(peers)) return exitWith(peers, context);
+  const asked = await systemNamed(name, { ...request, addresses: peers?.length }, context);
+  const stored = peers || "diagnostics" in asked ? undefined : storedNodeCount(asked, request, context);
+  const system = stored === undefined ? asked : await systemNamed(name, { ...request, addresses: stored }, context);
+  if ("diagnostics" in system) return refuse(system, context);
+  const wait = legacyWaits(system, request, context);
+  const waits = waitsOf(wait, system);
+  if (isFailure(waits)) return exitWith(waits, context);
+  const ending = new AbortController();
+  const release = untilTold(context, () => ending.abort(), false);
+  const run: Run = { name, system, request: { ...request, wait }, context, ending };
+  try {
+    return await (peers ? connect(run, peers) : startNodes(run));
+  } finally {
+    release();
+  }
+}
+
+interface Run {
+  /** As it was asked for: the nodes are told the same. */
+  readonly name: string;
+  readonly system: RunnableSystem;
+  readonly request: ClusterRequest;
+  readonly context: CommandContext;
+  /** Told by the user and the system, and by a disk that is full. */
+  readonly ending: AbortController;
+}
+
+function connect(run: Run, peers: Parameters<typeof addressesOf>[0]): Promise<ExitCode> | ExitCode {
+  const { system, request, context } = run;
+  const addresses = addressesOf(peers, system.nodes);
+  if (isFailure(addresses)) return exitWith(addresses, context);
+  const file = request.key ?? (request.data === undefined ? undefined : join(request.data, "key"));
+  if (file === undefined) {
+    const hint = "`--key FILE`: the file that the nodes have";
+    return exitWith({ about: "usage", failure: "the nodes let nobody in without their key", hint }, context);
+  }
+  const key = openKey(file, false);
+  return isFailure(key) ? exitWith(key, context) : converse(run, { addresses, key: key.bytes }, undefined, true);
+}
+
+async function startNodes(run: Run): Promise<ExitCode> {
+  const { name, system, request, context, ending } = run;
+  const { nodes } = system;
+  const made = request.data ?? makeFolder();
+  if (isFailure(made)) return exitWith(made, context);
+  const folder = made;
+  // No node starts beside the data of a newer version.
+  const newer = nodes.map((node) => storedIdentity(join(folder, node))).find(isFailure);
+  if (newer) return exitWith(newer, context);
+  const continues = nodes.some((node) => existsSync(join(folder, node)));
+  try {
+    const keyFile = request.key ?? join(folder, "key");
+    const key = openKey(keyFile, true);
+    if (isFailure(key)) return exitWith(key, context);
+    const settings: ClusterSettings = {
+      program: join(context.host.packageFolder, "dist/cli.js"),
+      protocol: name,
+      nodes,
+      folder,
+      key: keyFile,
+      traceFolder: request.traceDir,
+      model: system.modelToSend(),
+      optionsOf: () => [...system.options, ...request.wait.flatMap((wait) => ["--wait", wait])],
+      hear: (node, line) => context.say(context.paint.faint(`${node} ${line}`)),
+    };
+    const started = await Cluster.start(settings, undefined, ending.signal);
+    if (ending.signal.aborted) {
+      if (!isFailure(started)) await started.stop();
+      return exitCodes.interrupted;
+    }
+    if (isFailure(started)) return exitWith(started, context);
+    return await converse(run, { addresses: started.addresses, key: key.bytes }, started, continues);
+  } finally {
+    if (request.data === undefined) rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+const makeFolder = () =>
+  attempt("data", `cannot make a folder in \`${tmpdir()}\``, () => mkdtempSync(join(tmpdir(), "lockstep-cluster-")));
+
+/** Does what is asked, stops the nodes, and joins what they and their clients wrote. */
+async function converse(
+  { name, system, request, context, ending }: Run,
+  reach: Reach,
+  nodes: Cluster | undefined,
+  continues: boolean,
+): Promise<ExitCode> {
+  const { addresses } = reach;
+  const { traceDir } = request;
+  // A history with holes is no evidence: when it can't be written any more, all of it ends.
+  let lost: Failure | undefined;
+  const fail = (failure: Failure) => {
+    lost ??= failure;
+    ending.abort();
+  };
+  const { header, clients, legacy } = system;
+  const openRecords = (folder: string) =>
+    (legacy && migrateHistory(folder, header("its clients"), legacy)) ??
+    ClientRecords.open({ folder, continues, clients, header, fail });
+  const records = traceDir === undefined ? undefined : openRecords(traceDir);
+  if (isFailure(records)) {
+    await nodes?.stop();
+    return exitWith(records, context);
+  }
+  const shell = system.createShell({
+    ...reach,
+    ...(nodes ? { isRunning: (node: string) => nodes.isRunning(node) } : {}),
+    log: (line) => records?.add(line),
+    traceOf: (client) => records?.traceOf(client),
+    played: records?.old ?? [],
+    tell: context.say,
+    answerTimeout: request.answerTimeout === undefined ? undefined : 1000 * request.answerTimeout,
+  });
+  if (nodes) context.print([...addresses].map(([node, address]) => `${node} ${showAddress(address)}`).join(" · "));
+  const names = [...addresses.keys()];
+  const results = await holdConversation({ shell, nodes, names, legacy, script: request.do, context, ending });
+  shell.close();
+  await nodes?.stop();
+  records?.close();
+  if (lost) return exitWith(lost, context);
+  const checks = [...results, ...nodeResults(names, nodes)].map((result) => ({
+    suite: system.name,
+    file: name,
+    ...result,
+  }));
+  const code = conclusionOf(checks).exit;
+  if (!nodes || traceDir === undefined || !records) return code;
+  const files = [...records.files, ...system.processes.flatMap((process) => nodes.traceOf(process) ?? [])];
+  const merged = await mergeFiles(files, join(traceDir, "trace.jsonl"), context);
+  return code === exitCodes.holds ? merged : code;
+}
+
+/** A node that ends by itself has not finished its work, whichever command caused that. */
+function nodeResults(names: readonly string[], nodes: Cluster | undefined): readonly CommandResult[] {
+  return names.map((node): CommandResult => {
+    const name = `${node} does not fail`;
+    const failure = nodes?.failures.find((one) => one.node === node);
+    return failure ? { name, verdict: "undecided", reason: failure.reason } : { name, verdict: "holds" };
+  });
+}

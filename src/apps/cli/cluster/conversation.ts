@@ -1,0 +1,188 @@
+/**
+ * A conversation with a running system: commands come from `--do`, a terminal or a pipe, one a line; what they give is
+ * printed. Beside what clients can ask, nodes can be killed, paused and started again.
+ */
+import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { Cluster, LegacyProtocol, Shell } from "../../../conformance/cluster/index.ts";
+import { type CheckOutcome, type ExitCode, exitCodes, pad } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { performLegacy } from "./legacy.ts";
+import { diagnosticOf } from "./options.ts";
+
+interface Conversation {
+  readonly shell: Shell;
+  /** The nodes, if they are ours to kill. */
+  readonly nodes: Cluster | undefined;
+  readonly names: readonly string[];
+  readonly legacy: LegacyProtocol | undefined;
+  /** Commands; the standard input is asked when there are none. */
+  readonly script: readonly string[];
+  readonly context: CommandContext;
+  /** Whoever may tell it to end: the user, the system, a disk that is full. */
+  readonly ending: AbortController;
+}
+
+const always: readonly (readonly [string, string])[] = [
+  ["wait SECONDS", "lets time pass"],
+  ["quit", "stops everything"],
+];
+const aboutNodes: readonly (readonly [string, string])[] = [
+  ["kill NODE", "ends its process, as kill -9 does"],
+  ["start NODE", "starts it again, with its data"],
+  ["pause NODE", "it takes no steps"],
+  ["resume NODE", "it goes on"],
+  ["nodes", "which nodes run"],
+];
+
+/** What became of one command. */
+export type CommandResult = CheckOutcome & { readonly name: string };
+
+type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;
+
+const done: CheckOutcome = { verdict: "holds" };
+/** Node's timers cannot run longer than 2^31 - 1 milliseconds. */
+const maxWaitSeconds = 2_147_483;
+
+/** Runs the commands and returns their results. In a terminal the user has seen each failure, so none is returned. */
+export async function holdConversation(conversation: Conversation): Promise<readonly CommandResult[]> {
+  const { shell, script, context, ending } = conversation;
+  const { signal } = ending;
+  const isTerminal = script.length === 0 && process.stdin.isTTY === true && context.host.output.isTerminal;
+  const ended = new Promise<void>((resolve) => {
+    if (signal.aborted) resolve();
+    signal.addEventListener("abort", () => resolve());
+  });
+  const results: CommandResult[] = [];
+  /** Whether an interrupt now would leave commands undone. */
+  let isBusy = script.length > 0;
+  await Promise.race([script.length > 0 ? readScript() : readInput(), ended]);
+  if (isTerminal) return [];
+  const late = signal.aborted ? undefined : await Promise.race([finish(), ended]);
+  if (late) return [...results, ...late];
+  if (!isBusy && !shell.hasUnanswered()) return results;
+  return [
+    ...results,
+    { name: "the remaining commands", verdict: "undecided", cause: "interrupt", reason: "interrupted" },
+  ];
+
+  async function run(line: string): Promise<void> {
+    const name = line.trim();
+    if (name !== "") results.push({ name, ...(await obey(name, conversation)) });
+  }
+
+  async function finish(): Promise<readonly CommandResult[]> {
+    isBusy = true;
+    const failed = await shell.finish();
+    if (signal.aborted) return [];
+    for (const { command, reason } of failed) context.say(`\`${command}\`: ${reason}`);
+    return failed.map(({ command, reason }) => ({ name: command, verdict: "undecided", reason }));
+  }
+
+  async function readScript(): Promise<void> {
+    for (const line of script.flatMap((part) => part.split(";"))) {
+      if (signal.aborted) return;
+      await run(line);
+    }
+  }
+
+  async function readInput(): Promise<void> {
+    const reader = createInterface({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
+    if (isTerminal) context.print("`help` lists what can be asked, Ctrl-C ends it all");
+    // In a terminal, Ctrl-C goes to the reader and not to the process.
+    reader.on("SIGINT", () => ending.abort());
+    void ended.then(() => reader.close());
+    if (isTerminal) reader.prompt();
+    for await (const line of reader) {
+      if (signal.aborted || /^(quit|exit)$/.test(line.trim())) break;
+      isBusy = true;
+      await run(line);
+      isBusy = signal.aborted;
+      if (isTerminal) reader.prompt();
+    }
+    reader.close();
+    process.stdin.destroy();
+  }
+}
+
+async function obey(line: string, conversation: Conversation): Promise<CheckOutcome> {
+  const { shell, names, legacy, context, ending } = conversation;
+  const words = line.split(/\s+/);
+  if (line === "help") {
+    explain(conversation);
+    return done;
+  }
+  const seconds = Number(words[1]);
+  if (words[0] === "wait" && words.length === 2 && seconds >= 0 && seconds <= maxWaitSeconds) {
+    // An interrupt rejects the wait, and `holdConversation` reports it.
+    await sleep(1000 * seconds, undefined, { signal: ending.signal }).catch(() => {});
+    return done;
+  }
+  const said = await handleNode(words, conversation);
+  if (said !== undefined) return said;
+  const reply = await (performLegacy(words, { nodes: names, legacy }, shell, context) ?? shell.perform(words));
+  if (!reply) return reject({ rule: "usage", ...whyNone(words, conversation) }, context);
+  const { lines, hint } = reply;
+  if (reply.mistaken) return reject({ rule: "usage", message: lines.join("; "), hint }, context);
+  for (const line of lines) context.say(line);
+  return reply.unknown ? { verdict: "undecided", reason: lines.join("; ") } : done;
+}
+
+/** Prints why a command cannot be run. */
+function reject(diagnostic: Diagnostic, context: CommandContext, exit: FailureCode = exitCodes.missed): CheckOutcome {
+  context.tell([diagnostic]);
+  return { verdict: "error", rule: diagnostic.rule, reason: diagnostic.message, exit };
+}
+
+async function handleNode(
+  words: readonly string[],
+  { nodes, names, context }: Conversation,
+): Promise<CheckOutcome | undefined> {
+  const [verb, node] = words;
+  if (!nodes) return undefined;
+  if (verb === "nodes" && words.length === 1) {
+    for (const name of names)
+      context.print(`${name} ${nodes.isRunning(name) ? `runs as process ${nodes.processOf(name)}` : "is down"}`);
+    return done;
+  }
+  if (words.length !== 2 || node === undefined || !names.includes(node)) return undefined;
+  if (verb === "kill") await nodes.kill(node);
+  else if (verb === "pause" || verb === "resume") {
+    const failure = nodes[verb](node);
+    if (failure) return reject(diagnosticOf(failure), context);
+  } else if (verb === "start") {
+    const failure = await nodes.start(node);
+    if (failure)
+      return reject(diagnosticOf(failure), context, failure.isFull ? exitCodes.inconclusive : exitCodes.usage);
+  } else return undefined;
+  return done;
+}
+
+/** Of words that are no command, and can't be asked of a node. */
+function whyNone(words: readonly string[], conversation: Conversation): { message: string; hint: string } {
+  const { nodes, names } = conversation;
+  const [verb = "", name, ...others] = words;
+  const line = words.join(" ");
+  const isVerb = ([command]: readonly [string, string]) => command.split(" ")[0] === verb;
+  if (!nodes && aboutNodes.some(isVerb))
+    return { message: `\`${line}\` is for nodes that were started here`, hint: "these were started by hand" };
+  const known = commandsOf(conversation).find(isVerb);
+  if (known?.[0] === `${verb} NODE` && name !== undefined && others.length === 0)
+    return { message: `there is no node \`${name}\``, hint: `the nodes are ${names.join(", ")}` };
+  if (known) return { message: `\`${line}\` can't be understood`, hint: `\`${known[0]}\`: ${known[1]}` };
+  return { message: `\`${line}\` is none of the commands`, hint: "`help` lists them" };
+}
+
+const commandsOf = ({ shell, nodes }: Conversation): Shell["commands"] => [
+  ...shell.commands,
+  ...(nodes ? aboutNodes : []),
+  ...always,
+];
+
+function explain(conversation: Conversation): void {
+  const { context } = conversation;
+  const commands = commandsOf(conversation);
+  const width = Math.max(...commands.map(([command]) => command.length)) + 2;
+  for (const [command, what] of commands) context.print(`${pad(command, width)}${what}`);
+}

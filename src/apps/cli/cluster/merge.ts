@@ -1,0 +1,61 @@
+/** `merge`: the traces of several nodes, and the history of their clients, as one file. */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { type Failure, isFailure, type Merged, mergeTraces } from "../../../conformance/cluster/index.ts";
+import { type InputHost, openInput } from "../../../node/open-input.ts";
+import type { Snapshot } from "../../../node/spool.ts";
+import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
+import { exitWith } from "./options.ts";
+import { TraceFile, UnreadableTrace } from "./trace-file.ts";
+
+export const merge: Subcommand = {
+  declare(command, call) {
+    command
+      .description("joins traces of several nodes, with every order that they promise, into one")
+      .argument("<files...>", "a trace of each node, and of the clients")
+      .requiredOption("--out <file>", "the file to write")
+      .action((files: string[], { out }: { out: string }) => call((context) => mergeFiles(files, out, context)));
+  },
+};
+
+export async function mergeFiles(files: readonly string[], out: string, context: CommandContext): Promise<ExitCode> {
+  const result = await mergeTraceFiles(context.host, files, out);
+  if (isFailure(result)) return exitWith(result, context);
+  if ("diagnostic" in result) {
+    context.tell([{ ...result.diagnostic, rule: "unusable-trace" }]);
+    return exitCodes.usage;
+  }
+  const { events, operations, unfinished, dropped } = result.merged;
+  context.say(`${out}: ${events} events, ${operations} lines of operations, from ${files.length} files`);
+  if (unfinished.length > 0)
+    context.say(`${unfinished.join(", ")}: cut off, by a crash or because it still runs; what is there is used`);
+  for (const sentence of [...dropped, ...result.notes]) context.say(sentence);
+  return exitCodes.holds;
+}
+
+type MergeResult =
+  /** `notes` say which lines of each file were left out. */
+  { readonly merged: Merged; readonly notes: readonly string[] } | { readonly diagnostic: Diagnostic } | Failure;
+
+export async function mergeTraceFiles(host: InputHost, paths: readonly string[], out: string): Promise<MergeResult> {
+  const snapshots: Snapshot[] = [];
+  const files: TraceFile[] = [];
+  try {
+    for (const path of paths) {
+      const opened = await openInput(host, path);
+      if ("diagnostic" in opened) return opened;
+      if ("stopped" in opened) return { about: "trace", failure: opened.stopped };
+      snapshots.push(opened);
+      files.push(new TraceFile(path, opened.open));
+    }
+    const merged = mergeTraces(files, out);
+    return isFailure(merged) ? merged : { merged, notes: files.flatMap((file) => file.notes()) };
+  } catch (error) {
+    if (error instanceof UnreadableTrace) return { diagnostic: error.diagnostic };
+    throw error;
+  } finally {
+    for (const snapshot of snapshots) snapshot.close();
+  }
+}

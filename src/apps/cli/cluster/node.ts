@@ -1,0 +1,102 @@
+/** `node PROTOCOL`: one node of a protocol as this process, until it is told to stop. */
+import { once } from "node:events";
+import { dirname, join, relative, resolve } from "node:path";
+import { Option } from "commander";
+import {
+  addressesOf,
+  type Failure,
+  isFailure,
+  openKey,
+  parsePeers,
+  storedIdentity,
+} from "../../../conformance/cluster/index.ts";
+import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
+import { legacyWaits } from "./legacy.ts";
+import { exitWith, refuse, untilTold, waitsOf, withSystem } from "./options.ts";
+import { type SystemRequest, systemNamed } from "./runnable-system.ts";
+
+interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"> {
+  readonly node: string;
+  readonly peers: string;
+  readonly data: string;
+  readonly key?: string;
+  readonly traceFile?: string;
+  readonly wait: readonly string[];
+  readonly untilInputEnds?: boolean;
+  readonly modelIsSent?: boolean;
+  readonly loseUnsynced?: boolean;
+  readonly dieAfter?: number;
+}
+
+export const node: Subcommand = {
+  declare(command, call) {
+    withSystem(
+      command
+        .description("runs one node of a protocol")
+        .argument("<protocol>", "the folder that defines it, or the name of one of the package")
+        .requiredOption("--node <name>", "which one this is: its name, or its place among the peers, from 1")
+        .requiredOption("--peers <addresses>", "where all nodes listen, this one too: :7001,:7002,:7003 or s1=:7001,…")
+        .requiredOption("--data <folder>", "where it keeps what it must not forget")
+        .option(
+          "--key <file>",
+          "what all nodes and clients know, made if it is not there (default: `key` beside the data)",
+        )
+        .option("--trace-file <file>", "write its transitions into this file, as JSON Lines"),
+    )
+      .addOption(new Option("--until-input-ends", "stop when the standard input is closed"))
+      .addOption(new Option("--model-is-sent", "by `cluster`, which has read it").hideHelp())
+      .addOption(
+        new Option("--lose-unsynced", "for tests: a crash loses what was not synced, as a power failure would"),
+      )
+      .addOption(
+        new Option("--die-after <n>", "for tests: die before effect or message n + 1").argParser(atLeast(0, true)),
+      )
+      .action((protocol: string, request: NodeRequest) => call((context) => runNode(protocol, request, context)));
+  },
+};
+
+async function runNode(name: string, request: NodeRequest, context: CommandContext): Promise<ExitCode> {
+  const fail = (failure: Failure): ExitCode => exitWith(failure, context);
+  const peers = parsePeers(request.peers);
+  if (isFailure(peers)) return fail(peers);
+  const [sent] = request.modelIsSent && process.connected ? await once(process, "message") : [];
+  const system = await systemNamed(name, { ...request, sent, addresses: peers.length }, context);
+  if ("diagnostics" in system) return refuse(system, context);
+  const addresses = addressesOf(peers, system.nodes);
+  if (isFailure(addresses)) return fail(addresses);
+  const names = [...addresses.keys()];
+  const own = names.includes(request.node) ? request.node : names[Number(request.node) - 1];
+  if (own === undefined) {
+    const hint = `the peers are ${names.join(", ")}`;
+    return fail({ about: "usage", failure: `\`--node ${request.node}\` is none of the peers`, hint });
+  }
+  const waits = waitsOf(legacyWaits(system, request, context), system);
+  if (isFailure(waits)) return fail(waits);
+
+  const { data: folder, traceFile: trace, loseUnsynced, dieAfter } = request;
+  const hear = (line: string) => context.say(`${own} ${line}`);
+  const stored = storedIdentity(folder);
+  if (isFailure(stored)) return fail(stored);
+  const keyFile = request.key ?? relative("", join(dirname(resolve(folder)), "key"));
+  const key = openKey(keyFile, true);
+  if (isFailure(key)) return fail(key);
+  const settings = { node: own, addresses, key: key.bytes, folder, trace, loseUnsynced, dieAfter, waits, tell: hear };
+  // Who starts it may stop it as soon as it listens.
+  const ending = new AbortController();
+  const release = untilTold(context, () => ending.abort(), request.untilInputEnds ?? false);
+  const running = await system.start(settings);
+  if (isFailure(running)) {
+    release();
+    return fail(running);
+  }
+  if (key.isNew) hear(`has made the key ${keyFile}: nodes and clients need the same`);
+  if (ending.signal.aborted) running.stop();
+  ending.signal.addEventListener("abort", () => running.stop());
+  const failure = await running.ended;
+  release();
+  if (failure) return fail(failure);
+  hear("has stopped");
+  return exitCodes.holds;
+}

@@ -1,0 +1,173 @@
+/** The system that a protocol's definition stands for, with as many nodes as somebody wants, as `cluster` and `node` run it. */
+
+import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
+import { objectOfProtocol } from "../../../api/internal/objects.ts";
+import { protocolModels } from "../../../api/internal/protocol-runs.ts";
+import type { HeaderLine } from "../../../base/log/index.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import {
+  createSystemShell,
+  type Failure,
+  type LegacyProtocol,
+  type ProcessNode,
+  type Range,
+  type RequestKind,
+  type Shell,
+  type StartSettings,
+  type SystemShellSettings,
+  startNode,
+  systemOf,
+} from "../../../conformance/cluster/index.ts";
+import {
+  conspiraciesOf,
+  endProgram,
+  nodesOf,
+  type Protocol,
+  problemWithCode,
+} from "../../../conformance/lockstep/index.ts";
+import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import type { Host } from "../../../node/host.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { isAnsweredInModel } from "./answered-messages.ts";
+import { asSingleNode, loadLegacy } from "./legacy.ts";
+
+/** How it is asked for. */
+export interface SystemRequest {
+  readonly config?: string | undefined;
+  readonly set: readonly string[];
+  /** Nodes that lie. */
+  readonly byzantine?: readonly string[];
+  /** So many nodes of the kind that the model numbers. */
+  readonly nodes?: number | undefined;
+  /** So many nodes in all: there are so many addresses. */
+  readonly addresses?: number | undefined;
+  /** Then the model's file is not read. */
+  readonly sent?: SystemModel | undefined;
+}
+
+type SystemModel = Parameters<typeof systemOf>[1] & { readonly usual: Pick<Model, "parameters"> };
+
+export interface RunnableSystem {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  /** What the nodes are in the model: each is one process or several, and has a trace of each. */
+  readonly processes: readonly string[];
+  /** Processes of the model without code. */
+  readonly clients: readonly string[];
+  readonly waits: { readonly [timer: string]: Range };
+  readonly legacy: LegacyProtocol | undefined;
+  /** With these, `check node` runs a node of the same system. */
+  readonly options: readonly string[];
+  /** Spares such a node reading the model. */
+  modelToSend(): SystemModel | undefined;
+  start(settings: StartSettings): Promise<ProcessNode | Failure>;
+  /** The first line of a trace; `about`: whose it is. */
+  header(about: string): HeaderLine;
+  createShell(settings: SystemShellSettings): Shell;
+}
+
+/** Why there is no such system. */
+export interface SystemRefusal {
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** `wanted`: a folder of the user, or a protocol of the package. */
+export async function systemNamed(
+  wanted: string,
+  request: SystemRequest,
+  context: CommandContext,
+): Promise<RunnableSystem | SystemRefusal> {
+  const loaded = await loadDefinition(context.host, wanted);
+  if ("diagnostic" in loaded) return { diagnostics: [loaded.diagnostic] };
+  const legacy = await loadLegacy(loaded, context.host);
+  const isSingle = (request.addresses ?? request.nodes) === 1;
+  const { definition, host } = asSingleNode(loaded, context.host, isSingle ? legacy : undefined);
+  const { protocol } = definition;
+  const found = request.sent ?? modelOf(definition, request, host);
+  if ("diagnostics" in found) return found;
+  const { byzantine = [] } = request;
+  const refusal = refusalOfLiars(byzantine, found.model, protocol);
+  if (refusal) return { diagnostics: [refusal] };
+  const object = objectKindOf(protocol.object) ? undefined : objectOfProtocol(definition, host);
+  if (object && !object.value) return object;
+  const system = systemOf(protocol, { ...found, specification: object?.value }, byzantine);
+  const sizes = found.model.parameters.filter(
+    ({ name, shown }) => found.usual.parameters.find((usual) => usual.name === name)?.shown !== shown,
+  );
+  const clients = [...system.clients.values()].flat();
+  const kinds = new Map<string, RequestKind>();
+  const kindOf = (type: string): RequestKind => {
+    if (!system.outside.isMessage(type)) return "command";
+    const kind = kinds.get(type) ?? (isAnsweredInModel(found.model, clients, type) ? "answered" : "one-way");
+    kinds.set(type, kind);
+    return kind;
+  };
+  return {
+    name: system.name,
+    nodes: system.nodes.map(({ me }) => me.name),
+    processes: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
+    clients,
+    waits: system.waits,
+    legacy,
+    options: [
+      ...byzantine.flatMap((node) => ["--byzantine", node]),
+      ...(request.config === undefined ? [] : ["--config", request.config]),
+      ...[...request.set, ...sizes.map(({ name, shown }) => `${name}=${shown}`)].flatMap((one) => ["--set", one]),
+    ],
+    modelToSend: () => sendable(found),
+    async start(settings) {
+      const node = await startNode(system, { ...settings, legacy });
+      const end = () => {
+        for (const process of Object.values(protocol.processes)) endProgram(process);
+      };
+      if ("ended" in node) node.ended.then(end, end);
+      else end();
+      return node;
+    },
+    header: system.header,
+    createShell: (settings) => createSystemShell(protocol, system, { ...settings, kindOf }),
+  };
+}
+
+/** Without what no node looks at. Nothing where an action asks what is `enabled`: that is a function, which can't be copied. */
+function sendable({ model, usual: { parameters }, bounding, sizes }: SystemModel): SystemModel | undefined {
+  const behaviours = { properties: [], atoms: [], events: [], goals: [], fairness: [] };
+  const bare = { ...model, properties: [], behaviours, runs: [], query: undefined };
+  try {
+    return structuredClone({ model: bare, usual: { parameters }, bounding, sizes });
+  } catch {
+    return undefined;
+  }
+}
+
+function refusalOfLiars(wanted: readonly string[], model: Model, protocol: Protocol): Diagnostic | undefined {
+  if (wanted.length === 0) return undefined;
+  const possible = conspiraciesOf(model, protocol);
+  if (possible.some((nodes) => wanted.every((node) => nodes.includes(node)))) return undefined;
+  const most = Math.max(0, ...possible.map(({ length }) => length));
+  const hint =
+    most === 0
+      ? "that takes `fault byzantine` in the model, and `liars` in the definition"
+      : `${model.name} allows ${most} of ${[...new Set(possible.flat())].sort().join(", ")}`;
+  return { rule: "usage", message: `${wanted.join(" and ")} can't be byzantine`, hint };
+}
+
+function modelOf(definition: Definition, { config, set, nodes, addresses }: SystemRequest, host: Host) {
+  const { processes } = definition.protocol;
+  const wishes = { ...(config === undefined ? {} : { config }), set, fault: [] };
+  const asSet = protocolModels(definition, wishes, host);
+  // What is set may be wrong only for the usual number of nodes.
+  const isOpen = "diagnostics" in asSet && (nodes ?? addresses) !== undefined;
+  const usual = isOpen ? protocolModels(definition, { ...wishes, set: [] }, host) : asSet;
+  if ("diagnostics" in usual) return usual;
+  const problem = problemWithCode(usual.model, processes);
+  if (problem !== undefined) return { diagnostics: [{ rule: "protocol" as const, message: problem }] };
+  const all = nodesOf(usual.model, processes);
+  const isUsual = addresses === undefined ? nodes === undefined : addresses === all.length;
+  if (isUsual) return "model" in asSet ? { ...asSet, usual: asSet.model } : asSet;
+  const single = usual.model.processes.filter((kind) => kind.single && all.some(({ code }) => code === kind.name));
+  const wanted = addresses === undefined ? (nodes ?? 0) : addresses - single.length;
+  const found = protocolModels(definition, { ...wishes, nodes: wanted, nodesInAll: addresses }, host);
+  return "model" in found ? { ...found, usual: usual.model } : found;
+}

@@ -1,0 +1,71 @@
+/** One input of `merge`, read through the same layer and with the same checks as a log of `conform`. */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { SourceLine, TraceSource } from "../../../conformance/cluster/index.ts";
+import { type ByteSource, InputError, Ledger, lineSpan } from "../../../conformance/input/index.ts";
+import { type LogEntry, readLog } from "../../../conformance/logs/log/parse-line.ts";
+import { intervalOf } from "../../../conformance/logs/log/times.ts";
+import { skippedLinesText } from "../../../output/report/conform/skipped-lines.ts";
+
+export class UnreadableTrace extends Error {
+  override readonly name = "UnreadableTrace";
+  readonly diagnostic: Diagnostic;
+
+  constructor(diagnostic: Diagnostic) {
+    super(diagnostic.message);
+    this.diagnostic = diagnostic;
+  }
+}
+
+type Problem = Extract<LogEntry, { readonly problem: string }>;
+
+export class TraceFile implements TraceSource {
+  readonly path: string;
+  private readonly open: ByteSource;
+  /** Those of the last pass that reached the end of the file. */
+  private remarks: readonly string[] = [];
+
+  constructor(path: string, open: ByteSource) {
+    this.path = path;
+    this.open = open;
+  }
+
+  /** What was left out of the file. */
+  notes(): readonly string[] {
+    return this.remarks.map((remark) => `${this.path}: ${remark}`);
+  }
+
+  /** Throws `UnreadableTrace`, except for a last line that a crash has torn: that step counts as not logged. */
+  *lines(): Generator<SourceLine> {
+    const ledger = new Ledger();
+    let torn: Problem | undefined;
+    let hasEnded = false;
+    try {
+      for (const entry of readLog(this.open, ledger)) {
+        if (torn) throw this.refusal(torn);
+        if ("problem" in entry) {
+          if (hasEnded || !isTorn(entry)) throw this.refusal(entry);
+          torn = entry;
+          continue;
+        }
+        const { line, ts } = entry.value;
+        hasEnded ||= "end" in line;
+        const text = entry.text.replace(/\n */g, "");
+        yield { number: entry.line, text, line, begin: intervalOf(ts, text)?.[0] };
+      }
+    } catch (error) {
+      throw error instanceof InputError ? new UnreadableTrace(error.diagnostic(this.path)) : error;
+    }
+    const cut = torn && `line ${torn.line} was cut off, and is left out`;
+    this.remarks = [skippedLinesText(ledger.summary()), cut].filter((remark) => remark !== undefined);
+  }
+
+  private refusal({ line, text, problem, hint }: Problem): UnreadableTrace {
+    const span = lineSpan(this.path, line, text);
+    return new UnreadableTrace({ rule: "trace-line", span, message: problem, hint });
+  }
+}
+
+/** A tool that collects logs may have added a line end to the torn line. */
+const isTorn = ({ truncated, malformed, text }: Problem): boolean =>
+  truncated === true || (malformed === true && text.startsWith("{") && !text.trimEnd().endsWith("}"));

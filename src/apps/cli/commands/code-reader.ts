@@ -1,0 +1,43 @@
+/**
+ * What `check code` reads code with: ts-morph, an optional peer. It is several times as large as this program, so it is
+ * installed by those who want it, and loaded only for them.
+ */
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { Host } from "../../../node/host.ts";
+
+export async function loadCodeReader(
+  host: Host,
+): Promise<typeof import("../../../conformance/static/check-code.ts") | { readonly diagnostic: Diagnostic }> {
+  const { range, least } = wanted(host);
+  const found = installed();
+  if (found !== undefined && Number.parseInt(found, 10) >= least)
+    return await import("../../../conformance/static/check-code.ts");
+  const what = found === undefined ? "which is not installed" : `and ${found} is too old`;
+  return {
+    diagnostic: {
+      rule: "missing-package",
+      message: `\`${host.command} code\` reads code with ts-morph, ${what}`,
+      hint: `npm install --save-dev "ts-morph@${range}"`,
+    },
+  };
+}
+
+/** The version of ts-morph that an import would find. */
+function installed(): string | undefined {
+  try {
+    return (createRequire(import.meta.url)("ts-morph/package.json") as { version: string }).version;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The versions that the package names for its peer, and the least major one. */
+function wanted(host: Host): { readonly range: string; readonly least: number } {
+  const bytes = host.read(join(host.packageFolder, "package.json"));
+  if ("failure" in bytes) return { range: "latest", least: 0 };
+  const described = JSON.parse(new TextDecoder().decode(bytes)) as { peerDependencies: { "ts-morph": string } };
+  const range = described.peerDependencies["ts-morph"];
+  return { range, least: Number.parseInt(range, 10) };
+}

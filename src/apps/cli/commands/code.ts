@@ -1,0 +1,222 @@
+/**
+ * `code DIR --model FILE`: does the code have the model's trace points, and does it write before it sends? What reads the
+ * code is loaded only here: a search must not wait for a compiler.
+ */
+
+import type { Command } from "commander";
+import { parseSettings } from "../../../api/internal/settings.ts";
+import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
+import { selectJobs } from "../../../checker/checker/index.ts";
+import type { CodeReport } from "../../../conformance/static/check-code.ts";
+import { usualNames, type Vocabulary } from "../../../conformance/static/names.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import { createLibrary } from "../../../node/files.ts";
+import {
+  type Conclusion,
+  conclusionOf,
+  diagnosticText,
+  type ExitCode,
+  exitCodes,
+  type JsonResult,
+  jsonDiagnostic,
+  jsonDocument,
+  openCheckLines,
+  plural,
+  verdictMark,
+} from "../../../output/report/index.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { mistakesCode } from "../invocation/mistakes.ts";
+import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { collect, type Subcommand } from "../invocation/subcommand.ts";
+import { checksOfCode } from "./code-checks.ts";
+import { readCodeFiles } from "./code-files.ts";
+import { loadCodeReader } from "./code-reader.ts";
+
+interface CodeRequest extends ReportRequest {
+  readonly paths: readonly string[];
+  readonly model: string;
+  readonly tracePoint: readonly string[];
+  readonly update: readonly string[];
+  readonly persist: readonly string[];
+  readonly restore: readonly string[];
+  readonly send: readonly string[];
+  readonly variable: readonly string[];
+  readonly untraced: readonly string[];
+  readonly unchecked: readonly string[];
+  readonly set: readonly string[];
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+export const code: Subcommand = {
+  declare(command, call) {
+    const offered: Command = command
+      .description("holds code against a model without running it: trace points, and durable before sent")
+      .argument("<paths...>", "folders or files of TypeScript or JavaScript")
+      .requiredOption("-m, --model <file>", "the model that the code implements")
+      .option("--trace-point <name>", "what a trace point is called: `trace`, `log.trace` (repeatable)", collect, [])
+      .option("--update <name>", "what changes the state: `update` (repeatable)", collect, [])
+      .option("--persist <name>", "what makes changes durable: `persist` (repeatable)", collect, [])
+      .option("--restore <name>", "a function that puts back what is on the disk (repeatable)", collect, [])
+      .option(
+        "--send <name>",
+        "what lets others know: `send`, `broadcast`, `reply`, `answer` (repeatable)",
+        collect,
+        [],
+      )
+      .option("--variable <model=code>", "what the code calls a durable variable (repeatable)", collect, [])
+      .option("--untraced <action>", "an action that needs no trace point (repeatable)", collect, [])
+      .option("--unchecked <variable>", "a durable variable that this code does not have (repeatable)", collect, [])
+      .option("-s, --set <parameter=value>", "give a parameter another value (repeatable)", collect, [])
+      .option("--json", "print one JSON document instead of text")
+      .option("-q, --quiet", "print what is wrong only");
+    offerReports(offered).action((paths: string[], options: Omit<CodeRequest, "paths">) =>
+      call((context) => checkCodeOf({ ...options, paths }, context)),
+    );
+  },
+};
+
+async function checkCodeOf(request: CodeRequest, context: CommandContext): Promise<ExitCode> {
+  const { host, print, say, paint, width } = context;
+  const variables = parseVariables(request.variable);
+  if (variables.diagnostics.length > 0) return refuse(request, context, variables.diagnostics, exitCodes.usage);
+  const opened = openModel(request, context);
+  if (!opened.model) return refuse(request, context, opened.diagnostics, opened.exit);
+  const { model, name } = opened;
+  const unknown = unknownVariables([...variables.pairs.keys(), ...request.unchecked], model);
+  if (unknown.length > 0) return refuse(request, context, unknown, exitCodes.usage);
+  const { files, diagnostics } = readCodeFiles(host, request.paths);
+  if (diagnostics.length > 0) return refuse(request, context, diagnostics, exitCodes.usage);
+
+  const started = host.now();
+  const reader = await loadCodeReader(host);
+  if ("diagnostic" in reader) return refuse(request, context, [reader.diagnostic], exitCodes.usage);
+  const names: Vocabulary = {
+    trace: request.tracePoint.length > 0 ? request.tracePoint : usualNames.trace,
+    update: request.update.length > 0 ? request.update : usualNames.update,
+    persist: request.persist.length > 0 ? request.persist : usualNames.persist,
+    send: request.send.length > 0 ? request.send : usualNames.send,
+    restore: request.restore,
+    variables: variables.pairs,
+    untraced: request.untraced,
+  };
+  const report = reader.checkCode(files, model, names);
+  if (report.mistakes.length > 0) return refuse(request, context, report.mistakes, exitCodes.input);
+  const seconds = (host.now() - started) / 1000;
+  const checks = checksOfCode(report, model, request.paths[0] ?? "", request.unchecked);
+  const { verdict } = conclusionOf(checks);
+  if (!request.json) {
+    for (const finding of report.findings) print(`${diagnosticText(finding, paint, width)}\n`);
+    if (verdict !== "holds" || !request.quiet) {
+      const said =
+        verdict === "violated"
+          ? `does not conform to ${name}: ${plural(report.findings.length, "finding")}`
+          : verdict === "holds"
+            ? `conforms to ${name}, as far as can be read off`
+            : `was checked against ${name} only in part`;
+      say(`${verdictMark(checks, paint)} ${request.paths.join(", ")} ${said}`);
+      for (const line of notes(report, files.filter((file) => file.isChecked).length)) say(`  ${paint.faint(line)}`);
+      for (const line of excuseLines(report)) say(`  ${paint.warning(line)}`);
+      for (const line of openCheckLines(checks, paint, width)) print(line);
+    }
+  }
+  const result = jsonResult(request, report, model, seconds, verdict);
+  return conclude(request, context, {
+    checks: checks.map((check, at) => (at === 0 ? { ...check, seconds } : check)),
+    json: (conclusion) => jsonDocument([result], [], conclusion),
+  });
+}
+
+function openModel(request: CodeRequest, context: CommandContext) {
+  const failed = (diagnostics: readonly Diagnostic[], exit: ExitCode) => ({
+    diagnostics,
+    exit,
+    model: undefined,
+    name: "",
+  });
+  const settings = parseSettings(request.set, []);
+  if (!settings.value) return failed(settings.diagnostics, exitCodes.usage);
+  if (context.host.kind(request.model) !== "file")
+    return failed([{ rule: "missing-file", message: `there is no file \`${request.model}\`` }], exitCodes.usage);
+  const library = createLibrary(context.host);
+  const selected = selectJobs(request.model, library, { all: false, only: [], settings: settings.value });
+  const diagnostics = [...library.diagnostics, ...selected.diagnostics];
+  const [job, another] = selected.value?.jobs ?? [];
+  if (diagnostics.length > 0) return failed(diagnostics, mistakesCode(diagnostics));
+  if (!job || another) {
+    const message = `\`${request.model}\` has ${job ? "several models" : "no model"}: code is held against one`;
+    return failed([{ rule: "usage", message }], exitCodes.usage);
+  }
+  return { model: job.model, name: job.model.name, diagnostics: [], exit: exitCodes.holds as ExitCode };
+}
+
+function parseVariables(texts: readonly string[]) {
+  const pairs = new Map<string, string>();
+  const diagnostics: Diagnostic[] = [];
+  for (const text of texts) {
+    const [, variable, name] = /^\s*([\p{L}_][\p{L}\p{N}_]*)\s*=\s*([\p{L}_$][\p{L}\p{N}_$]*)\s*$/u.exec(text) ?? [];
+    if (variable === undefined || name === undefined)
+      diagnostics.push({
+        rule: "usage",
+        message: `\`--variable\` takes MODEL=CODE, and got \`${text}\``,
+        hint: "write for example `--variable log=entries`",
+      });
+    else pairs.set(variable, name);
+  }
+  return { pairs, diagnostics };
+}
+
+const durableOf = (model: Model): readonly string[] =>
+  model.variables.filter(({ storage, role }) => storage === "durable" && role === "field").map(({ name }) => name);
+
+function unknownVariables(names: readonly string[], model: Model): readonly Diagnostic[] {
+  const known = durableOf(model);
+  return names
+    .filter((name) => !known.includes(name))
+    .map((name) => ({
+      rule: "usage",
+      message: `${model.name} has no durable variable \`${name}\``,
+      expected: known.length === 0 ? "nothing: it has none" : known.join(", "),
+    }));
+}
+
+/** What was looked at: a check that found nothing to check must not look like one that passed. */
+function notes({ actions, points, durability }: CodeReport, files: number): readonly string[] {
+  const { changed, sends, persists } = durability;
+  return [
+    `${plural(files, "file")} · ${plural(actions, "action")} · ${plural(points, "trace point")} · ${plural(sends, "send")} · ${plural(persists, "write")}`,
+    ...(changed.length > 0 ? [`durable before sent: ${changed.join(", ")}`] : []),
+  ];
+}
+
+const excuseLines = ({ durability }: CodeReport): readonly string[] =>
+  durability.excuses.map(({ span, reason }) => `not durable, as the code says at ${lineOf(span)}: ${reason}`);
+
+const lineOf = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
+
+function jsonResult(
+  request: CodeRequest,
+  report: CodeReport,
+  model: Model,
+  seconds: number,
+  verdict: Conclusion["verdict"],
+): JsonResult {
+  const { changed, unseen, sends, persists, excuses } = report.durability;
+  return {
+    file: request.paths.join(", "),
+    model: model.name,
+    config: "default",
+    params: {},
+    verdict: verdict === "violated" ? "rejected" : verdict === "holds" ? "accepted" : "unknown",
+    actions: report.actions,
+    tracePoints: report.points,
+    sends,
+    writes: persists,
+    durable: changed,
+    notChecked: unseen,
+    excuses: excuses.map(({ span, reason }) => ({ place: lineOf(span), reason })),
+    findings: report.findings.map(jsonDiagnostic),
+    seconds: Math.round(seconds * 1000) / 1000,
+  };
+}

@@ -1,0 +1,86 @@
+/** Loads the model and the mapping that `conform` checks a log against, within the time limit. */
+
+import { parseSettings } from "../../../api/internal/settings.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { Watch } from "../../../checker/checker/index.ts";
+import { Ended } from "../../../checker/explore/index.ts";
+import { type ConformanceRequest, readMapping } from "../../../conformance/index.ts";
+import { link, lower } from "../../../language/ir/index.ts";
+import { createLibrary } from "../../../node/files.ts";
+import type { Host } from "../../../node/host.ts";
+import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { mistakesCode } from "../invocation/mistakes.ts";
+import { loadMapping } from "./mapping-file.ts";
+
+export interface ModelRequest {
+  readonly model: string;
+  readonly map?: string;
+  readonly set: readonly string[];
+  readonly fault: readonly string[];
+  readonly maxTime?: number;
+}
+
+export type LoadedModel = Pick<ConformanceRequest, "program" | "unit" | "settings" | "mapping"> & {
+  readonly deprecations: readonly Diagnostic[];
+};
+
+interface Failed {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly exit: ExitCode;
+}
+
+const failed = (diagnostics: readonly Diagnostic[], exit: ExitCode = exitCodes.usage): Failed => ({
+  diagnostics,
+  exit,
+});
+
+export async function loadModel(
+  request: ModelRequest,
+  host: Host,
+): Promise<LoadedModel | Failed | { readonly ended: Ended["limit"] }> {
+  // A mapping may loop where it cannot be ended from outside. Without a handler, Ctrl-C then still ends the process.
+  const watch = new Watch({ ...host, onInterrupt: () => () => {} }, request);
+  try {
+    const read = watch.endable(() => readModel(request, host));
+    if ("exit" in read) return read;
+    const { model, ...loaded } = read;
+    const { map, maxTime = Infinity } = request;
+    const secondsLeft = maxTime - watch.seconds;
+    if (secondsLeft <= 0) return { ended: "time" };
+    if (map === undefined) return { ...loaded, mapping: {} };
+    const load = () => loadMapping(host, map, watch.endable);
+    const done =
+      host.withDeadline && maxTime < Infinity
+        ? await host.withDeadline(load, secondsLeft * 1000)
+        : { value: await load() };
+    if ("ended" in done) return done;
+    const exported = done.value;
+    if ("diagnostic" in exported) return failed([exported.diagnostic]);
+    const { mapping, diagnostics } = readMapping(exported.value, model);
+    return mapping ? { ...loaded, mapping } : failed(diagnostics);
+  } catch (problem) {
+    if (problem instanceof Ended) return { ended: problem.limit };
+    throw problem;
+  } finally {
+    watch.end();
+  }
+}
+
+function readModel(request: ModelRequest, host: Host) {
+  const { value: settings, diagnostics: wrongSettings } = parseSettings(request.set, request.fault);
+  if (!settings) return failed(wrongSettings);
+  if (host.kind(request.model) !== "file")
+    return failed([{ rule: "missing-file", message: `there is no file \`${request.model}\`` }]);
+  const library = createLibrary(host);
+  const { value: program, diagnostics: unlinked } = link(request.model, library);
+  const mistakes = [...library.diagnostics, ...unlinked];
+  if (!program || mistakes.length > 0) return failed(mistakes, mistakesCode(mistakes));
+  const models = program.units.filter(({ kind }) => kind === "model");
+  const [unit] = models;
+  if (!unit || models.length > 1) {
+    const message = `\`${request.model}\` has ${unit ? "several models" : "no model"}: a log is held against one`;
+    return failed([{ rule: "usage", message }]);
+  }
+  const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true });
+  return model ? { program, unit, settings, model, deprecations: model.deprecations } : failed(diagnostics);
+}

@@ -1,0 +1,185 @@
+/**
+ * `conform MODEL LOG`: is what a running system has logged a behaviour of the model? The log is `docs/traces.md`'s; names
+ * are the model's, or a mapping says which they are.
+ */
+
+import { Watch } from "../../../checker/checker/index.ts";
+import { Ended } from "../../../checker/explore/index.ts";
+import { type Conformance, type ConformanceOutcome, conform, defaultLimits } from "../../../conformance/index.ts";
+import { openInput } from "../../../node/open-input.ts";
+import { conformanceJson, conformanceText, logChecks, stoppedOutcome } from "../../../output/report/conform/index.ts";
+import {
+  allHold,
+  type Checked,
+  createPaint,
+  type ExitCode,
+  exitCodes,
+  jsonDocument,
+  plural,
+  printable,
+  verdictMark,
+} from "../../../output/report/index.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import { type LoadedModel, loadModel, type ModelRequest } from "./conform-model.ts";
+
+interface ConformRequest extends ModelRequest, ReportRequest, PictureRequest {
+  readonly log: string;
+  readonly maxStates: number;
+  readonly gap: number;
+  readonly work?: number;
+  readonly advise?: boolean;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+export const conformCommand: Subcommand = {
+  declare(command, call) {
+    const offered = command
+      .description("holds a log of a running system (docs/traces.md) against a model")
+      .argument("<model>", "the model, a .spec file")
+      .argument("<log>", "the log: a file, a pipe, gzip, or - for the standard input (docs/input.md)")
+      .option("--map <file.ts>", "how the log's names are those of the model, if not the same: a program, which is run")
+      .option(
+        "-s, --set <parameter=value>",
+        "a parameter that the log's header does not have (repeatable)",
+        collect,
+        [],
+      )
+      .option(
+        "--fault <fault.setting=value>",
+        "a fault that may have happened: `restart.total=2` (repeatable)",
+        collect,
+        [],
+      )
+      .option("--max-states <n>", "look at so many places of the log at most", atLeast(1, true), defaultLimits.places)
+      .option("--max-time <seconds>", "stop after so many seconds", atLeast(0.001, false))
+      .option("--gap <n>", "so many events may lie in a gap without an end", atLeast(0, true), defaultLimits.gap)
+      .option(
+        "--work <n>",
+        "limit the invariants to about this many evaluations, by leaving out states (default: check every state)",
+        atLeast(0, true),
+      )
+      .option("--advise", "name the unlogged variable that would shrink the search most")
+      .option("--json", "print one JSON document instead of text")
+      .option("-q, --quiet", "print what is wrong only");
+    offerReports(offerPictures(offered)).action(
+      (model: string, log: string, options: Omit<ConformRequest, "model" | "log">) =>
+        call(withPictures(options, (context) => conformLog({ ...options, model, log }, context))),
+    );
+  },
+};
+
+async function conformLog(request: ConformRequest, context: CommandContext): Promise<ExitCode> {
+  const { host } = context;
+  const started = host.now();
+  const seconds = () => (host.now() - started) / 1000;
+  const model = await loadModel(request, host);
+  if ("exit" in model) return refuse(request, context, model.diagnostics, model.exit);
+  if ("ended" in model) return reportStop(request, context, stoppedIn("loading", model.ended));
+  if (!request.json && !request.quiet) context.tell(model.deprecations, "warning");
+  const watch = new Watch(host, request, seconds());
+  try {
+    const outcome = await checkLog(request, model, watch, context);
+    if (outcome.kind === "refused") return refuse(request, context, outcome.diagnostics, exitCodes.usage);
+    if (outcome.kind === "stopped") return reportStop(request, context, outcome, model.unit.name.text);
+    return report(request, context, outcome.conformance, model, seconds());
+  } finally {
+    watch.end();
+  }
+}
+
+type Stopped = Extract<ConformanceOutcome, { kind: "stopped" }>;
+
+const stoppedIn = (phase: Stopped["stop"]["phase"], limit: Stopped["stop"]["limit"]): Stopped => ({
+  kind: "stopped",
+  stop: { limit, phase },
+  diagnostics: [],
+  isContradictory: false,
+});
+
+async function checkLog(
+  request: ConformRequest,
+  model: LoadedModel,
+  watch: Watch,
+  { host, shownMoves }: CommandContext,
+): Promise<ConformanceOutcome> {
+  const { maxTime } = request;
+  const limitReached = () => watch.limit ?? (maxTime !== undefined && watch.seconds >= maxTime ? "time" : undefined);
+  const checkpoint = () => {
+    const limit = limitReached();
+    if (limit) throw new Ended(limit);
+  };
+  const log = await openInput(host, request.log, limitReached);
+  if ("diagnostic" in log) return { kind: "refused", diagnostics: [log.diagnostic] };
+  if ("stopped" in log) return stoppedIn("reading", limitReached() ?? "time");
+  try {
+    // An interrupt that is still pending would be lost inside the endable work.
+    if (await watch.pause()) return stoppedIn("reading", watch.limit ?? "time");
+    return conform({
+      ...model,
+      path: request.log,
+      open: log.open,
+      limits: { ...defaultLimits, places: request.maxStates, work: request.work, gap: request.gap },
+      advise: request.advise === true,
+      seekRemedies: true,
+      remembered: shownMoves,
+      checkpoint: maxTime === undefined ? undefined : checkpoint,
+      endable: watch.endable,
+    });
+  } finally {
+    log.close();
+  }
+}
+
+function report(
+  request: ConformRequest,
+  context: CommandContext,
+  conformance: Conformance,
+  { mapping }: LoadedModel,
+  seconds: number,
+): ExitCode {
+  const { damage } = conformance;
+  const account = { path: request.log, conformance, mapping, maxTime: request.maxTime };
+  context.listener?.({ kind: "log", ...account });
+  const details = () => conformanceText(account, createPaint(false), 100);
+  const checks = logChecks(account).map((check, at) => ({ ...check, details, ...(at === 0 && { seconds }) }));
+  if (!request.json) {
+    context.tell(damage);
+    if (!request.quiet || !allHold(checks)) context.print(conformanceText(account, context.paint, context.width));
+  }
+  return conclude(request, context, {
+    checks,
+    errors: damage,
+    errorCode: conformance.isContradictory ? exitCodes.safety : exitCodes.usage,
+    json: (conclusion) => jsonDocument([{ ...conformanceJson(account), seconds }], damage, conclusion),
+  });
+}
+
+/** For a check that was stopped before its search began. */
+function reportStop(
+  request: ConformRequest,
+  context: CommandContext,
+  { stop, diagnostics, events, isContradictory }: Stopped,
+  model = request.model,
+): ExitCode {
+  const { log } = request;
+  const outcome = stoppedOutcome(stop, request.maxTime);
+  const checks: readonly Checked[] = [{ suite: log, file: log, name: `conforms to ${model}`, ...outcome }];
+  if (!request.json) {
+    context.tell(diagnostics);
+    const extent = events === undefined ? "no event" : `none of ${plural(events, "event")}`;
+    const text = `${log}: unknown whether it is a behaviour of ${model}: ${outcome.reason}; ${extent} was checked`;
+    context.print(`${verdictMark(checks, context.paint)} ${printable(text)}`);
+  }
+  const result = { file: log, model, config: "log", params: {}, verdict: "unknown", limits: [outcome.reason] };
+  return conclude(request, context, {
+    checks,
+    errors: diagnostics,
+    errorCode: isContradictory ? exitCodes.safety : exitCodes.usage,
+    json: (conclusion) => jsonDocument([{ ...result, stopped: stop, events, explained: 0 }], diagnostics, conclusion),
+  });
+}

@@ -1,0 +1,196 @@
+/**
+ * The phases of `history`: reading, preparing, searching, and explaining a violation. Each runs under one `Watch`, so that
+ * `--max-time` and an interrupt end it even in the middle of a step.
+ */
+
+import { guessObject, loadObject } from "../../../api/internal/objects.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { Watch } from "../../../checker/checker/index.ts";
+import { Ended } from "../../../checker/explore/index.ts";
+import {
+  type ByteSource,
+  type Datum,
+  datumOf,
+  firstValue,
+  HistoryCheck,
+  type HistoryOptions,
+  InputError,
+  locateViolation,
+  parseJson,
+  prepareHistory,
+  type Reading,
+  readHistory,
+} from "../../../conformance/index.ts";
+import type { Host } from "../../../node/host.ts";
+import { openInput } from "../../../node/open-input.ts";
+import type { HistoryAccount } from "../../../output/report/conform/index.ts";
+import { worldOf } from "../invocation/world.ts";
+
+export interface HistorySettings
+  extends Pick<HistoryOptions, "keyed" | "keyField" | "resultField" | "ignoreNilReads" | "order"> {
+  readonly object?: string;
+  readonly initial?: string;
+  readonly ignoreField?: readonly string[];
+  readonly ignoreResult?: readonly string[];
+  readonly maxStates?: number;
+  /** Seconds. */
+  readonly maxTime?: number;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+interface Decision {
+  /** Absent where errors or a limit leave no result. */
+  readonly account?: HistoryAccount;
+  readonly diagnostics: readonly Diagnostic[];
+  /** A limit was reached before the search began. */
+  readonly stopped?: { readonly reason: string; readonly isInterrupt: boolean };
+}
+
+const reasons = {
+  interrupted: "interrupted",
+  time: "the limit on time was reached",
+  configurations: "the limit on configurations was reached",
+  bytes: "the limit on memory was reached",
+} as const;
+
+/** Steps of the search between two pauses. */
+const portion = 16_384;
+
+export async function decideHistory(path: string, settings: HistorySettings, host: Host): Promise<Decision> {
+  const watch = new Watch(worldOf(host, path, Boolean(settings.quiet || settings.json)), settings);
+  const phases = new Phases(path, settings, host, watch);
+  try {
+    return await phases.run();
+  } catch (error) {
+    if (error instanceof InputError) return { diagnostics: [error.diagnostic(path)] };
+    if (!(error instanceof Ended)) throw error;
+    const reason = `${reasons[error.limit]} while ${phases.current}`;
+    return { diagnostics: [], stopped: { reason, isInterrupt: error.limit === "interrupted" } };
+  } finally {
+    watch.end();
+  }
+}
+
+class Phases {
+  current = "reading";
+
+  constructor(
+    private readonly path: string,
+    private readonly settings: HistorySettings,
+    private readonly host: Host,
+    private readonly watch: Watch,
+  ) {}
+
+  async run(): Promise<Decision> {
+    const { watch, settings } = this;
+    const isLate = () => settings.maxTime !== undefined && watch.seconds >= settings.maxTime;
+    const opened = await openInput(this.host, this.path, () => watch.limit ?? (isLate() ? "time" : undefined));
+    if ("diagnostic" in opened) {
+      const isMissing = opened.diagnostic.message.endsWith("there is no such file");
+      return { diagnostics: [isMissing ? { ...opened.diagnostic, rule: "missing-file" } : opened.diagnostic] };
+    }
+    if ("stopped" in opened) throw new Ended(watch.limit ?? "time");
+    try {
+      return await this.decide(opened.open);
+    } finally {
+      opened.close();
+    }
+  }
+
+  private async decide(open: ByteSource): Promise<Decision> {
+    const { path, settings, host, watch } = this;
+    const { object, initial } = settings;
+    const options: HistoryOptions = {
+      ...settings,
+      specify: (operations) => (object === undefined ? guessObject(operations, host) : loadObject(object, host)),
+      initial: initial === undefined ? undefined : parseValue(initial),
+      ignoredFields: settings.ignoreField,
+      ignoredResults: settings.ignoreResult,
+    };
+    const file = await this.phase("reading", () => readHistory(path, open, options));
+    const input = await this.phase("preparing", () => prepareHistory(path, open, options, file));
+    const { about, diagnostics } = input;
+    if (!about) return { diagnostics };
+
+    const check = await this.search(about);
+    /** The check whose verdict counts: an undecided reading leaves the history undecided. */
+    let deciding = check;
+    for (const other of input.otherReadings) {
+      if (deciding.verdict === "unknown") break;
+      const otherCheck = await this.search(other);
+      if (otherCheck.verdict === "unknown") deciding = otherCheck;
+      else if (otherCheck.verdict !== check.verdict)
+        return { diagnostics: [other.disagreement(otherCheck.verdict === "linearizable")] };
+    }
+    const accountOf = (more: Partial<HistoryAccount> = {}): HistoryAccount => ({
+      path,
+      object: about.specification.name,
+      events: input.history.events,
+      result: more.result ?? deciding.summary(),
+      seconds: watch.seconds,
+      cutAt: input.cutAt,
+      input: input.input,
+      notes: input.notes,
+      isInterrupted: watch.limit === "interrupted",
+      ...more,
+    });
+    if (deciding.verdict === "linearizable") return { diagnostics, account: accountOf() };
+    if (deciding.verdict === "unknown")
+      return { diagnostics, account: accountOf({ limit: reasons[watch.limit ?? deciding.limit ?? "time"] }) };
+
+    // An operation that does not fit suggests the wrong object, so a violation before it proves nothing.
+    if (input.hasMisfits) return { diagnostics };
+    const overflow = about.object.overflow?.();
+    if (overflow !== undefined)
+      return { diagnostics: [...diagnostics, { rule: "history-operation", message: overflow }] };
+    let explained: Partial<HistoryAccount> = {};
+    try {
+      const result = await this.phase("explaining", () => check.result());
+      explained = { result };
+      const objectFor = (some: Reading["operations"]) => about.specification.objectFor(some, options.initial, options);
+      explained = {
+        result: await this.phase("explaining", () => locateViolation(result, about.operations, objectFor)),
+      };
+      const hint = () =>
+        initial === undefined ? firstValue(about.operations, about.specification, options) : undefined;
+      explained = { ...explained, firstValue: await this.phase("explaining", hint) };
+    } catch (error) {
+      if (!(error instanceof Ended)) throw error;
+      explained = { ...explained, limit: reasons[error.limit] };
+    }
+    return { diagnostics, account: accountOf(explained) };
+  }
+
+  /** Work that does not pause. Throws `Ended`. */
+  private async phase<T>(name: string, work: () => T): Promise<T> {
+    this.current = name;
+    await this.host.breathe();
+    if (this.watch.limit === "interrupted") throw new Ended("interrupted");
+    return this.watch.endable(work);
+  }
+
+  /** Searches until there is a verdict or a limit is reached. */
+  private async search({ operations, object }: Reading): Promise<HistoryCheck> {
+    const { watch } = this;
+    const maxConfigurations = this.settings.maxStates;
+    const check = await this.phase("preparing", () => new HistoryCheck(operations, { object, maxConfigurations }));
+    watch.enter("searching");
+    try {
+      while (!check.finished && !(await watch.pause())) {
+        watch.endable(() => check.advance(portion));
+        const { reached, ends } = check.progress;
+        watch.show(`${reached} of ${ends} answers explained, ${check.configurations} configurations`);
+      }
+    } catch (error) {
+      if (!(error instanceof Ended)) throw error;
+    }
+    return check;
+  }
+}
+
+/** A value on the command line: JSON, or else a word as it is. */
+function parseValue(text: string): Datum {
+  const parsed = parseJson(text);
+  return "problem" in parsed ? text : datumOf(parsed.value);
+}

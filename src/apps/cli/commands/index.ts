@@ -1,0 +1,26 @@
+/**
+ * Every subcommand, in the order in which `--help` lists them. What one of them needs is loaded when it is called: a small model
+ * is checked in less time than all of it takes.
+ */
+import type { Subcommand } from "../invocation/subcommand.ts";
+
+type Load = () => Promise<Subcommand>;
+
+export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
+  ["view", async () => (await import("./view.ts")).view],
+  ["fmt", async () => (await import("./fmt.ts")).fmt],
+  ["show", async () => (await import("./show.ts")).show],
+  ["explain", async () => (await import("./explain.ts")).explainCommand],
+  ["new", async () => (await import("./new.ts")).newModel],
+  ["conform", async () => (await import("./conform.ts")).conformCommand],
+  ["types", async () => (await import("./types.ts")).types],
+  ["lockstep", async () => (await import("./lockstep.ts")).lockstep],
+  ["simulate", async () => (await import("./simulate.ts")).simulateCommand],
+  ["code", async () => (await import("./code.ts")).code],
+  ["node", async () => (await import("../cluster/node.ts")).node],
+  ["cluster", async () => (await import("../cluster/cluster.ts")).cluster],
+  ["merge", async () => (await import("../cluster/merge.ts")).merge],
+  ["history", async () => (await import("./history.ts")).history],
+  ["lsp", async () => (await import("./lsp.ts")).lsp],
+  ["mcp", async () => (await import("./mcp.ts")).mcp],
+]);

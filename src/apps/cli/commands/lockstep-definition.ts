@@ -1,0 +1,109 @@
+/** `check lockstep` for everything that is a definition: the user's folders, programs in any language, and protocols of the package. */
+import { dirname } from "node:path";
+import { compareFile } from "../../../api/internal/comparison.ts";
+import type { Definition } from "../../../api/internal/definition.ts";
+import { commandRunner } from "../../../api/internal/runner.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { saveText } from "../../../node/files.ts";
+import { type ComparisonResult, comparisonJson, comparisonText } from "../../../output/report/conform/index.ts";
+import { createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
+import { legacyWarnings, withLegacyConfig } from "./legacy-lockstep.ts";
+import { again, type LockstepRequest } from "./lockstep-request.ts";
+import { testText } from "./lockstep-test.ts";
+
+const testElsewhere: Diagnostic = {
+  rule: "usage",
+  message: "a test runs programs in its own folder, and this one runs them here",
+  hint: "save it here: `--test-out again.test.mjs`",
+};
+
+export async function compareDefinition(
+  wanted: string,
+  request: LockstepRequest,
+  context: CommandContext,
+): Promise<ExitCode> {
+  const { host } = context;
+  const began = host.now();
+  const warnings = legacyWarnings(request);
+  if (warnings.length > 0) context.tell(warnings, "warning");
+  if (request.run.length > 0 && request.testOut !== undefined && dirname(request.testOut) !== ".")
+    return refuse(request, context, [testElsewhere], exitCodes.usage);
+  const found = await loadCode(wanted, request, host);
+  if ("limit" in found) return concludeWhileLoading("lockstep", wanted, found, request, context);
+  if ("diagnostic" in found) return refuse(request, context, [found.diagnostic], exitCodes.usage);
+  return compare(wanted, found, began, withLegacyConfig(request, found, host), context);
+}
+
+/** `began`: when the command began, on the host's clock. */
+async function compare(
+  wanted: string,
+  found: Definition,
+  began: number,
+  request: LockstepRequest,
+  context: CommandContext,
+): Promise<ExitCode> {
+  const { host, print, paint, width } = context;
+  const { name, protocol, model } = found;
+  const started = host.now();
+  const runner = commandRunner(host, name, request, began);
+  const question = {
+    name,
+    protocol: request.maxPairs === undefined ? protocol : { ...protocol, pairs: request.maxPairs },
+    path: model,
+    choice: {
+      ...(request.config === undefined ? {} : { config: request.config }),
+      settings: request.set,
+      faults: request.fault,
+    },
+    files: host,
+    runner,
+    legacy: { leftOut: request.leftOut, progress: request.progress },
+    morePairs: "there are more pairs than `--max-pairs` allows",
+  };
+  const compared = await compareFile(question).finally(() => runner.end());
+  if ("limit" in compared) return concludeWhileLoading("lockstep", wanted, compared, request, context);
+  if ("problem" in compared)
+    return refuse(request, context, [{ rule: "protocol", message: compared.problem }], exitCodes.usage);
+  if ("diagnostics" in compared) return refuse(request, context, compared.diagnostics);
+  if (!request.json && !request.quiet) context.tell(compared.deprecations, "warning");
+  const seconds = (host.now() - started) / 1000;
+  const result: ComparisonResult = { ...compared.result, seconds, again: again(wanted, request, context) };
+  context.listener?.({
+    ...compared,
+    kind: "code",
+    result,
+    question,
+    file: request.run.length === 0 ? found.file : undefined,
+  });
+  const isNotable = result.kind !== "holds" || Boolean(result.figures.warnings?.length);
+  if (!request.json && (!request.quiet || isNotable)) print(comparisonText(result, paint, width));
+  const details = () => comparisonText(result, createPaint(false), 100);
+  return conclude(request, context, {
+    checks: result.checks.map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) })),
+    errors: result.account ? saveTest({ wanted, definition: found, result, way: compared.way }, request, context) : [],
+    errorCode: exitCodes.usage,
+    json: (conclusion) => comparisonJson(result, [], conclusion),
+  });
+}
+
+/** Returns the error, if the test could not be saved. */
+function saveTest(
+  { way, ...found }: Omit<Parameters<typeof testText>[1], "way"> & { readonly way?: readonly string[] | undefined },
+  request: LockstepRequest,
+  { host, tell, print, paint }: CommandContext,
+): readonly Diagnostic[] {
+  const { testOut, json, quiet } = request;
+  if (testOut === undefined) return [];
+  const failure: Diagnostic | undefined = way
+    ? saveText(testText(testOut, { ...found, way }, request, host), testOut, host)
+    : { rule: "usage", message: "there is no test of this: it shows only when many calls are compared" };
+  if (failure) {
+    tell([failure]);
+    return [failure];
+  }
+  if (!json && !quiet) print(`  ${paint.faint(`test saved in ${testOut}`)}`);
+  return [];
+}

@@ -1,0 +1,55 @@
+/** `--test-out FILE`: the way to a violation as a test, which calls `lockstep` as the command was called, and takes this way only. */
+import { dirname, relative } from "node:path";
+import type { Definition } from "../../../api/internal/definition.ts";
+import { savedTestText } from "../../../conformance/lockstep/index.ts";
+import type { Host } from "../../../node/host.ts";
+import { pathOfProtocolModel } from "../../../node/model-path.ts";
+import { ownProtocols } from "../../../node/own-modules.ts";
+import { type ComparisonResult, comparisonText } from "../../../output/report/conform/index.ts";
+import { createPaint } from "../../../output/report/index.ts";
+import type { LockstepRequest } from "./lockstep-request.ts";
+
+interface Saved {
+  readonly wanted: string;
+  readonly definition: Definition;
+  readonly result: ComparisonResult;
+  readonly way: readonly string[];
+}
+
+/** For vitest where it is, and for Node's own runner otherwise. */
+export function testText(
+  path: string,
+  { wanted, definition, result, way }: Saved,
+  { run, set, fault, model, config }: LockstepRequest,
+  host: Host,
+): string {
+  const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
+  const beside = (file: string) =>
+    relative(dirname(path), file)
+      .replaceAll("\\", "/")
+      .replace(/^(?!\.)/, "./");
+  const isOwn = host.kind(wanted) === undefined && ownProtocols().includes(wanted);
+  // A test that lies elsewhere would not find what the definition finds beside it.
+  const isFound = isOwn || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
+  const other = model === undefined && isFound ? {} : { model: beside(model ?? definition.model) };
+  return savedTestText({
+    runner: hasVitest ? "vitest" : "node:test",
+    title: result.account?.title ?? "the code does only what the model can",
+    card: comparisonText(result, createPaint(false), 100),
+    code: wanted.endsWith(".spec")
+      ? { model: beside(definition.model) }
+      : { definition: isOwn ? `lockstep/protocols/${wanted}` : beside(definition.file), ...other },
+    programs: Object.fromEntries(run.map(parts)),
+    options: {
+      ...(config === undefined ? {} : { config }),
+      ...(set.length + fault.length === 0 ? {} : { set: Object.fromEntries([...set, ...fault].map(parts)) }),
+    },
+    way,
+  });
+}
+
+/** `Clients=3`, `crash.total: 2`, `Server=python3 server.py`. */
+function parts(text: string): readonly [name: string, value: string] {
+  const at = text.search(/[=:]/);
+  return [text.slice(0, at).trim(), text.slice(at + 1).trim()];
+}

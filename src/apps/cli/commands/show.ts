@@ -1,0 +1,49 @@
+/** `show`: a file as it is, but each variant in it as the model that it stands for. */
+import { link } from "../../../language/ir/index.ts";
+import { parse, print as printFile } from "../../../language/syntax/index.ts";
+import { createLibrary, expandPaths } from "../../../node/files.ts";
+import { type ExitCode, exitCodes, worst } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { mistakesCode } from "../invocation/mistakes.ts";
+import type { Subcommand } from "../invocation/subcommand.ts";
+import { variantText } from "./variant-text.ts";
+
+export const show: Subcommand = {
+  declare(command, call) {
+    command
+      .description("prints a variant (`model B from A`) in full, each changed declaration below what it replaces")
+      .argument("<file>", "a model that is a variant of another one")
+      .action((file: string) => call((context) => showAll(file, context)));
+  },
+};
+
+function showAll(path: string, context: CommandContext): ExitCode {
+  const { files, diagnostics } = expandPaths(context.host, [path]);
+  context.tell(diagnostics);
+  return diagnostics.length > 0 ? mistakesCode(diagnostics) : worst(files.map((file) => showFile(file, context)));
+}
+
+function showFile(path: string, { host, copy, tell }: CommandContext): ExitCode {
+  const library = createLibrary(host);
+  const { value: program, diagnostics } = link(path, library);
+  const mistakes = [...library.diagnostics, ...diagnostics];
+  const file = library.open(path);
+  if (!program || !file || mistakes.length > 0) {
+    tell(mistakes);
+    return mistakesCode(mistakes);
+  }
+  const { source } = file.span;
+  let text = "";
+  let at = 0;
+  for (const { name, span } of file.units) {
+    const unit = program.models.get(name.text);
+    const derivation = program.variants.get(name.text);
+    if (!unit || !derivation) continue;
+    text += source.text.slice(at, span.start) + variantText(unit, derivation);
+    at = span.end;
+  }
+  const whole = { path, text: text + source.text.slice(at) };
+  const { value } = parse(whole);
+  copy(value ? printFile(value) : whole.text);
+  return exitCodes.holds;
+}

@@ -1,0 +1,157 @@
+/**
+ * `simulate PROTOCOL`: runs of somebody's code in virtual time, each with the faults of its seed, until one breaks a rule. The
+ * exit code is the verdict's.
+ */
+
+import type { Definition } from "../../../api/internal/definition.ts";
+import { prepareRuns, type RunWishes } from "../../../api/internal/protocol-runs.ts";
+import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { endPrograms, runSeeds } from "../../../conformance/simulation/index.ts";
+import { saveText } from "../../../node/files.ts";
+import { shellWord } from "../../../node/shell-word.ts";
+import {
+  type SimulatedRuns,
+  simulatedChecks,
+  simulatedRunsJson,
+  simulatedRunsText,
+} from "../../../output/report/conform/index.ts";
+import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import { conclude, refuse } from "../invocation/conclude.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
+import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+
+interface SimulateRequest extends ReportRequest, PictureRequest, RunWishes, CodeRequest {
+  readonly seeds?: number;
+  readonly seed?: number;
+  readonly traceOut?: string;
+  readonly json?: boolean;
+  readonly quiet?: boolean;
+}
+
+const usualSeeds = 100;
+
+export const simulateCommand: Subcommand = {
+  declare(command, call) {
+    const offered = command
+      .description("runs the nodes and clients of a protocol in virtual time, with faults, a seed for each run")
+      .argument("<protocol>", "a folder whose `index.ts` or `index.js` defines it, or a model with --run")
+      .option("-r, --run <process=command>", "a program that plays this kind of process (repeatable)", collect, [])
+      .option("--seeds <n>", `how many runs (default: ${usualSeeds}, or as many as the time allows)`, atLeast(1, true))
+      .option("--seed <n>", "the seed of the first run; without `--seeds` it is the only one", atLeast(0, true))
+      .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
+      .option("--trace-out <file>", "save the trace of the only run, for `conform`")
+      .option("--nodes <n>", "how many nodes, of the kind that the model numbers", atLeast(1, true))
+      .option("-c, --config <name>", "in this configuration of the model")
+      .option("-s, --set <parameter=value>", "give a parameter of the model another value (repeatable)", collect, [])
+      .option("-f, --fault <fault.setting=value>", "give a fault another budget (repeatable)", collect, [])
+      .option("--json", "print one JSON document instead of text")
+      .option("-q, --quiet", "print violations and mistakes only");
+    offerReports(offerPictures(offered)).action((protocol: string, request: SimulateRequest) =>
+      call(withPictures(request, (context) => start(protocol, request, context))),
+    );
+  },
+};
+
+const isOneRun = ({ seed, seeds = 1 }: SimulateRequest): boolean => seed !== undefined && seeds === 1;
+
+const misused = (request: SimulateRequest, context: CommandContext, message: string, hint: string): ExitCode =>
+  refuse(request, context, [{ rule: "usage", message, hint }], exitCodes.usage);
+
+async function start(wanted: string, request: SimulateRequest, context: CommandContext): Promise<ExitCode> {
+  const { host } = context;
+  const began = host.now();
+  if (request.traceOut !== undefined && !isOneRun(request))
+    return misused(request, context, "`--trace-out` saves the trace of one run", "say which one: `--seed 1`");
+  const definition = await loadCode(wanted, request, host);
+  if ("limit" in definition) return concludeWhileLoading("simulate", wanted, definition, request, context);
+  if ("diagnostic" in definition) return refuse(request, context, [definition.diagnostic], exitCodes.usage);
+  const runner = commandRunner(host, definition.name, request, began);
+  try {
+    return await simulate(wanted, definition, runner, request, context);
+  } finally {
+    runner.end();
+    endPrograms(definition.protocol);
+  }
+}
+
+async function simulate(
+  wanted: string,
+  definition: Definition,
+  runner: LimitedRunner,
+  request: SimulateRequest,
+  context: CommandContext,
+): Promise<ExitCode> {
+  const { host } = context;
+  const { seed: from = 1, seeds, maxTime, traceOut } = request;
+  const prepared = runner.runBriefly(() => prepareRuns(definition, request, host));
+  if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
+  if ("diagnostics" in prepared.value) return refuse(request, context, prepared.value.diagnostics);
+  const { simulator, model } = prepared.value;
+  if (!request.json && !request.quiet) context.tell(model.deprecations, "warning");
+  if (traceOut !== undefined && simulator.isPlayed)
+    return misused(
+      request,
+      context,
+      "there is no trace: the model plays some of the processes, and has followed the others already",
+      "with a `workload`, clients are run as code is",
+    );
+
+  const began = host.now();
+  const lines: string[] = [];
+  const result = await runSeeds(simulator, {
+    from,
+    seeds: isOneRun(request) ? 1 : (seeds ?? (maxTime === undefined ? usualSeeds : undefined)),
+    runner,
+    write: traceOut === undefined ? undefined : (line) => lines.push(line),
+  });
+  runner.end();
+  const runs: SimulatedRuns = {
+    ...{ code: definition.name, file: definition.file, model, from, result },
+    missing: simulator.missing,
+    isPlayed: simulator.isPlayed,
+    seconds: (host.now() - began) / 1000,
+    again: again(wanted, result.failure?.seed ?? 0, request, context),
+  };
+  // A run that was stopped has no trace, and must not replace an earlier one.
+  const failed =
+    traceOut === undefined || lines.length === 0 ? undefined : saveText(`${lines.join("\n")}\n`, traceOut, host);
+  if (failed) context.tell([failed]);
+  return close(runs, failed ? [failed] : [], request, context);
+}
+
+function close(
+  runs: SimulatedRuns,
+  errors: readonly Diagnostic[],
+  request: SimulateRequest,
+  context: CommandContext,
+): ExitCode {
+  const { paint, width, print } = context;
+  context.listener?.({ kind: "runs", runs });
+  const details = () => simulatedRunsText(runs, createPaint(false), 100);
+  const { seconds } = runs;
+  const checks = simulatedChecks(runs).map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) }));
+  const isNotable = !allHold(checks) || runs.result.warnings.length > 0;
+  if (!request.json && (!request.quiet || isNotable)) print(simulatedRunsText(runs, paint, width));
+  const json = (conclusion: Conclusion) => simulatedRunsJson(runs, [], conclusion);
+  return conclude(request, context, { checks, errors, errorCode: exitCodes.usage, json });
+}
+
+function again(wanted: string, seed: number, request: SimulateRequest, { host }: CommandContext): string {
+  const option = (flag: string, value: string | number | undefined) =>
+    value === undefined ? [] : [flag, shellWord(String(value))];
+  return [
+    host.command,
+    "simulate",
+    shellWord(wanted),
+    ...request.run.flatMap((text) => option("--run", text)),
+    ...option("--seed", seed),
+    ...option("--nodes", request.nodes),
+    ...option("--config", request.config),
+    ...request.set.flatMap((text) => option("--set", text)),
+    ...request.fault.flatMap((text) => option("--fault", text)),
+  ].join(" ");
+}

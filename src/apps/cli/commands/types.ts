@@ -1,0 +1,65 @@
+/** `types MODEL`: the names of a model as TypeScript types, so that code or a mapping which names what is not there does not compile. */
+
+import { parseSettings } from "../../../api/internal/settings.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { mappingTypes } from "../../../conformance/index.ts";
+import { kindTypes } from "../../../conformance/lockstep/index.ts";
+import { configurations, link, lower, standardOf } from "../../../language/ir/index.ts";
+import { createLibrary, saveText } from "../../../node/files.ts";
+import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import { mistakesCode } from "../invocation/mistakes.ts";
+import { collect, type Subcommand } from "../invocation/subcommand.ts";
+
+interface TypesRequest {
+  readonly mapping?: boolean;
+  readonly out?: string;
+  readonly set: readonly string[];
+}
+
+export const types: Subcommand = {
+  declare(command, call) {
+    command
+      .description("writes the names of a model as TypeScript types, for code that is held against it")
+      .argument("<model>", "the model, a .spec file")
+      .option("--mapping", "for a mapping of `conform` instead")
+      .option("-o, --out <file.ts>", "save them instead of printing them")
+      .option("-s, --set <parameter=value>", "give a parameter another value (repeatable)", collect, [])
+      .action((model: string, request: TypesRequest) => call((context) => writeTypes(model, request, context)));
+  },
+};
+
+function writeTypes(path: string, request: TypesRequest, { host, say, copy, tell }: CommandContext): ExitCode {
+  const refuse = (diagnostics: readonly Diagnostic[], exit: ExitCode): ExitCode => {
+    tell(diagnostics);
+    return exit;
+  };
+  const settings = parseSettings(request.set, []);
+  if (!settings.value) return refuse(settings.diagnostics, exitCodes.usage);
+  if (host.kind(path) !== "file")
+    return refuse([{ rule: "missing-file", message: `there is no file \`${path}\`` }], exitCodes.usage);
+  const library = createLibrary(host);
+  const linked = link(path, library);
+  const [unit, another] = linked.value?.units.filter(({ kind }) => kind === "model") ?? [];
+  const mistakes = [...library.diagnostics, ...linked.diagnostics];
+  if (!linked.value || mistakes.length > 0) return refuse(mistakes, mistakesCode(mistakes));
+  if (!unit || another) {
+    const message = `\`${path}\` has ${unit ? "several models" : "no model"}: types are those of one`;
+    return refuse([{ rule: "usage", message }], exitCodes.usage);
+  }
+  const standard = standardOf(configurations(unit));
+  const { value: model, diagnostics } = lower(linked.value, unit, [...standard.settings, ...settings.value], {
+    largeSets: true,
+  });
+  if (!model) return refuse(diagnostics, mistakesCode(diagnostics));
+  tell(model.deprecations, "warning");
+  const text = request.mapping ? mappingTypes(model, path) : kindTypes(model, path);
+  if (request.out === undefined) {
+    copy(text);
+    return exitCodes.holds;
+  }
+  const failure = saveText(text, request.out, host);
+  if (failure) return refuse([failure], exitCodes.usage);
+  say(`${request.out} written`);
+  return exitCodes.holds;
+}

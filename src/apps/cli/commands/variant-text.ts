@@ -1,0 +1,59 @@
+/**
+ * A variant in full: the text of its base after its edits, each changed declaration below what it replaces, which stands
+ * there as a comment. The comments of both files come along. The result is a model that can be read by itself, and kept.
+ */
+
+import type { Span } from "../../../base/source/index.ts";
+import type { Derivation, ModelPart, Passage } from "../../../language/ir/index.ts";
+import type { Unit } from "../../../language/syntax/index.ts";
+
+/** The text in place of `unit`, without its documentation; `derivation` says how it came about. */
+export function variantText(unit: Unit, { base, passages }: Derivation): string {
+  const cites = unit.cites.map(({ span }) => `  ${textOf(span)}\n`).join("");
+  return `model ${unit.name.text}  // ${base}, with changes\n${cites}\n${passagesText(passages)}\n`;
+}
+
+const textOf = ({ source, start, end }: Span): string => source.text.slice(start, end);
+
+function passagesText(passages: readonly Passage[]): string {
+  return passages
+    .flatMap(({ now, before, within }) => [
+      ...before.flatMap(({ parts, model, because }) => [
+        ...parts.map((part) => formerText(part, model)),
+        ...(because === undefined ? [] : [`// … removed, because ${because.replace(/\s+/g, " ")}`]),
+      ]),
+      ...now.map((part) => {
+        const above = before.length > 0 ? commentsAbove(part).trimStart() : commentsAbove(part);
+        return above + (within ? openedText(part, within) : textOf(part.span) + behind(part.span));
+      }),
+    ])
+    .join("\n");
+}
+
+/** `// Raft: durable votedFor: Option<Server> = None`, with its lines as they were, but without its documentation. */
+function formerText(part: ModelPart, model: string): string {
+  const { source, start } = part.span;
+  const indentation = start - (source.text.lastIndexOf("\n", start - 1) + 1);
+  const lines = textOf(part.span).split("\n");
+  const dedented = lines.map((line, at) => (at === 0 ? line : line.replace(new RegExp(`^ {0,${indentation}}`), "")));
+  const above = commentsAbove(part).replace(/^[ \t]*\/\/\/.*\n/gm, "");
+  return `${above}// ${model}: ${dedented.join("\n// ")}`;
+}
+
+/** A process or a task with other parts in it. */
+function openedText(part: ModelPart, within: readonly Passage[]): string {
+  const { source, start, end } = part.span;
+  const name = "kind" in part && part.kind === "process" ? (part.range?.span ?? part.alias.span) : undefined;
+  const brace = source.text.indexOf("{", name?.end ?? start);
+  const head = { source, start, end: brace < 0 ? end : brace + 1 };
+  return `${textOf(head)}${behind(head)}\n${passagesText(within)}\n}`;
+}
+
+/** The lines of comments, and the empty ones, that stand directly above a part; `replace` may stand between. */
+function commentsAbove({ span: { source, start } }: ModelPart): string {
+  const before = source.text.slice(0, start).replace(/replace\s+$/, "");
+  return /(?:^|\n)((?:[ \t]*(?:\/\/[^\n]*)?\n)*)[ \t]*$/.exec(before)?.[1] ?? "";
+}
+
+/** A comment behind it on its last line. */
+const behind = ({ source, end }: Span): string => /^[ \t]*\/\/[^\n]*/.exec(source.text.slice(end))?.[0] ?? "";

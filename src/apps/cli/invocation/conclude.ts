@@ -1,0 +1,53 @@
+/**
+ * The end of every checking command. The command passes its list of checks; the exit code, the report files, the JSON document and
+ * the listener's verdict are derived from that list here. A command returns the code unchanged.
+ */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import {
+  type Checked,
+  type Conclusion,
+  checkedDiagnostic,
+  conclusionOf,
+  type ExitCode,
+  exitCodes,
+  jsonDocument,
+} from "../../../output/report/index.ts";
+import type { CommandContext } from "./context.ts";
+import { mistakeCode } from "./mistakes.ts";
+import { type ReportRequest, saveReports } from "./reports.ts";
+
+interface CommandResult {
+  readonly checks?: readonly Checked[];
+  /** From `checkedWarning`. They appear in SARIF, and do not affect the verdict. */
+  readonly warnings?: readonly Checked[];
+  /** Errors in the input, and outputs that could not be written. The caller has printed them. */
+  readonly errors?: readonly Diagnostic[];
+  /** The exit code for `errors`. By default, each has the code of its rule. */
+  readonly errorCode?: ExitCode;
+  /** The document for `--json`. By default, it has the errors and the checks only. */
+  readonly json?: (conclusion: Conclusion) => string;
+}
+
+export function conclude(request: ReportRequest, context: CommandContext, result: CommandResult): ExitCode {
+  const { checks = [], errors = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
+  const all = [...errors.map((error) => checkedDiagnostic(error, errorCode ?? mistakeCode(error))), ...checks];
+  const unwritten = saveReports(request, conclusionOf(all), result.warnings ?? [], context.host);
+  context.tell(unwritten);
+  const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);
+  context.listener?.({ kind: "conclusion", conclusion });
+  if (request.json) context.host.output.write(json(conclusion));
+  return conclusion.exit;
+}
+
+/** Ends a command that cannot check anything: prints `errors`, and concludes with them alone. */
+export function refuse(
+  request: ReportRequest,
+  context: CommandContext,
+  errors: readonly Diagnostic[],
+  errorCode?: ExitCode,
+  json?: CommandResult["json"],
+): ExitCode {
+  context.tell(errors);
+  return conclude(request, context, { errors, errorCode, json });
+}

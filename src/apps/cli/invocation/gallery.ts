@@ -1,0 +1,80 @@
+/** The results of one command, kept to be drawn at its end. */
+
+import type { CommandNews } from "../../../api/internal/listener.ts";
+import type { Host } from "../../../node/host.ts";
+import { pageAlone } from "../../../node/page-files.ts";
+import { comparisonData, historyData, logData, shownMoves, simulatedData } from "../../../output/view/conform/index.ts";
+import {
+  type Coloured,
+  type LiveResult,
+  liveFamily,
+  liveReplay,
+  liveResult,
+  mermaid,
+  playScenario,
+  type ResultData,
+  standalone,
+} from "../../../output/view/run/index.ts";
+import { classify } from "../../lsp/language/index.ts";
+
+function resultOf(news: CommandNews): LiveResult | ResultData | undefined {
+  switch (news.kind) {
+    case "model":
+      return news.result.job.member.length > 0 ? undefined : liveResult(news.result, news.asked);
+    case "family":
+      return liveFamily(news.summary, news.member && liveResult(news.member.result, news.member.asked));
+    case "replay":
+      return liveReplay(news.finding, news.machine, news.job.name);
+    case "scenario":
+      return playScenario(news.job, news.name).live;
+    case "code":
+      return comparisonData(news.result);
+    case "runs":
+      return simulatedData(news.runs);
+    case "log":
+      return logData(news);
+    case "history":
+      return historyData(news.account);
+    case "conclusion":
+    case "diagnostics":
+      return undefined;
+  }
+}
+
+const ranks = { bad: 0, open: 1, good: 2 } as const;
+
+/** The page has no parser. */
+const coloursOf = (text: string): Coloured[] =>
+  classify(text).flatMap(({ start, end, kind }): Coloured[] => {
+    const colour = kind === "doc" ? "comment" : kind;
+    return colour === "keyword" || colour === "comment" ? [[start, end, colour]] : [];
+  });
+
+export class Gallery {
+  readonly moves = shownMoves;
+  /** What is wrong comes first. */
+  readonly #results: LiveResult[] = [];
+
+  get isEmpty(): boolean {
+    return this.#results.length === 0;
+  }
+
+  readonly add = (news: CommandNews): void => {
+    const made = resultOf(news);
+    if (!made) return;
+    this.#results.push("data" in made ? made : { data: made, runs: [], files: {} });
+    this.#results.sort((a, b) => ranks[a.data.tone] - ranks[b.data.tone]);
+  };
+
+  /** Of the first result. */
+  diagram(): string {
+    const { data } = this.#results[0]!;
+    return mermaid(data.runs.find(({ tone }) => tone === data.tone) ?? data.runs[0], data);
+  }
+
+  page(host: Host): string {
+    const data = standalone(this.#results);
+    const colours = Object.fromEntries(Object.entries(data.files).map(([path, text]) => [path, coloursOf(text)]));
+    return pageAlone(host, { ...data, colours });
+  }
+}

@@ -1,0 +1,79 @@
+/** The code that `lockstep` and `simulate` are asked about: a definition, programs given with `--run`, or both. */
+
+import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { Processes, Protocol, Stop } from "../../../conformance/lockstep/index.ts";
+import type { Host } from "../../../node/host.ts";
+import { programIn } from "../../../node/program.ts";
+import { stoppedWhileLoading } from "../../../output/report/conform/index.ts";
+import type { ExitCode } from "../../../output/report/index.ts";
+import { printable, verdictMark } from "../../../output/report/index.ts";
+import { conclude } from "./conclude.ts";
+import type { CommandContext } from "./context.ts";
+import type { ReportRequest } from "./reports.ts";
+
+export interface CodeRequest {
+  readonly model?: string;
+  /** `Server=python3 server.py`. */
+  readonly run: readonly string[];
+  /** Seconds. */
+  readonly maxTime?: number;
+}
+
+type Loaded = Definition | { readonly diagnostic: Diagnostic };
+
+/** Ctrl-C needs no care here: as long as there is no handler, it ends the process. */
+export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
+  const load = () => codeOf(wanted, request, host);
+  if (request.maxTime === undefined || !host.withDeadline) return load();
+  const loaded = await host.withDeadline(load, request.maxTime * 1000);
+  return "value" in loaded ? loaded.value : { limit: loaded.ended, isForced: true };
+}
+
+/** Ends a command that was stopped before its first check. */
+export function concludeWhileLoading(
+  command: "lockstep" | "simulate",
+  wanted: string,
+  stop: Stop,
+  request: ReportRequest,
+  context: CommandContext,
+): ExitCode {
+  const check = stoppedWhileLoading(`${command} ${wanted}`, wanted, stop);
+  if (!request.json)
+    context.print(`${verdictMark([check], context.paint)} ${printable(wanted)} is inconclusive\n  ${check.reason}`);
+  return conclude(request, context, { checks: [check] });
+}
+
+async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise<Loaded> {
+  const usage = (message: string, hint?: string) => ({ diagnostic: { rule: "usage", message, hint } as const });
+  const programs: { [kind: string]: Processes[string] } = {};
+  for (const text of request.run) {
+    const [, kind, command = ""] = /^\s*([\p{L}_][\p{L}\p{N}_]*)\s*=(.*)$/su.exec(text) ?? [];
+    const program = programIn(".", command);
+    if (kind === undefined || !program)
+      return usage(
+        `\`--run ${text}\` names no process and its program`,
+        'write for example `--run Server="python3 server.py"`',
+      );
+    programs[kind] = program;
+  }
+  if (wanted.endsWith(".spec")) {
+    if (host.kind(wanted) !== "file")
+      return { diagnostic: { rule: "missing-file", message: `there is no file \`${wanted}\`` } };
+    if (request.run.length === 0)
+      return usage(
+        `there is no code to hold against \`${wanted}\``,
+        'name a program that plays a process: `--run Server="python3 server.py"`',
+      );
+    return {
+      name: request.run.join(", "),
+      file: wanted,
+      model: request.model ?? wanted,
+      protocol: { model: wanted, processes: programs },
+    };
+  }
+  const found = await loadDefinition(host, wanted);
+  if ("diagnostic" in found) return found;
+  const protocol: Protocol = { ...found.protocol, processes: { ...found.protocol.processes, ...programs } };
+  return { ...found, protocol, model: request.model ?? found.model };
+}

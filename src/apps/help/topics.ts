@@ -1,0 +1,95 @@
+/**
+ * What `explain` knows, on the command line and over MCP: rules, the statistics of a verdict, keywords and built-in names,
+ * the sections of the language reference, the pages of the documentation, and the skill.
+ */
+
+import { join } from "node:path";
+import { closest, type Rule, rules, wordsOfText } from "../../base/source/index.ts";
+import { legacyRules } from "../../base/source/legacy-rules.ts";
+import { operatorSpelt } from "../../language/syntax/index.ts";
+import { readSource } from "../../node/files.ts";
+import type { Host } from "../../node/host.ts";
+import { verdictWords } from "../../output/report/index.ts";
+import { languageWords, meaningsOf } from "../lsp/language/index.ts";
+
+/** A text with a name: a section of the language reference, a page, or the skill. */
+interface Page {
+  readonly name: string;
+  readonly text: () => string;
+}
+
+/** A word may be several of these at once: `overflow` is a rule and a keyword. */
+export interface Explanation {
+  readonly rule?: Rule & { readonly name: string };
+  /** As a word of the language: how it is written and what it does. */
+  readonly meanings: readonly { readonly usage: string; readonly doc: string }[];
+  /** The page or section of that name; otherwise, for a word of the language, the section that mentions it most. */
+  readonly page?: Page;
+}
+
+const entries: Readonly<Record<string, Rule>> = { ...rules, ...verdictWords, ...legacyRules };
+
+function packaged(host: Host, path: string): string {
+  const read = readSource(host, join(host.packageFolder, path));
+  return "source" in read ? read.source.text : read.diagnostic.message;
+}
+
+export const skillText = (host: Host): string => packaged(host, "skills/lockstep/SKILL.md");
+
+const pageText = (host: Host, path: string): string => packaged(host, path).replace(/<!--.*?-->/gs, "");
+
+const sectionsOf = (host: Host): readonly Page[] =>
+  pageText(host, "docs/language.md")
+    .split(/^## /m)
+    .slice(1)
+    .map((text) => ({ name: text.slice(0, text.search(/\r?\n/)).toLowerCase(), text: () => text }));
+
+function pagesOf(host: Host): readonly Page[] {
+  const docs = join(host.packageFolder, "docs");
+  const files = host.kind(docs) ? host.list(docs).filter((name) => name.endsWith(".md")) : [];
+  return [
+    { name: "language", text: () => skillText(host) },
+    ...sectionsOf(host),
+    ...files.map((file) => ({ name: `docs/${file}`, text: () => pageText(host, `docs/${file}`) })),
+  ];
+}
+
+/** The names of pages, rules and statistics. */
+export const topicNames = (host: Host): readonly string[] => [
+  ...pagesOf(host).map(({ name }) => name),
+  ...Object.keys(entries),
+];
+
+export const closestTopic = (topic: string, host: Host): string | undefined =>
+  closest(topic, [...topicNames(host), ...languageWords()]);
+
+/** Undefined if nothing is called so. Case, a plural, the brackets of a rule and the `()` of a function are ignored. */
+export function explanationOf(topic: string, host: Host): Explanation | undefined {
+  const plain = topic.trim().replace(/^\[(.+)\]$|^(.+)\(\)$/, "$1$2");
+  const wanted = plain.toLowerCase();
+  const word = languageWordFor(plain);
+  // `missed` for `P(missed)`, since a shell wants quotes around the brackets.
+  const isNamed = (name: string) => [wanted, `${wanted}s`, `p(${wanted})`].includes(name.toLowerCase());
+  // The keyword `state` is not the statistic `states`.
+  const name = word === plain ? Object.keys(entries).find((one) => one === plain) : Object.keys(entries).find(isNamed);
+  const rule = name === undefined ? undefined : { name, ...entries[name]! };
+  const pages = pagesOf(host);
+  let page = pages.find((one) => isNamed(one.name));
+  if (!page && !rule)
+    page = word ? sectionAbout(word, host) : pages.find((one) => one.name.split(/[ /.]/).includes(wanted));
+  return rule || word || page ? { rule, meanings: word ? meaningsOf(word) : [], page } : undefined;
+}
+
+function languageWordFor(text: string): string | undefined {
+  const words = languageWords();
+  const spellings = [text, operatorSpelt(text)?.ascii, text.replace(/s$/, "")];
+  const inAnyCase = (spelling?: string) => words.find((word) => word.toLowerCase() === spelling?.toLowerCase());
+  return words.includes(text) ? text : spellings.map(inAnyCase).find(Boolean);
+}
+
+function sectionAbout(word: string, host: Host): Page | undefined {
+  const mentions = ({ text }: Page) => wordsOfText(text()).filter((one) => one === word).length;
+  return sectionsOf(host)
+    .filter(mentions)
+    .sort((a, b) => mentions(b) - mentions(a))[0];
+}

@@ -1,0 +1,72 @@
+/** What can be done at a place: quick fixes, and "check", "run scenario" and "stop", as lenses and for editors without them. */
+import { type CodeAction, CodeActionKind, Command, type Range, type ServerCapabilities } from "vscode-languageserver";
+import { type Checks, lensTitle } from "./checks.ts";
+import type { Lens } from "./language/index.ts";
+import { answering, type EditorSession, failRequest } from "./session.ts";
+import { type OpenFile, rangeIn } from "./workspace.ts";
+
+/** `run` takes a file's URI, and the title of a lens in it; without one, it checks the file. */
+const commands = { run: "lockstep.run", stop: "lockstep.stop" };
+
+const shareLine = (a: Range, b: Range): boolean => a.start.line <= b.end.line && b.start.line <= a.end.line;
+
+export function offerActions(session: EditorSession, checks: Checks): ServerCapabilities {
+  const { connection, client, workspace, publisher } = session;
+  const { whenAnalysed } = answering(session);
+
+  const command = (file: OpenFile, lens: Lens, title: string): Command =>
+    checks.isRunning(file, lens)
+      ? Command.create(`stop: ${title}`, commands.stop)
+      : Command.create(title, commands.run, file.text.uri, lensTitle(lens));
+
+  const fixes = (file: OpenFile, range: Range): CodeAction[] =>
+    publisher.problemsOf(file).flatMap((problem) => {
+      const { fix } = problem;
+      if (!fix || !shareLine(range, rangeIn(file.text, problem))) return [];
+      const diagnostics = [publisher.diagnosticOf(file, problem)];
+      const edit = workspace.edit(fix.edits);
+      return { title: fix.title, kind: CodeActionKind.QuickFix, isPreferred: true, diagnostics, edit };
+    });
+
+  /** Without lenses, a model is checked from any of its lines. With them, that would put a light bulb on each. */
+  function lensesAt(file: OpenFile, range: Range): readonly Lens[] {
+    const lenses = file.spec.lenses();
+    const here = lenses.filter((lens) => shareLine(range, rangeIn(file.text, lens)));
+    if (client.capabilities.textDocument?.codeLens) return here;
+    const units = lenses.filter(({ kind }) => kind === "model" || kind === "theory");
+    const around = units.findLast((lens) => rangeIn(file.text, lens).start.line <= range.end.line) ?? units[0];
+    return [
+      ...new Set([...here, ...(around ? [around] : []), ...lenses.filter((lens) => checks.isRunning(file, lens))]),
+    ];
+  }
+
+  connection.onCodeLens(
+    whenAnalysed((file) =>
+      file.spec.lenses().map((lens) => ({
+        range: rangeIn(file.text, lens),
+        command: command(file, lens, lens.kind === "scenario" ? "run scenario" : "check"),
+      })),
+    ),
+  );
+  connection.onCodeAction(
+    whenAnalysed((file, { range, context: { only } }) => [
+      ...(!only || only.includes(CodeActionKind.QuickFix) ? fixes(file, range) : []),
+      ...(only ? [] : lensesAt(file, range).map((lens) => command(file, lens, lensTitle(lens)))),
+    ]),
+  );
+  // It is answered when the check starts: editors give up on a request after some seconds.
+  connection.onExecuteCommand((asked) => {
+    if (asked.command === commands.stop) return checks.stop();
+    if (asked.command !== commands.run) failRequest(`there is no command ${asked.command}`);
+    const [uri, title] = asked.arguments ?? [];
+    const file = workspace.fileAt(String(uri)) ?? failRequest(`${uri} is not open`);
+    const lens = file.spec.lenses().find((one) => lensTitle(one) === title);
+    if (title && !lens) failRequest(`cannot ${title}: it is no longer in the text`);
+    return checks.start(file, lens);
+  });
+  return {
+    codeLensProvider: { resolveProvider: false },
+    codeActionProvider: true,
+    executeCommandProvider: { commands: Object.values(commands) },
+  };
+}

@@ -1,0 +1,149 @@
+/**
+ * Runs what a lens stands for as a command line of its own, on the texts as they are typed, and shows what came of it. One at a
+ * time: a search takes all cores and most of the memory.
+ */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { CodeLensRefreshRequest, MessageType, Range, ShowMessageNotification } from "vscode-languageserver";
+import { type ApartResult, runApart } from "../../node/apart.ts";
+import { dataOfPage } from "../../node/page-files.ts";
+import { shortest } from "../../node/whereabouts.ts";
+import { exitCodes } from "../../output/report/index.ts";
+import type { ResultData } from "../../output/view/run/index.ts";
+import { findingsIn } from "./findings.ts";
+import type { Lens } from "./language/index.ts";
+import type { EditorSession } from "./session.ts";
+import { type OpenFile, rangeIn } from "./workspace.ts";
+
+/** No two lenses of a file have the same. */
+export function lensTitle({ kind, unit, name }: Lens): string {
+  if (kind === "scenario") return `run scenario ${name} of ${unit}`;
+  return kind === "check" ? `check ${unit} (${name})` : `check ${unit}`;
+}
+
+function optionsOf(lens: Lens | undefined, page: string): readonly string[] {
+  if (!lens) return ["--html", page];
+  const { kind, unit, name } = lens;
+  // Its result is the table of its axioms.
+  if (kind === "theory") return [];
+  const part = kind === "model" ? [] : [kind === "check" ? "--config" : "--scenario", name];
+  return ["--html", page, "--model", unit, ...part];
+}
+
+interface Running {
+  readonly file: OpenFile;
+  readonly lens?: Lens;
+  readonly title: string;
+  readonly stop: AbortController;
+}
+
+const signs = { good: "✓", bad: "✗", open: "?" };
+
+export class Checks {
+  readonly #session: EditorSession;
+  #running: Running | undefined;
+  #process: Promise<ApartResult> | undefined;
+  /** For cards and pages. Each has a new name: editors do not read a file again that they have open. */
+  #folder: string | undefined;
+  #count = 0;
+
+  constructor(session: EditorSession) {
+    this.#session = session;
+  }
+
+  isRunning({ path }: OpenFile, lens: Lens): boolean {
+    return this.#running?.file.path === path && this.#running.title === lensTitle(lens);
+  }
+
+  /** Without a lens, the whole file. */
+  start(file: OpenFile, lens?: Lens): void {
+    const title = lens ? lensTitle(lens) : `check ${basename(file.path)}`;
+    const running = { file, lens, title, stop: new AbortController() };
+    this.stop();
+    this.#setRunning(running);
+    this.#run(running)
+      .catch((error: Error) => this.#say(MessageType.Error, `cannot ${title}: ${error.message}`))
+      .finally(() => this.#running === running && this.#setRunning(undefined));
+  }
+
+  stop(): void {
+    this.#running?.stop.abort();
+  }
+
+  async close(): Promise<void> {
+    this.stop();
+    this.#running = undefined;
+    await this.#process;
+    if (this.#folder) rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  #setRunning(running: Running | undefined): void {
+    const { connection, client } = this.#session;
+    this.#running = running;
+    if (client.capabilities.workspace?.codeLens?.refreshSupport) connection.sendRequest(CodeLensRefreshRequest.type);
+  }
+
+  async #run({ file, lens, title, stop }: Running): Promise<void> {
+    const { connection, host, workspace, publisher } = this.#session;
+    const texts = new Map(workspace.texts);
+    const origin = { uri: file.text.uri, range: lens ? rangeIn(file.text, lens) : Range.create(0, 0, 1, 0) };
+    this.#folder ??= mkdtempSync(join(tmpdir(), "lockstep-"));
+    const stem = join(this.#folder, `${basename(file.path, ".spec")}-${++this.#count}`);
+    const read = new Map<string, string>();
+
+    const progress = await connection.window.createWorkDoneProgress();
+    progress.token.onCancellationRequested(() => stop.abort());
+    progress.begin(title, undefined, undefined, true);
+    const args = [...optionsOf(lens, `${stem}.html`), "--", shortest(file.path)];
+    this.#process = runApart(args, host, {
+      texts,
+      signal: stop.signal,
+      onProgress: (line) => progress.report(line),
+      onInput(input) {
+        const path = resolve(input);
+        read.set(path, texts.get(path) ?? workspace.textOf(path).getText());
+      },
+    });
+    const { code, output, errors } = await this.#process;
+    progress.done();
+    if (stop.signal.aborted) return;
+    if (code === undefined) throw new Error("the system has ended the search, perhaps for lack of memory");
+
+    const bytes = host.read(`${stem}.html`);
+    const html = "failure" in bytes ? undefined : new TextDecoder().decode(bytes);
+    const results = html ? dataOfPage(html).results : [];
+    const diagnostics = results.flatMap((result) => findingsIn(result, origin, workspace));
+    publisher.show(file.path, { diagnostics, texts: read });
+    if (results.length > 0 && this.#session.client.initializationOptions?.showsPages)
+      return connection.sendNotification("lockstep/page", { title, html });
+    await this.#showAsText(results, output + errors, code === exitCodes.holds, `${stem}.txt`);
+  }
+
+  /** The verdict as a message; where there is more to see, what the command has printed as a document. */
+  async #showAsText(results: readonly ResultData[], printed: string, isFine: boolean, path: string): Promise<void> {
+    const verdicts = results.map(({ tone, verdict, figures, notes }) =>
+      [`${signs[tone]} ${verdict}`, ...figures.slice(0, 1), ...notes.map(({ text }) => text)].join(" · "),
+    );
+    const summary = verdicts.join("; ") || printed.split("\n", 1).join();
+    const type = isFine ? MessageType.Info : MessageType.Warning;
+    const hasCard = results.length === 0 || results.some(({ runs }) => runs.some(({ kind }) => kind !== "scenario"));
+    const isShown = (isFine && !hasCard) || (await this.#showCard(path, printed));
+    this.#say(type, isShown ? summary : `${summary}: see ${path}`);
+  }
+
+  /** Whether the editor has opened it. */
+  async #showCard(path: string, text: string): Promise<boolean> {
+    const { connection, client, host } = this.#session;
+    const { failure } = host.write(path, text);
+    if (failure) throw new Error(`${path}: ${failure}`);
+    // Helix can, and does not say so.
+    if (!client.capabilities.window?.showDocument?.support && client.clientInfo?.name !== "helix") return false;
+    return (await connection.window.showDocument({ uri: pathToFileURL(path).href, takeFocus: false })).success;
+  }
+
+  #say(type: MessageType, message: string): void {
+    this.#session.connection.sendNotification(ShowMessageNotification.type, { type, message });
+  }
+}

@@ -1,0 +1,177 @@
+/** One text, understood as far as it can be: its tree, its mistakes, and what each name in it means. */
+
+import { type Diagnostic, encloses, type Phase, type Source, worthTelling } from "../../../base/source/index.ts";
+import { onceEach, selectJobs } from "../../../checker/checker/index.ts";
+import {
+  type Configuration,
+  configurations,
+  type Library,
+  link,
+  lower,
+  type Program,
+  standardOf,
+} from "../../../language/ir/index.ts";
+import { type Declaration, type Expression, type File, parse, type Unit } from "../../../language/syntax/index.ts";
+import { TypeFacts } from "./facts.ts";
+import type { Namesake } from "./resolve-claims.ts";
+import type { NameOccurrence } from "./resolve-expressions.ts";
+import { UnitResolver } from "./resolve-unit.ts";
+import { skeletonOf } from "./skeleton.ts";
+import { Ties } from "./ties.ts";
+
+/** Work that pauses after each lowering, so that a server can answer in between. */
+export type Sliced<T> = Generator<void, T>;
+
+export function withoutPause<T>(work: Sliced<T>): T {
+  let slice = work.next();
+  while (!slice.done) slice = work.next();
+  return slice.value;
+}
+
+export class FileAnalysis {
+  readonly file?: File;
+  program?: Program;
+  /** All that was asked of the library, directly or not. */
+  readonly used = new Map<string, ReturnType<Library["load"]>>();
+  readonly ties = new Ties();
+  /** Those in this text. Where a word has two meanings, a field comes before a value, and a replacement before what it replaces. */
+  occurrences: readonly NameOccurrence[] = [];
+  namesakes: readonly Namesake[] = [];
+  /** What `check` says; where it says nothing, what is wrong with the settings of other configurations. */
+  mistakes: readonly Diagnostic[] = [];
+  /** Of this text and of those that it uses. */
+  deprecations: readonly Diagnostic[] = [];
+  private readonly byStart = new Map<number, readonly NameOccurrence[]>();
+  private readonly library: Library;
+
+  static of(source: Source, library: Library, parsed: Phase<File>): Sliced<FileAnalysis> {
+    return new FileAnalysis(source, library, parsed).fill(parsed);
+  }
+
+  private constructor(
+    readonly source: Source,
+    library: Library,
+    parsed: Phase<File>,
+  ) {
+    this.file = parsed.value;
+    this.library = {
+      resolve: (use, from) => library.resolve(use, from),
+      load: (path) => {
+        if (path === source.path) return { file: this.file, failed: parsed.diagnostics.length > 0 };
+        if (!this.used.has(path)) this.used.set(path, library.load(path));
+        return this.used.get(path);
+      },
+    };
+  }
+
+  private *fill(parsed: Phase<File>): Sliced<FileAnalysis> {
+    const { source } = this;
+    const linked = link(source.path, this.library);
+    this.program = linked.value;
+    const suspects: Suspect[] = linked.diagnostics.length > 0 ? [{}] : [];
+    const resolved = [];
+    const deprecations: Diagnostic[] = [];
+    for (const [at, unit] of (this.program?.units ?? []).entries()) {
+      const facts = new TypeFacts(this.ties);
+      suspects.push(...(yield* learn(this.program!, unit, facts, deprecations)));
+      resolved.push(new UnitResolver(this.program!, unit, facts).unit(this.file!.units[at]!, unit.declarations));
+    }
+    this.deprecations = onceEach(deprecations);
+    this.occurrences = resolved.flatMap(({ occurrences }, at) => {
+      const { start, end } = this.file!.units[at]!.span;
+      return occurrences.filter(
+        ({ span }) => span.source.path === source.path && start <= span.start && span.start < end,
+      );
+    });
+    for (const one of this.occurrences) this.byStart.set(one.span.start, [...this.at(one.span.start), one]);
+    this.namesakes = resolved.flatMap(({ namesakes }) => namesakes);
+    const elsewhere = [...this.used.values()].flatMap((one) =>
+      one?.failed && one.file ? parse(one.file.span.source).diagnostics : [],
+    );
+    const syntax = [...parsed.diagnostics, ...elsewhere];
+    const others = syntax.length > 0 ? [] : suspects.slice(0, mostSuspects);
+    const asked = suspects.some(({ config }) => !config) ? [{}] : others;
+    const meaning: Diagnostic[] = [];
+    for (const suspect of asked) {
+      yield;
+      meaning.push(...this.askCommand(suspect));
+    }
+    this.mistakes = worthTelling(syntax, onceEach(meaning));
+    return this;
+  }
+
+  private askCommand(suspect: Suspect): readonly Diagnostic[] {
+    const choice = { ...suspect, all: false, only: [], settings: [], families: true };
+    return selectJobs(this.source.path, this.library, choice).diagnostics;
+  }
+
+  /** Whether the files that it uses are still what they were. */
+  isCurrent(library: Library): boolean {
+    const textOf = (loaded: ReturnType<Library["load"]>) => loaded && (loaded.file?.span.source.text ?? "");
+    return [...this.used].every(([path, loaded]) => textOf(loaded) === textOf(library.load(path)));
+  }
+
+  at(start: number): readonly NameOccurrence[] {
+    return this.byStart.get(start) ?? [];
+  }
+}
+
+/** A configuration that seems to have a mistake; without a name, the standard ones. */
+interface Suspect {
+  readonly model?: string;
+  readonly config?: string;
+}
+
+/** Each costs a whole lowering; the others are told when these are mended. */
+const mostSuspects = 3;
+
+/** Lowers the standard configuration, and of the others as much as their settings need. */
+function* learn(
+  program: Program,
+  unit: Unit,
+  listener: TypeFacts,
+  deprecations: Diagnostic[],
+): Sliced<readonly Suspect[]> {
+  const all = configurations(unit);
+  const standard = standardOf(all);
+  const model = lower(program, unit, standard.settings, { listener }).value;
+  deprecations.push(...(model?.deprecations ?? []));
+  yield;
+  const plain = { ...program, variants: new Map() };
+  // The values in the declarations, for which scenarios are written.
+  if (standard.settings.length > 0)
+    lower(
+      plain,
+      skeletonOf(unit, ({ kind }) => kind === "run"),
+      [],
+      { listener },
+    );
+  // With the defines that settings mention.
+  const bare = skeletonOf(unit, ({ kind }) => kind === "check").declarations.filter(({ kind }) => kind !== "check");
+  const others: Configuration[] = [];
+  for (const one of all) {
+    if (one === standard || (one.settings.length === 0 && !one.family)) continue;
+    const { diagnostics } = lower(plain, { ...unit, declarations: [...bare, ...familyConditions(one)] }, one.settings, {
+      listener,
+    });
+    // A family's parameters have their declared values here, which need not be those of any member.
+    if (diagnostics.some(({ span }) => !one.family || (span && encloses(one.span, span)))) others.push(one);
+    yield;
+  }
+  return !model ? [{}] : others.map(({ name }) => ({ model: unit.name.text, config: name }));
+}
+
+/** `for p in S where P` is typed like `p in S` and `P`. */
+export function familyConditions({ family }: Pick<Configuration, "family">): readonly Declaration[] {
+  const memberships = (family?.binders ?? []).flatMap(({ name: { text, span } }, at, all): Expression[] => {
+    const right = all.slice(at).find(({ domain }) => domain)?.domain;
+    return right
+      ? [{ kind: "binary", operator: "in", symbol: "in", left: { kind: "name", name: text, span }, right, span }]
+      : [];
+  });
+  return [...memberships, ...(family?.where ? [family.where] : [])].map((condition) => ({
+    kind: "terminal",
+    condition,
+    span: condition.span,
+  }));
+}

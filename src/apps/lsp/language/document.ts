@@ -1,0 +1,268 @@
+/**
+ * A file that is being edited. Two analyses are kept: the latest, and the last one of a text without mistakes in its syntax,
+ * which knows the names in whatever the parser had to leave out since. Places are carried between their texts and the present one.
+ */
+
+import { type Phase, type Source, type Span, spanText, withLineEndsOf } from "../../../base/source/index.ts";
+import type { Library } from "../../../language/ir/index.ts";
+import {
+  type File,
+  fragmentAt,
+  type Lexeme,
+  lexemesOf,
+  operatorSpelt,
+  parse,
+  print,
+} from "../../../language/syntax/index.ts";
+import { Alignment } from "./alignment.ts";
+import { FileAnalysis, type Sliced, withoutPause } from "./analysis.ts";
+import type { FileRange, Problem, SpecDocument } from "./answers.ts";
+import { classified } from "./colours.ts";
+import { completionsAt } from "./completion.ts";
+import { asDeclared, describeSymbol } from "./describe.ts";
+import { keywordEntries } from "./glossary.ts";
+import { graft } from "./graft.ts";
+import { lensesOf, outlineOf } from "./outline.ts";
+import { fileRange, problemsOf } from "./problems.ts";
+import { asRenamable, renameIn } from "./rename.ts";
+import { occurrenceKey } from "./resolve-expressions.ts";
+import { kindOfRole } from "./symbols.ts";
+import { SpecWorkspace } from "./workspace.ts";
+
+/** Errors of our own come through, for tests to see. */
+export class EditedFile implements SpecDocument {
+  private latest?: FileAnalysis;
+  private good?: FileAnalysis;
+  /** Of the present text, once they are needed. */
+  private cached: { lexemes?: readonly Lexeme[]; parsed?: Phase<File> } = {};
+  private readonly alignments = new Map<FileAnalysis, Alignment>();
+
+  constructor(
+    private source: Source,
+    private readonly library: Library,
+  ) {}
+
+  update(text: string): void {
+    if (text === this.source.text) return;
+    this.source = { path: this.source.path, text };
+    this.cached = {};
+    this.alignments.clear();
+  }
+
+  diagnostics() {
+    return problemsOf(this.analyse(), this.library);
+  }
+
+  hover(offset: number) {
+    const word = this.lexemeAt(offset);
+    if (!word) return undefined;
+    const { start, end, text } = word;
+    const found = this.lookUp(word)?.occurrences[0];
+    if (found?.symbol) {
+      const { symbol, facts, span } = found;
+      return {
+        start,
+        end,
+        ...describeSymbol(asDeclared(symbol, facts), facts, text, symbol.node ? undefined : facts.types.get(span)),
+      };
+    }
+    const entry = word.kind === "name" ? undefined : keywordEntries.get(operatorSpelt(text)?.ascii ?? text);
+    return entry && { start, end, code: entry.usage ?? text, doc: entry.doc ?? "" };
+  }
+
+  definition(offset: number): FileRange | undefined {
+    const word = this.lexemeAt(offset);
+    if (word?.kind === "string" && this.lexemes()[this.lexemes().indexOf(word) - 1]?.text === "use") {
+      const path = this.library.resolve(word.text.slice(1, -1), this.source.path);
+      return this.library.load(path) && { path, start: 0, end: 0 };
+    }
+    const known = word && this.lookUp(word);
+    const found = known?.occurrences.at(-1);
+    const span = found?.symbol && asDeclared(found.symbol, found.facts).span;
+    return known && span && this.present(span, known.analysis);
+  }
+
+  completions(offset: number) {
+    if (!this.latest?.program) this.analyse();
+    return completionsAt(
+      this.source.text,
+      this.lexemes(),
+      offset,
+      this.analyses().flatMap(({ program }) => program ?? []),
+    );
+  }
+
+  tokens() {
+    return classified(this.lexemes(), (word) => {
+      const symbol = this.recall(word)?.occurrences[0]?.symbol;
+      return symbol && (symbol.span ? kindOfRole[symbol.role] : "builtin");
+    });
+  }
+
+  outline() {
+    return outlineOf(this.parsed().value);
+  }
+
+  lenses() {
+    return lensesOf(this.parsed().value);
+  }
+
+  format() {
+    const { value, diagnostics } = this.parsed();
+    return value && diagnostics.length === 0 ? withLineEndsOf(this.source, print(value)) : undefined;
+  }
+
+  references(offset: number, others: readonly Source[] = []) {
+    const found = this.occurrenceNow(offset);
+    if (!found?.symbol?.span) return [];
+    return this.workspace(others)
+      .tiedTo(occurrenceKey(found), found.symbol.name)
+      .map(({ span, declares }) => ({ ...fileRange(span), declares }));
+  }
+
+  renamable(offset: number) {
+    const found = asRenamable(this.occurrenceNow(offset));
+    return "refused" in found ? found : { start: found.span.start, end: found.span.start + found.symbol.name.length };
+  }
+
+  rename(offset: number, name: string, others?: readonly Source[]) {
+    const found = asRenamable(this.occurrenceNow(offset));
+    const mayChange = (path: string) => !others || [this.source, ...others].some((one) => one.path === path);
+    return "refused" in found ? found : renameIn(this.workspace(others ?? []), found, name, mayChange);
+  }
+
+  private lexemes(): readonly Lexeme[] {
+    this.cached.lexemes ??= lexemesOf(this.source.text);
+    return this.cached.lexemes;
+  }
+
+  private parsed(): Phase<File> {
+    this.cached.parsed ??= parse(this.source);
+    return this.cached.parsed;
+  }
+
+  private analyse(): FileAnalysis {
+    return withoutPause(this.analyseInSlices());
+  }
+
+  *analyseInSlices(): Sliced<FileAnalysis> {
+    if (this.latest?.source === this.source && this.latest.isCurrent(this.library)) return this.latest;
+    const parsed = this.parsed();
+    yield;
+    this.latest = yield* FileAnalysis.of(this.source, this.library, parsed);
+    this.alignments.clear();
+    if (parsed.diagnostics.length === 0) this.good = this.latest;
+    return this.latest;
+  }
+
+  private analyses(): readonly FileAnalysis[] {
+    const latest = this.latest ?? this.analyse();
+    return this.good && this.good !== latest ? [latest, this.good] : [latest];
+  }
+
+  private alignment(analysis: FileAnalysis): Alignment {
+    if (!this.alignments.has(analysis))
+      this.alignments.set(analysis, new Alignment(analysis.source.text, this.source.text));
+    return this.alignments.get(analysis)!;
+  }
+
+  /** A cursor just behind a word is at that word. */
+  private lexemeAt(offset: number): Lexeme | undefined {
+    const touched = this.lexemes().filter(({ start, end }) => start <= offset && offset <= end);
+    return touched.find(({ kind }) => kind === "name" || kind === "keyword") ?? touched.at(-1);
+  }
+
+  /** What the word meant when it was last understood. */
+  private recall({ start, text }: Lexeme) {
+    for (const analysis of this.analyses()) {
+      const there = analysis.at(this.alignment(analysis).back(start) ?? -1);
+      const occurrences = there.filter(({ span, symbol }) => symbol && spanText(span) === text);
+      if (occurrences.length > 0) return { analysis, occurrences };
+    }
+    return undefined;
+  }
+
+  /** A name that was typed since is looked up in the old tree; a whole analysis is for one whose declaration is new too. */
+  private lookUp(word: Lexeme) {
+    const known = this.recall(word);
+    if (known || word.kind !== "name") return known;
+    const { unit } = fragmentAt(this.source.text, this.lexemes(), word);
+    for (const analysis of this.analyses()) {
+      const all = unit && analysis.program ? graft(analysis.program, unit).occurrences : [];
+      const occurrences = all.filter(({ span, symbol }) => symbol && span.start === word.start);
+      if (occurrences.length > 0) return { analysis, occurrences };
+    }
+    if (this.lexemes().some((other) => other !== word && other.text === word.text)) this.analyse();
+    return this.recall(word);
+  }
+
+  private present(span: Span, analysis: FileAnalysis): FileRange | undefined {
+    const { path } = span.source;
+    // A fragment has no path, and the offsets of the present text.
+    if (path === "") return { ...fileRange(span), path: this.source.path };
+    const text = path === this.source.path ? this.source.text : (this.library.load(path)?.file?.span.source.text ?? "");
+    const alignment = path === this.source.path ? this.alignment(analysis) : new Alignment(span.source.text, text);
+    const start = alignment.forward(span.start);
+    return start !== undefined && text.startsWith(spanText(span), start)
+      ? { path, start, end: start + span.end - span.start }
+      : undefined;
+  }
+
+  private occurrenceNow(offset: number) {
+    return this.analyse()
+      .at(this.lexemeAt(offset)?.start ?? -1)
+      .at(-1);
+  }
+
+  private workspace(others: readonly Source[]): SpecWorkspace {
+    const workspace = new SpecWorkspace([...others, this.source], this.library);
+    workspace.add(this.analyse());
+    return workspace;
+  }
+}
+
+/** Whatever goes wrong inside costs one answer, and is told among the diagnostics if it happens there. */
+export function openDocument(source: Source, library: Library): SpecDocument {
+  const file = new EditedFile(source, library);
+  const attempt = <Answer>(ask: () => Answer, otherwise: (why: string) => NoInfer<Answer>): Answer => {
+    try {
+      return ask();
+    } catch (error) {
+      return otherwise(`Lockstep can't analyse this text: ${error instanceof Error ? error.message : error}`);
+    }
+  };
+  const nothing = () => undefined;
+  const none = () => [];
+  const declined = (refused: string) => ({ refused });
+  const failure = (message: string): Problem[] => [
+    { start: 0, end: 0, rule: "unreadable-file", severity: "error", message, related: [] },
+  ];
+  return {
+    update: (text) => file.update(text),
+    analyseInSlices() {
+      const slices = file.analyseInSlices();
+      return {
+        next: () =>
+          attempt<IteratorResult<void>>(
+            () => slices.next(),
+            () => ({ done: true, value: undefined }),
+          ),
+      };
+    },
+    diagnostics: () => attempt(() => file.diagnostics(), failure),
+    hover: (offset) => attempt(() => file.hover(offset), nothing),
+    definition: (offset) => attempt(() => file.definition(offset), nothing),
+    completions: (offset) =>
+      attempt(
+        () => file.completions(offset),
+        () => ({ start: offset, end: offset, items: [] }),
+      ),
+    tokens: () => attempt(() => file.tokens(), none),
+    outline: () => attempt(() => file.outline(), none),
+    lenses: () => attempt(() => file.lenses(), none),
+    format: () => attempt(() => file.format(), nothing),
+    references: (offset, others) => attempt(() => file.references(offset, others), none),
+    renamable: (offset) => attempt(() => file.renamable(offset), declined),
+    rename: (offset, name, others) => attempt(() => file.rename(offset, name, others), declined),
+  };
+}

@@ -1,0 +1,84 @@
+/** What the elaborator has said about one unit. Where it says something twice, as under other settings, the first counts. */
+
+import { encloses, type Span, spanText } from "../../../base/source/index.ts";
+import type { Field, LoweringListener, Type } from "../../../language/ir/index.ts";
+import type { Expression, HistoryDeclaration, MappingDeclaration, Name } from "../../../language/syntax/index.ts";
+import { placeKey, Ties } from "./ties.ts";
+
+export class TypeFacts implements LoweringListener {
+  readonly types = new Map<Span, Type>();
+  readonly expected = new Map<Span, Type>();
+  readonly constants = new Map<Span, number | boolean>();
+  readonly owners = new Map<Span, Type>();
+  readonly namesakes = new Map<MappingDeclaration | HistoryDeclaration, Map<Name, Type | undefined>>();
+  /** The fields of written types; those of a literal are declared by whatever it meets. */
+  readonly declaredFields = new Map<Span, Field>();
+  private readonly heard = new Set<Span>();
+
+  constructor(readonly ties = new Ties()) {}
+
+  expression({ span }: Expression, type: Type, expected: Type | undefined): void {
+    this.heard.add(span);
+    keepFirst(this.types, span, type);
+    if (expected) keepFirst(this.expected, span, expected);
+  }
+
+  hasHeardOf({ span }: Expression): boolean {
+    return this.heard.has(span);
+  }
+
+  typed(span: Span, type: Type): void {
+    keepFirst(this.types, span, type);
+    if (type.kind !== "record") return;
+    for (const field of type.fields)
+      if (field.span && encloses(span, field.span) && !this.declaredFields.has(field.span))
+        this.declaredFields.set(field.span, field);
+  }
+
+  constant({ span }: Name, value: number | boolean): void {
+    if (!this.constants.has(span)) this.constants.set(span, value);
+  }
+
+  field(span: Span, owner: Type): void {
+    keepFirst(this.owners, span, owner);
+    const text = spanText(span);
+    for (const field of fieldsOfType(owner))
+      if (field.name === text && field.span) this.ties.tie(placeKey(span, true), placeKey(field.span, true));
+  }
+
+  case(span: Span, owner: Type): void {
+    keepFirst(this.owners, span, owner);
+    const found = owner.kind === "variant" ? owner.cases.find(({ name }) => name === spanText(span)) : undefined;
+    if (found?.span) this.ties.tie(placeKey(span), placeKey(found.span));
+  }
+
+  met(one: Type, other: Type): void {
+    if (one === other) return;
+    if ("item" in one && "item" in other) this.met(one.item, other.item);
+    else if (one.kind === "map" && other.kind === "map") {
+      this.met(one.key, other.key);
+      this.met(one.value, other.value);
+    } else if (one.kind === "tuple" && other.kind === "tuple") {
+      for (const [at, item] of one.items.entries()) this.met(item, other.items[at] ?? item);
+    } else if (one.kind === "record" && other.kind === "record") {
+      for (const { name, type, span } of one.fields) {
+        const twin = other.fields.find((field) => field.name === name);
+        if (span && twin?.span) this.ties.tie(placeKey(twin.span, true), placeKey(span, true));
+        if (twin) this.met(type, twin.type);
+      }
+    }
+  }
+
+  namesake(node: MappingDeclaration | HistoryDeclaration, name: Name, type?: Type): void {
+    this.namesakes.set(node, (this.namesakes.get(node) ?? new Map()).set(name, type));
+  }
+}
+
+function keepFirst(types: Map<Span, Type>, span: Span, type: Type): void {
+  if (type.kind !== "never" && !types.has(span)) types.set(span, type);
+}
+
+export function fieldsOfType(type: Type | undefined): readonly Field[] {
+  if (type?.kind === "variant") return type.cases.flatMap(({ fields }) => fields);
+  return type?.kind === "record" ? type.fields : [];
+}

@@ -1,0 +1,59 @@
+/** Diagnostics as an editor shows them: all in the file at hand. */
+
+import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
+import type { Library } from "../../../language/ir/index.ts";
+import type { FileAnalysis } from "./analysis.ts";
+import type { FileRange, Problem } from "./answers.ts";
+
+export const fileRange = ({ source, start, end }: Span): FileRange => ({ path: source.path, start, end });
+
+export const fileAndLine = ({ source, start }: Span): string =>
+  `${source.path.replace(/.*[\\/]/, "")}:${positionAt(source, start).line}`;
+
+export function problemsOf(analysis: FileAnalysis, library: Library): readonly Problem[] {
+  const { source, file, program, used, mistakes } = analysis;
+  const leadsTo = (from: string, path: string): boolean => {
+    const reached = new Set([from]);
+    for (const at of reached)
+      for (const { value } of used.get(at)?.file?.uses ?? []) reached.add(library.resolve(value, at));
+    return reached.has(path);
+  };
+  const useOf = (path: string) =>
+    file?.uses.find(({ value }) => leadsTo(library.resolve(value, source.path), path))?.span;
+
+  const problem = (diagnostic: Diagnostic, severity: Problem["severity"]): Problem => {
+    const { rule, span, message, expected, found, hint, related = [], fix } = diagnostic;
+    const far = span?.source.path === source.path ? undefined : span;
+    // A variant is blamed for the change that breaks its base's text.
+    const here = far
+      ? (related.find((one) => one.span.source.path === source.path)?.span ?? useOf(far.source.path))
+      : span;
+    const where = far ? `${fileAndLine(far)}: ` : "";
+    return {
+      start: here?.start ?? 0,
+      end: here?.end ?? 0,
+      rule,
+      severity,
+      message: [where + message, expected && `expected: ${expected}`, found && `found: ${found}`, hint]
+        .filter(Boolean)
+        .join("\n"),
+      related: [...(far ? [{ span: far, message }] : []), ...related].map((one) => ({
+        ...fileRange(one.span),
+        message: one.message,
+      })),
+      ...(fix &&
+        !far && {
+          fix: { title: fix.title, edits: fix.edits.map((edit) => ({ ...fileRange(edit.span), text: edit.text })) },
+        }),
+    };
+  };
+
+  const unreadable = [...used].flatMap(([path, loaded]): Diagnostic[] =>
+    loaded && !loaded.file
+      ? [{ rule: "unreadable-file", span: useOf(path), message: `no theory or model can be read in \`${path}\`` }]
+      : [],
+  );
+  const errors = [...unreadable, ...mistakes].map((one) => problem(one, "error"));
+  const warnings = program?.units.flatMap(({ name }) => program.variants.get(name.text)?.warnings ?? []) ?? [];
+  return errors.length > 0 ? errors : [...warnings, ...analysis.deprecations].map((one) => problem(one, "warning"));
+}

@@ -1,0 +1,107 @@
+/** The edits that give symbols other names. What was meant without being said is said now, and lists keep their columns. */
+import {
+  before,
+  behind,
+  lineStarts,
+  positionAt,
+  type SourceEdit,
+  type Span,
+  spanText,
+} from "../../../base/source/index.ts";
+import { type Expression, type Name, nodesIn } from "../../../language/syntax/index.ts";
+import type { FileAnalysis } from "./analysis.ts";
+import type { Namesake } from "./resolve-claims.ts";
+import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
+import { placeKey } from "./ties.ts";
+
+/** The new name of what stands at a place, if it gets one. */
+type NewNames = (key: string) => string | undefined;
+
+/** Those of one file, in order; `namesakes` may be of any. */
+export function renamingEdits(
+  analysis: FileAnalysis,
+  namesakes: readonly Namesake[],
+  newName: NewNames,
+): readonly SourceEdit[] {
+  const own = namesakes.filter(({ node }) => node.span.source.path === analysis.source.path);
+  const edits = [...spelledOut(own, newName), ...words(analysis, newName)];
+  return [...indentations(analysis, edits), ...edits].sort((a, b) => a.span.start - b.span.start).reduce(joined, []);
+}
+
+/** Editors differ about the order of two edits at one place. */
+function joined(edits: SourceEdit[], { span, text }: SourceEdit): SourceEdit[] {
+  const last = edits.at(-1)?.span.start === span.start ? edits.pop() : undefined;
+  edits.push({ span, text: (last?.text ?? "") + text });
+  return edits;
+}
+
+function words({ occurrences }: FileAnalysis, newName: NewNames): readonly SourceEdit[] {
+  const written = (one: NameOccurrence) => {
+    const name = one.symbol && newName(occurrenceKey(one));
+    // A member keeps its number.
+    return name ? name + spanText(one.span).slice(one.symbol?.name.length) : spanText(one.span);
+  };
+  const edits = new Map<number, SourceEdit>();
+  for (const one of occurrences) {
+    const [field, text] = [edits.get(one.span.start)?.text, written(one)];
+    // `Vote { term }` becomes `Vote { term: epoch }`.
+    edits.set(one.span.start, { span: one.span, text: field && field !== text ? `${field}: ${text}` : text });
+  }
+  return [...edits.values()].filter(({ span, text }) => text !== spanText(span));
+}
+
+/** A variant has the namesakes of what it inherits once more. */
+export const distinctNamesakes = (analyses: Iterable<FileAnalysis>): readonly Namesake[] => [
+  ...new Map(
+    [...analyses].flatMap(({ namesakes }) => namesakes.map((one) => [placeKey(one.node.span) + one.theirs.text, one])),
+  ).values(),
+];
+
+/** `theirs = ours`, if they are no longer called alike. */
+export function entryFor({ node, theirs, ours }: Namesake, newName: NewNames): string | undefined {
+  const renamed = ({ text, span }: Name) => newName(placeKey(span)) ?? text;
+  const isImplied =
+    renamed(theirs) === (node.kind === "history" && theirs.text === "Client" ? "Client" : renamed(ours));
+  return isImplied ? undefined : `${renamed(theirs)} = ${renamed(ours)}`;
+}
+
+function spelledOut(namesakes: readonly Namesake[], newName: NewNames): readonly SourceEdit[] {
+  const nodes = new Map(namesakes.map(({ node }) => [node.span.start, node]));
+  return [...nodes].flatMap(([start, node]) => {
+    const entries = namesakes
+      .filter((one) => one.node.span.start === start)
+      .flatMap((one) => entryFor(one, newName) ?? []);
+    if (entries.length === 0) return [];
+    if (node.kind === "history" && !node.settings)
+      return { span: behind(node.span), text: ` with { ${entries.join(", ")} }` };
+    const first = node.kind === "history" ? node.settings?.[0]?.span : node.mapping[0]?.name.span;
+    if (!first) return { span: behind({ ...node.span, end: node.span.end - 1 }), text: `${entries.join(", ")} ` };
+    const gap = /\r?\n[ \t]*$/.exec(first.source.text.slice(start, first.start))?.[0] ?? " ";
+    return { span: before(first), text: entries.map((entry) => `${entry},${gap}`).join("") };
+  });
+}
+
+/** Where the first `∧` of a list moves, the lines below it move as far. */
+function indentations({ file, source }: FileAnalysis, edits: readonly SourceEdit[]): readonly SourceEdit[] {
+  const starts = lineStarts(source);
+  const lineOf = (offset: number) => positionAt(source, offset).line - 1;
+  const shifts = new Map<number, number>();
+  const lists = (nodesIn(file?.units) as readonly Expression[]).filter(
+    (node) => node.kind === "junction" && node.leading,
+  );
+  for (const { span } of lists.sort((a, b) => a.span.start - b.span.start)) {
+    const line = lineOf(span.start);
+    const shift = edits
+      .filter((edit) => starts[line]! <= edit.span.start && edit.span.end <= span.start && !edit.text.includes("\n"))
+      .reduce((sum, edit) => sum + [...edit.text].length - [...spanText(edit.span)].length, shifts.get(line) ?? 0);
+    for (let below = line + 1; below <= lineOf(span.end); below++) shifts.set(below, shift);
+  }
+  return [...shifts].flatMap(([line, shift]) => {
+    const [indentation, spaces = ""] =
+      /^[ \t]*?( *)(?=\S)/.exec(source.text.slice(starts[line], starts[line + 1])) ?? [];
+    if (shift === 0 || indentation === undefined) return [];
+    const end = starts[line]! + indentation.length;
+    const span: Span = { source, start: end - Math.min(spaces.length, Math.max(0, -shift)), end };
+    return { span, text: " ".repeat(Math.max(0, shift)) };
+  });
+}

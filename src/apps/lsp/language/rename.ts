@@ -1,0 +1,91 @@
+/** Renaming is tried before it is offered: the edited files must have no new mistake, and the name no other places than before. */
+import { applyEdits, type SourceEdit, type Span, spanText } from "../../../base/source/index.ts";
+import { lexemesOf } from "../../../language/syntax/index.ts";
+import type { FileAnalysis } from "./analysis.ts";
+import type { Declined, SpecDocument } from "./answers.ts";
+import { fileAndLine, fileRange } from "./problems.ts";
+import { distinctNamesakes, entryFor, renamingEdits } from "./rename-edits.ts";
+import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
+import type { SpecSymbol } from "./symbols.ts";
+import { SpecWorkspace } from "./workspace.ts";
+
+type Renamable = NameOccurrence & { readonly symbol: SpecSymbol };
+
+const isSpecialCheck = ({ role }: SpecSymbol, name: string) =>
+  role === "check" && (name === "default" || name === "deep");
+const special = (name: string): Declined => ({ refused: `The name \`${name}\` decides when a check is run.` });
+
+export function asRenamable(occurrence: NameOccurrence | undefined): Renamable | Declined {
+  if (!occurrence) return { refused: "There is no name here, or its declaration has a mistake." };
+  const { symbol, span } = occurrence;
+  if (!symbol) return { refused: `It is not known what \`${spanText(span)}\` means here.` };
+  if (!symbol.span) return { refused: `\`${symbol.name}\` is built in.` };
+  return isSpecialCheck(symbol, symbol.name) ? special(symbol.name) : { ...occurrence, symbol };
+}
+
+export function renameIn(
+  workspace: SpecWorkspace,
+  occurrence: Renamable,
+  name: string,
+  mayChange: (path: string) => boolean,
+): ReturnType<SpecDocument["rename"]> {
+  const { symbol } = occurrence;
+  const [word] = lexemesOf(name);
+  if (word?.text !== name || (word.kind !== "name" && word.kind !== "keyword") || name === "_")
+    return { refused: `\`${name}\` is no name: one begins with a letter, and has letters, digits and \`_\`.` };
+  if (isSpecialCheck(symbol, name)) return special(name);
+  const key = occurrenceKey(occurrence);
+  const places = workspace.tiedTo(key);
+  const analyses = [...workspace.analyses.values()];
+  const doubt = analyses.map((analysis) => doubtfulPlace(analysis, symbol, name)).find(Boolean);
+  if (doubt) return { refused: `A mistake hides what is meant at ${fileAndLine(doubt)}: mend it first.` };
+
+  const newName = (other: string) => (workspace.ties.root(other) === workspace.ties.root(key) ? name : undefined);
+  const namesakes = distinctNamesakes(analyses);
+  const edits = analyses.flatMap((analysis) => renamingEdits(analysis, namesakes, newName));
+  const foreign = edits.find(({ span }) => !mayChange(span.source.path));
+  if (foreign)
+    return { refused: `\`${symbol.name}\` also stands at ${fileAndLine(foreign.span)}, outside the workspace.` };
+
+  const editsOf = (path: string) => edits.filter(({ span }) => span.source.path === path);
+  const sources = [...workspace.sources.values()].map(({ path, text }) => ({
+    path,
+    text: applyEdits(text, editsOf(path)),
+  }));
+  const after = new SpecWorkspace(sources, workspace.library);
+  for (const { source, mistakes } of analyses) {
+    const now = after.analysis(source.path).mistakes;
+    const count = (all: typeof now, rule: string) => all.filter((one) => one.rule === rule).length;
+    const added = now.find(({ rule }) => count(now, rule) > count(mistakes, rule));
+    if (added)
+      return {
+        refused: `\`${name}\` would be a mistake${added.span ? ` at ${fileAndLine(added.span)}` : ""}: ${(added.rule === "syntax" && added.hint) || added.message}.`,
+      };
+  }
+  const spelledOut = namesakes.filter((one) => entryFor(one, newName)).length;
+  const { source, start } = symbol.span!;
+  const declared = after.analysis(source.path).at(moved(start, editsOf(source.path)))[0];
+  const isSame =
+    declared &&
+    after.tiedTo(occurrenceKey(declared)).length === places.length + spelledOut &&
+    distinctNamesakes(after.analyses.values()).length === namesakes.length - spelledOut;
+  if (!isSame) return { refused: `\`${name}\` has a meaning already, which would be confused with this one.` };
+  return { edits: edits.map(({ span, text }) => ({ ...fileRange(span), text })) };
+}
+
+/** Where either name may stand without having been understood. Which records meet is known of well-typed files only. */
+function doubtfulPlace(
+  { source, file, occurrences, mistakes }: FileAnalysis,
+  { name: old, role }: SpecSymbol,
+  name: string,
+): Span | undefined {
+  if (mistakes.length === 0) return undefined;
+  if (role === "field" || role === "case" || !file) return source.text.includes(old) ? mistakes[0]?.span : undefined;
+  const unknown = [...(file.unread ?? []), ...occurrences.filter(({ symbol }) => !symbol)].map(({ span }) => span);
+  return unknown.find((span) =>
+    [old, name].includes(role === "members" ? spanText(span).replace(/\d+$/, "") : spanText(span)),
+  );
+}
+
+const moved = (offset: number, edits: readonly SourceEdit[]): number =>
+  edits.reduce((at, { span, text }) => (span.end <= offset ? at + text.length - (span.end - span.start) : at), offset);

@@ -1,0 +1,246 @@
+/** The names in what is asked of a model: fairness, mappings, histories, faults, checks and scenarios. */
+import {
+  type CheckDeclaration,
+  type Expression,
+  type FairDeclaration,
+  type HistoryDeclaration,
+  type MappingDeclaration,
+  type Name,
+  namesIn,
+  nodesIn,
+  type RunTarget,
+  type Setting,
+  type Statement,
+  type Unit,
+} from "../../../language/syntax/index.ts";
+import { builtIn } from "./glossary.ts";
+import type { LexicalScope } from "./resolve-expressions.ts";
+import { StatementResolver } from "./resolve-statements.ts";
+import {
+  actionsAmong,
+  type SpecSymbol,
+  type SpecSymbols,
+  symbolAt,
+  symbolNamed,
+  symbolsOfUnit,
+  unitSymbol,
+  valuesOfTypeNode,
+  withRole,
+} from "./symbols.ts";
+
+/** `theirs = ours`, which the `with` of `node` means without saying it. */
+export interface Namesake {
+  readonly node: MappingDeclaration | HistoryDeclaration;
+  readonly theirs: Name;
+  readonly ours: Name;
+}
+
+const namesOf = ({ target }: Setting): readonly Name[] => (target.kind === "path" ? target.names : []);
+const localAt = ({ name }: { readonly name: Name }) => symbolAt(name, "local", { typeAt: name.span });
+
+export class ClaimResolver extends StatementResolver {
+  readonly namesakes: Namesake[] = [];
+
+  protected inside(process: SpecSymbol | undefined): LexicalScope {
+    // A field called `self` (deprecated) is reached only as `p.self`.
+    const own = withRole(process?.parts, "variable", "timer", "define").filter(({ name }) => name !== "self");
+    return { process, values: [...own, ...builtIn.self, ...this.top.values] };
+  }
+
+  protected fair({ targets, when, forEach }: FairDeclaration): void {
+    const processes = withRole(this.symbols, "process");
+    const all = actionsAmong([...this.symbols, ...processes.flatMap(({ parts = [] }) => parts)]);
+    const meant = targets
+      .flatMap(({ atoms }) => atoms)
+      .flatMap((atom) => {
+        const process = atom.kind !== "deliver" && atom.process && this.refer(atom.process, processes);
+        if (atom.kind !== "name") return this.referToAll(atom.message, this.messages);
+        // A process wins over an action of the same name.
+        const actions = all.filter(({ name }) => !symbolNamed(processes, name, "process"));
+        const own = process ? actionsAmong(process.parts) : [...processes, ...actions, ...builtIn.model];
+        return this.referToAll(atom.name, [...own, ...builtIn.steps]).flatMap((one) =>
+          one.parts ? actionsAmong(one.parts) : one,
+        );
+      });
+    for (const { as } of targets) if (as) this.declare(symbolAt(as, "group"));
+    const parameters = meant.flatMap(({ node }) => (node && "binders" in node ? node.binders.map(localAt) : []));
+    for (const name of forEach) this.referToAll(name, [...parameters, ...builtIn.ends]);
+    this.expressions(this.top, when);
+  }
+
+  protected otherUnit(name: Name, kind: "satisfies" | "refines" | "from"): Unit | undefined {
+    const units = kind === "satisfies" ? this.program.theories : this.program.models;
+    this.refer(
+      name,
+      [...units.values()].filter((unit) => kind !== "from" || unit.name.text !== this.whole.name.text).map(unitSymbol),
+    );
+    return units.get(name.text);
+  }
+
+  protected mapping(node: MappingDeclaration): void {
+    const other = this.otherUnit(node.target, node.kind);
+    const theirs = symbolsOfUnit(other);
+    for (const name of [...(node.only ?? []), ...node.except.map(({ axiom }) => axiom)])
+      this.refer(name, withRole(theirs, "property"));
+    const scope = this.binders(this.top, node.binders);
+    for (const { name, part, value } of node.mapping) {
+      const symbol = this.refer(name, withRole(theirs, "type", "process", "variable", "timer", "param"));
+      if (part) this.refer(part, withRole(symbol?.parts, "variable", "timer"));
+      const said = node.mapping.find((one) => one.name.text === name.text && !one.part)?.value;
+      const process = symbolNamed(this.symbols, said?.kind === "name" ? said.name : name.text, "process");
+      this.expressions(part ? this.inside(process) : scope, value);
+    }
+    // Where a type of ours stands for one of theirs, their text calls its members by our names.
+    const named = namesIn(other?.declarations.filter(({ kind }) => kind !== "run")).flatMap((name) => [
+      name,
+      name.replace(/\d+$/, "#"),
+    ]);
+    for (const { name, role, span } of withRole(theirs, "member", "members")) {
+      const ours = symbolNamed(this.symbols, name, role);
+      if (ours && named.includes(role === "members" ? `${name}#` : name)) this.tie(span!, ours);
+    }
+    this.noteNamesakes(node, theirs);
+  }
+
+  protected history(node: HistoryDeclaration): void {
+    const objects = this.objects();
+    const object = this.refer(
+      node.object,
+      objects.map(({ symbol }) => symbol),
+    );
+    const theirs = symbolsOfUnit(objects.find(({ symbol }) => symbol === object)?.unit);
+    this.refer(node.by, this.types);
+    for (const setting of node.settings ?? []) {
+      for (const name of namesOf(setting))
+        this.refer(name, [
+          ...withRole(object?.parts, "variable"),
+          ...withRole(theirs, "type", "param"),
+          ...builtIn.ways,
+        ]);
+      this.expressions(this.top, setting.value);
+    }
+    this.noteNamesakes(node, theirs);
+  }
+
+  private noteNamesakes(node: Namesake["node"], symbols: SpecSymbols): void {
+    for (const [theirs, type] of this.facts.namesakes.get(node) ?? []) {
+      const text = node.kind === "history" && theirs.text === "Client" ? node.by.text : theirs.text;
+      const span = withRole(this.symbols, "type", "process", "param").find(({ name }) => name === text)?.span;
+      if (span) this.namesakes.push({ node, theirs, ours: { text, span } });
+      // Variants stand for each other only as long as their cases are called alike.
+      const declaration = symbolNamed(symbols, theirs.text, "type")?.node;
+      if (type && declaration && "definition" in declaration && declaration.definition)
+        for (const value of valuesOfTypeNode(declaration.definition)) this.facts.case(value.span!, type);
+    }
+  }
+
+  protected fault(fault: Name, settings: readonly Setting[]): void {
+    this.refer(fault, builtIn.faults);
+    for (const setting of settings) this.budget(fault, namesOf(setting).at(-1), setting.value);
+  }
+
+  private budget(fault: Name, name: Name | undefined, value: Expression): void {
+    if (name) this.refer(name, builtIn.budgets);
+    const isOfMessages = name?.text === "forges" || fault.text === "loss" || fault.text === "duplication";
+    const listed = withRole(this.symbols, isOfMessages ? "message" : "process");
+    this.expressions(name?.text === "of" || name?.text === "forges" ? { values: listed } : this.top, value);
+  }
+
+  protected check({ family, settings, checks = [], outcomes }: CheckDeclaration): void {
+    const parameters = withRole(this.symbols, "param");
+    for (const { name, domain } of family?.binders ?? []) {
+      this.refer(name, parameters);
+      this.expressions(this.top, domain);
+    }
+    this.expressions(this.top, family?.where);
+    for (const setting of settings) {
+      const [first, second] = namesOf(setting);
+      if (first && second) this.fault(first, [setting]);
+      else if (first) {
+        this.set(this.refer(first, [...parameters, ...builtIn.faults]), setting);
+        this.expressions(this.top, setting.value);
+      }
+    }
+    const named = [
+      ...checks,
+      ...outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
+    ];
+    for (const name of named) this.refer(name, this.properties());
+  }
+
+  /** No lowering sees both values side by side. */
+  private set(symbol: SpecSymbol | undefined, { value }: Setting): void {
+    const [own, given] = [symbol?.typeAt, value.span].map((at) => at && this.facts.types.get(at));
+    if (own && given) this.facts.met(own, given);
+  }
+
+  /** A refinement is a property that is called like the other model. */
+  private properties(): SpecSymbols {
+    const { theories, models } = this.program;
+    const borrowed = this.whole.declarations.flatMap((node) => {
+      if (node.kind === "refines") return [models.get(node.target.text) ?? []].flat().map(unitSymbol);
+      if (node.kind !== "satisfies") return [];
+      return withRole(symbolsOfUnit(theories.get(node.target.text)), "property").filter(
+        ({ name }) =>
+          (node.only?.some(({ text }) => text === name) ?? true) &&
+          !node.except.some(({ axiom }) => axiom.text === name),
+      );
+    });
+    return [...withRole(this.symbols, "property"), ...borrowed, ...builtIn.deadlock];
+  }
+
+  protected runTarget(target: RunTarget): void {
+    const picked = target.kind === "action" ? this.actionStep(target) : this.handlerStep(target);
+    for (const setting of target.picks) {
+      for (const symbol of namesOf(setting).flatMap((name) => this.referToAll(name, picked))) this.set(symbol, setting);
+      this.expressions(this.top, setting.value);
+    }
+  }
+
+  /** This and the next give the names that the step's code picks. */
+  private actionStep(target: Extract<RunTarget, { kind: "action" }>): SpecSymbols {
+    const processes = withRole(this.symbols, "process");
+    const processOf = (member?: SpecSymbol) => processes.find(({ typeAt }) => typeAt === member?.span);
+    const members = this.symbols.filter(processOf);
+    const process = target.process && processOf(this.refer(target.process, members));
+    const action = this.refer(
+      target.name,
+      target.process ? actionsAmong(process?.parts) : [...actionsAmong(this.symbols), ...members],
+    );
+    this.expressions(this.top, ...target.arguments);
+    return target.picks.length > 0 ? this.picksIn(action?.node, process) : [];
+  }
+
+  private handlerStep(target: Exclude<RunTarget, { kind: "action" }>): SpecSymbols {
+    if (target.kind === "message") this.message(this.top, target.message);
+    this.expressions(this.top, ...(target.kind === "message" ? [target.from, target.to] : [target.subject]));
+    if (target.picks.length === 0) return [];
+    return this.handlers(target.kind === "message" ? target.message.name.text : target.verb).flatMap(
+      ({ code, process }) => this.picksIn(code, process),
+    );
+  }
+
+  private handlers(event: string) {
+    return this.whole.declarations
+      .filter((node) => node.kind === "process")
+      .flatMap(({ name, body }) =>
+        body
+          .filter(
+            (code) =>
+              code.kind === "handler" &&
+              (code.event.kind === "message" ? code.event.message.text : code.event.kind) === event,
+          )
+          .map((code) => ({ code, process: symbolNamed(this.symbols, name.text, "process") })),
+      );
+  }
+
+  private picksIn(code: unknown, process: SpecSymbol | undefined, seen = new Set<unknown>()): SpecSymbols {
+    if (seen.has(code)) return [];
+    seen.add(code);
+    return (nodesIn(code) as readonly (Statement | Expression)[]).flatMap((node) => {
+      if (node.kind === "pick") return node.binders.map(localAt);
+      if (!("callee" in node) || node.callee.kind !== "name") return [];
+      return this.picksIn(symbolNamed(this.procedures(process), node.callee.name, "procedure")?.node, process, seen);
+    });
+  }
+}

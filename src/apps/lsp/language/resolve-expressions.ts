@@ -1,0 +1,335 @@
+/**
+ * The names in types and expressions. For each it is said what could stand in its place: what is called so is its
+ * meaning, and all of them are its completions. Scopes are read off the tree; whatever depends on types is the elaborator's.
+ */
+
+import { type Span, unreachable } from "../../../base/source/index.ts";
+import { objectsIn, type Program, type Type } from "../../../language/ir/index.ts";
+import type {
+  Binder,
+  Comprehension,
+  Expression,
+  MessageValue,
+  Name,
+  Pattern,
+  TypedName,
+  TypeNode,
+  Unit,
+} from "../../../language/syntax/index.ts";
+import type { TypeFacts } from "./facts.ts";
+import { builtIn } from "./glossary.ts";
+import {
+  actionsAmong,
+  caseSymbols,
+  declaredSymbol,
+  fieldSymbols,
+  memberNames,
+  type SpecSymbol,
+  type SpecSymbols,
+  symbolAt,
+  symbolNamed,
+  symbolsOfUnit,
+  valuesOfTypeNode,
+  withRole,
+} from "./symbols.ts";
+import { placeKey } from "./ties.ts";
+
+/** A name in a text. */
+export interface NameOccurrence {
+  readonly span: Span;
+  /** Absent where it means nothing, or nobody knows what. */
+  readonly symbol?: SpecSymbol;
+  readonly declares: boolean;
+  readonly candidates: SpecSymbols;
+  readonly facts: TypeFacts;
+}
+
+export const occurrenceKey = ({ span, symbol }: NameOccurrence): string => placeKey(span, symbol?.role === "field");
+
+export interface LexicalScope {
+  /** The innermost first. */
+  readonly values: SpecSymbols;
+  readonly process?: SpecSymbol;
+  readonly steps?: SpecSymbols;
+}
+
+export const asName = ({ name, span }: Extract<Expression, { kind: "name" }>): Name => ({ text: name, span });
+
+export class ExpressionResolver {
+  readonly occurrences: NameOccurrence[] = [];
+  protected readonly symbols: SpecSymbols;
+  protected readonly top: LexicalScope;
+  protected readonly messages: SpecSymbols;
+  protected readonly types: SpecSymbols;
+
+  constructor(
+    protected readonly program: Program,
+    protected readonly whole: Unit,
+    protected readonly facts: TypeFacts,
+  ) {
+    this.symbols = symbolsOfUnit(whole);
+    this.messages = withRole(this.symbols, "message");
+    this.types = [...withRole(this.symbols, "type", "process"), ...builtIn.bool];
+    const hasRounds = whole.declarations.some((node) => node.kind === "network" && node.discipline === "synchronous");
+    // In the order in which they win, where a deprecated name hides another.
+    const own = [
+      ...withRole(this.symbols, "variable", "timer", "define", "param"),
+      ...withRole(this.symbols, "member", "members", "case"),
+    ];
+    this.top = {
+      values: [...own, ...(hasRounds ? builtIn.round : []), ...builtIn.options, ...this.types, ...builtIn.functions],
+    };
+  }
+
+  protected declare(symbol: SpecSymbol): SpecSymbol {
+    this.occurrences.push({ span: symbol.span!, symbol, declares: true, candidates: [], facts: this.facts });
+    return symbol;
+  }
+
+  protected refer({ text, span }: Name, candidates: SpecSymbols): SpecSymbol | undefined {
+    const symbol =
+      candidates.find(({ name, role }) => name === text && role !== "members") ?? this.member(text, candidates);
+    this.occurrences.push({ span, symbol, declares: false, candidates, facts: this.facts });
+    if (symbol) this.tie(span, symbol);
+    return symbol;
+  }
+
+  /** Where one name means all that are called so. */
+  protected referToAll(name: Name, candidates: SpecSymbols): SpecSymbols {
+    this.refer(name, candidates);
+    const all = candidates.filter((one) => one.name === name.text);
+    for (const symbol of all) this.tie(name.span, symbol);
+    return all;
+  }
+
+  protected tie(place: Span, { span, role }: SpecSymbol): void {
+    if (span) this.facts.ties.tie(placeKey(place, role === "field"), placeKey(span, role === "field"));
+  }
+
+  /** `s4` is a member of `s[1..N]` also where only another configuration has it. */
+  private member(text: string, candidates: SpecSymbols): SpecSymbol | undefined {
+    const alike = withRole(candidates, "members").filter(
+      ({ name }) => text.startsWith(name) && /^\d+$/.test(text.slice(name.length)),
+    );
+    return alike.find(({ typeAt }) => memberNames(this.facts.types.get(typeAt!)).includes(text)) ?? alike[0];
+  }
+
+  protected bind(scope: LexicalScope, name: Name, typeAt = name.span): LexicalScope {
+    return { ...scope, values: [this.declare(symbolAt(name, "local", { typeAt })), ...scope.values] };
+  }
+
+  protected binders(scope: LexicalScope, binders: readonly Binder[]): LexicalScope {
+    return binders.reduce((inner, { name, domain }) => {
+      this.expressions(inner, domain);
+      return this.bind(inner, name);
+    }, scope);
+  }
+
+  protected comprehension(scope: LexicalScope, { binders, where }: Comprehension): LexicalScope {
+    const inner = this.binders(scope, binders);
+    this.expressions(inner, where);
+    return inner;
+  }
+
+  protected processOf(type: Type | undefined): SpecSymbol | undefined {
+    return type?.kind === "process" ? symbolNamed(this.symbols, type.kinds[0]?.name, "process") : undefined;
+  }
+
+  protected objects() {
+    return objectsIn([this.whole, ...this.program.theories.values()]).map(({ unit, node }) => ({
+      unit,
+      symbol: declaredSymbol(node)[0]!,
+    }));
+  }
+
+  protected type(node: TypeNode | undefined): void {
+    if (!node) return;
+    for (const symbol of valuesOfTypeNode(node)) this.declare(symbol);
+    if (node.kind === "rangeType") this.expressions(this.top, node.low, node.high);
+    else if (node.kind === "memberType") this.expressions(this.top, node.range);
+    else if (node.kind === "recordType") this.fields(node.fields);
+    else if (node.kind === "tupleType") for (const item of node.items) this.type(item);
+    else if (node.kind === "variantType") for (const { fields } of node.cases) this.fields(fields);
+    else if (node.kind === "namedType") {
+      this.refer(node.name, [...this.types, ...builtIn.types]);
+      for (const [at, argument] of node.arguments.entries()) {
+        if (argument.kind === "size") this.expressions(this.top, argument.size);
+        else if (at === 0 || node.name.text === "Map" || argument.type.kind !== "namedType") this.type(argument.type);
+        else this.refer(argument.type.name, withRole(this.symbols, "param", "define"));
+      }
+    }
+  }
+
+  protected fields(fields: readonly TypedName[]): void {
+    for (const { name, type } of fields) {
+      this.declare(symbolAt(name, "field", { typeAt: type.span }));
+      this.type(type);
+    }
+  }
+
+  protected expressions(scope: LexicalScope, ...nodes: readonly (Expression | undefined)[]): void {
+    for (const node of nodes) if (node) for (const part of this.expression(scope, node)) this.expressions(scope, part);
+  }
+
+  /** Gives the parts that are left to be resolved, in the same scope. */
+  private expression(scope: LexicalScope, node: Expression): readonly (Expression | undefined)[] {
+    const { types, expected } = this.facts;
+    switch (node.kind) {
+      case "integer":
+      case "boolean":
+        return [];
+      case "name":
+        this.value(asName(node), scope.values);
+        return [];
+      case "unary":
+        return [node.operand];
+      case "binary":
+        return [node.left, node.right];
+      case "paren":
+        return [node.inner];
+      case "index":
+        return [node.object, node.index];
+      case "if":
+        return [node.condition, node.then, node.otherwise];
+      case "junction":
+      case "tuple":
+      case "sequence":
+      case "set":
+        return node.items;
+      case "map":
+        return node.entries.flatMap(({ key, value }) => [key, value]);
+      case "is":
+        this.refer(node.case, this.casesAt(node.case));
+        return [node.operand];
+      case "at":
+        this.refer(node.label, [
+          ...withRole(actionsAmong(this.processOf(types.get(node.operand.span))?.parts), "step"),
+          ...builtIn.done,
+        ]);
+        return [node.operand];
+      case "quantifier":
+        this.expressions(this.binders(scope, node.binders), node.body);
+        return [];
+      case "choose":
+        this.expressions(this.binders(scope, [node.binder]), node.where);
+        return [];
+      case "aggregate":
+      case "setOf":
+      case "sequenceOf":
+        this.expressions(node.comprehension ? this.comprehension(scope, node.comprehension) : scope, node.value);
+        return [];
+      case "mapOf":
+        this.expressions(this.comprehension(scope, node.comprehension), node.key, node.value);
+        return [];
+      case "match":
+        for (const { pattern, value } of node.arms) this.expressions(this.pattern(scope, pattern), value);
+        return [node.subject];
+      case "sent":
+        this.message(scope, node.message);
+        return [node.from, node.to];
+      case "record": {
+        const fields = [...fieldSymbols(expected.get(node.span)), ...fieldSymbols(types.get(node.span))];
+        for (const { name } of node.fields) this.refer(name, notYetGiven(fields, name, node.fields));
+        return node.fields.map(({ value }) => value);
+      }
+      case "field":
+        this.select(node.field, types.get(node.object.span));
+        return [node.object];
+      case "with":
+        return [
+          node.object,
+          ...node.settings.flatMap(({ target, value }) => {
+            if (target.kind === "key") return [target.key, value];
+            for (const name of target.names) this.select(name);
+            return [value];
+          }),
+        ];
+      case "call":
+        return this.call(scope, node);
+      default:
+        return unreachable(node);
+    }
+  }
+
+  /** Several types may have a case of one name, and one may be another unit's. */
+  private value(name: Name, values: SpecSymbols): SpecSymbol | undefined {
+    const owner = this.facts.owners.get(name.span);
+    return this.refer(name, owner ? caseSymbols(owner) : values);
+  }
+
+  private select(name: Name, object?: Type): void {
+    const owner = object ?? this.facts.owners.get(name.span);
+    if (owner?.kind === "process")
+      this.refer(name, withRole(this.processOf(owner)?.parts, "variable", "timer", "define"));
+    else if (owner?.kind === "option")
+      this.refer(
+        name,
+        builtIn.value.map((one) => ({ ...one, type: owner.item })),
+      );
+    else if (owner?.kind === "tuple")
+      this.refer(
+        name,
+        owner.items.map((type, at) => ({ name: `${at}`, role: "field", type })),
+      );
+    else this.refer(name, fieldSymbols(owner));
+  }
+
+  private casesAt({ span }: Name): SpecSymbols {
+    const owner = this.facts.owners.get(span);
+    if (!owner) return withRole(this.top.values, "case");
+    return owner.kind === "option" ? builtIn.options : caseSymbols(owner);
+  }
+
+  protected pattern(scope: LexicalScope, { name, arguments: parts }: Pattern, isInner = false): LexicalScope {
+    const cases = [...this.casesAt(name), ...builtIn.wildcard];
+    if (isInner && !parts && !cases.some((one) => one.name === name.text)) return this.bind(scope, name);
+    this.refer(name, cases);
+    return (parts ?? []).reduce((inner, part) => this.pattern(inner, part, true), scope);
+  }
+
+  private call(
+    scope: LexicalScope,
+    { callee, arguments: given }: Extract<Expression, { kind: "call" }>,
+  ): readonly Expression[] {
+    if (callee.kind !== "name") return [callee, ...given];
+    const called = this.value(asName(callee), withRole(scope.values, "define", "case"));
+    if (callee.name === "enabled" || callee.name === "taken") return given.flatMap((one) => this.action(scope, one));
+    const [first, ...rest] = given;
+    if (first?.kind !== "name" || !called || !builtIn.functions.includes(called)) return given;
+    if (["inbox", "inFlight"].includes(callee.name)) this.refer(asName(first), withRole(this.symbols, "message"));
+    else if (["idle", "linearizable"].includes(callee.name))
+      this.refer(asName(first), withRole(this.symbols, "history"));
+    else return given;
+    return rest;
+  }
+
+  private action(scope: LexicalScope, node: Expression): readonly Expression[] {
+    const of = (process?: SpecSymbol) => [
+      ...actionsAmong(process?.parts),
+      ...actionsAmong(this.symbols),
+      ...builtIn.steps,
+      ...builtIn.faults,
+    ];
+    if (node.kind === "name") {
+      this.referToAll(asName(node), [...of(scope.process), ...withRole(this.symbols, "process")]);
+      return [];
+    }
+    if (node.kind !== "field") return [node];
+    const { object, field, on } = node;
+    const whole = object.kind === "name" ? symbolNamed(this.symbols, object.name, "process") : undefined;
+    this.referToAll(field, on ? this.messages : of(whole ?? this.processOf(this.facts.types.get(object.span))));
+    return [object];
+  }
+
+  protected message(scope: LexicalScope, { name: message, fields }: MessageValue): void {
+    const declared = this.refer(message, this.messages)?.parts ?? [];
+    for (const { name, value } of fields) {
+      this.refer(name, notYetGiven(declared, name, fields));
+      if (value) this.expressions(scope, value);
+      else this.value(name, scope.values);
+    }
+  }
+}
+
+const notYetGiven = (fields: SpecSymbols, own: Name, given: readonly { readonly name: Name }[]): SpecSymbols =>
+  fields.filter((field) => !given.some(({ name }) => name !== own && name.text === field.name));

@@ -1,0 +1,103 @@
+/** The names in statements. */
+import { unreachable } from "../../../base/source/index.ts";
+import type { Block, Statement } from "../../../language/syntax/index.ts";
+import { builtIn } from "./glossary.ts";
+import { asName, ExpressionResolver, type LexicalScope } from "./resolve-expressions.ts";
+import { type SpecSymbol, type SpecSymbols, withRole } from "./symbols.ts";
+
+export class StatementResolver extends ExpressionResolver {
+  protected block(scope: LexicalScope, block: Block | undefined): void {
+    let inner = scope;
+    for (const node of block?.statements ?? []) inner = this.statement(inner, node);
+  }
+
+  protected procedures(process: SpecSymbol | undefined): SpecSymbols {
+    return [...withRole(process?.parts, "procedure"), ...withRole(this.symbols, "procedure")];
+  }
+
+  /** Gives the scope of the next one. */
+  private statement(scope: LexicalScope, node: Statement): LexicalScope {
+    switch (node.kind) {
+      case "let":
+        this.type(node.type);
+        this.expressions(scope, node.value);
+        return this.bind(scope, node.name);
+      case "for":
+      case "pick": {
+        const inner = this.comprehension(scope, node);
+        this.block(inner, node.body);
+        return node.body ? scope : inner;
+      }
+      case "assign":
+        // One word may yet become a call, or `p.field`.
+        if (node.place.kind !== "name") this.expressions(scope, node.place);
+        else
+          this.refer(asName(node.place), [
+            ...withRole(scope.values, "variable", "local", "member", "members"),
+            ...this.procedures(scope.process),
+          ]);
+        this.expressions(scope, node.value);
+        break;
+      case "insert":
+      case "remove":
+      case "append":
+        this.expressions(scope, node.place, node.value);
+        break;
+      case "call":
+        if (node.call.kind !== "call" || node.call.callee.kind !== "name") this.expressions(scope, node.call);
+        else {
+          this.refer(asName(node.call.callee), this.procedures(scope.process));
+          this.expressions(scope, ...node.call.arguments);
+        }
+        break;
+      case "if":
+        this.expressions(scope, node.condition);
+        this.block(scope, node.then);
+        this.block(scope, node.otherwise);
+        break;
+      case "match":
+        this.expressions(scope, node.subject);
+        for (const { pattern, body } of node.arms) this.block(this.pattern(scope, pattern), body);
+        break;
+      case "send":
+      case "broadcast":
+      case "reply":
+        this.message(scope, node.message);
+        if (node.kind !== "reply") this.expressions(scope, node.to);
+        break;
+      case "invoke": {
+        const history = this.refer(node.history, withRole(this.symbols, "history"))?.node;
+        const object = this.objects().find(
+          ({ symbol }) => history && "object" in history && symbol.name === history.object.text,
+        );
+        this.refer(node.operation, withRole(object?.symbol.parts, "op"));
+        this.expressions(scope, ...node.arguments, node.by);
+        break;
+      }
+      case "respond":
+        this.refer(node.history, withRole(this.symbols, "history"));
+        this.expressions(scope, node.value, node.by);
+        break;
+      case "start":
+        this.refer(node.timer, withRole(scope.values, "timer"));
+        this.expressions(scope, node.at);
+        break;
+      case "stop":
+        this.refer(node.name, withRole(scope.values, "timer"));
+        break;
+      case "goto":
+        this.refer(node.name, [...(scope.steps ?? []), ...builtIn.done]);
+        break;
+      case "require":
+      case "assert":
+        this.expressions(scope, node.condition);
+        break;
+      case "return":
+        this.expressions(scope, node.value);
+        break;
+      default:
+        return unreachable(node);
+    }
+    return scope;
+  }
+}

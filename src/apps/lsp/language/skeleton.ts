@@ -1,0 +1,25 @@
+/** A unit without most of its code and claims: enough to give some part of it its types, in a fraction of the time. */
+import { type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+import type { Declaration, Unit } from "../../../language/syntax/index.ts";
+
+const always = new Set<Declaration["kind"]>(["param", "assume", "type", "message", "network", "field", "fault"]);
+const ifMentioned = new Set<Declaration["kind"]>(["define", "procedure", "history", "object"]);
+
+export function skeletonOf(unit: Unit, isWanted: (node: Declaration) => boolean): Unit {
+  const all = unit.declarations.flatMap((node): Declaration[] =>
+    node.kind === "process" ? [node, ...node.body] : [node],
+  );
+  const kept = new Set(all.filter((node) => node.kind === "process" || always.has(node.kind) || isWanted(node)));
+  const optional = all.filter(({ kind }) => ifMentioned.has(kind));
+  // The set grows while it is gone through.
+  for (const node of kept) {
+    const words = wordsIn(node.kind === "process" ? node.range?.span : node.span);
+    for (const other of optional) if ("name" in other && words.has(other.name.text)) kept.add(other);
+  }
+  const declarations = unit.declarations
+    .filter((node) => kept.has(node))
+    .map((node) => (node.kind === "process" ? { ...node, body: node.body.filter((part) => kept.has(part)) } : node));
+  return { ...unit, declarations };
+}
+
+const wordsIn = (span: Span | undefined) => new Set(span && wordsOfText(spanText(span)));

@@ -1,0 +1,144 @@
+/** What a name can mean, and all that a unit declares. */
+
+import type { Span } from "../../../base/source/index.ts";
+import type { Type } from "../../../language/ir/index.ts";
+import {
+  type Declaration,
+  type Name,
+  nodesIn,
+  type ObjectDeclaration,
+  type TaskStep,
+  type TypeNode,
+  type Unit,
+} from "../../../language/syntax/index.ts";
+import type { SymbolKind } from "./answers.ts";
+import { fieldsOfType } from "./facts.ts";
+
+/** The roles that the language tells apart, and what editors call them. `members` is the `s` of `s[1..3]`. */
+export const kindOfRole = {
+  model: "unit",
+  theory: "unit",
+  param: "parameter",
+  type: "type",
+  object: "type",
+  case: "enumMember",
+  member: "enumMember",
+  members: "enumMember",
+  field: "field",
+  process: "process",
+  message: "message",
+  variable: "variable",
+  timer: "variable",
+  history: "variable",
+  local: "local",
+  define: "function",
+  procedure: "function",
+  op: "function",
+  action: "action",
+  task: "action",
+  step: "action",
+  property: "property",
+  group: "property",
+  check: "check",
+  run: "scenario",
+} as const satisfies Record<string, SymbolKind>;
+
+export type SymbolRole = keyof typeof kindOfRole;
+
+export interface SpecSymbol {
+  readonly name: string;
+  readonly role: SymbolRole;
+  /** Of the name that declares it; what is built in has none. */
+  readonly span?: Span;
+  readonly node?: Declaration | Unit | TaskStep | ObjectDeclaration["operations"][number];
+  /** Its type, or the place whose type it has. */
+  readonly type?: Type;
+  readonly typeAt?: Span;
+  /** Of a process, a task, an object or a message. */
+  readonly parts?: SpecSymbols;
+  /** Of what is built in. */
+  readonly usage?: string;
+  readonly doc?: string;
+}
+
+export type SpecSymbols = readonly SpecSymbol[];
+
+export const symbolAt = ({ text, span }: Name, role: SymbolRole, more?: Partial<SpecSymbol>): SpecSymbol => ({
+  name: text,
+  role,
+  span,
+  ...more,
+});
+
+export const withRole = (symbols: SpecSymbols | undefined, ...roles: SymbolRole[]): SpecSymbols =>
+  symbols?.filter(({ role }) => roles.includes(role)) ?? [];
+
+export const symbolNamed = (symbols: SpecSymbols | undefined, text: string | undefined, role: SymbolRole) =>
+  symbols?.find((one) => one.name === text && one.role === role);
+
+/** With the steps of tasks. */
+export const actionsAmong = (symbols: SpecSymbols | undefined): SpecSymbols =>
+  withRole(symbols, "action", "task").flatMap((one) => one.parts ?? one);
+
+export const unitSymbol = (node: Unit): SpecSymbol => symbolAt(node.name, node.kind, { node });
+
+/** What stands at the top of a unit, with the cases and members of all its types. */
+export const symbolsOfUnit = (unit: Unit | undefined): SpecSymbols =>
+  unit?.declarations.flatMap((node) => [...declaredSymbol(node), ...valuesDeclaredIn(node)]) ?? [];
+
+/** None, where the declaration has no name. */
+export function declaredSymbol(node: Declaration): SpecSymbols {
+  if (!("name" in node)) return [];
+  const own = (role: SymbolRole, more?: Partial<SpecSymbol>) => [symbolAt(node.name, role, { node, ...more })];
+  switch (node.kind) {
+    case "field":
+      return own(node.timer ? "timer" : "variable", { typeAt: node.type.span });
+    case "type":
+      return own("type", { typeAt: node.definition?.span });
+    case "param":
+    case "define":
+      return own(node.kind, { typeAt: node.value.span });
+    case "message":
+      return own("message", {
+        parts: node.fields.map(({ name, type }) => symbolAt(name, "field", { typeAt: type.span })),
+      });
+    case "process":
+      return own("process", { parts: node.body.flatMap(declaredSymbol), typeAt: node.alias.span });
+    case "task":
+      return own("task", { parts: node.steps.map((step) => symbolAt(step.name, "step", { node: step })) });
+    case "object": {
+      const operations = node.operations.map((op) => symbolAt(op.name, "op", { node: op }));
+      return own("object", { parts: [...node.fields.flatMap(declaredSymbol), ...operations] });
+    }
+    default:
+      return own(node.kind);
+  }
+}
+
+export const aliasSymbol = ({ alias, range }: Extract<Declaration, { kind: "process" }>): SpecSymbol =>
+  symbolAt(alias, range ? "members" : "member", { typeAt: alias.span });
+
+function valuesDeclaredIn(node: Declaration): SpecSymbols {
+  if (node.kind === "process") return [aliasSymbol(node), ...node.body.flatMap(valuesDeclaredIn)];
+  if (node.kind === "object") return node.fields.flatMap(valuesDeclaredIn);
+  const type = node.kind === "type" ? node.definition : node.kind === "field" ? node.type : undefined;
+  return (nodesIn(type) as readonly TypeNode[]).flatMap(valuesOfTypeNode);
+}
+
+export function valuesOfTypeNode(node: TypeNode): SpecSymbols {
+  const more = { typeAt: node.span };
+  if (node.kind === "variantType") return node.cases.map(({ name }) => symbolAt(name, "case", more));
+  if (node.kind === "symmetricType") return node.members.map((name) => symbolAt(name, "member", more));
+  return node.kind === "memberType" ? [symbolAt(node.prefix, "members", more)] : [];
+}
+
+export const fieldSymbols = (type: Type | undefined): SpecSymbols =>
+  fieldsOfType(type).map((field) => ({ ...field, role: "field" }));
+
+export const caseSymbols = (type: Type | undefined): SpecSymbols =>
+  type?.kind === "variant" ? type.cases.map(({ name, span }) => ({ name, span, role: "case", type })) : [];
+
+export function memberNames(type: Type | undefined): readonly string[] {
+  if (type?.kind === "symmetric") return type.members;
+  return type?.kind === "process" ? type.kinds.flatMap(({ members }) => members) : [];
+}

@@ -1,0 +1,81 @@
+/** Files that may use each other, for questions about all places of a name. Each is analysed when it turns out to matter. */
+
+import type { Phase, Source } from "../../../base/source/index.ts";
+import type { Library } from "../../../language/ir/index.ts";
+import { type File, parse } from "../../../language/syntax/index.ts";
+import { FileAnalysis, withoutPause } from "./analysis.ts";
+import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
+import { Ties } from "./ties.ts";
+
+export class SpecWorkspace implements Library {
+  /** Those that were given, and all that they use. */
+  readonly sources: ReadonlyMap<string, Source>;
+  readonly analyses = new Map<string, FileAnalysis>();
+  readonly ties = new Ties();
+  private readonly users = new Map<string, string[]>();
+  private readonly trees = new Map<string, Phase<File>>();
+
+  /** Of two sources with one path the later counts. */
+  constructor(
+    given: readonly Source[],
+    readonly library: Library,
+  ) {
+    const sources = new Map(given.map((source) => [source.path, source]));
+    for (const { path, text } of sources.values()) {
+      // Without parsing: a `use` too many, from a comment, does no harm.
+      for (const [, use = ""] of text.matchAll(/\buse\s*"([^"\n]*)"/g)) {
+        const target = library.resolve(use, path);
+        this.users.set(target, [...(this.users.get(target) ?? []), path]);
+        const source = sources.get(target) ?? library.load(target)?.file?.span.source;
+        if (source) sources.set(target, source);
+      }
+    }
+    this.sources = sources;
+  }
+
+  resolve(use: string, from: string): string {
+    return this.library.resolve(use, from);
+  }
+
+  load(path: string): ReturnType<Library["load"]> {
+    if (!this.sources.has(path)) return this.library.load(path);
+    const { value, diagnostics } = this.tree(path);
+    return { file: value, failed: diagnostics.length > 0 };
+  }
+
+  private tree(path: string): Phase<File> {
+    if (!this.trees.has(path)) this.trees.set(path, parse(this.sources.get(path)!));
+    return this.trees.get(path)!;
+  }
+
+  analysis(path: string): FileAnalysis {
+    return (
+      this.analyses.get(path) ?? this.add(withoutPause(FileAnalysis.of(this.sources.get(path)!, this, this.tree(path))))
+    );
+  }
+
+  add(analysis: FileAnalysis): FileAnalysis {
+    this.analyses.set(analysis.source.path, analysis);
+    this.ties.adopt(analysis.ties);
+    return analysis;
+  }
+
+  /** All occurrences that are tied to `key`. Files that use theirs are analysed too, if they contain `word`. */
+  tiedTo(key: string, word = ""): readonly NameOccurrence[] {
+    for (let known = -1; known < this.analyses.size; ) {
+      known = this.analyses.size;
+      const paths = this.ties.filesOf(key);
+      for (const path of paths) {
+        for (const user of this.users.get(path) ?? []) paths.add(user);
+        if (this.sources.get(path)?.text.includes(word)) this.analysis(path);
+      }
+    }
+    const root = this.ties.root(key);
+    return [...this.analyses.values()].flatMap(({ occurrences }) =>
+      occurrences
+        .filter((one) => this.ties.root(occurrenceKey(one)) === root)
+        .sort((a, b) => a.span.start - b.span.start)
+        .filter(({ span }, at, all) => span.start !== all[at - 1]?.span.start),
+    );
+  }
+}

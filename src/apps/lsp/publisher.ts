@@ -1,0 +1,155 @@
+/** Publishes the diagnostics of open files when the keys pause: their mistakes, and what their last check has found. */
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import { type Connection, type Diagnostic, DiagnosticSeverity, Range } from "vscode-languageserver";
+import { endable } from "../../node/endable.ts";
+import type { Problem } from "./language/index.ts";
+import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
+
+const pauseMilliseconds = 30;
+/** For each slice. A short text can take for ever: one whose types double from line to line, say. */
+export const secondsForAnalysis = 5;
+
+const tooSlow: Diagnostic = {
+  range: Range.create(0, 0, 1, 0),
+  severity: DiagnosticSeverity.Warning,
+  source: "lockstep",
+  message: `the search for mistakes was given up after ${secondsForAnalysis} s: is a type very large?`,
+};
+
+/** What a check has found. It is shown as long as the files that it has read have these texts. */
+export interface CheckFindings {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+interface Published {
+  readonly uri: string;
+  readonly text: string;
+  /** Absent where the analysis was given up. */
+  readonly problems?: readonly Problem[];
+  readonly json: string;
+}
+
+/** A request takes several turns of the event loop to be read, queued and answered. */
+async function letRequestsIn(): Promise<void> {
+  for (let turn = 0; turn < 6; turn++) await setImmediate();
+}
+
+export class Publisher {
+  /** Since the last slice. One question often follows another: that is waited for, briefly. */
+  hasAnswered = false;
+  readonly #connection: Connection;
+  readonly #workspace: Workspace;
+  readonly #findings = new Map<string, CheckFindings>();
+  readonly #published = new Map<string, Published>();
+  readonly #waiting: (() => void)[] = [];
+  /** Every change makes a new one, and the work on the old one ends. */
+  #queue: string[] = [];
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(connection: Connection, workspace: Workspace) {
+    this.#connection = connection;
+    this.#workspace = workspace;
+  }
+
+  /** This file first, then all that are open: each knows whether something that it uses has changed. */
+  schedule(path: string): void {
+    this.#queue = [...new Set([path, ...this.#queue, ...this.#workspace.open.keys()])];
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#work(this.#queue), pauseMilliseconds);
+  }
+
+  async settled(): Promise<void> {
+    if (this.#queue.length > 0) await new Promise<void>((resolve) => this.#waiting.push(resolve));
+  }
+
+  show(path: string, findings: CheckFindings): void {
+    this.#findings.set(path, findings);
+    this.schedule(path);
+  }
+
+  /** Such a text is not tried again: it would hold up the key that mends it. */
+  hasGivenUp({ path, text }: OpenFile): boolean {
+    const last = this.#published.get(path);
+    return last?.text === text.getText() && !last.problems;
+  }
+
+  problemsOf({ path }: OpenFile): readonly Problem[] {
+    return this.#published.get(path)?.problems ?? [];
+  }
+
+  diagnosticOf(file: OpenFile, problem: Problem): Diagnostic {
+    return {
+      range: rangeIn(file.text, problem),
+      severity: problem.severity === "warning" ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error,
+      source: "lockstep",
+      code: problem.rule,
+      message: problem.message,
+      relatedInformation: problem.related.map((one) => ({
+        location: this.#workspace.locate(one),
+        message: one.message,
+      })),
+    };
+  }
+
+  async #work(queue: string[]): Promise<void> {
+    for (let path = queue[0]; path !== undefined; path = queue[0]) {
+      const file = this.#workspace.open.get(path);
+      const problems = file && (await this.#analyse(file, () => queue === this.#queue));
+      if (queue !== this.#queue) return;
+      queue.shift();
+      if (file) this.#publish(file, problems);
+      else this.#withdraw(path);
+    }
+    for (const resolve of this.#waiting.splice(0)) {
+      await letRequestsIn();
+      resolve();
+    }
+  }
+
+  /** Nothing when it is given up, or no longer wanted. */
+  async #analyse(file: OpenFile, isWanted: () => boolean): Promise<readonly Problem[] | undefined> {
+    if (this.hasGivenUp(file)) return undefined;
+    const slices = file.spec.analyseInSlices();
+    for (;;) {
+      for (let waits = 0; waits < 3 && this.hasAnswered; waits++) {
+        this.hasAnswered = false;
+        await sleep(3).then(letRequestsIn);
+      }
+      if (!isWanted()) break;
+      const done = endable(() => slices.next().done && file.spec.diagnostics(), secondsForAnalysis * 1000, false);
+      if ("ended" in done) break;
+      if (done.value) return done.value;
+      await letRequestsIn();
+    }
+    return undefined;
+  }
+
+  #publish(file: OpenFile, problems: readonly Problem[] | undefined): void {
+    const { uri, version } = file.text;
+    const text = file.text.getText();
+    const last = this.#published.get(file.path);
+    const mistakes = problems?.map((problem) => this.diagnosticOf(file, problem)) ?? [tooSlow];
+    const news = { uri, version, diagnostics: [...mistakes, ...this.#found(file)] };
+    const json = JSON.stringify(news);
+    this.#published.set(file.path, { uri, text, problems, json });
+    if (json !== last?.json) this.#connection.sendDiagnostics(news);
+  }
+
+  #found({ path }: OpenFile): readonly Diagnostic[] {
+    const { diagnostics = [], texts = [] } = this.#findings.get(path) ?? {};
+    return [...texts].every(([read, text]) => this.#workspace.textOf(read).getText() === text) ? diagnostics : [];
+  }
+
+  #withdraw(path: string): void {
+    const uri = this.#published.get(path)?.uri;
+    if (uri) this.#connection.sendDiagnostics({ uri, diagnostics: [] });
+    this.#published.delete(path);
+    this.#findings.delete(path);
+  }
+
+  close(): void {
+    this.#queue = [];
+    clearTimeout(this.#timer);
+  }
+}

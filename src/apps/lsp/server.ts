@@ -1,0 +1,53 @@
+/** The life of the language server, from `initialize` to `exit` or the end of its input. */
+import { TextDocumentSyncKind } from "vscode-languageserver";
+import type { Host } from "../../node/host.ts";
+import { type ExitCode, exitCodes } from "../../output/report/index.ts";
+import { offerActions } from "./actions.ts";
+import { Checks } from "./checks.ts";
+import { connectEditor } from "./connection.ts";
+import { Publisher } from "./publisher.ts";
+import { offerQueries } from "./queries.ts";
+import { warmUpServer } from "./warm-up.ts";
+import { Workspace } from "./workspace.ts";
+
+export async function serveEditor(host: Host): Promise<ExitCode> {
+  if (process.stdin.isTTY) host.errors.write("This is for an editor to start, and waits for one. Ctrl-C ends.\n");
+  // Whatever is sent to an editor that has gone is rejected.
+  process.on("unhandledRejection", (error) => host.errors.write(`${error}\n`));
+
+  const { connection, ended } = connectEditor();
+  const workspace = new Workspace(connection, host, (path) => publisher.schedule(path));
+  const publisher: Publisher = new Publisher(connection, workspace);
+  let checks: Checks | undefined;
+  connection.onInitialize((client) => {
+    const { capabilities, workspaceFolders, rootUri } = client;
+    workspace.changeFolders({ added: workspaceFolders ?? (rootUri ? [{ uri: rootUri, name: "" }] : []), removed: [] });
+    if (capabilities.workspace?.workspaceFolders)
+      connection.onInitialized(
+        () => void connection.workspace.onDidChangeWorkspaceFolders((change) => workspace.changeFolders(change)),
+      );
+    const session = { connection, client, host, workspace, publisher };
+    checks = new Checks(session);
+    return {
+      serverInfo: { name: "lockstep", version: host.version },
+      capabilities: {
+        textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
+        workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
+        ...offerQueries(session),
+        ...offerActions(session, checks),
+      },
+    };
+  });
+  // Some editors do not wait for `exit` to be done.
+  connection.onShutdown(() => checks?.close());
+  warmUpServer(host);
+  connection.listen();
+
+  const wasShutDown = await ended;
+  await checks?.close();
+  workspace.close();
+  publisher.close();
+  connection.dispose();
+  process.stdin.destroy();
+  return wasShutDown ? exitCodes.holds : exitCodes.missed;
+}

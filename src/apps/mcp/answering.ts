@@ -1,0 +1,156 @@
+/** In the process of one call: runs the command, makes an answer of what it finds, and then looks for edits to suggest. */
+
+import type { CommandListener, CommandNews } from "../../api/internal/listener.ts";
+import type { Fix } from "../../base/source/index.ts";
+import type { Host } from "../../node/host.ts";
+import {
+  createProgressLine,
+  type ExitCode,
+  exitCodeOf,
+  exitCodes,
+  guardedEraseLine,
+  guardOutput,
+  jsonFix,
+  worst,
+} from "../../output/report/index.ts";
+import { answerPlace, listFields, reportLines, type ToolAnswer } from "./answer.ts";
+import type { AnswerDraft, ToolCall } from "./call.ts";
+import { examineCore } from "./core-repair.ts";
+import { type AnswerPart, answerPartOf } from "./findings.ts";
+import { repairOfModel } from "./model-repair.ts";
+import type { RepairState, RepairWatch } from "./repair/index.ts";
+
+type Main = (args: readonly string[], host: Host, listener: CommandListener) => Promise<ExitCode>;
+
+export async function answerCall(
+  call: ToolCall,
+  main: Main,
+  host: Host,
+  send: (draft: AnswerDraft) => Promise<void>,
+): Promise<void> {
+  let { answer, wrong } = await runCommand(call, main, host);
+  await send({ answer, isFinal: false });
+  const core = wrong?.kind === "code" ? await examineCore(wrong, host) : undefined;
+  if (core) answer = { ...answer, places: [...(answer.places ?? []), ...core.places.map(answerPlace)] };
+  const repair = core?.repair ?? (wrong && repairOfModel(wrong, call.settings, host));
+  let latest = answer;
+  if (repair && call.suggestSeconds > 0) {
+    const began = host.now();
+    const line = createProgressLine(guardOutput(host.errors), "trying edits", host.now);
+    const watch: RepairWatch = {
+      secondsLeft: () => call.suggestSeconds - (host.now() - began) / 1000,
+      tell(state) {
+        line.show(`${state.tried} of ${state.candidates}`);
+        latest = withSuggestions(answer, state);
+        return send({ answer: latest, isFinal: false });
+      },
+    };
+    await repair(watch).catch((error) => {
+      latest = { ...latest, next: `${latest.next} The search for edits broke off, by a bug in Lockstep: ${error}` };
+    });
+  }
+  await send({ answer: latest, isFinal: true });
+}
+
+/** `wrong`: the first thing that is. */
+async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
+  const written = { output: "", errors: "" };
+  const parts: AnswerPart[] = [];
+  const codes: ExitCode[] = [exitCodes.inconclusive];
+  let wrong: CommandNews | undefined;
+  const deadline = host.now() + (seconds + 1) * 1000;
+  const listening: Host = {
+    ...host,
+    output: { write: (text) => (written.output += text), isTerminal: false, columns: 200 },
+    errors: {
+      ...host.errors,
+      write(text) {
+        if (text.startsWith(guardedEraseLine)) host.errors.write(text);
+        else written.errors += text;
+      },
+    },
+    // `--max-time` is for each configuration, `seconds` for all of them.
+    onInterrupt(handler) {
+      const timer = setTimeout(handler, Math.max(0, deadline - host.now()));
+      return () => clearTimeout(timer);
+    },
+  };
+  const exit = await main(args, listening, (news) => {
+    const part = answerPartOf(news);
+    if (news.kind === "conclusion")
+      codes.push(...news.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
+    if (!wrong && (part.next || part.places?.length || part.diagnostics?.length)) {
+      wrong = news;
+      parts.unshift(part);
+    } else parts.push({ ...part, places: [] });
+  });
+  const code = exit === exitCodes.interrupted ? worst(codes) : exit;
+  const lists: AnswerPart = Object.fromEntries(
+    listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),
+  );
+  const verdict = parts[0]?.verdict ?? verdicts[code] ?? "violated";
+  const text = written.output + (verdict === "failed" ? written.errors : "");
+  // Without its padding, an underline would point at something else.
+  const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
+  const answer: ToolAnswer = { verdict, next: parts[0]?.next ?? nextAfter(verdict, lists), ...lists, report };
+  return { answer, wrong };
+}
+
+const verdicts: Readonly<Partial<Record<ExitCode, ToolAnswer["verdict"]>>> = {
+  [exitCodes.holds]: "holds",
+  [exitCodes.missed]: "unexpected",
+  [exitCodes.inconclusive]: "inconclusive",
+  [exitCodes.deadlock]: "deadlock",
+  [exitCodes.modelError]: "error",
+  [exitCodes.internal]: "failed",
+  [exitCodes.assumption]: "rejected",
+  [exitCodes.input]: "rejected",
+  [exitCodes.usage]: "rejected",
+};
+
+function nextAfter(verdict: ToolAnswer["verdict"], { warnings = [], diagnostics = [] }: AnswerPart): string {
+  switch (verdict) {
+    case "holds":
+      return warnings.length > 0
+        ? "It holds, but may say less than it seems to: look into `warnings`."
+        : "Nothing to mend. This says nothing beyond `within` and the notes in `report`: pass those on with the verdict.";
+    case "rejected":
+      return diagnostics.some((one) => "fix" in one)
+        ? "Apply the edits of each `fix` in `diagnostics`, from the last to the first, mend those without one, and call again."
+        : "Mend what `diagnostics` says, and call again; `explain` says more about a rule.";
+    case "inconclusive":
+      return "A limit came first, so nothing is proved. Choose smaller sizes (`set`), raise the limit that `report` names (time: `seconds`), or `simulate`.";
+    case "unexpected":
+      return "A scenario fails, or a `check` does not end as it expects (`report`). Mend the model; change the expectation only if it is out of date.";
+    case "failed":
+      return "This is a bug in Lockstep, and no verdict: tell the user.";
+    default:
+      return "Mend what `report` shows, and call again.";
+  }
+}
+
+function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }: RepairState): ToolAnswer {
+  if (candidates === 0) return answer;
+  if (suggestions.length === 0) {
+    const rest = tried < candidates ? `; more \`suggestSeconds\` would try up to ${candidates}` : "";
+    return { ...answer, next: `${answer.next} None of ${tried} small edits was enough${rest}.` };
+  }
+  return {
+    ...answer,
+    next: `\`suggestions\` pass the check, but only you know what is meant: apply the edits of one that fits, and call again. Otherwise: ${answer.next}`,
+    suggestions: suggestions.map(({ checked, assumes, ...fix }) => ({ ...jsonFix(byLines(fix)), checked, assumes })),
+  };
+}
+
+/** Whole lines can be judged at a glance, and found by an agent that replaces text and counts no columns. */
+function byLines(fix: Fix): Fix {
+  const [edit, another] = fix.edits;
+  if (!edit || another) return fix;
+  const { source, start, end } = edit.span;
+  const left = source.text.slice(source.text.slice(0, start).lastIndexOf("\n") + 1, start);
+  const [right = ""] = /.*/.exec(source.text.slice(end)) ?? [];
+  return {
+    ...fix,
+    edits: [{ span: { source, start: start - left.length, end: end + right.length }, text: left + edit.text + right }],
+  };
+}

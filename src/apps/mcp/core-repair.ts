@@ -1,0 +1,137 @@
+/** Where a core parts from its model: the places in its text, and edits with which it no longer does. */
+import { resolve } from "node:path";
+import { compareFile } from "../../api/internal/comparison.ts";
+import type { CodeNews } from "../../api/internal/listener.ts";
+import { spanText, wordsOfText } from "../../base/source/index.ts";
+import { type PartingScene, type Protocol, pollingRunner } from "../../conformance/lockstep/index.ts";
+import { dataText } from "../../conformance/protocol/runtime/index.ts";
+import type { Host } from "../../node/host.ts";
+import { isOwn } from "../../node/own-modules.ts";
+import { createLoader } from "../../node/user-module.ts";
+import { plural, within } from "../../output/report/index.ts";
+import { CoreCopies } from "./core-copies.ts";
+import {
+  type CandidateFix,
+  childOf,
+  descendants,
+  editsOfScripts,
+  isBranch,
+  type RepairWatch,
+  type ScriptNode,
+  type Suspect,
+  searchFixes,
+  type Validation,
+} from "./repair/index.ts";
+
+interface ExaminedCore {
+  readonly places: readonly Suspect[];
+  repair(watch: RepairWatch): Promise<void>;
+}
+
+/** Undefined where the code is not the user's JavaScript or TypeScript. */
+export async function examineCore(wrong: CodeNews, host: Host): Promise<ExaminedCore | undefined> {
+  const { file, scene, result } = wrong;
+  if (!scene || file === undefined || isOwn(resolve(file))) return undefined;
+  const copies = new CoreCopies(file, await createLoader(resolve(file)), host);
+  const copy = copies.load([]);
+  if (!copy) return undefined;
+  const nodes = [...copies.scripts.values()].flatMap(descendants);
+  const branches = new Map<ScriptNode, number>();
+  const places: Suspect[] = [];
+  for (const [at, call] of scene.calls.entries())
+    for (const branch of branchesOf(call, copy, copies, nodes)) {
+      if (branches.has(branch)) continue;
+      // What was executed last is nearest to the mistake.
+      branches.set(branch, Math.min(at, 3) / 4 + Math.min(branches.size, 10) / 20);
+      const { span } = childOf(branch, "test") ?? childOf(branch, "discriminant") ?? branch;
+      if (branch.type !== "BlockStatement") places.push({ role: `code of ${call.role}`, span });
+    }
+  const wordsOf = (texts: readonly string[]) => new Set(texts.flatMap(wordsOfText));
+  const used = wordsOf(places.map(({ span }) => spanText(span)));
+  for (const node of nodes)
+    if (isConstant(node) && used.has(spanText(childOf(node, "id")!.span))) branches.set(node, 0.5);
+  const { differences = [], rows = [] } = result.account ?? {};
+  const told = [...differences, rows.at(-1) ?? {}].flatMap((part) => Object.values(part).map(String));
+  const words = wordsOf([...told, ...scene.places.map(({ span }) => spanText(span).replace(/\/\/.*/g, ""))]);
+  const candidates = () => editsOfScripts({ model: result.model, words, branches });
+  return { places, repair: (watch) => searchFixes(candidates(), trialOf(wrong, scene, copies, watch), watch) };
+}
+
+/** At the top of its file, and without code in it. */
+const isConstant = (node: ScriptNode): boolean =>
+  node.type === "VariableDeclarator" &&
+  /^(?:Program|Export)/.test(node.parent?.parent?.type ?? "") &&
+  !descendants(node).some(isBranch);
+
+type CodeCall = PartingScene["calls"][number];
+
+/** Undefined if it throws. */
+function resultOf({ code, name, given }: CodeCall, { processes }: Protocol): string | undefined {
+  try {
+    return dataText([Reflect.apply(processes[code]![name], processes[code], given)], name);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Those that one call executes, the last first. */
+function branchesOf(call: CodeCall, copy: Protocol, copies: CoreCopies, nodes: readonly ScriptNode[]) {
+  const executed = new Set<string>();
+  copies.onBranch = (path, offset) => executed.add(`${offset} ${path}`);
+  resultOf(call, copy);
+  copies.onBranch = undefined;
+  const byPlace = new Map(nodes.filter(isBranch).map((node) => [`${node.span.start} ${node.span.source.path}`, node]));
+  return [...executed].reverse().flatMap((place) => byPlace.get(place) ?? []);
+}
+
+function trialOf(
+  { question, result: wrong, way }: CodeNews,
+  scene: PartingScene,
+  copies: CoreCopies,
+  watch: RepairWatch,
+) {
+  const ways = way ? [way] : [];
+  const resultsOf = (protocol: Protocol) => scene.calls.map((call) => resultOf(call, protocol));
+  const before = resultsOf(question.protocol);
+  const runner = pollingRunner(() => {
+    copies.refuel();
+    return watch.secondsLeft() <= 0;
+  });
+  const compare = async (protocol: Protocol, replay?: readonly string[]) => {
+    // An edit may break the code in ways that no user would.
+    const compared = await compareFile({ ...question, protocol, replay, runner }).catch(() => undefined);
+    return compared && "result" in compared ? compared : undefined;
+  };
+  return async ({ edits }: CandidateFix): Promise<Validation> => {
+    const copy = copies.load(edits);
+    if (!copy) return undefined;
+    // Most edits change nothing on the way that went wrong, or make it throw.
+    const after = resultsOf(copy);
+    if (wrong.account?.kind === "model" && after.join() === before.join()) return undefined;
+    if (after.some((result, at) => result === undefined && before[at] !== undefined)) return undefined;
+    // Contract, goal and bounds stay as they were, also where they share a function with the code.
+    const protocol = { ...question.protocol, processes: copy.processes };
+    for (const known of ways) {
+      const again = await compare(protocol, known);
+      if (!again || (again.scene && !again.scene.isLost)) return undefined;
+    }
+    const compared = await compare(protocol);
+    if (!compared) return undefined;
+    const { kind, figures, model, account } = compared.result;
+    if (compared.way && ways.length < 4) ways.push(compared.way);
+    if (account) return figures.pairs > wrong.figures.pairs ? { progress: figures.pairs } : undefined;
+    // Code that does nothing does nothing wrong.
+    const doesLess = figures.never.some((name) => !wrong.figures.never.includes(name) || scene.actions.includes(name));
+    if (kind !== "holds" || doesLess) return undefined;
+    if ((await compare({ ...copy, pairs: protocol.pairs }))?.result.kind !== "holds") return undefined;
+    const never = figures.never.length > 0 && `never taken: ${figures.never.join(", ")}`;
+    const extent = [
+      plural(figures.pairs, "pair"),
+      !compared.isComplete && "there are more",
+      within(model, figures),
+      never,
+    ];
+    const checked = `the code does only what ${wrong.name} can (${extent.filter(Boolean).join("; ")})`;
+    return { checked, penalty: figures.never.length + 4 / Math.log2(2 + figures.steps) };
+  };
+}

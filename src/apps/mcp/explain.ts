@@ -1,0 +1,20 @@
+/** The tool `explain`: what is known about a topic, with the whole text of its page or section. */
+import type { Host } from "../../node/host.ts";
+import { closestTopic, explanationOf, topicNames } from "../help/topics.ts";
+import { reportLines, type ToolAnswer } from "./answer.ts";
+
+export function explainTopic(topic: string, host: Host): ToolAnswer {
+  const found = explanationOf(topic, host);
+  if (!found) {
+    const near = closestTopic(topic, host);
+    const next = `There is no such topic. Call again with ${near ? `\`${near}\`, or ` : ""}one of \`report\`.`;
+    return { verdict: "rejected", next, report: topicNames(host) };
+  }
+  const { rule, meanings, page } = found;
+  const texts = [
+    ...(rule ? [`${rule.title}\n${rule.explanation}`] : []),
+    ...meanings.map(({ usage, doc }) => `${usage}  // ${doc}`),
+    ...(page ? [page.text()] : []),
+  ];
+  return { next: "Write or edit the model, then call `check`.", report: texts.flatMap(reportLines) };
+}

@@ -1,0 +1,52 @@
+/** Gives the repair of a model what it needs of the world: the model's file with another text, and the files that it uses. */
+import { resolve } from "node:path";
+import type { CommandNews } from "../../api/internal/listener.ts";
+import { parseSettings } from "../../api/internal/settings.ts";
+import { worthTelling } from "../../base/source/index.ts";
+import { type Job, selectJobs } from "../../checker/checker/index.ts";
+import { type Library, link } from "../../language/ir/index.ts";
+import { parse } from "../../language/syntax/index.ts";
+import { createLibrary } from "../../node/files.ts";
+import type { Host } from "../../node/host.ts";
+import { type RepairWatch, repairModel, repairSlip, type Workshop } from "./repair/index.ts";
+
+/** Undefined where there is nothing to search for. */
+export function repairOfModel(
+  wrong: CommandNews,
+  given: readonly string[],
+  host: Host,
+): ((watch: RepairWatch) => Promise<void>) | undefined {
+  const library = createLibrary(host);
+  if (wrong.kind === "model") {
+    const { job } = wrong.result;
+    const unit = link(job.path, library).value?.models.get(job.model.name);
+    const select = selector(job.path, library, [...given, ...job.member], job);
+    return unit && ((watch) => repairModel(wrong.result, unit, { ...watch, world: host, select }));
+  }
+  if (wrong.kind !== "diagnostics" || wrong.diagnostics.some(({ fix }) => fix)) return undefined;
+  const [mistake] = wrong.diagnostics;
+  const span = mistake?.span;
+  if (!mistake || !span?.source.path.endsWith(".spec")) return undefined;
+  return (watch) =>
+    repairSlip(mistake, span, { ...watch, world: host, select: selector(span.source.path, library, given) });
+}
+
+function selector(path: string, library: Library, given: readonly string[], job?: Job): Workshop["select"] {
+  const settings = parseSettings(given, []).value ?? [];
+  return (text, { only = [], all = false } = {}) => {
+    const parsed = parse({ path, text });
+    const edited: Library = {
+      resolve: library.resolve,
+      load: (other) =>
+        resolve(other) === resolve(path)
+          ? { file: parsed.value, failed: parsed.diagnostics.length > 0 }
+          : library.load(other),
+    };
+    const choice = all
+      ? { settings: [], families: true }
+      : { settings, config: job?.configuration.name, model: job?.model.name, continue: true };
+    const selected = selectJobs(path, edited, { ...choice, only, all });
+    const diagnostics = worthTelling(parsed.diagnostics, selected.diagnostics);
+    return { value: diagnostics.length === 0 ? selected.value?.jobs : undefined, diagnostics };
+  };
+}

@@ -1,0 +1,282 @@
+/** Small edits of a core, in the branches that it executed on its way to the step that the model can't take. */
+
+import { before, behind, closest, spanText } from "../../../../base/source/index.ts";
+import type { Model } from "../../../../language/ir/index.ts";
+import { breakBefore, exchange, removal, signBetween } from "../search/layout.ts";
+import { type CandidateFix, candidateFix } from "../search/search.ts";
+import { childOf, descendants, isBranch, type ScriptNode } from "./script.ts";
+
+type Edits = Generator<CandidateFix>;
+
+export interface ScriptClues {
+  readonly model: Model;
+  /** The words of the account, and of the model's lines that it names. */
+  readonly words: ReadonlySet<string>;
+  /** Executed branches, with what is added to the cost of their edits. */
+  readonly branches: ReadonlyMap<ScriptNode, number>;
+}
+
+/** Any one of a group is mistaken for another, the likelier the nearer they stand. */
+const confusions = [
+  "!== === < <= >= >",
+  "!= ==",
+  "&& || ??",
+  "+ - *",
+  "+= -=",
+  "true false",
+  "min max",
+  "some every",
+  "floor ceil",
+].map((group) => group.split(" "));
+const longest = 80;
+
+const textOf = (node: ScriptNode | undefined): string => (node ? spanText(node.span) : "");
+const isFunction = ({ type }: ScriptNode): boolean => /Function|Method/.test(type);
+const isPath = (node: ScriptNode): boolean =>
+  /^(?:Identifier|(?:Optional)?MemberExpression)$/.test(node.type) &&
+  !/^(?:key|id|params|property|callee|object|label)$/.test(node.key);
+/** Of a parameter, without its type; empty for a pattern. */
+const nameOf = (node: ScriptNode): string => textOf(node).split(/[^\w$]/)[0]!;
+const lastWord = (text: string): string => text.split(".").at(-1)!;
+
+/** Without the branches inside of it, which may not have been executed, and without what it declares. */
+const ownNodes = (node: ScriptNode): readonly ScriptNode[] => [
+  node,
+  ...node.children.filter((child) => !isBranch(child) && !/^(?:key|id|params)$/.test(child.key)).flatMap(ownNodes),
+];
+
+export function* editsOfScripts(clues: ScriptClues): Edits {
+  for (const [branch, remoteness] of clues.branches)
+    for (const edit of new BranchEdits(branch, clues).all()) yield { ...edit, cost: edit.cost + remoteness };
+}
+
+class BranchEdits {
+  /** The nodes of the outermost function around it, and of its file. */
+  readonly #near: readonly ScriptNode[];
+  readonly #file: readonly ScriptNode[];
+  /** Names and their fields that may be in scope. */
+  readonly #terms: readonly string[];
+  readonly #fields: readonly string[];
+
+  constructor(
+    readonly branch: ScriptNode,
+    readonly clues: ScriptClues,
+  ) {
+    const around: ScriptNode[] = [];
+    for (let node: ScriptNode | undefined = branch; node; node = node.parent) around.push(node);
+    const home = around.findLast(isFunction) ?? branch;
+    this.#near = descendants(home);
+    this.#file = descendants(around.at(-1)!);
+    const { model, words } = clues;
+    this.#fields = model.variables.map(({ name }) => name).filter((name) => words.has(name));
+    const contents = model.messages
+      .flatMap(({ fields }) => fields.map(({ name }) => name))
+      .filter((name) => words.has(name));
+    // The first parameter of `step` and `recover` has the fields of the process, the second those of a message.
+    const given = home.children
+      .filter(({ key }) => key === "params")
+      .flatMap((node, at) =>
+        node.type === "Identifier"
+          ? ([this.#fields, ["from", ...contents], ["name"]][at] ?? []).map((field) => `${nameOf(node)}.${field}`)
+          : [],
+      );
+    const declared = (node: ScriptNode) => node.key === "id" && node.type === "Identifier";
+    this.#terms = [...new Set([...given, ...this.#texts(this.#near, (node) => isPath(node) || declared(node))])];
+  }
+
+  #texts = (nodes: readonly ScriptNode[], isWanted: (node: ScriptNode) => boolean): readonly string[] =>
+    [...new Set(nodes.filter(isWanted).map(textOf))].filter((text) => text.length < longest);
+
+  /** What the account speaks of is likelier. */
+  #cost = (text: string): number => (text.split(/\W+/).some((word) => this.clues.words.has(word)) ? 0 : 1);
+
+  *all(): Edits {
+    const { branch } = this;
+    for (const node of ownNodes(branch)) {
+      yield* this.#ofOperator(node);
+      yield* this.#ofValue(node);
+      if (node.key === "property") yield* this.#ofSpelling(node);
+      if (node.type === "ObjectExpression") yield* this.#ofObject(node);
+      if (node.key === "test" && node.parent?.type !== "SwitchCase") {
+        yield candidateFix(node.span, isPath(node) ? `!${textOf(node)}` : `!(${textOf(node)})`, 1.6);
+        const own = node.type === "LogicalExpression" ? `(${textOf(node)})` : textOf(node);
+        for (const [other, cost] of this.#conditions()) {
+          for (const sign of ["&&", "||"])
+            yield candidateFix(
+              node.span,
+              `${sign === node.operator ? textOf(node) : own} ${sign} ${other}`,
+              2.2 + cost,
+            );
+          yield candidateFix(node.span, other, (node.type === "BooleanLiteral" ? 1 : 2.6) + cost);
+        }
+      }
+    }
+    if (!/^(?:BlockStatement|SwitchCase)$/.test(branch.parent?.type ?? "")) return;
+    yield* this.#ofIgnored();
+    if (branch.type !== "VariableDeclaration") yield removal(branch.span, 2.5);
+    if (branch.type !== "ReturnStatement") return;
+    for (const [condition, cost] of this.#conditions())
+      for (const value of ["undefined", ...this.#messages().map((message) => `{ send: ${message} }`)])
+        yield candidateFix(
+          before(branch.span),
+          `if (${condition}) return ${value};${breakBefore(branch.span) ?? " "}`,
+          2.8 + cost,
+        );
+  }
+
+  *#ofOperator(node: ScriptNode): Edits {
+    const { span, operator, children } = node;
+    const [left, right] = [childOf(node, "left"), childOf(node, "right")];
+    const word = operator ?? textOf(node);
+    const group = confusions.find((one) => one.includes(word)) ?? [];
+    if (left || !operator)
+      for (const [at, other] of group.entries())
+        yield candidateFix(
+          left ? signBetween(left.span, word) : span,
+          other,
+          0.9 + Math.abs(at - group.indexOf(word)) / 10,
+        );
+    if (operator && !/[=<>]/.test(operator))
+      for (const kept of children) yield candidateFix(span, textOf(kept), right?.type === "NumericLiteral" ? 0.9 : 1.5);
+    if (right && /[<>]/.test(word)) for (const sign of "+-") yield candidateFix(behind(right.span), ` ${sign} 1`, 2.2);
+    const items = children.filter(({ key }) => /^(?:elements|arguments|properties)$/.test(key));
+    for (const [at, item] of items.entries()) {
+      if (item.key !== "arguments") yield removal(item.span, 2.2);
+      const next = items[at + 1];
+      if (next && (item.key !== "properties" || next.type === "SpreadElement"))
+        yield exchange(item.span, next.span, 1.6);
+    }
+  }
+
+  *#ofValue(node: ScriptNode): Edits {
+    const { type, span, parent } = node;
+    const text = textOf(node);
+    const field = parent?.type === "ObjectProperty" ? textOf(childOf(parent, "key")) : undefined;
+    const put = (value: string, cost: number) =>
+      candidateFix(span, textOf(parent) === field ? `${field}: ${value}` : value, cost);
+    if (type === "NumericLiteral") for (const by of [1, -1]) yield put(String(Number(text) + by), 1.2);
+    if (type === "StringLiteral") {
+      const { messages, variables, actions, processes } = this.clues.model;
+      const cases = variables.map((variable) => (variable.type.kind === "variant" ? variable.type.cases : []));
+      const groups = [
+        ...[messages, actions, ...cases].map((group) => group.map(({ name }) => name)),
+        ...processes.map(({ members }) => members),
+      ];
+      const kin = groups.filter((group) => group.includes(text.slice(1, -1)));
+      for (const name of (kin.length > 0 ? kin : groups).flat())
+        yield put(JSON.stringify(name), 1.3 + this.#cost(name));
+    }
+    if (!isPath(node) && !type.endsWith("Literal") && !/^(?:\[\]|new Set\(\))$/.test(text)) return;
+    const cost = this.#cost(`${field} ${text}`) / 2;
+    for (const term of this.#terms) {
+      const isNamesake = [field, lastWord(text), field === "to" && "from"].includes(lastWord(term));
+      yield put(term, cost + (isNamesake ? 1.3 : 2.4 + this.#cost(term)));
+      if (isNamesake && term !== text)
+        yield put(isPath(node) ? `Math.max(${term}, ${text})` : `${term} ?? ${text}`, cost + 1.4);
+    }
+    if (text === "undefined") for (const message of this.#messages()) yield put(`{ send: ${message} }`, 2);
+    if (field !== undefined || node.key === "init")
+      for (const value of ["null", "0", "true", "false"]) yield put(value, cost + 2.3);
+    if (isPath(node))
+      for (const value of [`${text} + 1`, `${text} - 1`, `!${text}`, `${text} ?? 0`]) yield put(value, cost + 2);
+  }
+
+  *#ofSpelling(node: ScriptNode): Edits {
+    const { variables, messages } = this.clues.model;
+    const names = [...variables, ...messages.flatMap(({ fields }) => fields)].map(({ name }) => name);
+    const meant = names.includes(textOf(node)) ? undefined : closest(textOf(node), names);
+    if (meant) yield candidateFix(node.span, meant, 0.8);
+  }
+
+  *#ofObject(node: ScriptNode): Edits {
+    const has = new Map(
+      node.children.map((property) => [textOf(childOf(property, "key")), childOf(property, "value")]),
+    );
+    const last = node.children.at(-1);
+    const add = (text: string, cost: number) =>
+      last
+        ? candidateFix(behind(last.span), `,${breakBefore(last.span) ?? " "}${text}`, cost)
+        : candidateFix(node.span, `{ ${text} }`, cost);
+    const isEffect = (name: string) => /^(?:state|store|send|later)$/.test(name);
+    const isStep = [...has.keys()].some(isEffect);
+    const properties = this.#file.filter(({ type, parent }) => type === "ObjectProperty" && parent?.type === node.type);
+    for (const text of this.#texts(properties, () => true)) {
+      const [name = ""] = text.split(":");
+      if (!has.has(name) && (isEffect(name) ? isStep || has.has("") : !isStep))
+        yield add(text, 1.8 + this.#cost(name) + this.#cost(text));
+    }
+    if (isStep) {
+      const [state, store] = [has.get("state"), has.get("store")];
+      const changed = state?.children.filter(({ type }) => type === "ObjectProperty").map(textOf) ?? [];
+      if (state && !store)
+        for (const value of [...changed.map((text) => `{ ${text} }`), textOf(state)]) yield add(`store: ${value}`, 1);
+      if (store && !state)
+        for (const value of [textOf(store), `{ ...state, ...${textOf(store)} }`]) yield add(`state: ${value}`, 1);
+      if (!has.has("send")) for (const message of this.#messages()) yield add(`send: ${message}`, 1.5);
+      return;
+    }
+    if (last && !has.has("")) yield candidateFix(before(node.children[0]!.span), "...state, ", 2);
+    const { messages } = this.clues.model;
+    const message = messages.find(({ name }) => name === textOf(has.get("type")).slice(1, -1));
+    for (const field of (message ? ["to", ...message.fields.map(({ name }) => name)] : this.#fields).filter(
+      (name) => !has.has(name),
+    ))
+      for (const value of this.#valuesOf(field))
+        yield add(`${field}: ${value}`, lastWord(value).startsWith(field) ? 1.4 : 2.5 + this.#cost(value) / 2);
+  }
+
+  #valuesOf(field: string): readonly string[] {
+    const type = this.clues.model.variables.find(({ name }) => name === field)?.type;
+    const own = this.#terms.filter((term) => lastWord(term) === field);
+    if (type?.kind === "variant") return [...own, ...type.cases.map(({ name }) => `"${name}"`)];
+    if (type?.kind === "int") return [...own.flatMap((term) => [`${term} + 1`, `${term} - 1`]), "0", ...this.#terms];
+    return ["null", "true", "false", ...this.#terms];
+  }
+
+  /** Whole steps that change one field, for an input that the code ignores. */
+  *#ofIgnored(): Edits {
+    const { branch, clues } = this;
+    const [state, input] = branch.parent?.parent?.children.filter(({ key }) => key === "params").map(nameOf) ?? [];
+    if (!state || !input || branch !== branch.parent?.children[0]) return;
+    for (const { name } of clues.model.messages.filter((message) => clues.words.has(message.name)))
+      for (const field of this.#fields)
+        for (const value of this.#valuesOf(field)) {
+          const isDurable = clues.model.variables.some((one) => one.name === field && one.storage === "durable");
+          const step = `state: { ...${state}, ${field}: ${value} }${isDurable ? `, store: { ${field}: ${value} }` : ""}`;
+          const text = `if (${input}.type === "${name}") return { ${step} };${breakBefore(branch.span) ?? " "}`;
+          yield candidateFix(before(branch.span), text, 3);
+        }
+  }
+
+  /** Those that the model would have sent, as answers. */
+  #messages(): readonly string[] {
+    const { model, words } = this.clues;
+    const termFor = (name: string) => this.#terms.find((term) => lastWord(term) === name) ?? name;
+    return model.messages
+      .filter(({ name }) => words.has(name))
+      .map(
+        ({ name, fields }) =>
+          `{ ${[`type: "${name}"`, `to: ${termFor("from")}`, ...fields.map((field) => `${field.name}: ${termFor(field.name)}`)].join(", ")} }`,
+      );
+  }
+
+  *#conditions(): Generator<readonly [text: string, cost: number]> {
+    const { model, words } = this.clues;
+    for (const text of this.#texts(
+      this.#near,
+      ({ type, operator = "" }) => type === "BinaryExpression" && /[=<>]/.test(operator),
+    ))
+      yield [text, 0.3 + this.#cost(text)];
+    const terms = this.#terms.filter((term) => words.has(lastWord(term)) || lastWord(term) === "from");
+    for (const [at, term] of terms.entries()) {
+      const type = model.variables.find(({ name }) => name === lastWord(term))?.type;
+      for (const text of [term, `!${term}`]) yield [text, 0];
+      if (type?.kind === "variant")
+        for (const { name } of type.cases)
+          for (const sign of ["===", "!=="]) yield [`${term} ${sign} "${name}"`, this.#cost(name)];
+      for (const other of terms.slice(at + 1))
+        for (const sign of confusions[0]!.slice(0, type?.kind === "int" ? undefined : 2))
+          yield [`${term} ${sign} ${other}`, lastWord(term) === lastWord(other) ? 0 : 0.5];
+    }
+  }
+}

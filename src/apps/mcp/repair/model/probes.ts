@@ -1,0 +1,40 @@
+/**
+ * Against vacuous repairs. The easiest way to keep an invariant is to do nothing: so what the wrong model gets done while nothing
+ * is wrong, a variable that changes or a phase that is entered, is claimed `reachable` of the repaired one.
+ */
+
+import { spanText } from "../../../../base/source/index.ts";
+import type { Machine } from "../../../../checker/interpreter/index.ts";
+import type { Variable } from "../../../../language/ir/index.ts";
+import { type StateSample, shownValues } from "./sample.ts";
+
+export interface Achievements {
+  readonly formulas: readonly string[];
+  /** Flags and counters that never change. */
+  readonly still: readonly string[];
+}
+
+export function achievementsOf(sample: StateSample, machine: Machine): Achievements {
+  const formulas: string[] = [];
+  const still: string[] = [];
+  for (const variable of machine.model.variables.filter(({ role }) => role === "field")) {
+    const { name, process, type } = variable;
+    const values = sample.map(({ state }) => shownValues(variable, state, machine));
+    const changes = new Set(values.map(String)).size > 1;
+    if (!changes && values.length > 0 && (type.kind === "bool" || type.kind === "int")) still.push(name);
+    const place = process ? `exists probed in ${process.name}: probed.${name}` : name;
+    if (changes)
+      formulas.push(...claimsAbout(variable, [...new Set(values.flat())]).map((claim) => `${place} ${claim}`));
+  }
+  return { formulas, still };
+}
+
+function claimsAbout({ type, initial }: Variable, values: readonly string[]): readonly string[] {
+  const cases = [...new Set(values.map((value) => value.split("(")[0]))];
+  if (type.kind === "variant" || type.kind === "option") return cases.map((name) => `is ${name}`);
+  if (type.kind === "bool") return ["= True", "= False"];
+  // It has to mean the same outside of its process: a number, a parameter, nothing, or a map to one of those.
+  const first = spanText(initial.value.span);
+  const isClosed = /^(?:\{ ?\w+: )?(?:\d+|[A-Z]\w*|\{\}|\[\])(?: for \w+ \S+ [A-Z\d][\w.]* ?\})?$/.test(first);
+  return initial.mode === "value" && isClosed ? [`!= ${first}`] : [];
+}

@@ -1,0 +1,64 @@
+/**
+ * A deadlock that is none: the model has come to its end, and lacks `terminal when`. Saying so would hide a real one, so it is
+ * offered only where nothing is in flight, nobody is down, and no phase or flag has a value that is otherwise passed through.
+ */
+import type { Machine, State } from "../../../../checker/interpreter/index.ts";
+import type { Variable } from "../../../../language/ir/index.ts";
+import type { CandidateFix } from "../search/search.ts";
+import type { Anatomy } from "./anatomy.ts";
+import { newDeclaration } from "./declaration-edits.ts";
+import { type StateSample, shownValues } from "./sample.ts";
+import { isWritten } from "./suspects.ts";
+
+export function* terminalCondition(anatomy: Anatomy, sample: StateSample, machine: Machine): Generator<CandidateFix> {
+  const { terminal, networks, variables } = machine.model;
+  const stuck = sample.filter(({ deadlocked }) => deadlocked).map(({ state }) => state);
+  const hasMail = (state: State) =>
+    networks.some(({ id, discipline }) => discipline !== "set" && state.envelopes(id).length > 0);
+  if (terminal.length > 0 || stuck.length === 0 || stuck.some(hasMail)) return;
+  const start = machine.initialStates().states[0]!;
+  const conditions: string[] = [];
+  let goesRound = false;
+  let isCounted = false;
+  for (const variable of variables) {
+    const { role, type, name, process } = variable;
+    const values = [...new Set(stuck.flatMap((state) => shownValues(variable, state, machine)))];
+    const isAtStart = (value: string) => shownValues(variable, start, machine).includes(value);
+    if (role === "up" && !values.every(isAtStart)) return;
+    if ((role !== "field" && role !== "control") || anatomy.isGhost(name)) continue;
+    const left = valuesLeft(variable, sample, machine);
+    const isPhase = type.kind === "variant" || type.kind === "bool";
+    if (isPhase && values.some((value) => left.has(value) && !isAtStart(value))) return;
+    goesRound ||= isPhase && left.size > 1 && values.some(isAtStart);
+    if (values.some((value) => left.has(value) || isAtStart(value))) continue;
+    isCounted ||= type.kind === "int";
+    const owner = process?.single ? process.members[0] : "member";
+    const place = process ? `${owner}.${name}` : name;
+    const among = values.length === 1 ? `= ${values[0]}` : `in {${values.join(", ")}}`;
+    const claim =
+      role === "control"
+        ? `${owner} at done`
+        : isPhase || type.kind === "int"
+          ? `${place} ${among}`
+          : type.kind === "option" && `${place} != None`;
+    if (claim) conditions.push(process && !process.single ? `(forall member in ${process.name}: ${claim})` : claim);
+  }
+  // Who comes back to where it began is meant to go on: a flag that stops it is a lock that nobody released. A counter may be
+  // a budget or a semaphore, so edits of the code come first.
+  if (goesRound && !isCounted) return;
+  const text = anatomy.spelt(`terminal when ${conditions.join(" and ")}`);
+  if (conditions.length > 0)
+    yield newDeclaration(anatomy, text, goesRound ? 3.5 : 1.5, "the system is meant to stop there");
+}
+
+/** Those that some step of the protocol changes. */
+function valuesLeft(variable: Variable, sample: StateSample, machine: Machine): ReadonlySet<string> {
+  const left = new Set<string>();
+  for (const { state, steps } of sample) {
+    const before = shownValues(variable, state, machine);
+    for (const { target } of steps.filter(({ label }) => isWritten(label.action)))
+      for (const [at, value] of shownValues(variable, target, machine).entries())
+        if (value !== before[at]) left.add(before[at]!);
+  }
+  return left;
+}

@@ -1,0 +1,61 @@
+/** Some states of a model in which nothing is wrong yet: what it does there, a repair should leave as it is. */
+import type { Expansion, Machine, State } from "../../../../checker/interpreter/index.ts";
+import type { Property, Variable } from "../../../../language/ir/index.ts";
+
+export type StateSample = readonly (Expansion & { readonly state: State })[];
+
+const most = { states: 300, steps: 1500 };
+
+function isTrueIn(state: State, property: Property, machine: Machine): boolean {
+  const result = machine.property(property, state);
+  return "value" in result && result.value;
+}
+
+/** Breadth first, from `seeds` and the initial states. */
+export function sampleOf(machine: Machine, seeds: readonly State[] = []): StateSample {
+  const invariants = machine.model.properties.filter(({ kind }) => kind === "invariant");
+  const queue = [...seeds, ...machine.initialStates().states.slice(0, most.states)];
+  const seen = new Set<string>();
+  const sample: StateSample[number][] = [];
+  for (const state of queue) {
+    if (sample.length >= most.states || queue.length >= most.steps) break;
+    const key = machine.key(state);
+    if (seen.has(key)) continue;
+    seen.add(key);
+    if (!invariants.every((invariant) => isTrueIn(state, invariant, machine))) continue;
+    if (!machine.model.constraints.every((constraint) => machine.value(constraint, state) === true)) continue;
+    const expansion = machine.expand(state);
+    sample.push({ ...expansion, state });
+    for (const { target } of expansion.steps) queue.push(target);
+  }
+  return sample;
+}
+
+/** One for each member. */
+export const shownValues = (variable: Variable, state: State, machine: Machine): readonly string[] =>
+  (variable.process?.members ?? [undefined]).map((owner) => machine.show(state.get(variable, owner)));
+
+/** The names of those that change something, or fail in trying. */
+export function effectiveActions(sample: StateSample, machine: Machine): ReadonlySet<string> {
+  const attempts = sample.flatMap(({ state, steps, failures }) => [
+    ...steps.filter(({ target }) => machine.key(target) !== machine.key(state)),
+    ...failures,
+  ]);
+  return new Set(attempts.map(({ label }) => label.action.name));
+}
+
+/** Texts of its steps that mean the same in another model with these variables. */
+export function stepTextsOf(sample: StateSample, machine: Machine): ReadonlySet<string> {
+  return new Set(
+    sample.flatMap(({ state, steps }) => {
+      const values = machine.model.variables.map((variable) => shownValues(variable, state, machine)).join();
+      return [values, ...steps.map(({ label }) => `${values} ${label.self} ${label.action.name}`)];
+    }),
+  );
+}
+
+/** 0 for the same, 1 for nothing in common. */
+export function jaccardDistance(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
+  const shared = [...one].filter((item) => other.has(item)).length;
+  return 1 - shared / Math.max(1, one.size + other.size - shared);
+}

@@ -1,0 +1,92 @@
+/** For a mistake whose diagnostic knows no fix: one token more, less or other near its place, so that the file has fewer mistakes. */
+import {
+  applyEdits,
+  before,
+  behind,
+  type Diagnostic,
+  lineStarts,
+  positionAt,
+  type Span,
+  spanText,
+  wordsOfText,
+} from "../../../../base/source/index.ts";
+import { verdictKind } from "../../../../checker/counterexample/index.ts";
+import { type CandidateFix, candidateFix, searchFixes, type Validation } from "../search/search.ts";
+import { checkCandidate, holdsText, type Workshop } from "./trial.ts";
+
+export async function repairSlip(mistake: Diagnostic, span: Span, workshop: Workshop): Promise<void> {
+  const { text } = span.source;
+  const known = workshop.select(text).diagnostics.map(({ message }) => message);
+  async function validate({ edits }: CandidateFix): Promise<Validation> {
+    const { value: [job] = [], diagnostics } = workshop.select(applyEdits(text, edits));
+    // It may have hidden others: those that know their fix, or stand on later lines and are no matter of syntax.
+    const open = diagnostics.filter(({ fix, rule, message, span: place = span }) => {
+      const isLater = positionAt(place.source, place.start).line > positionAt(span.source, span.end).line;
+      return known.includes(message) || rule === "syntax" || rule === "unbalanced" || !(fix || isLater);
+    });
+    if (open.length >= known.length || open.some(({ message }) => !known.includes(message))) return undefined;
+    const result = job && (await checkCandidate(job, workshop));
+    if (result && verdictKind(result.verdict) === "holds")
+      return { checked: holdsText(result), penalty: result.warnings.length * 3 };
+    return { checked: "this mistake is gone; the model does not hold yet", penalty: 2 + diagnostics.length };
+  }
+  await searchFixes(candidatesFor(mistake, span), validate, workshop);
+}
+
+/** Where `pattern` matches in `span`. */
+const matches = (span: Span, pattern: RegExp): readonly Span[] =>
+  [...spanText(span).matchAll(pattern)].map(({ index, 0: found }) => ({
+    ...span,
+    start: span.start + index,
+    end: span.start + index + found.length,
+  }));
+
+function* candidatesFor({ rule, message, expected = "" }: Diagnostic, span: Span): Generator<CandidateFix> {
+  const { source } = span;
+  const file = { source, start: 0, end: source.text.length };
+  const text = spanText(span);
+  if (rule === "syntax" || rule === "unbalanced") {
+    const wanted = [...expected.matchAll(/`([^` ]+)`/g)].map(([, token = ""]) => token);
+    const rest = { ...span, end: lineStarts(source)[positionAt(source, span.start).line] ?? file.end };
+    const previous = behind({ ...span, end: source.text.slice(0, span.start).trimEnd().length });
+    // A bracket is likelier to end late than early.
+    const places =
+      rule === "syntax"
+        ? [previous]
+        : matches(rest, /[\p{L}\p{N}_]+|\S/gu)
+            .map(behind)
+            .reverse();
+    for (const [at, token] of [
+      ...wanted,
+      ...(rule === "syntax" ? [",", ":", "when", "=", "in", "action"] : []),
+    ].entries()) {
+      for (const place of places) yield candidateFix(place, /^[,:)\]>]/.test(token) ? token : ` ${token}`, 1 + at / 10);
+      yield candidateFix(span, token, 1.5 + at / 10);
+    }
+    yield candidateFix(span, "", 2.5);
+  } else if (rule === "unbounded-integer" || /^(?:int|integer|nat|number)$/i.test(text)) {
+    for (const type of matches(span, /\b(?:int|integer|nat|number)\b/gi))
+      for (const high of [3, 9, 99]) yield candidateFix(type, `0..${high}`, 1 + high / 100);
+  } else if (rule.startsWith("unknown-")) {
+    for (const name of wordsOfText(source.text.replace(/\/\/.*/g, ""))) {
+      yield candidateFix(span, name, name[0] === text[0] ? 1 : 1.5);
+      if (name.length < 3) yield candidateFix(before(span), `${name}.`, 0.9);
+    }
+    yield candidateFix(before(span), "msg.", 0.8);
+  } else if (rule === "type-mismatch") {
+    for (const other of [`{${text}}`, `${text}.value`, `len(${text})`, `${text} != None`, `${text} != 0`])
+      yield candidateFix(span, other, 1);
+    const literals = ["False 0 None {} []".split(" "), ["True", "1"]];
+    for (const place of matches(span, /\w+|\{\}|\[\]/g))
+      for (const other of literals.find((group) => group.includes(spanText(place))) ?? [])
+        yield candidateFix(place, other, 0.9);
+  } else if (rule === "private-field") {
+    for (const place of matches(file, /\b(?:durable|volatile)\b/g))
+      yield candidateFix(place, "shared", 1, "the processes share memory");
+  } else if (rule === "unordered") {
+    for (const place of matches(file, /\bas \S+\[.*?\]/g)) yield candidateFix(behind(place), " ordered", 1);
+  } else if (rule === "unhandled-message") {
+    for (const place of matches(file, /\bprocess .*?\{/g))
+      yield candidateFix(behind(place), `\n  on ${message.split(" ")[0]} { }`, 1, "the message is to be ignored");
+  }
+}

@@ -1,0 +1,93 @@
+/** Fault localisation: the guards and statements that a finding has to do with, the nearest to it first. */
+
+import type { Span } from "../../../../base/source/index.ts";
+import type { JobResult } from "../../../../checker/checker/index.ts";
+import {
+  type Finding,
+  lastState,
+  sameEnvelope,
+  stateAt,
+  type Trace,
+} from "../../../../checker/counterexample/index.ts";
+import type { Label, Machine } from "../../../../checker/interpreter/index.ts";
+import { type Action, blocksOf } from "../../../../language/ir/index.ts";
+
+export interface Suspect {
+  readonly span: Span;
+  /** `guard of step 3`. */
+  readonly role: string;
+}
+
+export const isWritten = ({ kind }: Action): boolean => kind === "action" || kind === "step" || kind === "handler";
+
+export const failingRole = "fails here";
+export const blockingRole = "blocks";
+const mostBlocked = 100;
+
+export function suspectsOf({ verdict, machine, runs }: JobResult): readonly Suspect[] {
+  const [finding] = verdict.findings;
+  const all = [
+    ...(finding ? ofFinding(finding, machine) : []),
+    ...runs.flatMap(({ failure }) => (failure?.span ? [{ span: failure.span, role: "scenario fails here" }] : [])),
+  ];
+  const byPlace = new Map<string, Suspect>();
+  for (const suspect of all) {
+    const key = `${suspect.span.start} ${suspect.span.source.path}`;
+    if (!byPlace.has(key)) byPlace.set(key, suspect);
+  }
+  return [...byPlace.values()];
+}
+
+function* ofFinding(finding: Finding, machine: Machine): Generator<Suspect> {
+  if ("property" in finding && finding.property) yield { span: finding.property.span, role: "property" };
+  const trace = "trace" in finding ? finding.trace : undefined;
+  if (finding.kind === "error") {
+    yield { span: finding.failure.span, role: failingRole };
+    if (trace && finding.label) yield* ofStep(finding.label, trace.steps.length, trace, machine);
+  }
+  if (!trace) {
+    for (const { guard, name } of machine.model.actions.filter(isWritten))
+      if (guard) yield { span: guard.span, role: `guard of ${name}` };
+    return;
+  }
+  if (finding.kind === "liveness") {
+    const onLoop = new Set(trace.steps.slice(trace.loop).map(({ label }) => label.action));
+    for (const { action } of machine.expand(lastState(trace)).steps.map(({ label }) => label))
+      if (isWritten(action) && !onLoop.has(action)) yield { span: action.span, role: "enabled, but never taken" };
+  }
+  if (finding.kind === "deadlock" || finding.kind === "liveness")
+    for (const { action, span } of machine.blocked(lastState(trace), mostBlocked))
+      if (isWritten(action)) yield { span, role: `${blockingRole} ${action.name} in the end` };
+  for (const [at, { label }] of [...trace.steps.entries()].reverse()) yield* ofStep(label, at, trace, machine);
+}
+
+/** The step is taken again, with all that it may pick, to see which statements it executes. */
+function* ofStep(label: Label, at: number, trace: Trace, machine: Machine): Generator<Suspect> {
+  const { action, self, envelope } = label;
+  const [state, step] = [stateAt(trace, at), `step ${at + 1}`];
+  if (action.kind === "crash" || action.kind === "restart")
+    for (const variable of machine.model.variables) {
+      if (variable.storage !== "volatile" || variable.process !== action.process) continue;
+      const [was, is] = [state, stateAt(trace, at + 1)].map((one) => machine.show(one.get(variable, self)));
+      if (was !== is) yield { span: variable.span, role: `lost in ${step}` };
+    }
+  if (isWritten(action) && action.guard) yield { span: action.guard.span, role: `guard of ${step}` };
+  else yield { span: action.span, role: isWritten(action) ? `${step}, without a guard` : step };
+  const executed: Suspect[] = [];
+  machine.watch({
+    evaluated() {},
+    executed(statement) {
+      if (statement.kind === "if") executed.push({ span: statement.condition.span, role: `condition in ${step}` });
+      else if (blocksOf(statement).length === 0) executed.push({ span: statement.span, role: `statement of ${step}` });
+    },
+  });
+  machine.take(state, {
+    action,
+    self,
+    parameters: new Map(label.parameters.map(({ name, value }) => [name, value])),
+    envelope: envelope && ((other) => sameEnvelope(other, envelope)),
+    forgeries: label.forged && envelope ? [envelope] : [],
+  });
+  machine.watch(undefined);
+  yield* executed;
+}

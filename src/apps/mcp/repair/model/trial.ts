@@ -1,0 +1,207 @@
+/** Whether an edited model is right. What is cheap comes first: its types, the counterexamples so far, its scenarios. */
+
+import { applyEdits, type Phase, type SourceEdit } from "../../../../base/source/index.ts";
+import {
+  checkJob,
+  type Job,
+  type JobResult,
+  limitOf,
+  limitsOfJobs,
+  plainSearch,
+  type World,
+} from "../../../../checker/checker/index.ts";
+import {
+  extendedTrace,
+  type Finding,
+  lastState,
+  retraceOn,
+  runScenario,
+  type Trace,
+  verdictKind,
+} from "../../../../checker/counterexample/index.ts";
+import { createMachine, type Machine, type State } from "../../../../checker/interpreter/index.ts";
+import { violationsOf } from "../../../../language/ir/index.ts";
+import { plural, within } from "../../../../output/report/index.ts";
+import { pastComment } from "../search/layout.ts";
+import type { CandidateFix, RepairWatch, Validation } from "../search/search.ts";
+import type { Anatomy } from "./anatomy.ts";
+import { effectiveActions, jaccardDistance, type StateSample, sampleOf, stepTextsOf } from "./sample.ts";
+import { isWritten } from "./suspects.ts";
+
+export interface Workshop extends RepairWatch {
+  readonly world: World;
+  /** With `text` in the model's file: the configuration that was asked for, with all properties or `only` these; or `all` of them. */
+  select(text: string, choice?: { readonly only?: readonly string[]; readonly all?: boolean }): Phase<readonly Job[]>;
+}
+
+/** Trying more would take longer than a search. */
+const mostCounterexamples = 12;
+/** Other configurations are searched this far. */
+const mostStatesElsewhere = 100_000;
+const unexpected = "not as expected";
+
+/** Undefined without an answer. One candidate may have far more states than the rest, and does not get all the time. */
+export async function checkCandidate(job: Job, workshop: Workshop, isOther = false): Promise<JobResult | undefined> {
+  if (limitsOfJobs([job]).length > 0) return undefined;
+  const limits = {
+    maxTime: Math.max(0.1, workshop.secondsLeft() / 2),
+    maxStates: isOther ? mostStatesElsewhere : undefined,
+  };
+  try {
+    return await checkJob(job, { ...plainSearch, ...limits, compares: isOther, workers: 1 }, workshop.world);
+  } catch (error) {
+    if (limitOf(error) === undefined) throw error;
+    return undefined;
+  }
+}
+
+export const holdsText = ({ job, verdict: { statistics } }: JobResult): string =>
+  `${job.name} holds (${[plural(statistics.states, "state"), within(job.model, statistics)].filter(Boolean).join("; ")})`;
+
+export class ModelTrial {
+  #known: readonly { readonly trace: Trace; readonly start: number; readonly kind: Finding["kind"] }[] = [];
+  readonly #probes: SourceEdit;
+  readonly #only: readonly string[] | undefined;
+  readonly #stepTexts: ReadonlySet<string>;
+  readonly #mayIdle: boolean;
+  readonly #effective: readonly string[];
+  /** Whether other configurations miss their expectations without any edit. */
+  readonly #missed = new Map<string, boolean>();
+
+  constructor(
+    readonly wrong: JobResult,
+    readonly anatomy: Anatomy,
+    sample: StateSample,
+    achieved: readonly string[],
+    readonly workshop: Workshop,
+  ) {
+    const { job, machine } = wrong;
+    const names = achieved.map((_, at) => `StillAchieved${at}`);
+    const text = achieved.map((formula, at) => `\nreachable ${names[at]}: ${formula}`).join("");
+    this.#probes = { span: pastComment(anatomy.unit.span), text };
+    this.#only = job.configuration.checks && [...job.configuration.checks, ...(job.wanted ?? []), ...names];
+    this.#stepTexts = stepTextsOf(sample, machine);
+    this.#mayIdle = job.model.networks.some(({ discipline }) => discipline === "set") || idles(sample, machine);
+    this.#effective = [...effectiveActions(sample, machine)];
+    this.#keep(wrong);
+  }
+
+  readonly validate = async ({ edits }: CandidateFix): Promise<Validation> => {
+    const { anatomy, workshop } = this;
+    const [job] =
+      workshop.select(applyEdits(anatomy.source.text, [this.#probes, ...edits]), { only: this.#only }).value ?? [];
+    if (!job || this.#isRefuted(job)) return undefined;
+    const result = await checkCandidate(job, workshop);
+    if (!result) return undefined;
+    const { verdict, machine, warnings, mismatch } = result;
+    this.#keep(result);
+    if (verdictKind(verdict) !== "holds") return this.#progressOf(result);
+    // A model that does less, or runs into a bound sooner, has not been repaired.
+    const wasStuck = this.wrong.verdict.findings[0]?.kind === "liveness";
+    if (warnings.some(({ rule }) => (rule === "held-up" ? wasStuck : /^(?:never|unused|empty)-/.test(rule))))
+      return undefined;
+    const sample = sampleOf(machine);
+    if (!this.#mayIdle && idles(sample, machine)) return undefined;
+    const effective = effectiveActions(sample, machine);
+    if (sample.length >= verdict.statistics.states && this.#effective.some((name) => !effective.has(name)))
+      return undefined;
+    const others = await this.#elsewhere(applyEdits(anatomy.source.text, edits));
+    if (!others) return undefined;
+    const notes = [
+      holdsText(result),
+      ...(job.configuration.checks ? [`only ${job.configuration.checks.join(", ")}`] : []),
+      ...(mismatch ? ["the file expects other counts"] : []),
+      ...warnings.map(({ rule }) => `warning: ${rule}`),
+      ...result.runs.flatMap(({ run, failure }) => (failure ? `scenario ${run.name} fails` : [])),
+      ...(violationsOf(job.configuration) ? ["the file still expects the violation"] : []),
+      ...others,
+    ];
+    const distance = jaccardDistance(this.#stepTexts, stepTextsOf(sample, machine));
+    const isOff = mismatch || others.some((note) => note.startsWith(unexpected));
+    return { checked: notes.join("; "), penalty: 1.5 * distance + (isOff ? 3 : 0) };
+  };
+
+  #progressOf({
+    verdict: {
+      findings: [finding],
+      statistics,
+    },
+  }: JobResult): Validation {
+    const isFarther =
+      finding && finding.kind !== "unreached" && statistics.depth >= this.wrong.verdict.statistics.depth;
+    return isFarther ? { progress: statistics.depth } : undefined;
+  }
+
+  #keep({
+    verdict: {
+      findings: [finding],
+    },
+    machine,
+  }: JobResult): void {
+    if (!finding || !("trace" in finding) || !finding.trace) return;
+    const { trace, kind } = finding;
+    const start = machine.initialStates().states.map(machine.key).indexOf(machine.key(trace.initial));
+    // The first one stays first: most candidates change nothing about it.
+    this.#known = this.#known.toSpliced(1, 0, { trace, start, kind }).slice(0, mostCounterexamples);
+  }
+
+  #isRefuted({ model, withRuns, configuration }: Job): boolean {
+    const machine = createMachine(model);
+    const { states, failures } = machine.initialStates();
+    const recurs = this.#known.some(({ trace, start, kind }) => {
+      const initial = states[start];
+      if (!initial) return false;
+      if (kind === "violated" || kind === "liveness") return retraceOn(trace, initial, machine) !== undefined;
+      const again = extendedTrace({ model, initial, steps: [] }, trace.steps, machine);
+      if (!again) return false;
+      const state = lastState(again);
+      const end = machine.expand(state);
+      const isStuck = end.deadlocked
+        ? !isTerminal(state, machine)
+        : !this.#mayIdle && idles([{ ...end, state }], machine);
+      return end.failures.length > 0 || (kind === "deadlock" && isStuck);
+    });
+    // Where a violation is expected, scenarios show it.
+    const keepsRuns = withRuns && !violationsOf(configuration);
+    return recurs || failures.length > 0 || (keepsRuns && model.runs.some((run) => runScenario(machine, run).failure));
+  }
+
+  /** What there is to say of the file's other configurations; undefined if the edit breaks one. */
+  async #elsewhere(text: string): Promise<readonly string[] | undefined> {
+    const { workshop, wrong, anatomy } = this;
+    const jobs = workshop.select(text, { all: true }).value;
+    const misses = async (job: Job | undefined) => {
+      const result = job && workshop.secondsLeft() > 0 ? await checkCandidate(job, workshop, true) : undefined;
+      const met = result?.runs.some(({ failure }) => failure) ? false : result?.expectation?.met;
+      return typeof met === "boolean" ? !met : undefined;
+    };
+    const names: Record<string, string[]> = {};
+    for (const job of jobs ?? []) {
+      const { name } = job.configuration;
+      if (job.name === wrong.job.name && wrong.job.isAsWritten && wrong.job.member.length === 0) continue;
+      const isMissed = await misses(job);
+      if (isMissed && !this.#missed.has(job.name)) {
+        const before = workshop.select(anatomy.source.text, { all: true }).value?.find((one) => one.name === job.name);
+        this.#missed.set(job.name, (await misses(before)) === true);
+      }
+      // Where the file expects the violation that is being repaired, it may do so more than once.
+      const isRepairedToo = violationsOf(job.configuration) && violationsOf(wrong.job.configuration);
+      if (isMissed && !this.#missed.get(job.name) && !isRepairedToo) return undefined;
+      const word = isMissed === undefined ? "not decided" : isMissed ? unexpected : "as expected";
+      names[word] = [...(names[word] ?? []), name];
+    }
+    return jobs && Object.entries(names).map(([word, checks]) => `${word}: ${checks.join(", ")}`);
+  }
+}
+
+const isTerminal = (state: State, machine: Machine): boolean =>
+  machine.model.terminal.some((condition) => machine.value(condition, state) === true);
+
+/** Whether somewhere all that it can do changes nothing: a deadlock in disguise. */
+const idles = (sample: StateSample, machine: Machine): boolean =>
+  sample.some(({ state, steps, cut }) => {
+    const own = steps.filter(({ label: { action } }) => isWritten(action) || action.fair || action.kind === "tick");
+    const isStill =
+      own.length > 0 && cut === 0 && own.every(({ target }) => machine.key(target) === machine.key(state));
+    return isStill && !isTerminal(state, machine);
+  });

@@ -1,0 +1,267 @@
+/**
+ * What may be missing in a part of a model: terms, conditions and statements, as text. They are made of what is in scope there,
+ * or taken from elsewhere in the model: what one action forgets, another one often says.
+ */
+
+import { encloses, spanText, wordsOfText } from "../../../../base/source/index.ts";
+import { compatible, type Type } from "../../../../language/ir/index.ts";
+import { type Expression, namesIn } from "../../../../language/syntax/index.ts";
+import { type Anatomy, type CodePart, expressionsIn } from "./anatomy.ts";
+
+interface Term {
+  readonly text: string;
+  readonly type: Type;
+  readonly isVariable?: boolean;
+}
+
+/** A text, and how far-fetched it is. */
+export type Phrase = readonly [text: string, cost: number];
+
+const longest = 90;
+const integer: Type = { kind: "int", low: 0, high: 0 };
+
+/** In parentheses where it could take in what follows it. */
+export const operandText = (node: Expression): string =>
+  ["quantifier", "if", "junction"].includes(node.kind) || (node.kind === "binary" && /^i[fm]/.test(node.operator))
+    ? `(${spanText(node.span)})`
+    : spanText(node.span);
+
+export function constantsOf(type: Type): readonly string[] {
+  if (type.kind === "variant") return type.cases.filter(({ fields }) => fields.length === 0).map(({ name }) => name);
+  if (type.kind === "int") return ["0", "1"];
+  return (
+    ({ bool: ["True", "False"], option: ["None"], set: ["{}"], seq: ["[]"] } as Record<string, string[]>)[type.kind] ??
+    []
+  );
+}
+
+export class PartVocabulary {
+  readonly terms: readonly Term[];
+  /** Of the same process. */
+  readonly #siblings: readonly CodePart[];
+  readonly #words: ReadonlySet<string>;
+
+  constructor(
+    readonly part: CodePart,
+    readonly anatomy: Anatomy,
+  ) {
+    this.#siblings = anatomy.parts.filter(({ process }) => process === part.process);
+    this.#words = new Set(wordsOfText(spanText(part.span)));
+    this.terms = [...new Map([...this.#terms()].map((term) => [term.text, term])).values()];
+  }
+
+  like = (type: Type): readonly Term[] => this.terms.filter((term) => compatible(type, term.type));
+
+  /** What the part or a property speaks of is nearer than what neither does. */
+  costOf = ({ text }: Term): number =>
+    spanText(this.part.span).includes(text) ? 0 : this.anatomy.claimed.has(text) ? 0.2 : 0.4;
+
+  /** Those that properties and code speak of. */
+  numbers(): ReadonlySet<number> {
+    const { declarations, parts } = this.anatomy;
+    const nodes = [
+      ...expressionsIn(declarations.filter(({ kind }) => kind === "property")),
+      ...parts.flatMap(({ expressions }) => expressions),
+    ];
+    return new Set(nodes.flatMap((node) => (node.kind === "integer" ? node.value : [])));
+  }
+
+  *#terms(): Generator<Term> {
+    const { part, anatomy } = this;
+    const { actions, variables, parameters, processes } = anatomy.model;
+    for (const node of part.expressions) {
+      const [type, text] = [anatomy.typeOf(node), spanText(node.span)];
+      const isPlain = ["name", "field", "index", "call"].includes(node.kind) && /^\p{Ll}/u.test(text);
+      if (type && isPlain && text !== "msg" && text.length < longest) yield { text, type };
+    }
+    for (const { name, shown } of parameters) if (/^\d+$/.test(shown)) yield { text: name, type: integer };
+    const action = actions.find(({ span }) => encloses(part.span, span));
+    const locals = [...(action?.parameters.map(({ local }) => local) ?? []), action?.receives?.sender];
+    const named = locals.flatMap((local) =>
+      local && this.#words.has(local.name) ? [{ text: local.name, type: local.type }] : [],
+    );
+    for (const kind of processes)
+      if (kind.name === part.process) named.push({ text: "self", type: { kind: "process", kinds: [kind] } });
+    yield* named;
+    for (const { name, type } of action?.receives?.message.fields ?? []) yield { text: `msg.${name}`, type };
+    for (const { name, type, role, process } of variables) {
+      if (role !== "field" || anatomy.isGhost(name) || (process && process.name !== part.process)) continue;
+      yield { text: name, type, isVariable: true };
+      if (type.kind !== "map") continue;
+      const keys = named.filter((key) => compatible(type.key, key.type)).map(({ text }) => `${name}[${text}]`);
+      const used = this.#borrowed((node) => node.kind === "index" && spanText(node.object.span) === name);
+      for (const text of [...keys, ...used.map(({ span }) => spanText(span))])
+        yield { text, type: type.value, isVariable: true };
+    }
+  }
+
+  /** Whether its names can mean anything here. Only a sieve: the type checker has the last word. */
+  #isInScope(node: Pick<Expression, "span">): boolean {
+    const text = spanText(node.span);
+    const isKnown = (name: string) =>
+      this.#words.has(name) ||
+      /^(?:self$|\p{Lu})/u.test(name) ||
+      (name === "msg" && this.part.kind === "handler") ||
+      new RegExp(`${name}(?:\\(| ∈| in)`).test(text) ||
+      this.anatomy.declarations.some(
+        (one) => (one.kind === "process" ? one.alias : "name" in one ? one.name : undefined)?.text === name,
+      );
+    return text.length < longest && !text.includes("\n") && namesIn(node).every(isKnown);
+  }
+
+  #borrowed(isWanted: (node: Expression) => boolean): readonly Expression[] {
+    return this.#siblings
+      .flatMap(({ expressions }) => expressions)
+      .filter((node) => isWanted(node) && this.#isInScope(node));
+  }
+
+  *conditions(): Generator<Phrase> {
+    const { anatomy, part } = this;
+    yield* this.limits().map((text): Phrase => [text, -0.5]);
+    for (const node of this.#borrowed((one) => anatomy.typeOf(one)?.kind === "bool")) {
+      if (node.kind === "junction" || node.kind === "boolean" || encloses(part.span, node.span)) continue;
+      yield [operandText(node), 0.1];
+      if (node.kind === "call" || node.kind === "sent") yield [`not ${spanText(node.span)}`, 0.3];
+    }
+    for (const term of this.terms) for (const [text, cost] of this.#about(term)) yield [text, cost + this.costOf(term)];
+    for (const node of anatomy.declarations) {
+      if (node.process !== undefined && node.process !== part.process) continue;
+      if (node.kind === "field" && node.timer)
+        for (const is of ["running", "expired"]) yield [`${is}(${node.name.text})`, 0.3];
+      if (node.kind !== "define") continue;
+      const name = node.name.text;
+      // One that nobody uses was written for something.
+      const cost = anatomy.source.text.split(name).length > 2 ? 1 : -0.5;
+      const calls = node.parameters ? this.terms.map(({ text }) => `${name}(${text})`) : [name];
+      if (!node.parameters || (node.parameters.length === 1 && cost < 0))
+        for (const call of calls) yield* [[call, cost] as const, [`not ${call}`, cost] as const];
+    }
+    for (const { name, type, process, storage } of anatomy.model.variables)
+      if (process && storage === "shared")
+        for (const value of constantsOf(type)) {
+          const all = `forall peer in ${process.name}${process.name === part.process ? " minus {self}" : ""}: peer.${name}`;
+          for (const sign of ["!=", "="]) yield [`(${all} ${sign} ${value})`, 0.3];
+        }
+  }
+
+  /** What keeps its statements within their types. */
+  limits(): readonly string[] {
+    return this.anatomy.statementsIn(this.part.body).flatMap((node) => {
+      if (!("place" in node)) return [];
+      const [place, value] = [spanText(node.place.span), spanText(node.value.span)];
+      const type = this.terms.find(({ text }) => text === place)?.type;
+      if (type && "max" in type && type.max) return [`len(${place}) < ${this.#sizeText(place, type.max)}`];
+      if (type?.kind !== "int" || node.kind !== "assign") return [];
+      const high = this.#sizeText(place, type.high);
+      if (node.operator === "-=") return [value === "1" ? `${place} > ${type.low}` : `${place} >= ${value}`];
+      if (node.operator === "+=") return [value === "1" ? `${place} < ${high}` : `${place} + ${value} <= ${high}`];
+      return node.value.kind === "binary" ? [`${value} <= ${high}`, `${value} >= ${type.low}`] : [];
+    });
+  }
+
+  /** By the parameter that the variable's type has it from, if there is one. */
+  #sizeText(place: string, size: number): string {
+    const { declarations, model } = this.anatomy;
+    const field = declarations.find((node) => node.kind === "field" && node.name.text === place.split("[")[0]);
+    const written = field?.kind === "field" ? spanText(field.type.span) : "";
+    const types = declarations.filter((node) => node.kind === "type" && written.includes(node.name.text));
+    const words = wordsOfText([written, ...types.map(({ span }) => spanText(span))].join());
+    return (
+      model.parameters.find(({ name, shown }) => shown === String(size) && words.includes(name))?.name ?? String(size)
+    );
+  }
+
+  *#about(term: Term): Generator<Phrase> {
+    const { text, type } = term;
+    if (/^\p{Lu}/u.test(text)) return;
+    if (type.kind === "bool") return yield* [[text, 0] as const, [`not ${text}`, 0] as const];
+    const signs = type.kind === "int" ? ["=", "!=", "<", "<=", ">", ">="] : ["=", "!="];
+    for (const value of constantsOf(type))
+      for (const sign of ["=", "!="]) yield [`${text} ${sign} ${value}`, type.kind === "int" ? 0.5 : 0];
+    if (type.kind === "int" && term.isVariable)
+      for (const value of this.numbers()) for (const sign of ["<", ">"]) yield [`${text} ${sign} ${value}`, 0.6];
+    for (const other of this.terms) {
+      const cost = this.costOf(other);
+      if (compatible(type, other.type) && other.text < text) {
+        const isNamesake = text.split(".").at(-1) === other.text.split(".").at(-1);
+        const isKin = JSON.stringify(type) === JSON.stringify(other.type);
+        for (const sign of signs)
+          yield [`${text} ${sign} ${other.text}`, isNamesake ? -0.3 : cost + (isKin ? 0.1 : 0.8)];
+      }
+      if (!("item" in type) || !compatible(type.item, other.type)) continue;
+      if (type.kind === "option") yield [`${text} = Some(${other.text})`, cost];
+      else for (const sign of ["in", "notin"]) yield [`${other.text} ${sign} ${text}`, cost];
+    }
+    if (type.kind === "set" && type.item.kind === "process")
+      yield* [[`isQuorum(${text})`, 0] as const, [`${text} = ${type.item.kinds[0]?.name}`, 0.1] as const];
+  }
+
+  *statements(): Generator<Phrase> {
+    const { anatomy, part } = this;
+    const everywhere = anatomy.parts.flatMap(({ body }) => anatomy.statementsIn(body));
+    const written = new Set(everywhere.map(({ span }) => spanText(span)));
+    for (const sibling of this.#siblings)
+      for (const node of anatomy.statementsIn(sibling.body))
+        if (!/^(?:let|pick|return|match|for)$/.test(node.kind) && this.#isInScope(node))
+          yield [spanText(node.span), 0.3];
+    for (const term of this.terms.filter(({ isVariable }) => isVariable))
+      for (const [text, cost] of this.#changesOf(term))
+        yield [text, cost + this.costOf(term) - (written.has(text) ? 0 : 0.2)];
+    for (const node of anatomy.declarations.filter(({ process }) => process === part.process)) {
+      if (node.kind === "field" && node.timer)
+        for (const verb of ["start", "stop"]) yield [`${verb} ${node.name.text}`, 0.3];
+      if (node.kind === "procedure" && node.parameters.length === 0) yield [`${node.name.text}()`, 0.3];
+    }
+    for (const { name, fields, from, to } of anatomy.model.messages) {
+      if (!from.kinds.some((kind) => kind.name === part.process)) continue;
+      const cost = everywhere.some((node) => "message" in node && node.message.name.text === name) ? 0.5 : -1.5;
+      const contents = fields.reduce<string[][]>(
+        (rows, field) => {
+          const texts = [
+            ...this.like(field.type)
+              .map(({ text }) => text)
+              .reverse(),
+            ...constantsOf(field.type),
+          ];
+          const namesakes = texts.filter((text) => text.endsWith(field.name));
+          return rows
+            .flatMap((row) =>
+              (namesakes.length > 0 ? namesakes : texts).map((text) => [...row, `${field.name}: ${text}`]),
+            )
+            .slice(0, 6);
+        },
+        [[]],
+      );
+      const receivers = [
+        ...to.kinds.flatMap(({ single, members }) => (single ? members : [])),
+        ...this.like(to).map(({ text }) => text),
+      ];
+      for (const content of contents) {
+        const message = content.length > 0 ? `${name} { ${content.join(", ")} }` : name;
+        if (part.kind === "handler") yield [`reply ${message}`, cost];
+        for (const receiver of receivers) yield [`send ${message} to ${receiver}`, cost + 0.1];
+        yield [`broadcast ${message}`, cost + 0.2];
+      }
+    }
+  }
+
+  *#changesOf({ text, type }: Term): Generator<Phrase> {
+    for (const value of constantsOf(type)) yield [`${text} := ${value}`, 0.1];
+    if (type.kind === "int") for (const sign of ["+=", "-="]) yield [`${text} ${sign} 1`, 0.1];
+    if (type.kind === "seq") yield [`${text} := tail(${text})`, 0.1];
+    for (const other of this.terms.filter((term) => term.text !== text)) {
+      const cost = this.costOf(other);
+      if (compatible(type, other.type))
+        for (const sign of type.kind === "int" ? [":=", "+=", "-="] : [":="])
+          yield [`${text} ${sign} ${other.text}`, cost + (sign === ":=" ? 0.1 : 0.8)];
+      if (!("item" in type) || !compatible(type.item, other.type)) continue;
+      if (type.kind === "option") yield [`${text} := Some(${other.text})`, cost];
+      else if (type.kind === "seq") yield [`append ${other.text} to ${text}`, cost];
+      else
+        yield* [
+          [`insert ${other.text} into ${text}`, cost] as const,
+          [`remove ${other.text} from ${text}`, cost] as const,
+        ];
+    }
+  }
+}

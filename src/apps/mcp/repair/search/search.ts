@@ -1,0 +1,101 @@
+/** Generate and validate: candidates are tried, the likeliest first, until enough have passed or time is up. */
+import { type Fix, replace, type Span, spanText } from "../../../../base/source/index.ts";
+
+export interface CandidateFix extends Fix {
+  /** How unlikely it is to be what was meant: 1 for another operator in the step that went wrong. */
+  readonly cost: number;
+  /** What has to be true of the real system, where the edit changes an assumption and not the protocol. */
+  readonly assumes?: string;
+}
+
+export interface Suggestion extends CandidateFix {
+  /** What was checked with it, and within which bounds. */
+  readonly checked: string;
+}
+
+/** `progress`: the mistake at hand is gone, and another one shows after so many states. */
+export type Validation =
+  | { readonly checked: string; readonly penalty: number }
+  | { readonly progress: number }
+  | undefined;
+
+export interface RepairWatch {
+  secondsLeft(): number;
+  /** Called at first, and after each candidate. */
+  tell(state: RepairState): Promise<void>;
+}
+
+export interface RepairState {
+  /** The best first. */
+  readonly suggestions: readonly Suggestion[];
+  readonly tried: number;
+  readonly candidates: number;
+}
+
+export const candidateFix = (span: Span, text: string, cost: number, assumes?: string): CandidateFix => ({
+  ...replace(span, text),
+  cost,
+  assumes,
+});
+
+const mostSuggestions = 3;
+/** The first that passes need not be the best: so many more are tried, unless they can't be better. */
+const afterFirst = 120;
+/** For a text with two mistakes: the candidates that came farthest are paired with the likeliest others. */
+const paired = { first: 3, second: 150 };
+
+export async function searchFixes(
+  generated: Iterable<CandidateFix>,
+  validate: (candidate: CandidateFix) => Promise<Validation>,
+  watch: RepairWatch,
+): Promise<void> {
+  const singles = distinct([...generated].sort((a, b) => a.cost - b.cost));
+  const suggestions: Suggestion[] = [];
+  const halves: { readonly half: CandidateFix; readonly progress: number }[] = [];
+  let candidates = singles.length;
+  let tried = 0;
+  let last = Number.POSITIVE_INFINITY;
+
+  async function tryEach(list: readonly CandidateFix[]): Promise<void> {
+    for (const candidate of list) {
+      const [best] = suggestions;
+      if (tried >= last || watch.secondsLeft() <= 0 || (best && candidate.cost > best.cost)) return;
+      const found = await validate(candidate);
+      tried += 1;
+      if (found && "checked" in found) {
+        suggestions.push({ ...candidate, checked: found.checked, cost: candidate.cost + found.penalty });
+        suggestions.sort((a, b) => a.cost - b.cost).splice(mostSuggestions);
+        last = Math.min(last, tried + afterFirst);
+      } else if (found) halves.push({ half: candidate, progress: found.progress / candidate.cost ** 2 });
+      await watch.tell({ suggestions, tried, candidates });
+    }
+  }
+
+  await watch.tell({ suggestions, tried, candidates });
+  await tryEach(singles);
+  if (suggestions.length > 0 || tried < candidates) return;
+  const pairs = halves
+    .sort((a, b) => b.progress - a.progress)
+    .slice(0, paired.first)
+    .flatMap(({ half }) => singles.slice(0, paired.second).flatMap((other) => together(half, other)));
+  candidates += pairs.length;
+  await tryEach(pairs.sort((a, b) => a.cost - b.cost));
+}
+
+function distinct(candidates: readonly CandidateFix[]): readonly CandidateFix[] {
+  const byEdits = new Map<string, CandidateFix>();
+  for (const candidate of candidates) {
+    const key = candidate.edits.map(({ span, text }) => [span.source.path, span.start, span.end, text]).join();
+    const changes = candidate.edits.some(({ span, text }) => spanText(span) !== text);
+    if (changes && !byEdits.has(key)) byEdits.set(key, candidate);
+  }
+  return [...byEdits.values()];
+}
+
+function together(one: CandidateFix, other: CandidateFix): readonly CandidateFix[] {
+  const touch = (a: Span, b: Span) => a.source === b.source && a.start <= b.end && b.start <= a.end;
+  if (one.edits.some((a) => other.edits.some((b) => touch(a.span, b.span)))) return [];
+  const assumes = [one.assumes, other.assumes].filter(Boolean).join("; ") || undefined;
+  const edits = [...one.edits, ...other.edits];
+  return [{ title: `${one.title}, and ${other.title}`, edits, cost: one.cost + other.cost, assumes }];
+}

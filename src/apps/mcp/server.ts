@@ -1,0 +1,147 @@
+/** The server of the Model Context Protocol. It checks nothing itself, and remembers only the answers that it had to shorten. */
+import { Server } from "@modelcontextprotocol/sdk/server/index.js";
+import { StdioServerTransport } from "@modelcontextprotocol/sdk/server/stdio.js";
+import {
+  CallToolRequestSchema,
+  ErrorCode,
+  ListResourcesRequestSchema,
+  ListToolsRequestSchema,
+  ReadResourceRequestSchema,
+} from "@modelcontextprotocol/sdk/types.js";
+import * as z from "zod/v4";
+import type { Host } from "../../node/host.ts";
+import { type ExitCode, exitCodes } from "../../output/report/index.ts";
+import { skillText } from "../help/topics.ts";
+import { compacted, listFields, type ToolAnswer, withinBound } from "./answer.ts";
+import { CallQueue, type ToolCall } from "./call.ts";
+import { explainTopic } from "./explain.ts";
+import { type AgentTool, agentTool, commandTools } from "./tools.ts";
+
+const instructions = `Lockstep checks models of concurrent and distributed systems (.spec files), and holds code and logs against them. \
+Before writing a model, call \`explain\` with the topic "language". Every answer says in \`next\` what to do. \
+In edits, lines and columns count from 1, and the end is exclusive. Never weaken a property to make a check pass.`;
+
+const skill = {
+  uri: "lockstep://skill",
+  name: "SKILL.md",
+  description: "The language in two pages",
+  mimeType: "text/markdown",
+};
+
+const mostRemembered = 16;
+
+class Answers {
+  readonly #shortened = new Map<number, ToolAnswer>();
+  #id = 1;
+
+  short(answer: ToolAnswer): ToolAnswer {
+    const whole = compacted(answer);
+    const short = withinBound(whole, this.#id);
+    if (short.omitted !== whole.omitted) {
+      this.#shortened.delete(this.#id - mostRemembered);
+      this.#shortened.set(this.#id++, whole);
+    }
+    return short;
+  }
+
+  readonly more = agentTool(
+    {
+      description: "Gives what an answer has left out. Its arguments are an entry of that answer's `omitted`.",
+      input: z.strictObject({
+        answer: z.int(),
+        field: z.enum(listFields),
+        from: z.int().min(0),
+        count: z.int().min(1),
+      }),
+    },
+    ({ answer, field, from, count }): ToolAnswer => {
+      const items = this.#shortened.get(answer)?.[field]?.slice(from, from + count);
+      if (!items)
+        return { verdict: "rejected", next: "That is not kept any longer: repeat the call that it came from." };
+      return withinBound({ next: "Go on as the first answer says.", [field]: items }, answer, from);
+    },
+  );
+}
+
+/** Until the client closes the standard input, and has the answers to what it asked before. */
+export async function serveAgent(host: Host): Promise<ExitCode> {
+  const server = new Server(
+    { name: "lockstep", version: host.version },
+    { capabilities: { tools: {}, resources: {} }, instructions },
+  );
+  const calls = new CallQueue();
+  offerTools(server, calls, host);
+  server.setRequestHandler(ListResourcesRequestSchema, () => ({ resources: [skill] }));
+  server.setRequestHandler(ReadResourceRequestSchema, ({ params: { uri } }) => {
+    if (uri !== skill.uri) throw invalidParams(`the only resource is ${skill.uri}`);
+    return { contents: [{ uri, mimeType: skill.mimeType, text: skillText(host) }] };
+  });
+  if (process.stdin.isTTY)
+    host.errors.write("Waiting for an MCP client on standard input: see docs/agents.md. Ctrl-D ends.\n");
+  const closed = new Promise<void>((resolve) => {
+    // The SDK gets a turn to hand over the last request, and one to send the last answer.
+    process.stdin.once("end", () => setImmediate(() => calls.drained().then(() => setImmediate(resolve))));
+    process.stdout.once("error", () => resolve());
+    server.onclose = resolve;
+  });
+  await server.connect(new StdioServerTransport());
+  await closed;
+  await server.close();
+  return exitCodes.holds;
+}
+
+function offerTools(server: Server, calls: CallQueue, host: Host): void {
+  const answers = new Answers();
+  const explain = agentTool(
+    {
+      description:
+        'Explains "language" (all of it, in two pages), a part of it ("networks", "faults", "fairness"), a keyword, the rule of a diagnostic, a word of a verdict ("orbits"), or gives a page ("docs/your-code.md").',
+      input: z.strictObject({ topic: z.string().default("language") }),
+    },
+    ({ topic }) => explainTopic(topic, host),
+  );
+  const tools = new Map(
+    Object.entries<AgentTool<ToolCall | ToolAnswer>>({ ...commandTools, explain, more: answers.more }),
+  );
+
+  server.setRequestHandler(ListToolsRequestSchema, () => ({
+    tools: [...tools].map(([name, { description, input, runsCode }]) => {
+      const { $schema: _dialect, ...inputSchema } = z.toJSONSchema(input, { io: "input" });
+      return { name, description, inputSchema, annotations: { readOnlyHint: !runsCode } };
+    }),
+  }));
+
+  server.setRequestHandler(CallToolRequestSchema, async ({ params }, { signal, sendNotification }) => {
+    const tool = tools.get(params.name);
+    if (!tool) throw invalidParams(`there is no such tool; there are ${[...tools.keys()].join(", ")}`);
+    const progressToken = params._meta?.progressToken;
+    let progress = 0;
+    let last = Number.NEGATIVE_INFINITY;
+    const onProgress = (message: string) => {
+      if (progressToken === undefined || host.now() - last < 1000) return;
+      last = host.now();
+      // A client that has gone misses nothing.
+      sendNotification({
+        method: "notifications/progress",
+        params: { progressToken, progress: ++progress, message },
+      }).catch(() => {});
+    };
+    const given = tool.input.safeParse(params.arguments ?? {});
+    const meant = given.success ? tool.use(given.data) : misuse(given.error);
+    const answer = answers.short("args" in meant ? await calls.answer(meant, host, signal, onProgress) : meant);
+    return {
+      content: [{ type: "text", text: JSON.stringify(answer) }],
+      structuredContent: { ...answer },
+      isError: !given.success || answer.verdict === "failed",
+    };
+  });
+}
+
+const misuse = ({ issues }: z.ZodError): ToolAnswer => ({
+  verdict: "rejected",
+  next: "Correct the arguments, and call again.",
+  diagnostics: issues.map(({ path, message }) => ({ rule: "usage", message: [...path, message].join(": ") })),
+});
+
+/** `McpError` puts its code in front of the message, and so does the client that receives it. */
+const invalidParams = (message: string): Error => Object.assign(new Error(message), { code: ErrorCode.InvalidParams });

@@ -1,0 +1,101 @@
+/** In a worker: checks, and answers questions about what it has found. */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { limitOf, type ProgressFigures, stopped } from "../../../checker/checker/index.ts";
+import { createPaint, diagnosticText, plural, printable } from "../../../output/report/index.ts";
+import { lineRange, textLibrary } from "../../../output/view/index.ts";
+import { type LiveSpace, liveSpace } from "../../../output/view/space/index.ts";
+import { createWorld } from "../host/world.ts";
+import { type CheckedTarget, checkTarget } from "./check-target.ts";
+import type { CheckAnswer, CheckNews, CheckOrder, NoVerdict } from "./protocol.ts";
+import { notesOnOthers, surveyFile } from "./targets.ts";
+
+export type CheckService = ReturnType<typeof createCheckService>;
+
+/** Milliseconds: nobody reads figures that change faster. */
+const progressInterval = 200;
+
+function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
+  if (!first) return { title: "Nothing to check", detail: "This file has no mistakes, and theories only: no model." };
+  return {
+    title: printable(first.message),
+    isMistake: true,
+    place: first.span && lineRange(first.span),
+    aside: `error[${first.rule}]${others.length > 0 ? `, and ${others.length} more` : ""}`,
+    detail: diagnosticText(first, createPaint(false), 100).split("\n").slice(1).join("\n"),
+  };
+}
+
+/** Each browser has its own words for it. */
+const isStackOverflow = (error: unknown): boolean => /call stack size|too much recursion/.test(String(error));
+const tooDeep: NoVerdict = {
+  title: "No verdict",
+  detail:
+    "The model nests too deeply for this browser: shorten its longest chain of definitions or of quantified names.",
+};
+
+function progressText(phase: string, progress: ProgressFigures | string): string {
+  const figures = typeof progress === "string" ? progress : plural(progress.states, "state");
+  return ["checking", phase !== "searching" && phase, figures].filter(Boolean).join(" · ");
+}
+
+export function createCheckService() {
+  /** By the number of the check. */
+  const results = new Map<number, CheckedTarget & { readonly space?: LiveSpace }>();
+  let tell: (news: CheckNews) => void;
+  let lastTold = 0;
+  let hasPaused = false;
+  const host = createWorld((phase) => ({
+    show(progress) {
+      if (performance.now() - lastTold < progressInterval) return;
+      lastTold = performance.now();
+      tell({ progress: progressText(phase, progress), hasPaused });
+      hasPaused = false;
+    },
+    clear() {},
+  }));
+  const world = {
+    ...host,
+    breathe() {
+      hasPaused = true;
+      return host.breathe();
+    },
+  };
+
+  async function answer(id: number, order: CheckOrder): Promise<CheckAnswer> {
+    const library = textLibrary((path) => order.files.get(path));
+    const survey = surveyFile(order, library);
+    if (survey.paths.length === 0) return { notice: { title: "The file is gone", detail: order.path } };
+    tell({ survey });
+    const { value, diagnostics } = await checkTarget(order, survey.chosen, library, world);
+    if (!value) return { notice: noticeOf(diagnostics) };
+    const { live, subject, count } = value;
+    const traces = live.runs.map(({ trace }) => trace);
+    results.set(id, { ...value, space: subject && liveSpace(subject.job, subject.machine, world.now, traces) });
+    const result = { ...live.data, notes: [...live.data.notes, ...notesOnOthers(survey)] };
+    return { result, hasSpace: subject !== undefined, isUncounted: count !== undefined };
+  }
+
+  const runOf = (id: number, run: number) => results.get(id)!.live.runs[run]!;
+  return {
+    /** `shown`: the one earlier check that may still be asked about. */
+    check(id: number, shown: number, order: CheckOrder, listener: typeof tell): Promise<CheckAnswer> {
+      tell = listener;
+      for (const old of results.keys()) if (old !== shown) results.delete(old);
+      return answer(id, order).catch((error) => {
+        if (isStackOverflow(error)) return { notice: tooDeep };
+        const limit = limitOf(error);
+        if (!limit) throw error;
+        return { notice: { title: "No verdict", detail: stopped(limit).message } };
+      });
+    },
+    interrupt: world.interrupt,
+    count: async (id: number) => (await results.get(id)?.count?.())?.data.actions,
+    watch: (id: number, run: number, expression: string) => runOf(id, run).watch(expression),
+    alternatives: (id: number, run: number, step: number) => runOf(id, run).alternatives(step),
+    space(id: number, method: keyof LiveSpace, args: readonly unknown[]): unknown {
+      const { space } = results.get(id)!;
+      return Reflect.apply(space![method], space, args);
+    },
+  };
+}

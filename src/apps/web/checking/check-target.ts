@@ -1,0 +1,113 @@
+/** From texts to a result, as the command line would find it. */
+
+import { type Diagnostic, type Phase, worthTelling } from "../../../base/source/index.ts";
+import {
+  checkJob,
+  checkMembers,
+  type Family,
+  isJob,
+  type Job,
+  type JobRequest,
+  type JobResult,
+  limitsOfJobs,
+  plainSearch,
+  profile,
+  selectJobs,
+  Watch,
+  type World,
+} from "../../../checker/checker/index.ts";
+import { link, lower } from "../../../language/ir/index.ts";
+import { FamilySummary } from "../../../output/report/index.ts";
+import { type LiveResult, liveFamily, liveResult, playScenario, type TextLibrary } from "../../../output/view/index.ts";
+import type { CheckOrder, Target } from "./protocol.ts";
+
+export interface CheckedTarget {
+  readonly live: LiveResult;
+  /** Whose runs these are. */
+  readonly subject?: Pick<JobResult, "job" | "machine">;
+  /** The same result with the steps of each action counted, unless that is stopped. */
+  readonly count?: () => Promise<LiveResult | undefined>;
+}
+
+/** Counting visits all states again, without symmetry: for how many it is done before the verdict and after it, and its limits. */
+const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15, memory: 256 * 2 ** 20 } };
+
+/** Neither a value nor a mistake, where the file has theories only. */
+export async function checkTarget(
+  { path, limits, command = "npx lockstep" }: CheckOrder,
+  target: Target | undefined,
+  library: TextLibrary,
+  world: World,
+): Promise<Phase<CheckedTarget>> {
+  const config = target?.kind === "check" ? target.name : undefined;
+  const choice = { model: target?.model, config, all: false, only: [], settings: [], families: true };
+  const selected = selectJobs(path, library, choice);
+  const diagnostics = worthTelling(
+    library.diagnostics,
+    selected.diagnostics.length > 0 ? selected.diagnostics : mistakesOfTheories(path, library),
+  );
+  const job = selected.value?.checks[0];
+  if (!job || diagnostics.length > 0) return { diagnostics };
+  const request = { ...plainSearch, ...limits };
+  if (!isJob(job)) return checkWholeFamily(job, request, world);
+  if (target?.kind !== "run") return checkConfiguration(job, request, world, command);
+  const { live, machine } = playScenario(job, target.name);
+  return { value: { live, subject: { job, machine } }, diagnostics };
+}
+
+/** Choosing a model passes over the theories beside it, for whose mistakes the terminal refuses the file. */
+function mistakesOfTheories(path: string, library: TextLibrary): readonly Diagnostic[] {
+  const program = link(path, library).value;
+  return program?.units.flatMap((unit) => (unit.kind === "theory" ? lower(program, unit, []).diagnostics : [])) ?? [];
+}
+
+/** Nothing is offered for a terminal that its shell would read as more than a name. */
+function commandFor({ path, configuration: { name } }: Job, command: string): string | undefined {
+  if (!/^[\w.][\w./-]*\.spec$/.test(path)) return undefined;
+  return `${command} ${path}${name === "default" ? "" : ` --config ${name}`}`;
+}
+
+async function checkConfiguration(
+  job: Job,
+  request: JobRequest,
+  world: World,
+  command: string,
+): Promise<Phase<CheckedTarget>> {
+  const diagnostics = limitsOfJobs([job]);
+  if (diagnostics.length > 0) return { diagnostics };
+  const subject = await checkJob(job, request, world);
+  const { machine, verdict } = subject;
+  const options = { again: commandFor(job, command), failedScenariosOnly: true };
+  async function count() {
+    const asked = { ...request, ...counting.limits, deadlock: false, stepsOnly: true };
+    const counted = await profile(machine, verdict, asked, world);
+    return counted.limit ? undefined : liveResult({ ...subject, profile: counted }, options);
+  }
+  const { states } = verdict.statistics;
+  const isCountable =
+    states <= counting.afterwards && !verdict.limit && verdict.findings.every(({ kind }) => kind === "unreached");
+  const isSmall = states <= counting.atOnce && !verdict.symmetry?.types.length;
+  const live = (isCountable && isSmall && (await count())) || liveResult(subject, options);
+  return { value: { live, subject, count: isCountable && !isSmall ? count : undefined }, diagnostics };
+}
+
+const isUnexpected = ({ expectation, verdict }: JobResult): boolean =>
+  expectation ? expectation.met === false : verdict.findings.length > 0;
+
+async function checkWholeFamily(family: Family, request: JobRequest, world: World): Promise<Phase<CheckedTarget>> {
+  const summary = new FamilySummary(family);
+  const watch = new Watch(world, request);
+  let subject: JobResult | undefined;
+  try {
+    const members = checkMembers(family, { ...request, compares: true }, watch, !summary.listsEach);
+    for await (const { value: result, diagnostics } of members) {
+      if (!result) return { diagnostics };
+      summary.add(result);
+      if (isUnexpected(result)) subject ??= result;
+    }
+    summary.end(watch.seconds, watch.limit);
+  } finally {
+    watch.end();
+  }
+  return { value: { live: liveFamily(summary, subject && liveResult(subject)), subject }, diagnostics: [] };
+}

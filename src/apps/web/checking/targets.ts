@@ -1,0 +1,31 @@
+/** What a file offers to be checked: the configurations, families and scenarios of its models. */
+import { configurations, link, standardOf } from "../../../language/ir/index.ts";
+import type { Unit } from "../../../language/syntax/index.ts";
+import type { ResultData, TextLibrary } from "../../../output/view/index.ts";
+import type { CheckOrder, FileSurvey, Target } from "./protocol.ts";
+
+/** The standard configuration comes first. */
+function targetsOf(unit: Unit): readonly Target[] {
+  const model = unit.name.text;
+  const all = configurations(unit);
+  const checks = new Set([standardOf(all), ...all].map(({ name }) => name));
+  const runs = new Set(unit.declarations.flatMap((node) => (node.kind === "run" ? node.name.text : [])));
+  return [
+    ...[...checks].map((name): Target => ({ key: `${model}.${name}`, model, kind: "check", name })),
+    ...[...runs].map((name): Target => ({ key: `${model}.run.${name}`, model, kind: "run", name })),
+  ];
+}
+
+/** The terminal checks all models of a file: a verdict on one must not pass for that. */
+export function notesOnOthers({ targets, chosen }: FileSurvey): ResultData["notes"] {
+  const others = [...new Set(targets.map(({ model }) => model))].filter((model) => model !== chosen?.model);
+  const text = `not checked: ${others.join(", ")}, also in this file and in the menu of checks`;
+  return others.length > 0 ? [{ text, tone: "open" }] : [];
+}
+
+export function surveyFile({ path, target }: CheckOrder, library: TextLibrary): FileSurvey {
+  const units = link(path, library).value?.units ?? [];
+  const targets = units.filter(({ kind }) => kind === "model").flatMap(targetsOf);
+  const chosen = targets.find(({ key, kind, name }) => key === target || (kind === "check" && name === target));
+  return { paths: [...library.texts.keys()], targets, chosen: chosen ?? targets[0] };
+}

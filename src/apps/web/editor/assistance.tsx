@@ -1,0 +1,126 @@
+/** What the editor knows of the language: mistakes and their fixes, hover, completion, definitions. */
+import { autocompletion, type CompletionSource, closeCompletion, selectedCompletion } from "@codemirror/autocomplete";
+import {
+  type Diagnostic,
+  forEachDiagnostic,
+  linter,
+  nextDiagnostic,
+  previousDiagnostic,
+  setDiagnostics,
+} from "@codemirror/lint";
+import { type Extension, Prec } from "@codemirror/state";
+import { activateHover, EditorView, hoverTooltip, keymap, ViewPlugin } from "@codemirror/view";
+import { effect } from "@preact/signals";
+import { render } from "preact";
+import type { FileRange, Problem } from "../../lsp/language/index.ts";
+import type { LanguageClient } from "../checking/language-client.ts";
+
+/** Milliseconds without a key. */
+const pause = 150;
+
+function fixAtCursor(view: EditorView): boolean {
+  const { head } = view.state.selection.main;
+  forEachDiagnostic(view.state, ({ actions }, from, to) => {
+    if (from <= head && head <= to) actions?.[0]?.apply(view, from, to);
+  });
+  return true;
+}
+
+function mistakes(language: LanguageClient): Extension {
+  async function underline(view: EditorView, path: string) {
+    const problems = await language.aboutMeaning((service, sources) => service.diagnostics(sources));
+    const { doc } = view.state;
+    const shown = ({ start, end, severity, message, rule, fix }: Problem): Diagnostic => {
+      const changes = fix?.edits.map((edit) => ({ from: edit.start, to: edit.end, insert: edit.text }));
+      const apply = () => view.state.doc === doc && view.dispatch({ changes });
+      const actions = fix?.edits.every((edit) => edit.path === path) ? [{ name: fix.title, apply }] : [];
+      return { from: start, to: end, severity, message, source: rule, actions };
+    };
+    if (problems) view.dispatch(setDiagnostics(view.state, problems.map(shown)));
+  }
+  // Not CodeMirror's own timer: a file that this one uses may change, too.
+  const asking = ViewPlugin.define((view) => ({
+    destroy: effect(() => {
+      if (!language.mayEvaluate.value) return;
+      const timer = setTimeout(underline, pause, view, language.sources.value.path);
+      return () => clearTimeout(timer);
+    }),
+  }));
+  // Not CodeMirror's panel, whose buttons a screen reader can't reach.
+  const keys = keymap.of([
+    { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
+    { key: "Mod-.", run: fixAtCursor },
+  ]);
+  return [linter(null), asking, keys];
+}
+
+function hover(language: LanguageClient): Extension {
+  const tooltip = hoverTooltip(
+    async (_, offset) => {
+      const found = await language.aboutMeaning((service, sources) => service.hover(sources, offset));
+      if (!found) return null;
+      const dom = document.createElement("div");
+      render(
+        <div class="hover" role="alert">
+          <pre>{found.code}</pre>
+          {found.doc && <p>{found.doc}</p>}
+        </div>,
+        dom,
+      );
+      return { pos: found.start, end: found.end, above: true, create: () => ({ dom }) };
+    },
+    { hideOnChange: true },
+  );
+  const atCursor = (view: EditorView) => {
+    activateHover(view, view.state.selection.main.head, 1, {
+      until: ({ docChanged, selection }) => docChanged || !!selection,
+    });
+    return true;
+  };
+  return [tooltip, keymap.of([{ key: "Mod-i", run: atCursor }])];
+}
+
+function completion(language: LanguageClient): Extension {
+  const source: CompletionSource = async (context) => {
+    if (!context.explicit && !context.matchBefore(/[\p{L}_][\p{L}\d_]*$|[^.\d]\.$|\p{L}\d+\.$/u)) return null;
+    const found = await language.aboutMeaning((service, sources) => service.completions(sources, context.pos));
+    if (!found) return null;
+    const options = found.items.map(({ label, detail, doc }, at) => ({
+      label,
+      detail,
+      info: doc || undefined,
+      boost: -at / found.items.length,
+    }));
+    return { from: found.start, options, validFor: /^[\p{L}\d_]*$/u };
+  };
+  // Most lines end in a name: where that is whole, Enter begins the next line.
+  const closeIfWhole = (view: EditorView) => {
+    const label = selectedCompletion(view.state)?.label;
+    if (label && view.state.sliceDoc(0, view.state.selection.main.head).endsWith(label)) closeCompletion(view);
+    return false;
+  };
+  return [
+    Prec.highest(keymap.of([{ key: "Enter", run: closeIfWhole }])),
+    autocompletion({ override: [source], icons: false, maxRenderedOptions: 8 }),
+  ];
+}
+
+function definitions(language: LanguageClient, select: (place: FileRange) => void): Extension {
+  function goFrom(offset: number): boolean {
+    language.aboutMeaning((service, sources) => service.definition(sources, offset)).then((to) => to && select(to));
+    return true;
+  }
+  return [
+    keymap.of([{ key: "F12", run: ({ state }) => goFrom(state.selection.main.head) }]),
+    EditorView.domEventHandlers({
+      mousedown: (event, view) => (event.ctrlKey || event.metaKey) && goFrom(view.posAtCoords(event, false)),
+    }),
+  ];
+}
+
+export const assistance = (language: LanguageClient, select: (place: FileRange) => void): Extension => [
+  mistakes(language),
+  hover(language),
+  completion(language),
+  definitions(language, select),
+];

@@ -1,0 +1,102 @@
+/** CodeMirror, showing one file after another. Each keeps its cursor, its place and what can be undone. */
+import { isolateHistory } from "@codemirror/commands";
+import { nextDiagnostic } from "@codemirror/lint";
+import { EditorSelection, EditorState, type StateEffect } from "@codemirror/state";
+import { closeHoverTooltips, EditorView, hasHoverTooltips, keymap } from "@codemirror/view";
+import { effect, type ReadonlySignal, untracked } from "@preact/signals";
+import type { FileRange } from "../../lsp/language/index.ts";
+import type { LanguageClient } from "../checking/language-client.ts";
+import { assistance } from "./assistance.tsx";
+import { colours } from "./colours.ts";
+import { changesBetween } from "./difference.ts";
+import { editing } from "./editing.ts";
+import { type MarkedLines, markedLines, markLines } from "./marked-lines.ts";
+
+interface Surroundings {
+  readonly language: LanguageClient;
+  /** Another `id` is another file. */
+  readonly file: ReadonlySignal<{ readonly id: string; readonly text: string; readonly marks: MarkedLines }>;
+  edit(text: string): void;
+  showFile(path: string): void;
+  /** Takes the focus elsewhere: here, Tab indents. */
+  leave(): void;
+}
+
+export type Editor = ReturnType<typeof createEditor>;
+
+export function createEditor({ language, file, edit, showFile, leave }: Surroundings) {
+  const view = new EditorView();
+
+  function replaceText(text: string): void {
+    const old = view.state.doc.toString();
+    if (text !== old) view.dispatch({ changes: changesBetween(old, text), annotations: isolateHistory.of("full") });
+  }
+
+  function putCursor(anchor: number): void {
+    view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+    view.focus();
+  }
+
+  function select({ path, start }: FileRange): void {
+    showFile(path);
+    putCursor(start);
+  }
+
+  function format(): boolean {
+    language
+      .aboutSyntax((service, sources) => service.format(sources))
+      .then((text) => (text === undefined ? nextDiagnostic(view) : replaceText(text)));
+    return true;
+  }
+
+  function dismiss(): boolean {
+    if (hasHoverTooltips(view.state)) view.dispatch({ effects: closeHoverTooltips });
+    else leave();
+    return true;
+  }
+
+  const extensions = [
+    markedLines,
+    colours(language),
+    assistance(language, select),
+    editing(),
+    keymap.of([
+      { key: "Shift-Alt-f", run: format },
+      { key: "Escape", run: dismiss },
+    ]),
+    EditorView.contentAttributes.of({ "aria-label": "Text of the model. Escape leaves it.", tabindex: "0" }),
+    EditorView.updateListener.of(({ docChanged, state }) => {
+      if (docChanged && state.doc.toString() !== file.peek().text) edit(state.doc.toString());
+    }),
+  ];
+
+  const others = new Map<string, { readonly state: EditorState; readonly place: StateEffect<unknown> }>();
+  let shownId = "";
+  effect(() => {
+    const { id, text, marks } = file.value;
+    untracked(() => {
+      if (id !== shownId) {
+        others.set(shownId, { state: view.state, place: view.scrollSnapshot() });
+        shownId = id;
+        view.setState(others.get(id)?.state ?? EditorState.create({ doc: text, extensions }));
+        view.dispatch({ effects: others.get(id)?.place ?? EditorView.scrollIntoView(0, { yMargin: 8 }) });
+      }
+      replaceText(text);
+      view.dispatch({ effects: markLines.of(marks) });
+    });
+  });
+
+  const hasFocus = (): boolean => view.dom.contains(document.activeElement);
+  const startOf = (line: number): number => view.state.doc.line(Math.min(line, view.state.doc.lines)).from;
+  return {
+    element: view.dom,
+    hasFocus,
+    format,
+    goToLine: (line: number) => putCursor(startOf(line)),
+    /** Scrolls no more than it must, and never away from somebody who types. */
+    reveal(first: number, last: number): void {
+      const lines = EditorSelection.range(startOf(last), startOf(first));
+      if (!hasFocus()) view.dispatch({ effects: EditorView.scrollIntoView(lines, { yMargin: 60, xMargin: 16 }) });
+    },
+  };
+}

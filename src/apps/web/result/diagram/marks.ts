@@ -1,0 +1,176 @@
+/** The sequence diagram of a run as paths and words. It is the same whichever step is in focus. */
+import type { OperationData, RunData, StepData } from "../../../../output/view/run/index.ts";
+import { type Caption, captionsOf } from "./captions.ts";
+import { type Course, coursesOf, type Pixel } from "./courses.ts";
+import { headHeight, type Sheet } from "./sheet.ts";
+
+export interface Stroke {
+  /** Its classes in diagram.css. */
+  readonly kind: string;
+  readonly path: string;
+  readonly top: number;
+  readonly bottom: number;
+  /** With any of these, it is in focus. */
+  readonly steps?: readonly (number | undefined)[];
+}
+
+export interface Marks {
+  /** They make way for words. */
+  readonly lines: readonly Stroke[];
+  readonly signs: readonly Stroke[];
+  readonly captions: readonly Caption[];
+}
+
+const written = (point: Pixel): string => point.map((value) => Math.round(value * 10) / 10).join(" ");
+
+/** A line through points, with soft corners. */
+function line(kind: string, ...points: readonly Pixel[]): Stroke {
+  const near = ([ax, ay]: Pixel, [bx, by]: Pixel) => {
+    const part = Math.min(0.5, 6 / Math.hypot(bx - ax, by - ay));
+    return written([ax + (bx - ax) * part, ay + (by - ay) * part]);
+  };
+  const corners = points
+    .slice(1, -1)
+    .map((corner, index) => `L${near(corner, points[index]!)}Q${written(corner)} ${near(corner, points[index + 2]!)}`);
+  const ys = points.map(([, y]) => y);
+  return {
+    kind,
+    path: `M${written(points[0]!)}${corners.join("")}L${written(points.at(-1)!)}`,
+    top: Math.min(...ys),
+    bottom: Math.max(...ys),
+  };
+}
+
+const sign = (kind: string, outline: string, point: Pixel): Stroke => ({
+  kind,
+  path: `M${written(point)}${outline}`,
+  top: point[1],
+  bottom: point[1],
+});
+
+const circle = (r: number) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
+const cross = "m-4 -4l8 8m0 -8l-8 8";
+
+function arrowhead(kind: string, [ax, ay]: Pixel, tip: Pixel): Stroke {
+  const angle = Math.atan2(tip[1] - ay, tip[0] - ax);
+  const corner = (turn: number) => written([tip[0] - 8 * Math.cos(angle + turn), tip[1] - 8 * Math.sin(angle + turn)]);
+  return sign(kind, `L${corner(0.42)}L${corner(-0.42)}z`, tip);
+}
+
+/** Dotted while the process is down or paused, which it may be from the start. */
+function lane(run: RunData, name: string, x: number, { rows, bottom }: Sheet): Stroke[] {
+  const first = run.steps[0]?.state.groups.find(({ owner }) => owner === name);
+  let rests = first?.values.some((flag) => flag.value === undefined && ["down", "paused"].includes(flag.name));
+  let top = headHeight;
+  const until = (y: number) => line(rests ? "lane down" : "lane", [x, top], [x, y]);
+  const pieces: Stroke[] = [];
+  for (const [step, { process, kind }] of run.steps.entries()) {
+    if (process !== name || kind === "step") continue;
+    pieces.push(until(rows[step]!.y));
+    top = rows[step]!.y;
+    rests = kind === "crash" || kind === "pause";
+  }
+  return [...pieces, until(bottom)];
+}
+
+function signsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
+  if (fails) return [sign("fails", "m-7 0l7 -7l7 7l-7 7z", [x, y])];
+  switch (kind) {
+    case "crash":
+      return [sign("fault", cross, [x, y])];
+    case "pause":
+      return [sign("ground", "m-3 -6v12h6v-12z", [x, y]), sign("fault", "m-2.5 -5v10m5 0v-10", [x, y])];
+    case "restart":
+    case "resume":
+      return [sign("fault", circle(4), [x, y])];
+    case "reboot":
+      return [sign("fault", cross, [x, y - 6]), sign("fault", circle(4), [x, y + 6])];
+    default:
+      return [sign("dot", circle(4.5), [x, y])];
+  }
+}
+
+/** What never arrives waits as a dashed line, which is not taken for a lane. From below, so that shared dashes coincide. */
+function linesOfCourse({ message, points }: Course): Stroke[] {
+  if (message.fate !== "in flight") return [line("message", ...points)];
+  const [[x, y], foot] = [points.at(-2)!, points.at(-1)!];
+  const bend: Pixel = [x, Math.min(foot[1], y + 12)];
+  return [line("message", ...points.slice(0, -1), bend), line("message stays", foot, bend)];
+}
+
+function signsOfCourse({ message: { origin, fate }, points }: Course): Stroke[] {
+  const [first, last] = [points[0]!, points.at(-1)!];
+  const signs =
+    origin === "forged" ? [sign("fault", cross, first)] : origin === "doubled" ? [sign("fault", circle(1), first)] : [];
+  if (fate === "received") return [...signs, arrowhead("tip", points.at(-2)!, last)];
+  return [
+    ...signs,
+    fate === "in flight" ? sign("flying", circle(3), [last[0], last[1] + 3]) : sign("fault", cross, last),
+  ];
+}
+
+/** A rule over the lanes for a partition and one for its end, joined at both edges. */
+function partitions({ steps }: RunData, { lanes, rows, bottom }: Sheet): Stroke[] {
+  const xs = [...lanes.values()];
+  const [left, right] = [xs[0]! - 12, xs.at(-1)! + 12];
+  const turns = [...steps.entries()].filter(([, { kind }]) => kind === "partition" || kind === "heal");
+  return turns.flatMap(([step, { kind }], index) => {
+    const [y, until] = [rows[step]!.y, rows[turns[index + 1]?.[0] ?? -1]?.y ?? bottom];
+    if (kind === "heal") return [line("partition edge", [left, y], [right, y])];
+    return [
+      line("partition", [left, y], [right, y]),
+      ...[left, right].map((x) => line("partition edge", [x, y], [x, until])),
+    ];
+  });
+}
+
+/** A bar from the call to the answer; without an answer it stays open. */
+function interval({ client, begin, end, fails }: OperationData, { lanes, rows, bottom }: Sheet): Stroke {
+  const [x, top, foot] = [lanes.get(client)!, rows[begin]!.y, rows[end ?? -1]?.y ?? bottom];
+  const isOpen = end === undefined;
+  const path = `M${x - 4} ${foot}V${top}h8V${foot}${isOpen ? "" : "z"}`;
+  return {
+    kind: `operation${fails ? " bad" : ""}${isOpen ? " open" : ""}`,
+    path,
+    top,
+    bottom: foot,
+    steps: [begin, end],
+  };
+}
+
+/** From the last step of a lasso back to the first of its loop. */
+function loop({ loop }: RunData, { rows }: Sheet): Stroke[] {
+  const [first, last] = [rows[(loop ?? Infinity) + 1], rows.at(-1)!];
+  if (!first) return [];
+  const foot = first === last ? last.y + 10 : last.y;
+  return [
+    line("loop", [18, foot], [8, foot], [8, first.y], [16, first.y]),
+    arrowhead("loop-tip", [8, first.y], [21, first.y]),
+  ];
+}
+
+export function marks(run: RunData, sheet: Sheet): Marks {
+  const bundles = coursesOf(run.messages, sheet);
+  const ofCourses = (strokes: (course: Course) => Stroke[]) =>
+    bundles
+      .flat()
+      .flatMap((course) =>
+        strokes(course).map((stroke) => ({ ...stroke, steps: [course.message.begin, course.message.end] })),
+      );
+  const dots = run.steps.flatMap((step, index) => {
+    const x = sheet.lanes.get(step.process);
+    return x === undefined
+      ? []
+      : signsOfStep(step, [x, sheet.rows[index]!.y]).map((stroke) => ({ ...stroke, steps: [index] }));
+  });
+  return {
+    lines: [
+      ...[...sheet.lanes].flatMap(([name, x]) => lane(run, name, x, sheet)),
+      ...partitions(run, sheet),
+      ...run.operations.map((operation) => interval(operation, sheet)),
+      ...ofCourses(linesOfCourse),
+    ],
+    signs: [...ofCourses(signsOfCourse), ...dots, ...loop(run, sheet)],
+    captions: captionsOf(run, bundles, sheet),
+  };
+}

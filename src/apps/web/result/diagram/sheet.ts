@@ -1,0 +1,156 @@
+/** Where the columns, lanes and rows of a run stand, in pixels. */
+import type { RunData, StepData } from "../../../../output/view/run/index.ts";
+import { groupBy, maxLength, sum } from "./lists.ts";
+
+interface Room {
+  readonly width: number;
+  /** The width of a character. */
+  readonly ch: number;
+  readonly isPhone?: boolean;
+  /** For each watched column, its characters. */
+  readonly watched?: readonly number[];
+}
+
+interface Row {
+  readonly top: number;
+  readonly height: number;
+  /** The middle of its first line, where its marks are. */
+  readonly y: number;
+  /** The lines of each column. */
+  readonly cells: readonly (readonly string[])[];
+}
+
+export interface Sheet {
+  readonly ch: number;
+  readonly columns: readonly { readonly name: string; readonly x: number; readonly characters: number }[];
+  /** Of the columns, of all lanes together, and of the watched columns. */
+  readonly widths: readonly number[];
+  readonly lanes: ReadonlyMap<string, number>;
+  /** The lanes and their marks are between these two. */
+  readonly left: number;
+  readonly right: number;
+  /** The least distance between two lanes. */
+  readonly gap: number;
+  readonly rows: readonly Row[];
+  /** The line that announces a loop. */
+  readonly forever?: { readonly top: number; readonly text: string };
+  /** Where the lanes end. */
+  readonly bottom: number;
+  readonly width: number;
+}
+
+export const headHeight = 28;
+export const lineHeight = 18;
+/** Between two lanes, for names on messages. More than four lanes share less, since names cross lanes there anyway. */
+const namedGap = 160;
+
+/** Parts as lines of at most `room` characters; no part is broken. */
+export function folded(parts: readonly string[], room: number, separator: string): string[] {
+  const lines: string[] = [];
+  for (const part of parts) {
+    const joined = `${lines.at(-1)}${separator}${part}`;
+    if (lines.length > 0 && joined.length <= room) lines[lines.length - 1] = joined;
+    else lines.push(part);
+  }
+  return lines;
+}
+
+export const ellipsized = (text: string, room: number): string =>
+  text.length > room ? `${text.slice(0, room - 1)}…` : text;
+
+interface Column {
+  readonly name: string;
+  readonly cells: readonly (readonly string[])[];
+  readonly characters: number;
+}
+
+/** None if it would be empty. */
+function column(
+  run: RunData,
+  name: string,
+  room: number,
+  lines: (step: StepData, index: number) => string[],
+): Column[] {
+  const cells = run.steps.map(lines);
+  const texts = cells.flat().filter((text) => text && text !== "–");
+  return texts.length > 0 ? [{ name, cells, characters: Math.min(room, maxLength([name, ...texts])) }] : [];
+}
+
+/** Each choice, such as `dropped = {b2}`, begins a line. */
+const actionLines = (action: string, room: number): string[] =>
+  action.split(/ (?=\S+ = )/).flatMap((part) => folded(part.split(/(?<=,) /), room, " "));
+
+/** A change that is too long breaks before its arrow: the new value is what one wants to read. */
+const changeLines = (changes: readonly string[], room: number): string[] =>
+  folded(changes, room, " · ").flatMap((line) =>
+    line.length > room ? line.replace(" → ", "\n  → ").split("\n") : line,
+  );
+
+function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | "forever" | "bottom"> {
+  const leaving = groupBy(
+    run.messages.filter(({ original }) => original === undefined),
+    ({ begin }) => begin,
+  );
+  let top = headHeight;
+  let forever: Sheet["forever"];
+  const rows = run.steps.map((_, step) => {
+    const cells = columns.map((column) => column.cells[step]!);
+    const arrows = groupBy(leaving.get(step) ?? [], ({ name, end }) => `${name} ${end === step}`).size;
+    const height = 10 + lineHeight * Math.max(1, Math.min(4, arrows), ...cells.map(({ length }) => length));
+    const row = { top, height, y: top + 14, cells };
+    top += height;
+    if (step === run.loop) {
+      forever = { top, text: `↻ from here on, ${run.steps[step + 1] ? "for ever:" : "nothing happens any more"}` };
+      top += 28;
+    }
+    return row;
+  });
+  return { rows, forever, bottom: top + 20 };
+}
+
+/** Lanes get their least width, then what changed up to 72 characters, then the lanes the rest. */
+export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room): Sheet {
+  const names = run.lanes.flatMap(({ members }) => members);
+  const needs = names.map((name) => Math.max(30, name.length * ch + 10));
+  const hasWords = run.messages.length + run.operations.length > 0;
+  // Operations are named to the right of their lane, and so is what a lone process sends to itself.
+  const gaps = run.operations.length > 0 || names.length === 1 ? names.length : Math.max(0, names.length - 1);
+  const forNames = 40 + namedGap * (gaps <= 3 ? gaps : 2.4);
+  const wanted = Math.max(sum(needs), hasWords ? forNames : 0);
+  const widthOf = ({ characters }: Pick<Column, "characters">) => Math.ceil(characters * ch) + 14;
+  const watchedWidths = watched.map((characters) => widthOf({ characters }));
+
+  const columns = column(run, "#", 16, ({ label }, step) => [label ?? (step > 0 ? String(step) : " ")]);
+  const rest = () => width - 24 - sum(columns.map(widthOf)) - sum(watchedWidths);
+  const roomBeside = (pixels: number) => Math.floor((rest() - pixels - 15) / ch);
+  if (isPhone) {
+    const room = Math.max(11, roomBeside(Math.max(sum(needs), wanted / 2)));
+    columns.push(...column(run, "action", room, ({ action }) => [action.split(/ \S+ = /)[0]!]));
+  } else {
+    columns.push(...column(run, "process", 24, ({ process }) => [process]));
+    // Actions get almost half of the room for text; 24 characters in any case, unless that would push lanes out of view.
+    const least = Math.min(24, Math.max(12, roomBeside(sum(needs)) - 26));
+    const forAction = Math.max(least, Math.floor(roomBeside(wanted) * 0.45));
+    columns.push(...column(run, "action", forAction, ({ action }) => actionLines(action, forAction)));
+    const room = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, roomBeside(wanted)));
+    columns.push(...column(run, "what changed", room, ({ changes }) => changeLines(changes, room)));
+  }
+
+  const widths = columns.map(widthOf);
+  const left = 12 + sum(widths);
+  const all = Math.max(sum(needs), rest());
+  const spare = Math.min(hasWords ? 240 : 48, (all - sum(needs)) / Math.max(1, gaps));
+  // On half pixels, thin lines are sharp.
+  const xs = needs.map((need, lane) => Math.floor(left + sum(needs.slice(0, lane)) + need / 2 + lane * spare) + 0.5);
+  return {
+    ch,
+    columns: columns.map(({ name, characters }, index) => ({ name, characters, x: 24 + sum(widths.slice(0, index)) })),
+    widths: [...widths, all, ...watchedWidths],
+    lanes: new Map(names.map((name, lane) => [name, xs[lane]!])),
+    left,
+    right: left + all,
+    gap: Math.min(all, ...xs.slice(1).map((x, lane) => x - xs[lane]!)),
+    ...rowsOf(run, columns),
+    width: Math.ceil(left + all + sum(watchedWidths) + 12),
+  };
+}

@@ -1,0 +1,116 @@
+/** Where the reader is: which result, which of its runs, which step. */
+import { batch, computed, signal } from "@preact/signals";
+import type { Alternatives, ResultData, RunData, WatchedData } from "../../../output/view/run/index.ts";
+
+/** Who has the model behind a run. */
+export interface Oracle {
+  watch(expression: string): Promise<WatchedData>;
+  alternatives(step: number): Promise<Alternatives>;
+}
+
+type View = "steps" | "summary" | "states";
+export type Reader = ReturnType<typeof createReader>;
+
+interface Shown {
+  readonly results: readonly ResultData[];
+  /** By the positions of a run and of its result. */
+  readonly oracleOf?: (run: number, result: number) => Oracle;
+}
+
+export const lastStep = (run: RunData | undefined): number => Math.max(0, (run?.steps.length ?? 0) - 1);
+
+/** On a lasso, the first step of the loop comes after the last. */
+export const stepAfter = (run: RunData, step: number): number =>
+  Math.min(lastStep(run), (step === lastStep(run) ? (run.loop ?? step) : step) + 1);
+
+/** Undefined unless the run is a lasso whose loop has steps. */
+export const firstLoopStep = (run: RunData | undefined): number | undefined =>
+  run?.loop !== undefined && run.loop < lastStep(run) ? run.loop + 1 : undefined;
+
+const isFinding = (run: RunData): boolean => run.kind === "finding" || run.tone === "bad";
+
+/** What is wrong comes first; a witness must not hide within what bounds all is well. */
+const firstView = (result: ResultData | undefined): View =>
+  result?.runs.some((run) => isFinding(run) || result.asked.length === 0) ? "steps" : "summary";
+
+const indexOrFirst = <Item>(items: readonly Item[], ...tests: ((item: Item) => boolean)[]): number =>
+  tests.map((test) => items.findIndex(test)).find((index) => index >= 0) ?? 0;
+
+export function createReader() {
+  const shown = signal<Shown>({ results: [] });
+  const chosen = signal({ result: 0, run: 0 });
+  const step = signal(0);
+  const view = signal<View>("steps");
+  const results = computed(() => shown.value.results);
+  const result = computed(() => results.value[chosen.value.result]);
+  const run = computed(() => result.value?.runs[chosen.value.run]);
+
+  /** Opens a run at its end, a lasso at the start of its loop, and a result without `runIndex` at its first finding. */
+  const open = (resultIndex: number, runIndex?: number): void =>
+    batch(() => {
+      const opened = results.value[resultIndex];
+      chosen.value = { result: resultIndex, run: runIndex ?? indexOrFirst(opened?.runs ?? [], isFinding) };
+      const failing = run.value?.steps.findLastIndex(({ fails }) => fails) ?? -1;
+      step.value = failing >= 0 ? failing : (firstLoopStep(run.value) ?? lastStep(run.value));
+      view.value = runIndex === undefined ? firstView(opened) : "steps";
+    });
+
+  const row = (at: number): string => {
+    const { process, action } = run.value?.steps[at] ?? {};
+    return `${process} ${action}`;
+  };
+
+  /** Replaces the results in one go. The reader stays where he is, as far as that place is still there. */
+  const show = (next: readonly ResultData[], oracleOf?: Shown["oracleOf"]): void =>
+    batch(() => {
+      const old = { result: result.value, run: run.value, step: step.value, row: row(step.value), view: view.value };
+      shown.value = { results: next, oracleOf };
+      const index = indexOrFirst(
+        next,
+        ({ tone }) => tone === "bad",
+        ({ name }) => name === old.result?.name,
+      );
+      open(index);
+      const same = result.value?.runs.findIndex(({ title }) => title === old.run?.title) ?? -1;
+      if (same >= 0 && view.value === firstView(old.result)) {
+        open(index, same);
+        view.value = old.view;
+        if (row(old.step) === old.row) step.value = old.step;
+      }
+      if (old.view === "states" && next.length > 0) view.value = old.view;
+    });
+
+  /** `7` or `summary`; with result and run before it, from 1, unless both are the first: `1.2.7`. */
+  const address = computed(() => {
+    const { result, run } = chosen.value;
+    return `${result + run > 0 ? `${result + 1}.${run + 1}.` : ""}${view.value === "steps" ? step.value : view.value}`;
+  });
+
+  /** An address that leads nowhere changes nothing. */
+  function goTo(text: string): void {
+    const [, resultNumber = 1, runNumber = 1, place] = /^(?:(\d+)\.(\d+)\.)?(\d+|summary|states)$/.exec(text) ?? [];
+    const [resultIndex, runIndex] = [Number(resultNumber) - 1, Number(runNumber) - 1];
+    const target = results.value[resultIndex];
+    if (!place || !target) return;
+    batch(() => {
+      open(resultIndex, target.runs[runIndex] && runIndex);
+      if (place === "summary" || place === "states") view.value = place;
+      else step.value = Math.min(Number(place), lastStep(run.value));
+    });
+  }
+
+  return {
+    results,
+    result,
+    run,
+    step,
+    view,
+    address,
+    oracle: computed(() => shown.value.oracleOf?.(chosen.value.run, chosen.value.result)),
+    /** Expressions that have a column. They outlast results. */
+    watched: signal<readonly string[]>([]),
+    open,
+    show,
+    goTo,
+  };
+}

@@ -1,0 +1,85 @@
+/** The pane of the result: the verdict, and below it the steps, the summary or the states. */
+import type { ComponentChildren } from "preact";
+import type { LineRange } from "../../../output/view/run/index.ts";
+import { Switch } from "../controls/buttons.tsx";
+import type { Reader } from "./reader.ts";
+import { StatePanel } from "./state.tsx";
+import { Steps } from "./steps.tsx";
+import { Summary } from "./summary.tsx";
+import { ShowPlace } from "./terms.tsx";
+import { Headline, Selectors } from "./verdict.tsx";
+import { WatchField } from "./watch.tsx";
+import { Why } from "./why.tsx";
+
+interface Props {
+  readonly reader: Reader;
+  readonly onPlace?: (place: LineRange) => void;
+  /** In place of the verdict's second line. */
+  readonly status?: ComponentChildren;
+  /** In place of the verdict, with an `<h1>` of its own. What is below stays, paler. */
+  readonly notice?: ComponentChildren;
+  /** More controls beside the verdict. */
+  readonly tools?: ComponentChildren;
+  /** The state space: a picture and its `.dock`. */
+  readonly states?: ComponentChildren;
+  /** Somebody wants to go on by hand from the step in focus. */
+  readonly onTakeOver?: () => void;
+  /** For the summary: states by steps from the start. */
+  readonly levels?: ComponentChildren;
+}
+
+function Body({ reader, states, levels, onTakeOver }: Props) {
+  const [result, run, view] = [reader.result.value, reader.run.value, reader.view.value];
+  if (view === "states" && states) return states;
+  if (view !== "steps" || !run) return result && <Summary reader={reader} result={result} levels={levels} />;
+  if (run.steps.length === 0)
+    return (
+      <div class="dock whole">
+        <Why reader={reader} run={run} />
+      </div>
+    );
+  return (
+    <>
+      <Steps reader={reader} run={run} />
+      <div class="dock">
+        <StatePanel run={run} step={reader.step} onTakeOver={onTakeOver} />
+        <Why reader={reader} run={run} />
+      </div>
+    </>
+  );
+}
+
+export function Result({ reader, onPlace, status, notice, tools, states, levels, onTakeOver }: Props) {
+  const result = reader.result.value;
+  const views = {
+    ...(reader.run.value && { steps: "Steps" }),
+    summary: "Summary",
+    ...(states ? { states: "States" } : {}),
+  };
+  return (
+    <ShowPlace.Provider value={onPlace}>
+      <section class={notice ? "result stale" : "result"} aria-label="Result">
+        <header class="verdict" data-area>
+          <div class="said" aria-live="polite">
+            {notice}
+            {!result && status}
+          </div>
+          {result && <Headline reader={reader} result={result} status={status} />}
+          {result && (
+            <div class="tools">
+              {tools}
+              <Selectors reader={reader} result={result} />
+              {reader.view.value === "steps" && <WatchField reader={reader} />}
+              {Object.keys(views).length > 1 && (
+                <div class="tabs">
+                  <Switch chosen={reader.view} among={views} />
+                </div>
+              )}
+            </div>
+          )}
+        </header>
+        <Body reader={reader} states={states} levels={levels} onTakeOver={onTakeOver} />
+      </section>
+    </ShowPlace.Provider>
+  );
+}

@@ -1,0 +1,49 @@
+/** The values of a state, with what has changed. */
+import type { RunData, StateData } from "../../../output/view/run/index.ts";
+import { ownedBy, tablesByKind, valueIn } from "./tabulate.ts";
+
+interface Props {
+  readonly lanes: RunData["lanes"];
+  readonly state: StateData;
+  readonly before?: StateData;
+  /** As for `tablesByKind`. */
+  readonly sample?: StateData;
+}
+
+export function StateTables({ lanes, state, before, sample }: Props) {
+  function cell(member: string, variable: string) {
+    const now = valueIn(state, member, variable) ?? "";
+    const old = before ? (valueIn(before, member, variable) ?? "") : now;
+    const text = old === now || !old ? now : `${old} → ${now || "–"}`;
+    return <td class={text.length > 14 ? "long" : undefined}>{old === now ? text : <mark>{text}</mark>}</td>;
+  }
+  const withFlags = (member: string) => [
+    member || "value",
+    ownedBy(state, member).map(({ name, value }) => value === undefined && <span class="by-fault"> {name}</span>),
+  ];
+  return (
+    <div class="values">
+      {tablesByKind(lanes, state, sample).map(({ kind, members, variables, isTurned }) => (
+        <table>
+          <thead>
+            <tr>
+              {[kind, ...(isTurned ? members.map(withFlags) : variables)].map((name) => (
+                <th scope="col">{name}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {(isTurned ? variables : members).map((row) => (
+              <tr key={row}>
+                <th scope="row">{isTurned ? row : withFlags(row)}</th>
+                {isTurned
+                  ? members.map((member) => cell(member, row))
+                  : variables.map((variable) => cell(row, variable))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </div>
+  );
+}

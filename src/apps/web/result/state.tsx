@@ -1,0 +1,71 @@
+/** The left panel: the whole state after the step in focus, and its messages in words. */
+import { type Signal, useSignal } from "@preact/signals";
+import type { RunData } from "../../../output/view/run/index.ts";
+import { useIsPhone } from "../controls/screen.ts";
+import { lastStep, stepAfter } from "./reader.ts";
+import { StateTables } from "./state-tables.tsx";
+import { Listed } from "./terms.tsx";
+
+interface Props {
+  readonly run: RunData;
+  readonly step: Signal<number>;
+  /** What the keys do. */
+  readonly keys?: string;
+  readonly onTakeOver?: () => void;
+}
+
+export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Props) {
+  const [at, last] = [step.value, lastStep(run)];
+  const { label, process, action, changes, messages, state, fails } = run.steps[at]!;
+  const isLarge = useSignal(false);
+  const isPhone = useIsPhone();
+  const pending = run.operations.filter(({ begin, end = Infinity }) => begin <= at && at < end);
+  // What a failing step claims is in no state.
+  const tellsChanges = fails || state.groups.length === 0;
+  return (
+    <section aria-label="State" aria-live="polite" tabIndex={0} data-area>
+      <h2>
+        <button type="button" aria-label="Step back" onClick={() => (step.value = Math.max(0, at - 1))}>
+          ‹
+        </button>
+        <button type="button" aria-label="Step forward" onClick={() => (step.value = stepAfter(run, at))}>
+          ›
+        </button>
+        {at === 0 ? "start" : at === last && run.loop === undefined ? "end" : `after ${label ?? `step ${at}`}`}
+        <span class="soft">{`${at} of ${last}`}</span>
+        {onTakeOver && (
+          <button type="button" class="link" onClick={onTakeOver}>
+            Go on by hand
+          </button>
+        )}
+        <span class="soft keys" aria-hidden="true">
+          {keys}
+        </span>
+        <button
+          type="button"
+          class="enlarge wide-only"
+          aria-label="More room for the state"
+          title="More room for the state"
+          aria-pressed={isLarge.value}
+          onClick={() => (isLarge.value = !isLarge.value)}
+        >
+          ↕
+        </button>
+      </h2>
+      {at > 0 && (isPhone || tellsChanges) && (
+        <p class="mono">
+          <b>{`${process} ${action}`}</b>
+        </p>
+      )}
+      <StateTables lanes={run.lanes} state={state} before={run.steps[at - 1]?.state} sample={run.steps[last]!.state} />
+      <dl class={messages.length <= 3 && messages.join("").length <= 240 ? "pinned" : undefined}>
+        <Listed name="messages" lines={messages} />
+      </dl>
+      <dl>
+        <Listed name="changes" lines={tellsChanges ? changes : []} />
+        <Listed name="in flight" lines={state.inFlight} />
+        <Listed name="pending" lines={pending.map(({ client, text }) => `${client} ${text}`)} />
+      </dl>
+    </section>
+  );
+}

@@ -1,0 +1,215 @@
+/** The steps of a run: the terminal's table as a listbox, with the diagram over it. */
+import { type Signal, useComputed, useSignal } from "@preact/signals";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { RunData, StepData } from "../../../output/view/run/index.ts";
+import { characterWidth, keepInView, useExtent, useIsPhone, useWidth } from "../controls/screen.ts";
+import { Diagram } from "./diagram/diagram.tsx";
+import { maxLength } from "./diagram/lists.ts";
+import { marks } from "./diagram/marks.ts";
+import { headHeight, measure, type Sheet } from "./diagram/sheet.ts";
+import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
+import { Marked } from "./terms.tsx";
+import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
+
+/** From so many steps on, only those near the view are drawn, anew after each `stride` of pixels. */
+const manySteps = 400;
+const stride = 400;
+
+function stepByKey(key: string, run: RunData, step: number): number | undefined {
+  if (["ArrowDown", "ArrowRight", "j"].includes(key)) return stepAfter(run, step);
+  if (["ArrowUp", "ArrowLeft", "k"].includes(key)) return Math.max(0, step - 1);
+  return { Home: 0, End: lastStep(run), PageUp: Math.max(0, step - 10), PageDown: Math.min(lastStep(run), step + 10) }[
+    key
+  ];
+}
+
+/** Keys step from anywhere but where they have work of their own: in a field, or in a panel that they scroll. */
+function isTaken({ target, key, metaKey, ctrlKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
+  if (metaKey || ctrlKey || altKey || defaultPrevented || !(target instanceof Element)) return true;
+  if (target.closest("input, select, textarea, dialog, .editor")) return true;
+  if (!target.matches(".dock > section") || key.length === 1) return false;
+  const scrolls = (pane: Element) =>
+    /Left|Right/.test(key) ? pane.scrollWidth > pane.clientWidth : pane.scrollHeight > pane.clientHeight;
+  return scrolls(target) || scrolls(target.parentElement!);
+}
+
+function useStepKeys(run: RunData, step: Signal<number>): void {
+  useLayoutEffect(() => {
+    const listener = (event: KeyboardEvent) => {
+      const next = stepByKey(event.key, run, step.value);
+      if (next === undefined || isTaken(event)) return;
+      event.preventDefault();
+      step.value = next;
+    };
+    document.addEventListener("keydown", listener);
+    return () => document.removeEventListener("keydown", listener);
+  }, [run, step]);
+}
+
+interface RowProps {
+  readonly index: number;
+  readonly data: StepData;
+  readonly sheet: Sheet;
+  readonly watched?: readonly WatchedColumn[];
+  readonly step: Signal<number>;
+  readonly isPhone: boolean;
+  readonly isOnLoop: boolean;
+}
+
+/** It is drawn anew only when it gets or loses the focus. */
+function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps) {
+  const isSelected = useComputed(() => step.value === index).value;
+  const { top, height, cells } = sheet.rows[index]!;
+  const unseen = [
+    ...(isPhone ? [data.process, ...data.changes] : []),
+    ...data.messages,
+    isOnLoop && "on the loop",
+    data.fails && "fails",
+  ];
+  return (
+    // biome-ignore lint/a11y: the listbox has the focus and the keys
+    <div
+      id={`step-${index}`}
+      class={data.fails ? "row failing" : "row"}
+      role="option"
+      aria-selected={isSelected}
+      aria-posinset={index + 1}
+      aria-setsize={sheet.rows.length}
+      style={{ top: `${top}px`, height: `${height}px` }}
+      onClick={() => (step.value = index)}
+    >
+      {cells.map((lines, column) => (
+        <span title={maxLength(lines) > sheet.columns[column]!.characters ? lines.join("\n") : undefined}>
+          {lines.join("\n")}
+        </span>
+      ))}
+      <span>
+        <span class="hidden">{unseen.filter(Boolean).join(", ")}</span>
+      </span>
+      {watched?.map(({ expression, values }) => (
+        <span key={expression} class="watched" title={values[index]}>
+          <span class="hidden">{expression} = </span>
+          <Marked now={values[index] ?? "–"} old={values[index - 1]} />
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function Head({
+  sheet,
+  watched,
+  onForget,
+}: Pick<RowProps, "sheet" | "watched"> & { onForget(expression: string): void }) {
+  return (
+    <div class="row head">
+      {sheet.columns.map(({ name }) => (
+        <span key={name} aria-hidden="true">
+          {name}
+        </span>
+      ))}
+      <span aria-hidden="true">
+        {[...sheet.lanes].map(([name, x]) => (
+          <code key={name} style={{ left: `${x}px` }}>
+            {name}
+          </code>
+        ))}
+      </span>
+      {watched?.map(({ expression, mistake }) => (
+        <button
+          key={expression}
+          type="button"
+          class={mistake ? "watched bad" : "watched"}
+          aria-label={`Stop watching ${expression}`}
+          title={mistake?.message ?? `Stop watching ${expression}`}
+          onClick={() => onForget(expression)}
+        >
+          {expression}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+export function Steps({ reader, run }: { readonly reader: Reader; readonly run: RunData }) {
+  const pane = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLDivElement>(null);
+  const [width, inView] = [useWidth(pane), useExtent(pane, "clientHeight")];
+  const isPhone = useIsPhone();
+  const columns = useWatchedColumns(reader);
+  const watched = isPhone ? undefined : columns;
+  const sheet = useMemo(() => {
+    const characters = watched?.map(
+      ({ expression, values }) => Math.min(24, maxLength([expression.slice(0, 14), ...values])) + 1,
+    );
+    return measure(run, { width, ch: characterWidth(), isPhone, watched: characters });
+  }, [run, width, isPhone, watched]);
+  const diagram = useMemo(() => marks(run, sheet), [run, sheet]);
+  const step = reader.step.value;
+  useStepKeys(run, reader.step);
+
+  const scrolled = useSignal(0);
+  const noteScroll = ({ scrollTop }: Element) => (scrolled.value = Math.floor(scrollTop / stride) * stride);
+  // A lasso opens with the heading of its loop at the top, so that as much of the loop as possible is in view.
+  useLayoutEffect(() => {
+    if (sheet.forever && step === firstLoopStep(run)) pane.current!.scrollTop = sheet.forever.top - headHeight - 28;
+  }, [run, width > 0]);
+  useLayoutEffect(() => {
+    if (width === 0) return;
+    const { y, height } = sheet.rows[step]!;
+    // Its last line, then its first, which must not end up under the head.
+    for (const part of [y + height - 28, y - headHeight])
+      keepInView(pane.current!, sheet.lanes.get(run.steps[step]!.process), part);
+    noteScroll(pane.current!);
+  }, [step, sheet, inView]);
+  const height = sheet.bottom + 12;
+  const [top, bottom] =
+    lastStep(run) < manySteps ? [0, height] : [scrolled.value - stride, scrolled.value + inView + 2 * stride];
+  const drawn = [...sheet.rows.entries()].filter(
+    ([index, row]) => index === step || (row.top + row.height >= top && row.top <= bottom),
+  );
+
+  function forget(expression: string) {
+    reader.watched.value = reader.watched.value.filter((other) => other !== expression);
+    list.current?.focus({ preventScroll: true });
+  }
+
+  return (
+    <div class="steps" ref={pane} onScroll={(event) => noteScroll(event.currentTarget)}>
+      {width > 0 && (
+        <div
+          class="sheet"
+          style={{ "--columns": `${sheet.widths.join("px ")}px`, width: `${sheet.width}px`, height: `${height}px` }}
+        >
+          <Head sheet={sheet} watched={watched} onForget={forget} />
+          <div
+            ref={list}
+            role="listbox"
+            aria-label="Steps"
+            aria-activedescendant={`step-${step}`}
+            tabIndex={0}
+            data-area
+          >
+            {drawn.map(([index]) => (
+              <Row
+                key={index}
+                data={run.steps[index]!}
+                step={reader.step}
+                isOnLoop={index > (run.loop ?? Infinity)}
+                {...{ index, sheet, watched, isPhone }}
+              />
+            ))}
+          </div>
+          {sheet.forever && (
+            <p class="forever" style={{ top: `${sheet.forever.top}px` }}>
+              {sheet.forever.text}
+            </p>
+          )}
+          <svg aria-hidden="true" width={sheet.width} height={height}>
+            <Diagram marks={diagram} width={sheet.width} top={top} bottom={bottom} focus={step} />
+          </svg>
+        </div>
+      )}
+    </div>
+  );
+}

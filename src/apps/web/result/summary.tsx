@@ -1,0 +1,139 @@
+/** First what was asked, then within what it holds: that a model passes must never look like more than it is. */
+import type { ComponentChildren } from "preact";
+import type { MistakeData, ResultData } from "../../../output/view/run/index.ts";
+import type { Reader } from "./reader.ts";
+import { PlaceLink, Sign } from "./terms.tsx";
+
+const Section = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <section>
+    <h2>{title}</h2>
+    {children}
+  </section>
+);
+
+const Warning = ({ message, hint, place }: MistakeData) => (
+  <div class="entry">
+    <div>
+      <p class="by-fault">{message}</p>
+      <p class="soft">{hint}</p>
+    </div>
+    <PlaceLink place={place} />
+  </div>
+);
+
+export const Notes = ({ notes }: Pick<ResultData, "notes">) =>
+  notes.map(({ text, tone }) => (
+    <p class={`note ${tone === "bad" ? "bad" : tone === "open" ? "by-fault" : "soft"}`}>{text}</p>
+  ));
+
+const Actions = ({ actions }: Required<Pick<ResultData, "actions">>) => (
+  <table>
+    <thead>
+      <tr>
+        {["action", "steps", "new states", "cut"].map((name) => (
+          <th scope="col">{name}</th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {actions.map(({ name, place, steps, newStates, cut }) => (
+        <tr class={steps === 0 ? "by-fault" : undefined}>
+          <td>
+            <PlaceLink place={place}>{name}</PlaceLink>
+          </td>
+          {[steps, newStates, cut || ""].map((count) => (
+            <td>{count.toLocaleString("en")}</td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);
+
+interface Props {
+  readonly reader: Reader;
+  readonly result: ResultData;
+  readonly levels?: ComponentChildren;
+}
+
+export function Summary({ reader, result, levels }: Props) {
+  const { asked, bounds, warnings, actions, coverage, runs } = result;
+  function open(run: number) {
+    reader.open(reader.results.value.indexOf(result), run);
+    // The button that had the focus is gone.
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>(".steps [data-area]")?.focus({ preventScroll: true }),
+    );
+  }
+  return (
+    <section class="covered" aria-label="Summary" tabIndex={0} data-area>
+      {asked.length > 0 && (
+        <Section title="What was asked">
+          {asked.map(({ name, formula, tone, answer, place }) => (
+            <div class="entry">
+              <p>
+                <Sign tone={tone} />
+                <PlaceLink place={place}>{name}</PlaceLink>
+              </p>
+              <p>{answer}</p>
+              {formula && (
+                <p class="soft formula" title={formula}>
+                  {formula}
+                </p>
+              )}
+            </div>
+          ))}
+        </Section>
+      )}
+      <div>
+        <Section title={result.tone === "good" ? "Within what it holds" : "Within what it was checked"}>
+          {reader.results.value.map(({ tone, verdict, figures, notes }) => (
+            <div class="entry">
+              <div>
+                <p>
+                  <Sign tone={tone} />
+                  {verdict}
+                </p>
+                <p class="soft">{figures.join(" · ")}</p>
+                <Notes notes={notes} />
+              </div>
+            </div>
+          ))}
+          <p class="note soft">Nothing is known beyond that.</p>
+        </Section>
+        {bounds && (
+          <Section title="Bounds that can cut a step">
+            {bounds.map(({ text, place }) => (
+              <div class="entry">
+                <p class="mono">{text}</p>
+                <PlaceLink place={place} />
+              </div>
+            ))}
+          </Section>
+        )}
+        {warnings.length > 0 && <Section title="Warnings">{warnings.map(Warning)}</Section>}
+        {runs.length > 0 && (
+          <Section title="Runs to step through">
+            {runs.map(({ tone, title, extent }, index) => (
+              <div class="entry">
+                <button type="button" class="link" onClick={() => open(index)}>
+                  <Sign tone={tone} />
+                  {title}
+                </button>
+                <p>{extent}</p>
+              </div>
+            ))}
+          </Section>
+        )}
+        {levels && <Section title="States by steps from the start">{levels}</Section>}
+      </div>
+      {(actions || coverage) && (
+        <Section title="What happened">
+          {actions && <Actions actions={actions} />}
+          {coverage && <p class="note soft">Covered: {coverage.summary}</p>}
+          {coverage?.gaps.map(Warning)}
+        </Section>
+      )}
+    </section>
+  );
+}

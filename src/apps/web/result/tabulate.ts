@@ -1,0 +1,42 @@
+/** A state as tables, one for each kind of process. */
+import type { RunData, StateData } from "../../../output/view/run/index.ts";
+import { maxLength, sum } from "./diagram/lists.ts";
+
+interface Table {
+  readonly kind: string;
+  readonly members: readonly string[];
+  readonly variables: readonly string[];
+  /** A row for each variable, not for each member. */
+  readonly isTurned: boolean;
+}
+
+const mostCharacters = 56;
+const mostMembers = 7;
+
+export const ownedBy = (state: StateData | undefined, member: string) =>
+  state?.groups.find(({ owner }) => owner === member)?.values ?? [];
+
+export const valueIn = (state: StateData | undefined, member: string, variable: string): string | undefined =>
+  ownedBy(state, member).find(({ name }) => name === variable)?.value;
+
+/** `sample` decides which tables are turned, so that they do not turn from step to step. */
+export function tablesByKind(lanes: RunData["lanes"], state: StateData, sample = state): Table[] {
+  const withLane = new Set(lanes.flatMap(({ members }) => members));
+  const others = state.groups
+    .filter(({ owner }) => !withLane.has(owner))
+    .map(({ owner }) => ({ kind: "model", members: [owner] }));
+  return [...lanes, ...others].flatMap(({ kind, members }) => {
+    const values = members.flatMap((member) => ownedBy(state, member));
+    if (values.length === 0) return [];
+    const variables = [...new Set(values.filter(({ value }) => value !== undefined).map(({ name }) => name))];
+    const width = sum(
+      variables.map((name) => maxLength([name, ...members.map((member) => valueIn(sample, member, name) ?? "")]) + 2),
+    );
+    return Array.from({ length: Math.ceil(members.length / mostMembers) }, (_, part) => ({
+      kind,
+      members: members.slice(part * mostMembers, (part + 1) * mostMembers),
+      variables,
+      isTurned: width > mostCharacters || members[0] === "",
+    }));
+  });
+}

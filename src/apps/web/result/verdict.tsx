@@ -1,0 +1,93 @@
+/** What was found and within what, and the choice among results and runs. */
+import type { ComponentChildren } from "preact";
+import { type ResultData, signs, type Tone } from "../../../output/view/run/index.ts";
+import type { Reader } from "./reader.ts";
+import { Notes } from "./summary.tsx";
+import { PlaceLink, Sign } from "./terms.tsx";
+
+interface Props {
+  readonly reader: Reader;
+  readonly result: ResultData;
+}
+
+export function Headline({ reader, result, status }: Props & { readonly status?: ComponentChildren }) {
+  const view = reader.view.value;
+  const run =
+    view === "steps" || (view === "states" && reader.run.value?.kind === "finding") ? reader.run.value : undefined;
+  // Beside a failure, what only limits a success is left to the summary.
+  const notes = result.notes.filter(({ tone }) => tone || result.tone !== "bad");
+  // Beside a log or code, a line without its file would be taken for one of theirs.
+  const isOfModel = result.asked.length > 0;
+  const counts = { warning: result.warnings.length, note: view === "summary" ? 0 : result.notes.length - notes.length };
+  return (
+    <>
+      <div class="headline" aria-live="polite">
+        <h1>
+          <Sign tone={(run ?? result).tone} />
+          {run?.title ?? result.verdict}
+        </h1>
+        {run?.extent && <span class="soft">{run.extent}</span>}
+        <PlaceLink place={run?.place}>
+          {isOfModel && run?.place && run.place.path === result.path ? `line ${run.place.first}` : undefined}
+        </PlaceLink>
+      </div>
+      <div class="within soft">
+        {/* It keeps its room while the status covers it. */}
+        <p style={{ visibility: status ? "hidden" : undefined }}>
+          {[...(run && run.title !== result.verdict ? [result.verdict] : []), ...result.figures].join(" · ")}
+          {Object.entries(counts).map(
+            ([name, count]) =>
+              count > 0 && [
+                " · ",
+                <button
+                  type="button"
+                  class="link"
+                  onClick={() => (reader.view.value = "summary")}
+                >{`${count} ${name}${count > 1 ? "s" : ""}`}</button>,
+              ],
+          )}
+        </p>
+        {status && <div class="instead">{status}</div>}
+      </div>
+      {view !== "summary" && <Notes notes={notes.filter(({ text }) => text !== run?.title)} />}
+    </>
+  );
+}
+
+interface Choice<Item> {
+  readonly label: string;
+  readonly items: readonly Item[];
+  readonly chosen?: Item;
+  nameOf(item: Item): string;
+  onChoose(index: number): void;
+}
+
+/** Closed, it has only the number: the name stands beside it, as the verdict. */
+const Choose = <Item extends { readonly tone: Tone }>({ label, items, chosen, nameOf, onChoose }: Choice<Item>) =>
+  items.length > 1 && (
+    <div class="choice">
+      <span aria-hidden="true">{`${label} ${items.indexOf(chosen!) + 1} of ${items.length}`}</span>
+      <select aria-label={label} onChange={(event) => onChoose(event.currentTarget.selectedIndex)}>
+        {items.map((item, index) => (
+          <option
+            selected={item === chosen}
+          >{`${label} ${index + 1} of ${items.length}: ${signs[item.tone]} ${nameOf(item)}`}</option>
+        ))}
+      </select>
+    </div>
+  );
+
+export const Selectors = ({ reader: { results, run, view, open }, result }: Props) => (
+  <>
+    <Choose label="Check" items={results.value} chosen={result} nameOf={({ name }) => name} onChoose={open} />
+    {view.value === "steps" && (
+      <Choose
+        label="Run"
+        items={result.runs}
+        chosen={run.value}
+        nameOf={({ title }) => title}
+        onChoose={(index) => open(results.value.indexOf(result), index)}
+      />
+    )}
+  </>
+);

@@ -1,0 +1,77 @@
+/** Watched expressions: the field that takes them, and their values along the run. */
+
+import { useSignal } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import {
+  type MistakeData,
+  type NamedValue,
+  qualifiedValues,
+  type StepData,
+  type WatchedData,
+} from "../../../output/view/run/index.ts";
+import { ExpressionField } from "../controls/expression-field.tsx";
+import { useAnswer } from "./answer.ts";
+import type { Reader } from "./reader.ts";
+
+export interface WatchedColumn {
+  readonly expression: string;
+  readonly values: readonly string[];
+  /** Why it has no values: the model has changed. */
+  readonly mistake?: MistakeData;
+}
+
+const recordedIn = ({ state, formula }: StepData): NamedValue[] =>
+  [...qualifiedValues(state), ...(formula?.values ?? [])].filter(({ value }) => value !== undefined);
+
+/** What all steps have recorded needs no model. */
+async function valuesOf(expression: string, { run, oracle }: Reader): Promise<WatchedData> {
+  const found = (run.value?.steps ?? []).map((step) => recordedIn(step).find(({ name }) => name === expression)?.value);
+  if (oracle.value && found.includes(undefined))
+    return oracle.value
+      .watch(expression)
+      .catch(({ message }: Error) => ({ mistake: { message, hint: "Check again to go on." } }));
+  if (found.some(Boolean)) return { values: found.map((value) => value ?? "–") };
+  return {
+    mistake: {
+      message: `this file has no values of \`${expression}\``,
+      hint: "choose a name from the list; `check view` takes any expression",
+    },
+  };
+}
+
+export function useWatchedColumns(reader: Reader): readonly WatchedColumn[] | undefined {
+  const expressions = reader.watched.value;
+  const columnOf = async (expression: string) => ({ expression, values: [], ...(await valuesOf(expression, reader)) });
+  return useAnswer(
+    () => (expressions.length > 0 ? Promise.all(expressions.map(columnOf)) : undefined),
+    [expressions, reader.run.value],
+  );
+}
+
+export function WatchField({ reader }: { readonly reader: Reader }) {
+  const mistake = useSignal<MistakeData>();
+  const last = reader.run.value?.steps.at(-1);
+  const names = useMemo(() => [...new Set(last && recordedIn(last).map(({ name }) => name))], [last]);
+  async function add(field: HTMLInputElement) {
+    const expression = field.value.trim();
+    if (!expression) return;
+    const answer = await valuesOf(expression, reader);
+    if ("mistake" in answer) mistake.value = answer.mistake;
+    else {
+      reader.watched.value = [...new Set([...reader.watched.value, expression])];
+      field.value = "";
+    }
+  }
+  if (names.length === 0) return null;
+  return (
+    <form
+      class="watch wide-only"
+      onSubmit={(event) => {
+        event.preventDefault();
+        add(event.currentTarget.querySelector("input")!);
+      }}
+    >
+      <ExpressionField label="Watch an expression" placeholder="watch an expression" names={names} mistake={mistake} />
+    </form>
+  );
+}

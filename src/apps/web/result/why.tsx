@@ -1,0 +1,98 @@
+/** The right panel: the formula with the values that it reads, what the card says at its end, and why not another step. */
+import { useSignal } from "@preact/signals";
+import { type RunData, valueLine } from "../../../output/view/run/index.ts";
+import { useAnswer } from "./answer.ts";
+import { lastStep, type Reader } from "./reader.ts";
+import { BlockedTable, Listed, Marked, PlaceLink, withAside } from "./terms.tsx";
+
+interface Props {
+  readonly reader: Reader;
+  readonly run: RunData;
+}
+
+function Alternatives({ reader, run }: Props) {
+  const [step, oracle] = [reader.step.value, reader.oracle.value];
+  const asked = useAnswer(() => oracle?.alternatives(step).catch((error: Error) => error), [oracle, step]);
+  const found = run.steps[step]?.alternatives ?? asked;
+  if (found instanceof Error) return <p class="soft">{found.message} Check again to go on.</p>;
+  if (!found) return <p class="soft">{oracle ? "…" : "This file does not say it for this step."}</p>;
+  return (
+    <>
+      <dl>
+        <Listed
+          name={run.steps[step]?.fails ? "possible" : step < lastStep(run) ? "instead" : "next"}
+          lines={found.instead.length > 0 ? found.instead : ["nothing else is possible"]}
+        />
+      </dl>
+      <BlockedTable blocked={found.blocked} />
+    </>
+  );
+}
+
+function Reads({ run, step }: { readonly run: RunData; readonly step: number }) {
+  const { holds, values = [] } = run.steps[step]?.formula ?? {};
+  if (holds === undefined && values.length === 0) return null;
+  const before = new Map(run.steps[step - 1]?.formula?.values.map(({ name, value }) => [name, value]));
+  return (
+    <>
+      {holds === undefined ? <dt>here</dt> : <dt class={holds ? "good" : "bad"}>{holds ? "✓ true" : "✗ false"}</dt>}
+      <dd>
+        {values.map(({ name, value }) => (
+          <p class="hanging">
+            {name}
+            {value !== undefined && [" = ", <Marked now={value} old={before.get(name)} />]}
+          </p>
+        ))}
+      </dd>
+    </>
+  );
+}
+
+/** The values that the formula reads in the end, as the card writes them. */
+export const lastReads = ({ steps }: RunData): string[] => steps.at(-1)?.formula?.values.map(valueLine) ?? [];
+
+/** The card's remarks, without what the formula and its values have said already. */
+export function furtherRemarks(run: RunData): RunData["remarks"] {
+  const said = new Set([...lastReads(run), `¬(${run.formula?.text})`]);
+  const isNew = (line: string) => !said.has(withAside(line)[0]!);
+  return run.remarks.map((remark) =>
+    remark.label === "why" ? { ...remark, lines: remark.lines.filter(isNew) } : remark,
+  );
+}
+
+export function Why({ reader, run }: Props) {
+  const step = reader.step.value;
+  const isOpen = useSignal(false);
+  const { formula, blocked } = run;
+  const isEnd = step === lastStep(run);
+  const canAsk = run.steps.some(({ alternatives }) => alternatives ?? reader.oracle.value);
+  const isStuck = isEnd && blocked.length > 0;
+  // Before the end, what is said of the last state would be taken to be about this one.
+  const remarks = isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : [];
+  const onlyAsks = canAsk && !formula && !isStuck && remarks.length === 0;
+  const title = isStuck ? "blocked" : onlyAsks ? "why not another step?" : (formula?.name ?? run.title);
+
+  return (
+    <section class="why" aria-label="Why" tabIndex={0} data-area>
+      <h2>
+        {title}
+        {isStuck ? <span class="soft">nothing can happen any more</span> : <PlaceLink place={formula?.place} />}
+      </h2>
+      {formula && <p class="mono">{formula.text}</p>}
+      {isStuck && <BlockedTable blocked={blocked} />}
+      <dl>
+        <Reads run={run} step={step} />
+        {remarks.map(({ label, ...remark }) => (
+          <Listed name={label} {...remark} />
+        ))}
+      </dl>
+      {onlyAsks && <Alternatives reader={reader} run={run} />}
+      {canAsk && !onlyAsks && !isStuck && (
+        <details open={isOpen.value} onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
+          <summary>why not another step?</summary>
+          {isOpen.value && <Alternatives reader={reader} run={run} />}
+        </details>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,50 @@
+/** Serves the page to a browser on this computer. It answers with texts that it was given, and never looks for a file. */
+import { once } from "node:events";
+import { createServer, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { extname } from "node:path";
+import { isolationHeaders } from "../../../output/view/index.ts";
+
+export const mediaTypes: Readonly<Record<string, string>> = {
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".css": "text/css",
+  ".json": "application/json",
+  ".txt": "text/plain",
+};
+
+export interface PageServer {
+  readonly address: string;
+  /** Tells the pages that are open that a file was saved. */
+  announce(): void;
+  close(): void;
+}
+
+/** Port 0 is any that is free. Rejects where the port can't be had. */
+export async function serve(files: ReadonlyMap<string, string>, port: number): Promise<PageServer> {
+  const listeners = new Set<ServerResponse>();
+  const server = createServer(({ url = "/", headers }, response) => {
+    // Another site could read the model by pointing a name of its own at this address (DNS rebinding).
+    if (!/^(?:localhost|127\.0\.0\.1)(?::\d+)?$/.test(headers.host ?? "")) return response.writeHead(403).end();
+    const name = url.replace(/^\/|\?.*/g, "") || "index.html";
+    const begin = (type = "") =>
+      response.writeHead(200, {
+        ...isolationHeaders,
+        "Content-Type": `${type}; charset=utf-8`,
+        "Cache-Control": "no-cache",
+      });
+    if (name === "saved") {
+      listeners.add(response.on("close", () => listeners.delete(response)));
+      return begin("text/event-stream").flushHeaders();
+    }
+    return files.has(name) ? begin(mediaTypes[extname(name)]).end(files.get(name)) : response.writeHead(404).end();
+  });
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  return {
+    address: `http://localhost:${(server.address() as AddressInfo).port}/`,
+    announce() {
+      for (const listener of listeners) listener.write("data: saved\n\n");
+    },
+    close: () => server.close().closeAllConnections(),
+  };
+}

@@ -1,0 +1,36 @@
+/** What a page is told of the disk: the package's models, the one that is to be opened, and what that uses. Nothing else. */
+import { basename, join, relative, resolve, sep } from "node:path";
+import { link } from "../../../language/ir/index.ts";
+import { expandPaths, readSource } from "../../../node/files.ts";
+import type { Host } from "../../../node/host.ts";
+import { type Site, textLibrary } from "../../../output/view/index.ts";
+
+const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
+
+/** The site as it is now. `onInput` hears where the model, and each file that it uses, is about to be looked for. */
+export type ReadSite = (onInput?: (path: string) => void) => Site;
+
+export function siteReader(host: Host, path: string | undefined, config: string | undefined): ReadSite {
+  const textAt = (place: string) => {
+    const read = readSource(host, place);
+    return "source" in read ? read.source.text : undefined;
+  };
+  const folders = ["examples", "models", "spec"].map((name) => join(host.packageFolder, name));
+  const own = new Map(expandPaths(host, folders).files.map((place) => [nameIn(host.packageFolder, place), place]));
+  // A `spec/consensus.spec` of the user must not be taken for the package's: then paths begin a folder higher.
+  const clashes = [...own].some(([name, place]) => resolve(name) !== resolve(place) && host.kind(name));
+  const base = !clashes ? "." : folders.some((folder) => basename(folder) === basename(resolve())) ? "../.." : "..";
+  return (onInput) => {
+    const files = Object.fromEntries([...own].map(([name, place]) => [name, textAt(place) ?? ""]));
+    if (path === undefined) return { files };
+    const library = textLibrary((name) => {
+      const place = own.get(name) ?? resolve(base, name);
+      onInput?.(place);
+      return textAt(place);
+    });
+    const inPackage = nameIn(host.packageFolder, path);
+    const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), config };
+    link(opened.path, library);
+    return { files: { ...files, ...Object.fromEntries(library.texts) }, opened };
+  };
+}

@@ -1,0 +1,198 @@
+/** The lines above and below a chart: by what it is grouped, how much of the space it shows, and where one is in it. */
+
+import type { Chart, Extent } from "../../../output/view/space/index.ts";
+import { ExpressionField } from "../controls/expression-field.tsx";
+import { sum } from "../result/diagram/lists.ts";
+import { drawsAllSteps, leafThrough, placesSoFar } from "./chart.tsx";
+import { diamond, disc, distanceText } from "./drawings.tsx";
+import type { SpaceExplorer } from "./explorer.ts";
+import { counted } from "./layout.ts";
+import type { Surveyor } from "./surveyor.ts";
+
+/** Seconds for which a search goes on that somebody has asked for. */
+const searchOnFor = 60;
+
+export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
+  const by = surveyor.by.value;
+  const typed = typeof by === "string" ? "" : by.expression;
+  return (
+    <form
+      class="group-by watch"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const expression = event.currentTarget.querySelector("input")!.value.trim();
+        surveyor.group(expression ? { expression } : "level");
+      }}
+    >
+      group by
+      <div class="tabs">
+        {(["level", "action"] as const).map((each) => (
+          <button type="reset" aria-pressed={surveyor.chart.value?.by === each} onClick={() => surveyor.group(each)}>
+            {each}
+          </button>
+        ))}
+      </div>
+      <ExpressionField
+        label="Group by an expression"
+        placeholder="an expression"
+        defaultValue={typed}
+        names={surveyor.chart.value?.variables ?? []}
+        mistake={surveyor.mistake}
+      />
+    </form>
+  );
+}
+
+export function extentCaption({ states, transitions, depth, cut, end }: Extent): string {
+  const figures = `${counted(states, "state")} · ${counted(transitions, "transition")} · depth ${depth}`;
+  if (end === "complete") return `all ${figures}${cut > 0 ? ` · ${counted(cut, "step")} cut` : ""}`;
+  if (end === "depth") return `only the first ${figures} · deeper levels are left out`;
+  return `only the first ${figures}, the last level in part${end ? " · no more fit into memory" : ""}`;
+}
+
+export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: { readonly explorer: SpaceExplorer }) {
+  // For a walk nothing is searched: the chart may be that of an older text.
+  const isWalk = shown.value === "walk" && results.view.value === "states";
+  const extent = isWalk ? undefined : surveyor.chart.value?.extent;
+  const progress = surveyor.progress.value ?? (remote.overdue.value > 0 ? "working" : undefined);
+  if (remote.failure.value)
+    return (
+      <p class="extent bad" role="alert">
+        {remote.failure.value} Check again to go on.
+      </p>
+    );
+  const isReduced = results.result.value?.figures.some((figure) => /orbit|^≥/.test(figure));
+  return (
+    <p class={progress || extent?.end === "complete" ? "extent soft" : "extent by-fault"}>
+      {(progress || (extent && !extent.end)) && (
+        <button type="button" class="link" onClick={() => (progress ? surveyor.stop() : surveyor.search(searchOnFor))}>
+          {progress ? "Stop" : "Search on"}
+        </button>
+      )}
+      {progress ?? (extent && `${extentCaption(extent)}${isReduced ? " · without symmetry" : ""}`)}
+    </p>
+  );
+}
+
+interface Props {
+  readonly explorer: SpaceExplorer;
+  readonly chart: Chart;
+}
+
+const centre = { x: 7, y: 7 };
+
+const Mark = ({ kind, mark }: { readonly kind: string; readonly mark: typeof disc }) => (
+  <svg aria-hidden="true" width={18} height={14}>
+    <path class={`node ${kind}`} d={mark(centre, 5)} />
+  </svg>
+);
+
+/** The kinds of edges, by their CSS classes. */
+const edgeKinds = { walked: "path here", next: "step from here", before: "other step to here" };
+
+const Arrow = ({ kind }: { readonly kind: string }) => (
+  <svg aria-hidden="true" width={26} height={14}>
+    <path class={`edge ${kind}`} d="M0 7h16" />
+    <path class={`arrowhead ${kind}`} d="M22 7l-7 3v-6z" />
+  </svg>
+);
+
+/** Leafs through the states of the fold that the chosen one is in. */
+function Pager({ explorer: { walker }, chart }: Props) {
+  const [place, rank = 0] = [walker.place.value, walker.here.value?.rank];
+  const band = place && chart.bands[place.band];
+  if (!band)
+    return (
+      <span class="pager">{placesSoFar(walker).at(-1) === null && "The walk has left the states that are drawn."}</span>
+    );
+  const size = band.counts[place.column] ?? 0;
+  function choose(field: HTMLInputElement) {
+    const wanted = Math.max(1, Math.min(size, Math.round(Number(field.value.replaceAll(",", ""))) || 1));
+    walker.jump(() => place && { ...place, rank: wanted - 1 });
+  }
+  return (
+    <span class="pager">
+      <button type="button" aria-label="Previous state of this fold" onClick={() => leafThrough(walker, -1)}>
+        ‹
+      </button>
+      <input
+        class="expression"
+        inputMode="numeric"
+        aria-label="State of this fold"
+        value={rank + 1}
+        onChange={(event) => choose(event.currentTarget)}
+      />
+      <button type="button" aria-label="Next state of this fold" onClick={() => leafThrough(walker, 1)}>
+        ›
+      </button>
+      <span aria-live="polite">
+        {`of ${counted(size, "state")} after ${distanceText(chart, place.column)}`}
+        {chart.by !== "level" && [
+          chart.by === "action" ? ", first reached by " : ", with the value ",
+          <code>{band.name}</code>,
+        ]}
+      </span>
+    </span>
+  );
+}
+
+export function Legend({ explorer, chart }: Props) {
+  const { walker, allSteps, isZoomed, shown } = explorer;
+  const graph = shown.value === "graph" ? chart.graph : undefined;
+  const wrong = sum(chart.bands.flatMap(({ flawed }) => flawed));
+  return (
+    <div class="legend">
+      <Pager explorer={explorer} chart={chart} />
+      {graph && (
+        <span>
+          <Mark kind="initial" mark={disc} />
+          start
+        </span>
+      )}
+      {graph ? (
+        Object.entries(edgeKinds).map(([kind, text]) => (
+          <span>
+            <Arrow kind={kind} />
+            {text}
+          </span>
+        ))
+      ) : (
+        <span>
+          <Mark kind="walked" mark={disc} />
+          path here
+        </span>
+      )}
+      {wrong > 0 && (
+        <button
+          type="button"
+          class="link"
+          title="A false invariant or a deadlock; hollow: a step from there is wrong. Temporal properties are not marked."
+          onClick={() => walker.jump(() => ({ flawedAfter: walker.place.value?.state ?? -1 }))}
+        >
+          <Mark kind="wrong-state" mark={diamond} />
+          {wrong.toLocaleString("en")} wrong: next
+        </button>
+      )}
+      {graph && (
+        <>
+          <label title="Otherwise one shortest way to each state. The chosen state always has all its steps, also those back.">
+            <input
+              type="checkbox"
+              checked={drawsAllSteps(explorer, graph)}
+              onChange={(event) => (allSteps.value = event.currentTarget.checked)}
+            />
+            all steps forward
+          </label>
+          <label>
+            <input
+              type="checkbox"
+              checked={isZoomed.value}
+              onChange={(event) => (isZoomed.value = event.currentTarget.checked)}
+            />
+            zoom
+          </label>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,166 @@
+/** Where states and folds stand: levels from left to right, bands below each other. Pure, in pixels. */
+
+import type { Band, Fold, GraphNode } from "../../../output/view/space/index.ts";
+import { sum } from "../result/diagram/lists.ts";
+
+export interface Viewport {
+  readonly width: number;
+  readonly height: number;
+  /** The width of a character. */
+  readonly character: number;
+}
+
+export interface Spot {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** What graph and bars have in common. */
+export interface Grid {
+  readonly width: number;
+  readonly height: number;
+  /** Where the first column begins, and how wide each is. */
+  readonly left: number;
+  readonly pitch: number;
+  readonly columns: number;
+  /** By band; without the line of its name, where `namesAbove`. */
+  readonly strips: readonly { readonly top: number; readonly height: number }[];
+  readonly namesAbove: boolean;
+}
+
+export interface GraphLayout extends Grid {
+  /** By state. */
+  readonly spots: readonly (Spot & { readonly level: number; readonly radius: number })[];
+  /** Some stand abreast. */
+  readonly isCrowded: boolean;
+}
+
+export const margin = 16;
+export const nameHeight = 20;
+export const axisHeight = 24;
+/** For a name, and its figures below. */
+const leastStrip = 34;
+const padding = 8;
+/** Between two states: in a crowd, and where each step can be followed. */
+const tight = 7;
+const loose = 12;
+
+const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
+export const counted = (number: number, noun: string): string =>
+  `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
+
+export const figuresOf = ({ states, steps }: Band): string =>
+  steps === undefined ? counted(states, "state") : `${counted(states, "new state")} · ${counted(steps, "step")}`;
+
+export const middleOf = ({ left, pitch }: Grid, column: number): number => left + (column + 0.5) * pitch;
+
+/** `heights`: of the bands, given what is free for all of them. */
+function gridOf(
+  bands: readonly Band[],
+  columns: number,
+  { width, height, character }: Viewport,
+  [leastPitch, mostPitch]: readonly [number, number],
+  heights: (free: number, pitch: number) => readonly number[],
+): Grid {
+  const names = Math.max(
+    0,
+    ...bands.map((band) => character * Math.max(band.name.length, 0.8 * figuresOf(band).length)),
+  );
+  const namesAbove = names > width / 4;
+  const above = namesAbove ? nameHeight : 0;
+  const left = margin + (namesAbove ? 32 : Math.ceil(names) + padding);
+  const pitch = clamp((width - left - margin) / columns, leastPitch, mostPitch);
+  let bottom = axisHeight;
+  const strips = heights(height - axisHeight - padding - above * bands.length, pitch).map((wanted) => {
+    const strip = { top: bottom + above, height: Math.max(leastStrip - above, Math.floor(wanted)) };
+    bottom = strip.top + strip.height;
+    return strip;
+  });
+  const right = Math.floor(left + columns * pitch + margin);
+  return { width: Math.max(width, right), height: bottom + padding, left, pitch, columns, strips, namesAbove };
+}
+
+export const layOutBars = (bands: readonly Band[], viewport: Viewport): Grid =>
+  gridOf(bands, bands[0]?.counts.length ?? 0, viewport, [4, 48], (free) =>
+    bands.map(() => clamp(free / bands.length, leastStrip, 320)),
+  );
+
+/**
+ * Each state stands as near to its parent as its neighbours allow, and in the order of the parents: so shortest ways never
+ * cross within a band. Unless it `isZoomed`, a level that is too tall for the view stands several abreast.
+ */
+export function layOutGraph(
+  graph: readonly GraphNode[],
+  bands: readonly Band[],
+  viewport: Viewport,
+  isZoomed: boolean,
+): GraphLayout {
+  const levels = (graph.at(-1)?.level ?? -1) + 1;
+  const cells = Array.from({ length: levels }, () => bands.map((): number[] => []));
+  for (const [state, { level, band }] of graph.entries()) cells[level]![band]!.push(state);
+  const rows = bands.map((_, band) => Math.max(0, ...cells.map((cell) => cell[band]!.length)));
+  let leastGap = 0;
+  const grid = gridOf(bands, levels, viewport, [isZoomed ? 96 : 16, 160], (free, pitch) => {
+    const mostAbreast = Math.floor((0.75 * pitch) / tight);
+    leastGap = clamp((free - 2 * padding * bands.length) / sum(rows), isZoomed ? loose : tight / mostAbreast, 32);
+    return rows.map((count) => count * leastGap + 2 * padding);
+  });
+  const spots = new Array<GraphLayout["spots"][number]>(graph.length);
+  for (const [level, cell] of cells.entries())
+    for (const [band, states] of cell.entries()) {
+      const { top, height } = grid.strips[band]!;
+      const [middle, span] = [top + height / 2, (rows[band]! - 1) * leastGap];
+      const gap = Math.max(leastGap, states.length > 1 ? Math.min(loose, span / (states.length - 1)) : loose);
+      // A quotient may be a hair above a whole number.
+      const abreast = Math.ceil(tight / gap - 1e-9);
+      const radius = clamp(Math.floor(gap) / 4 + 0.5, 2, 4);
+      const wish = (state: number) => spots[graph[state]!.parent ?? -1]?.y ?? middle;
+      states.sort((one, other) => wish(one) - wish(other));
+      const heights = spread(states.map(wish), gap, middle - span / 2, middle + span / 2);
+      for (const [row, state] of states.entries()) {
+        const x = middleOf(grid, level) + ((row % abreast) - (abreast - 1) / 2) * tight;
+        spots[state] = { x, y: heights[row]!, level, radius };
+      }
+    }
+  return { ...grid, spots, isCrowded: leastGap < tight };
+}
+
+/** Places nearest to ascending wishes that are `gap` apart: isotonic regression, by pooling adjacent violators. */
+function spread(wishes: readonly number[], gap: number, least: number, most: number): readonly number[] {
+  const pools: { sum: number; size: number }[] = [];
+  for (const [row, wish] of wishes.entries()) {
+    const pool = { sum: clamp(wish, least, most) - row * gap, size: 1 };
+    for (let last = pools.at(-1); last && last.sum / last.size > pool.sum / pool.size; last = pools.at(-1)) {
+      pool.sum += last.sum;
+      pool.size += last.size;
+      pools.pop();
+    }
+    pools.push(pool);
+  }
+  return pools
+    .flatMap(({ sum, size }) => new Array<number>(size).fill(sum / size))
+    .map((first, row) => clamp(first, least, most - (wishes.length - 1) * gap) + row * gap);
+}
+
+/** The state that somebody points at. */
+export function stateNear({ spots }: GraphLayout, { x, y }: Spot): number | undefined {
+  const distances = spots.map((spot) => Math.hypot(spot.x - x, spot.y - y));
+  const least = Math.min(...distances);
+  return least <= 24 ? distances.indexOf(least) : undefined;
+}
+
+/** So many rows below a state in its level, or as far as it goes. */
+export function stateBelow({ spots }: GraphLayout, state: number, rows: number): number | undefined {
+  const level = [...spots.keys()].filter((other) => spots[other]!.level === spots[state]?.level);
+  level.sort((one, other) => spots[one]!.y - spots[other]!.y);
+  return level[clamp(level.indexOf(state) + rows, 0, level.length - 1)];
+}
+
+/** The next fold with states to the right, or the nearest of the next band with states; negative for left and up. */
+export function foldBeside(bands: readonly Band[], from: Fold, right: number, down: number): Fold | undefined {
+  const distance = ({ band, column }: Fold) => Math.abs(band - from.band) * 1000 + Math.abs(column - from.column);
+  return bands
+    .flatMap(({ counts }, band) => counts.flatMap((count, column) => (count > 0 ? { band, column } : [])))
+    .filter(({ band, column }) => (band - from.band) * down + (column - from.column) * right > 0)
+    .sort((one, other) => distance(one) - distance(other))[0];
+}

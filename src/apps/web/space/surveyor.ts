@@ -1,0 +1,72 @@
+/** Searches and groups, slice by slice, until there is a chart: of all states, or of those that there was time for. */
+import { signal } from "@preact/signals";
+import type { MistakeData } from "../../../output/view/run/index.ts";
+import type { Chart, Grouping } from "../../../output/view/space/index.ts";
+import { counted } from "./layout.ts";
+import type { RemoteSpace } from "./remote.ts";
+
+/** Milliseconds: what takes less shows no progress. */
+const quietFor = 300;
+
+export class Surveyor {
+  readonly chart = signal<Chart>();
+  /** What is asked for: where that fails, the chart is by level. */
+  readonly by = signal<Grouping>("level");
+  readonly mistake = signal<MistakeData>();
+  readonly progress = signal<string>();
+  readonly #remote: RemoteSpace;
+  #work: { isStopped: boolean } | undefined;
+  #searchesUntil = 0;
+
+  constructor(remote: RemoteSpace) {
+    this.#remote = remote;
+  }
+
+  search(seconds: number): void {
+    this.#searchesUntil = performance.now() + seconds * 1000;
+    this.group(this.by.peek());
+  }
+
+  group(by: Grouping): void {
+    const work = { isStopped: false };
+    this.by.value = by;
+    this.#work = work;
+    this.#draw(by, work)
+      .catch(this.#remote.report)
+      .finally(() => {
+        if (this.#work === work) this.progress.value = undefined;
+      });
+  }
+
+  stop(): void {
+    if (this.#searchesUntil > 0) this.#searchesUntil = 0;
+    else if (this.#work) this.#work.isStopped = true;
+    this.#remote.hurry();
+  }
+
+  async #draw(by: Grouping, work: { readonly isStopped: boolean }): Promise<void> {
+    const { ask } = this.#remote;
+    const started = performance.now();
+    const tell = (phase: string, states: number) => {
+      if (performance.now() - started > quietFor) this.progress.value = `${phase} · ${counted(states, "state")}`;
+    };
+    while (this.#searchesUntil > 0) {
+      const { states, end } = await ask("search");
+      if (this.#work !== work) return;
+      if (end || performance.now() > this.#searchesUntil) this.#searchesUntil = 0;
+      else tell("searching", states);
+    }
+    for (let mistake: MistakeData | undefined; ; ) {
+      const answer = await ask("chart", mistake ? "level" : by);
+      if (this.#work !== work) return;
+      if ("bands" in answer) {
+        this.chart.value = answer;
+        this.mistake.value = mistake;
+        return;
+      }
+      if ("mistake" in answer) mistake = answer.mistake;
+      else if (work.isStopped) mistake = { message: "grouping was stopped", hint: "Enter in the field goes on" };
+      else tell("grouping", answer.grouped);
+    }
+  }
+}

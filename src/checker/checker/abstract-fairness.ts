@@ -1,0 +1,104 @@
+/**
+ * The other half of a refinement: the steps of the model are steps of the abstract one, and what is fair there has to be done
+ * here too. For each condition of fairness of the abstract model, a fair behaviour is looked for that does not meet it.
+ */
+
+import { InternalError } from "../../base/source/index.ts";
+import { type Fairness, type Followed, type Model, type Property, renamableParts } from "../../language/ir/index.ts";
+import {
+  asTemporal,
+  conditionsOf,
+  type Finding,
+  type Numbering,
+  type PropertyResult,
+  problemWithFairness,
+  traceOfLasso,
+} from "../counterexample/index.ts";
+import {
+  type AbstractBehaviour,
+  type FairCore,
+  findBehaviour,
+  foresee,
+  holdsByCore,
+  type Pause,
+  refinedGraph,
+  type SideBySide,
+  type StateGraph,
+} from "../explore/index.ts";
+import type { Machine } from "../interpreter/index.ts";
+
+/** The refinements of a model in which the abstract model says that something is fair. */
+export const fairRefinements = ({ properties }: Model): readonly Property[] =>
+  properties.filter((property) => property.kind === "refinement" && conditionsOf(property).length > 0);
+
+/** What is the same for all refinements of a model. */
+interface Ground {
+  readonly graph: StateGraph;
+  readonly core: FairCore;
+  readonly numbering: Numbering;
+  readonly pause: Pause;
+  readonly followed: Followed | undefined;
+  readonly workersOn: (graph: StateGraph) => Promise<SideBySide | undefined>;
+}
+
+export async function decideAbstractFairness(
+  machine: Machine,
+  refinement: Property,
+  abstract: AbstractBehaviour,
+  { graph, core, numbering, pause, followed, workersOn }: Ground,
+): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding }> {
+  const { name } = refinement;
+  const conditions = conditionsOf(refinement);
+  const heldUp = new Set<string>();
+  const few = await core.stepsOf(graph, pause);
+  const refinedCore = few && refinedGraph(few, abstract, conditions.length);
+  const open: { readonly condition: Fairness; readonly formula: Formula }[] = [];
+  const { members } = renamableParts(refinement.abstraction!.model.behaviours).fairness;
+  for (const [at, condition] of conditions.entries()) {
+    if (followed && !followed.has(members[at]!)) continue;
+    const formula = isMet(condition, at);
+    if (!refinedCore || !(await holdsByCore(refinedCore.graph, formula, core, pause)))
+      open.push({ condition, formula });
+  }
+  if (open.length === 0) return { verdict: { name, verdict: "holds" } };
+  const refined = refinedGraph(graph, abstract, conditions.length);
+  const shared = { sideBySide: await workersOn(refined.graph) };
+  foresee(
+    refined.graph,
+    open.map(({ formula }) => [formula, true]),
+    shared,
+  );
+  for (const { condition, formula } of open) {
+    const { fairness } = machine.model.behaviours;
+    const found = await findBehaviour(refined.graph, formula, true, fairness, pause, shared);
+    if (found.kind === "stopped" || found.kind === "large") return { verdict: { name, verdict: "unknown" } };
+    if (found.kind === "none") {
+      for (const one of found.heldUp) heldUp.add(one);
+      continue;
+    }
+    const trace = traceOfLasso(refined.original(found.lasso), machine, numbering);
+    const problem = problemWithFairness(trace, refinement, condition, machine);
+    if (problem !== undefined)
+      throw new InternalError(`a behaviour was found that is unfair to ${name}, but ${problem}`);
+    const finding: Finding = {
+      kind: "liveness",
+      property: asTemporal(refinement),
+      owed: { refinement, condition },
+      trace,
+    };
+    return { verdict: { name, verdict: "violated" }, finding };
+  }
+  return { verdict: { name, verdict: "holds", ...(heldUp.size === 0 ? {} : { heldUp: [...heldUp] }) } };
+}
+
+type Formula = Parameters<typeof findBehaviour>[1];
+
+/** Weak: again and again it is not enabled, or it is taken. Strong: from some time on it is never enabled, or it is taken again and again. */
+function isMet({ strength }: Fairness, at: number): Formula {
+  const disabled: Formula = { kind: "not", operand: { kind: "state", atom: at } };
+  const again = (operand: Formula): Formula => ({ kind: "always", operand: { kind: "eventually", operand } });
+  const taken = again({ kind: "taken", event: at });
+  const off: Formula =
+    strength === "weak" ? again(disabled) : { kind: "eventually", operand: { kind: "always", operand: disabled } };
+  return { kind: "or", operands: [off, taken] };
+}

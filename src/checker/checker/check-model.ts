@@ -1,0 +1,16 @@
+/** What becomes of everything that a model says: all states first, then all behaviours. */
+
+import { stepClasses } from "../../language/ir/index.ts";
+import type { Verdict } from "../counterexample/index.ts";
+import type { Machine } from "../interpreter/index.ts";
+import { checkLiveness } from "./liveness.ts";
+import { needsGraph } from "./needs-graph.ts";
+import type { SearchRequest } from "./request.ts";
+import { checkSafety } from "./safety.ts";
+import type { World } from "./world.ts";
+
+export async function checkModel(machine: Machine, request: SearchRequest, world: World): Promise<Verdict> {
+  const classes = needsGraph(machine.model) ? stepClasses(machine.model) : undefined;
+  const { verdict, graph } = await checkSafety(machine, request, world, classes);
+  return classes ? await checkLiveness(machine, verdict, graph, classes, request, world) : verdict;
+}

@@ -1,0 +1,75 @@
+/** Holds a verdict against what the file expects of its configuration: `expect holds, states 288, transitions 1146`. */
+import { unreachable } from "../../base/source/index.ts";
+import type { ExpectedOutcome } from "../../language/syntax/tree.ts";
+import { type Verdict, verdictKind } from "../counterexample/index.ts";
+
+export interface Expectation {
+  readonly outcomes: readonly ExpectedOutcome[];
+  /** Unchecked: a limit came before the answer. */
+  readonly met: boolean | "unchecked";
+}
+
+/** An expectation that names only counts also expects that everything holds. */
+export function checkExpectation(stated: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
+  const [first] = stated;
+  const isImplied = first !== undefined && stated.every(isCount) && verdictKind(verdict) !== "holds";
+  return compare(isImplied ? [{ kind: "holds", span: first.span }, ...stated] : stated, verdict);
+}
+
+function compare(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation {
+  const results = outcomes.map((outcome) => meets(outcome, verdict));
+  return {
+    outcomes,
+    met: results.includes(false) ? false : results.includes("unchecked") ? "unchecked" : true,
+  };
+}
+
+const isCount = ({ kind }: ExpectedOutcome): boolean => kind === "states" || kind === "transitions";
+
+/** What is expected of a configuration whose values were changed: its counts were others'. */
+export const withoutCounts = (outcomes: readonly ExpectedOutcome[]): readonly ExpectedOutcome[] =>
+  outcomes.filter((outcome) => !isCount(outcome));
+
+/**
+ * The counts that the file expects and the search did not find. They are the file's only where the whole of its own
+ * configuration was searched, state by state.
+ */
+export function miscount(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
+  const counts = outcomes.filter(isCount);
+  const isWhole = verdict.limit === undefined || verdict.limit === "bounds";
+  if (counts.length === 0 || !isWhole || (verdict.symmetry?.types.length ?? 0) > 0) return undefined;
+  const expectation = compare(counts, verdict);
+  return expectation.met === true ? undefined : expectation;
+}
+
+/** The violations and deadlocks that the file expects, if everything holds. */
+export function missingViolation(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
+  const expected = outcomes.filter(({ kind }) => kind === "violates" || kind === "deadlocks");
+  return expected.length > 0 && verdictKind(verdict) === "holds" ? { outcomes: expected, met: false } : undefined;
+}
+
+function meets(outcome: ExpectedOutcome, verdict: Verdict): boolean | "unchecked" {
+  const { findings } = verdict;
+  const kind = verdictKind(verdict);
+  const undecided = kind === "inconclusive" ? "unchecked" : false;
+  const cutShort = verdict.limit === undefined || verdict.limit === "bounds" ? false : undecided;
+  switch (outcome.kind) {
+    case "holds":
+      return kind === "holds" || undecided;
+    case "deadlocks":
+      return findings.some((finding) => finding.kind === "deadlock") || undecided;
+    case "violates": {
+      const isMeant = ({ name }: { readonly name: string }) =>
+        outcome.properties.some(({ text }) => name === text || name.endsWith(`.${text}`));
+      return (
+        findings.some((one) => one.kind !== "deadlock" && one.kind !== "error" && isMeant(one.property)) || undecided
+      );
+    }
+    case "states":
+      return verdict.statistics.states === outcome.count || cutShort;
+    case "transitions":
+      return verdict.statistics.transitions === outcome.count || cutShort;
+    default:
+      return unreachable(outcome);
+  }
+}

@@ -1,0 +1,63 @@
+/**
+ * The part of a model that an expression over parameters depends on. The sets of a family are evaluated in that part alone:
+ * the rest may make no sense for a choice that is not complete yet, or that `where` is about to reject.
+ */
+import { settingName } from "../../../language/ir/index.ts";
+import {
+  type Declaration,
+  type Expression,
+  namesIn,
+  nodesIn,
+  type Setting,
+  type TypeNode,
+  type Unit,
+} from "../../../language/syntax/index.ts";
+
+interface Slice {
+  /** Parameters, types, definitions, and processes without their bodies. */
+  readonly declarations: readonly Declaration[];
+  /** The names that the expression mentions, itself or through these. */
+  readonly mentioned: ReadonlySet<string>;
+}
+
+export function sliceFor(expression: Expression, unit: Unit, settings: readonly Setting[]): Slice {
+  const all = unit.declarations.flatMap(withoutState).map((node) => ({ node, names: declaredBy(node) }));
+  const needed = new Set<Declaration>();
+  const mentioned = new Set(mentionedIn(expression));
+  // The set grows while it is gone through.
+  for (const name of mentioned) {
+    const prefix = name.replace(/\d+$/, "#");
+    for (const { node, names } of all) {
+      if (needed.has(node) || !(names.includes(name) || names.includes(prefix))) continue;
+      needed.add(node);
+      const values = settings.filter((setting) => settingName(setting) === node.name.text);
+      for (const other of mentionedIn([node, values])) mentioned.add(other);
+    }
+  }
+  return { declarations: all.map(({ node }) => node).filter((node) => needed.has(node)), mentioned };
+}
+
+type Stateless = Extract<Declaration, { kind: "param" | "type" | "define" | "process" }>;
+
+function withoutState(node: Declaration): readonly Stateless[] {
+  if (node.kind === "process") return [{ ...node, body: [] }];
+  return node.kind === "param" || node.kind === "type" || node.kind === "define" ? [node] : [];
+}
+
+/** With its cases and members; `n#` stands for n1, n2, … */
+function declaredBy(node: Stateless): readonly string[] {
+  if (node.kind === "process") return [node.name.text, `${node.alias.text}${node.range ? "#" : ""}`];
+  const values = typesIn(node).flatMap((type) => {
+    if (type.kind === "variantType") return type.cases.map(({ name }) => name.text);
+    if (type.kind === "symmetricType") return type.members.map(({ text }) => text);
+    return type.kind === "memberType" ? [`${type.prefix.text}#`] : [];
+  });
+  return [node.name.text, ...values];
+}
+
+const typesIn = (part: unknown) => nodesIn(part).filter((node): node is TypeNode => node.kind.endsWith("Type"));
+
+const mentionedIn = (part: unknown): readonly string[] => [
+  ...namesIn(part),
+  ...typesIn(part).flatMap((type) => (type.kind === "namedType" ? [type.name.text] : [])),
+];

@@ -1,0 +1,283 @@
+/**
+ * Properties of behaviours, once all states are known to be safe: the graph of states and steps is written down, each
+ * formula is decided on it, and a behaviour that violates one becomes a trace that the interpreter has judged by itself.
+ */
+
+import { InternalError } from "../../base/source/index.ts";
+import type { Model, StepClasses } from "../../language/ir/index.ts";
+import {
+  AbstractMachine,
+  type Finding,
+  lastState,
+  type Numbering,
+  type PropertyResult,
+  type Verdict,
+} from "../counterexample/index.ts";
+import {
+  type AbstractBehaviour,
+  type BuiltGraph,
+  buildGraph,
+  type CaseWorkers,
+  type Pause,
+  SideBySide,
+  type StateGraph,
+} from "../explore/index.ts";
+import type { Label, Machine, State } from "../interpreter/index.ts";
+import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
+import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
+import { labelling, type Naming, numberingOf } from "./numbering.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
+import { inBehaviours } from "./symmetry.ts";
+import { pathToLast, TemporalJudge, unknown } from "./temporal.ts";
+import { Watch } from "./watch.ts";
+import type { World } from "./world.ts";
+
+/**
+ * `verdict`, with what became of the model's properties of behaviours. They are looked at where nothing else is wrong, on
+ * `graph` where that was written down while the states were visited.
+ */
+export async function checkLiveness(
+  machine: Machine,
+  verdict: Verdict,
+  graph: ImagedGraph | undefined,
+  classes: StepClasses,
+  request: SearchRequest,
+  world: World,
+): Promise<Verdict> {
+  const { properties } = machine.model.behaviours;
+  const stopped = verdict.limit !== undefined || (verdict.findings.length > 0 && !request.continue);
+  if (stopped) return { ...verdict, properties: [...verdict.properties, ...properties.map(unknown)] };
+  const watch = new Watch(world, request, verdict.statistics.seconds);
+  try {
+    watch.enter("the graph of all steps");
+    watch.show({ ...verdict.statistics, queue: 0 });
+    return await new Decider(machine, verdict, classes, request, watch, world).run(graph);
+  } finally {
+    watch.end();
+  }
+}
+
+class Decider {
+  readonly #machine: Machine;
+  readonly #verdict: Verdict;
+  readonly #request: SearchRequest;
+  readonly #watch: Watch;
+  readonly #world: World;
+  readonly #classes: StepClasses;
+  #sideBySide: SideBySide | undefined;
+
+  constructor(
+    machine: Machine,
+    verdict: Verdict,
+    classes: StepClasses,
+    request: SearchRequest,
+    watch: Watch,
+    world: World,
+  ) {
+    this.#machine = machine;
+    this.#verdict = verdict;
+    this.#request = request;
+    this.#watch = watch;
+    this.#world = world;
+    this.#classes = classes;
+  }
+
+  /** `recorded`: what was written down already. */
+  async run(recorded: ImagedGraph | undefined): Promise<Verdict> {
+    const { model } = this.#machine;
+    const labelOf = labelling(this.#machine, this.#classes);
+    const built =
+      recorded ??
+      (this.#request.engine === "interpreter"
+        ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch.pause)
+        : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#world, this.#watch.pause));
+    if (built === undefined) return this.#ended([], model.behaviours.properties.map(unknown));
+    if (built === "memory") return this.#ended([], model.behaviours.properties.map(unknown), "memory");
+    const numbering = numberingOf(built, labelOf);
+    if (built.failed)
+      return this.#ended([failingAtom(this.#machine, built, numbering)], model.behaviours.properties.map(unknown));
+    const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
+    return {
+      ...verdict,
+      symmetry: verdict.symmetry && inBehaviours(verdict.symmetry, built.naming?.followed.sorts ?? []),
+    };
+  }
+
+  async #decideAll({ graph, abstract, naming }: ImagedGraph, numbering: Numbering): Promise<Verdict> {
+    const { behaviours } = this.#machine.model;
+    const { pause } = this.#watch;
+    const findings: Finding[] = [];
+    const verdicts: PropertyResult[] = [];
+    this.#watch.enter("behaviours");
+    const isCut = this.#verdict.statistics.cut > 0;
+    const judge = new TemporalJudge(this.#machine, graph, numbering, pause, isCut, await this.#workersOn(graph));
+    const narrowed = behaviours.properties.map((property) => naming?.followed.narrowed(property) ?? property);
+    judge.foresee(narrowed);
+    const stopped = judge.timelock();
+    if (stopped) findings.push(stopped);
+    let open: "bounds" | "formula" | undefined;
+    for (const [at, property] of behaviours.properties.entries()) {
+      if (this.#watch.limit !== undefined || (findings.length > 0 && !this.#request.continue)) {
+        verdicts.push(unknown(property));
+        continue;
+      }
+      this.#watch.show(property.name);
+      const decided = await judge.decide(narrowed[at]!);
+      verdicts.push(this.#ofEach(decided.verdict, naming));
+      if (decided.finding) findings.push({ ...decided.finding, property });
+      open ??= decided.open;
+    }
+    const refined = new Map<string, PropertyResult>();
+    for (const [refinement, behaviour] of abstract) {
+      const isOver = this.#watch.limit !== undefined || (findings.length > 0 && !this.#request.continue);
+      const isRefused = this.#verdict.properties.some(
+        ({ name, verdict }) => name === refinement.name && verdict !== "holds",
+      );
+      if (isRefused) continue;
+      const decided = isOver
+        ? { verdict: { name: refinement.name, verdict: "unknown" } as const }
+        : await decideAbstractFairness(this.#machine, refinement, behaviour, {
+            graph,
+            core: judge.core,
+            numbering,
+            pause,
+            followed: naming?.followed,
+            workersOn: (seen) => this.#workersOn(seen),
+          });
+      refined.set(refinement.name, this.#ofEach(decided.verdict, naming));
+      if (decided.finding) findings.push(decided.finding);
+    }
+    return this.#ended(findings, verdicts, this.#watch.limit ?? open, refined);
+  }
+
+  /** Those on the graph before are not needed any more. */
+  async #workersOn(graph: StateGraph): Promise<SideBySide | undefined> {
+    await this.#sideBySide?.end();
+    const workers = caseWorkersFor(graph, this.#request, this.#world);
+    this.#sideBySide = workers && new SideBySide(workers);
+    return this.#sideBySide;
+  }
+
+  /** What bounds hold up of the members that were looked at, they hold up of each. */
+  #ofEach(result: PropertyResult, naming: Naming | undefined): PropertyResult {
+    const { heldUp } = result;
+    if (!heldUp || !naming) return result;
+    const names = this.#machine.model.behaviours.fairness.map(({ name }) => name);
+    const all = naming.followed.withImages(heldUp.map((name) => names.indexOf(name)));
+    return { ...result, heldUp: [...new Set(names.filter((_name, at) => all.includes(at)))] };
+  }
+
+  /** Refinements of which only half is known. */
+  get #undecided(): ReadonlyMap<string, PropertyResult> {
+    return new Map(fairRefinements(this.#machine.model).map(({ name }) => [name, { name, verdict: "unknown" }]));
+  }
+
+  #ended(
+    findings: readonly Finding[],
+    verdicts: readonly PropertyResult[],
+    limit: Verdict["limit"] = this.#watch.limit,
+    refined: ReadonlyMap<string, PropertyResult> = this.#undecided,
+  ): Verdict {
+    const { statistics } = this.#verdict;
+    return {
+      ...this.#verdict,
+      findings: [...this.#verdict.findings, ...findings],
+      ...(limit === undefined ? {} : { limit }),
+      properties: [...this.#verdict.properties.map((item) => refined.get(item.name) ?? item), ...verdicts],
+      statistics: {
+        ...statistics,
+        seconds: this.#watch.seconds,
+        ...(this.#world.computer
+          ? { cpuSeconds: this.#world.computer.cpuSeconds(), peakMemory: this.#world.computer.peakMemory() }
+          : {}),
+      },
+    };
+  }
+}
+
+/** A graph with fewer is walked through sooner than a worker has started. */
+const leastSteps = 1_000_000;
+
+/** About what a worker takes: by itself, and for the index and the stacks of a walk. */
+const bytes = { ofWorker: 2 ** 25, ofState: 64 };
+
+/** As many as there are cores and memory for, where it is worth it. */
+function caseWorkersFor(graph: StateGraph, request: SearchRequest, world: World): CaseWorkers | undefined {
+  const { computer } = world;
+  if (!computer || graph.steps.length < (request.spreadFrom ?? leastSteps)) return undefined;
+  // The graph may have to be copied to where they can read it.
+  const left = memoryFor(request, world) - 2 * graph.bytes;
+  const ofEach = bytes.ofWorker + bytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
+  const count = Math.min(request.workers ?? computer.cores, Math.floor(left / ofEach));
+  return count > 1 ? { count, start: computer.startWorker, sleep: computer.sleep } : undefined;
+}
+
+async function interpretedGraph(
+  machine: Machine,
+  classes: StepClasses,
+  labelOf: (label: Label) => number,
+  { statistics }: Verdict,
+  pause: Pause,
+): Promise<ImagedGraph | undefined> {
+  const { model } = machine;
+  const atoms = atomsOf(model);
+  // Images of a state are numbers of 32 bits behind its predicates.
+  const first = 32 * Math.ceil(atoms.length / 32);
+  const images = fairRefinements(machine.model).map((refinement) => new AbstractMachine(machine, refinement));
+  const isTrue = (state: State) => (formula: Model["constraints"][number]) => {
+    const result = machine.evaluate(formula, state);
+    return "value" in result && result.value;
+  };
+  const inside = (state: State) => model.constraints.every(isTrue(state));
+  const all = labelsOf(model, classes);
+  const built = await buildGraph(
+    {
+      initial: () => machine.initialStates().states,
+      expand: (state) => {
+        const { steps, cuts, failures } = machine.expand(state);
+        const isUnknown = failures.length > 0 && !inside(state);
+        return {
+          steps: steps.map(({ target, label }) => ({ target, label: labelOf(label) })),
+          cuts: [...cuts.map((label) => labelOf(label)), ...(isUnknown ? [all.length - 1] : [])],
+        };
+      },
+      key: (state) => machine.key(state),
+      inside,
+      atom: (position, state) => {
+        if (position >= first) {
+          const number = images[(position - first) >>> 5]?.numberOf(state);
+          return number === undefined ? undefined : ((number >>> (position & 31)) & 1) === 1;
+        }
+        if (position >= atoms.length) return false;
+        const result = machine.evaluate(atoms[position]!, state);
+        return "value" in result ? result.value : undefined;
+      },
+    },
+    graphSize(model, statistics),
+    all,
+    images.length === 0 ? atoms.length : first + 32 * images.length,
+    pause,
+  );
+  if (!built) return undefined;
+  const abstract = fairRefinements(machine.model).map((refinement, at) => {
+    const image = images[at]!;
+    const behaviour: AbstractBehaviour = {
+      imageOf: (valuation) => built.graph.valuations[valuation]?.[first / 32 + at] ?? 0,
+      enabled: (number) => image.enabled(number),
+      taken: (before, after) => image.taken(before, after),
+    };
+    return [refinement, behaviour] as const;
+  });
+  return { ...built, abstract: new Map(abstract) };
+}
+
+/** A predicate has no value in the last state of the graph: a model error, with the way there. */
+function failingAtom(machine: Machine, { graph }: BuiltGraph<State>, numbering: Numbering): Finding {
+  const trace = pathToLast(graph, machine, numbering);
+  const state = lastState(trace);
+  for (const atom of machine.model.behaviours.atoms) {
+    const result = machine.evaluate(atom, state);
+    if ("failure" in result) return { kind: "error", failure: result.failure, trace };
+  }
+  throw new InternalError("the engine and the interpreter disagree about a predicate of a property");
+}

@@ -1,0 +1,63 @@
+/**
+ * After the verdict, the states of its search are visited once more by a compiled model that is measured. A
+ * pass of its own, so that nothing that measures is in the way of a search.
+ */
+
+import type { Verdict } from "../counterexample/index.ts";
+import { withEnoughRoom } from "../engine/index.ts";
+import { type Profile, profileStates } from "../explore/index.ts";
+import { asSearchable, type Machine } from "../interpreter/index.ts";
+import { toPlain } from "./plain-states.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
+import { Watch } from "./watch.ts";
+import type { World } from "./world.ts";
+
+/** How far the search went that is to be looked at again. */
+function extentOf(verdict: Verdict, continues: boolean): { readonly maxDepth?: number; readonly maxStates?: number } {
+  const { statistics, findings, limit } = verdict;
+  if (limit === "time" || limit === "memory" || limit === "interrupted") return { maxStates: statistics.states };
+  const isWhole = limit === undefined && (continues || findings.every(({ kind }) => kind === "unreached"));
+  return isWhole ? {} : { maxDepth: statistics.depth };
+}
+
+export async function profile(
+  machine: Machine,
+  verdict: Verdict,
+  request: SearchRequest & { readonly stepsOnly?: boolean },
+  world: World,
+): Promise<Profile> {
+  const { model } = machine;
+  const searchable = asSearchable(machine);
+  const watch = new Watch(world, request);
+  watch.enter("profile");
+  const states = machine.initialStates().states.filter((state) => {
+    const inside = searchable.inside(state);
+    return "value" in inside && inside.value;
+  });
+  const kinds = model.properties.map(({ kind }) => kind);
+  const options = {
+    ...extentOf(verdict, request.continue),
+    properties: [...kinds.keys()],
+    stepProperties: [...kinds.keys()].filter((at) => kinds[at] === "step invariant" || kinds[at] === "refinement"),
+    stepsOnly: request.stepsOnly,
+    memoryBytes: memoryFor(request, world),
+    now: () => world.now(),
+    endable: watch.endable,
+  };
+  try {
+    return await withEnoughRoom(model, async (layout) => {
+      const initial: Uint32Array[] = [];
+      for (const state of states) {
+        const words = layout.encode(toPlain(layout, state));
+        if ("crowded" in words) return words;
+        initial.push(words);
+      }
+      return profileStates({ ...options, layout, initial }, async (figures) => {
+        watch.show(figures);
+        return (await watch.pause()) ? "stop" : "continue";
+      });
+    });
+  } finally {
+    watch.end();
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * What can be said of single states and steps: a search for a state or a step that is wrong, with the compiled engine or the
+ * interpreter, over all states or one of each orbit. What came of it is a `Verdict`.
+ */
+
+import type { Sort, StepClasses } from "../../language/ir/index.ts";
+import { type SymmetryUse, type Verdict, watched } from "../counterexample/index.ts";
+import { Ended, type Outcome, type Resources, search } from "../explore/index.ts";
+import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
+import { compileAndSearch } from "./compiled.ts";
+import { findingOf, reordered } from "./findings.ts";
+import type { ImagedGraph } from "./graph.ts";
+import { memoryFor, type SearchRequest } from "./request.ts";
+import { allWereFew, whereOrderShows } from "./symmetry.ts";
+import { Watch } from "./watch.ts";
+import type { World } from "./world.ts";
+
+interface Explored {
+  readonly verdict: Verdict;
+  /** Where it was wanted and was written down while the states were visited. */
+  readonly graph?: ImagedGraph;
+}
+
+/** Looks at everything that `request` allows; `classes`: the graph is wanted, too. */
+export async function checkSafety(
+  machine: Machine,
+  request: SearchRequest,
+  world: World,
+  classes?: StepClasses,
+): Promise<Explored> {
+  const watch = new Watch(world, request);
+  try {
+    watch.enter("searching");
+    const found = await runReduced(machine, request, world, watch, classes);
+    const { outcome, resources, marks, symmetry, graph } = found;
+    const { statistics } = outcome;
+    const verdict: Verdict = {
+      findings:
+        outcome.kind === "violated"
+          ? outcome.violations.map((item) => reordered(findingOf(item, machine), machine))
+          : [],
+      limit: outcome.kind === "holds" ? undefined : outcome.limit,
+      found: outcome.kind === "inconclusive" ? outcome.found : undefined,
+      properties: outcome.properties,
+      symmetry,
+      outOfMemoryAt: found.outOfMemoryAt,
+      ...(outcome.kind === "holds" ? { marks } : {}),
+      statistics: {
+        states: statistics.states,
+        transitions: statistics.transitions,
+        depth: statistics.depth,
+        seconds: found.isRestarted ? watch.seconds : statistics.seconds,
+        cut: statistics.cut + statistics.constrained,
+        collision: resources?.collision,
+        bytesPerState: world.computer && resources?.bytesPerState,
+        cpuSeconds: world.computer?.cpuSeconds(),
+        peakMemory: world.computer?.peakMemory(),
+      },
+    };
+    return graph ? { verdict, graph } : { verdict };
+  } catch (error) {
+    if (!(error instanceof Ended)) throw error;
+    return { verdict: nothingYet(machine, error.limit, watch.seconds) };
+  } finally {
+    watch.end();
+  }
+}
+
+/** Ended before there was a single state. */
+function nothingYet({ model }: Machine, limit: Verdict["limit"], seconds: number): Verdict {
+  return {
+    findings: [],
+    limit,
+    properties: model.properties.map(({ name }) => ({ name, verdict: "unknown" })),
+    statistics: { states: 0, transitions: 0, depth: 0, seconds, cut: 0 },
+  };
+}
+
+interface Found {
+  readonly outcome: Outcome<State, Step, Label, Failure>;
+  readonly resources?: Resources;
+  readonly marks: Uint8Array;
+  readonly isRestarted?: boolean;
+  readonly outOfMemoryAt?: number;
+  readonly graph?: ImagedGraph;
+}
+
+/** With symmetry, if that is asked for; where it is not asked for expressly, first without: it may turn out not to be needed. */
+async function runReduced(
+  machine: Machine,
+  request: SearchRequest,
+  world: World,
+  watch: Watch,
+  classes: StepClasses | undefined,
+): Promise<Found & { readonly symmetry?: SymmetryUse }> {
+  const { renaming, maxStates = Number.POSITIVE_INFINITY } = request;
+  if (!renaming || renaming.sorts.length === 0) {
+    return { ...(await run(machine, request, world, watch, { classes })), symmetry: renaming?.use };
+  }
+  const { sorts, use, fewStates } = renaming;
+  if (fewStates > 0) {
+    const first = await run(machine, { ...request, maxStates: Math.min(fewStates, maxStates) }, world, watch, {
+      classes,
+    });
+    const { outcome } = first;
+    if (outcome.kind === "holds" || outcome.limit !== "states" || maxStates <= fewStates)
+      return { ...first, symmetry: allWereFew };
+  }
+  const rest = (): SearchRequest => ({
+    ...request,
+    maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
+  });
+  const found = await run(machine, fewStates > 0 ? rest() : request, world, watch, { sorts });
+  if (found.resources?.orderShows)
+    return { ...(await run(machine, rest(), world, watch, { classes })), symmetry: whereOrderShows, isRestarted: true };
+  return { ...found, symmetry: { ...use, exact: !found.resources?.approximate } };
+}
+
+async function run(
+  machine: Machine,
+  request: SearchRequest,
+  world: World,
+  watch: Watch,
+  more: { readonly sorts?: readonly Sort[]; readonly classes?: StepClasses } = {},
+): Promise<Found> {
+  const { computer } = world;
+  const options = {
+    continueAfterViolation: request.continue,
+    maxStates: request.maxStates,
+    maxDepth: request.maxDepth,
+    maxTime: request.maxTime,
+    deadlock: request.deadlock,
+    now: () => world.now(),
+    endable: watch.endable,
+    show: (text: string) => watch.show(text),
+  };
+  const { progress } = watch;
+  if (request.engine === "interpreter") {
+    const { searchable, seen, end } = watched(machine);
+    try {
+      return { outcome: await search<State, Step, Label, Failure>(searchable, options, progress), marks: seen };
+    } finally {
+      end();
+    }
+  }
+  const compiled = {
+    ...options,
+    exact: request.exact,
+    seed: request.seed ?? 0,
+    memoryBytes: memoryFor(request, world),
+    workers: request.workers ?? computer?.cores ?? 1,
+    spreadFrom: request.spreadFrom,
+    startWorker: computer?.startWorker,
+    sleep: computer?.sleep,
+    ...more,
+  };
+  return compileAndSearch(machine, compiled, progress);
+}

@@ -1,0 +1,332 @@
+/**
+ * Which units and configurations of a file are meant, and the typed model of each: from a parsed file to jobs that can be
+ * run. Everything that is wrong on the way is a diagnostic.
+ */
+
+import { closest, type Diagnostic, mistakesOfSize, type Phase, type Span } from "../../base/source/index.ts";
+import {
+  type Configuration,
+  configurations,
+  type Library,
+  link,
+  lower,
+  type Model,
+  type Program,
+  settingName,
+  standardOf,
+  violationsOf,
+} from "../../language/ir/index.ts";
+import type { Setting, Unit } from "../../language/syntax/tree.ts";
+import { type FamilyMember, inMember, membersOfFamily, settingsOfMember } from "./families/members.ts";
+
+/** One configuration of one model, ready to be explored. */
+export interface Job {
+  readonly path: string;
+  readonly configuration: Configuration;
+  readonly model: Model;
+  /** `TwoPhase`, `TwoPhase (seven)`. */
+  readonly name: string;
+  /** Which member of a family it is; empty outside of one. */
+  readonly member: FamilyMember;
+  /** The properties that are looked at, `deadlock` among them; all when absent. */
+  readonly wanted?: readonly string[];
+  /** Whether `wanted` is the user's choice (`--only`), to which the file's expectation does not apply. */
+  readonly isNarrowedByUser: boolean;
+  /** The same job with all properties. Present where `wanted` has only the violations that the file expects. */
+  readonly withAllProperties?: () => Job | undefined;
+  /** With the values that stand in the file, and no others. */
+  readonly isAsWritten: boolean;
+  /** Scenarios are run with the model's first or `default` configuration as it stands in the file. */
+  readonly withRuns: boolean;
+  /** What linking had to say about the model although nothing is wrong. */
+  readonly warnings: readonly Diagnostic[];
+  /** Scenarios that are not run because something else is set than in the file. */
+  readonly runsLeftOut: number;
+}
+
+/** `check NAME for p in S`. A member is typed when it has its turn: there may be thousands. */
+export interface Family extends Pick<Job, "path" | "configuration" | "name"> {
+  readonly members: readonly FamilyMember[];
+  jobOf(member: FamilyMember): Phase<Job>;
+}
+
+export const isJob = (check: Job | Family): check is Job => "model" in check;
+
+/** Whether this job is about a property: `deadlock`, or one of the model's. */
+export const looksFor = (property: string, { wanted }: Job): boolean =>
+  wanted === undefined || wanted.includes(property);
+
+export interface Lack {
+  readonly model: string;
+  readonly mistake: Diagnostic;
+}
+
+interface Selection {
+  /** In the order of the file. */
+  readonly checks: readonly (Job | Family)[];
+  /** Those that are no families. */
+  readonly jobs: readonly Job[];
+  /** What is asked for and a model has not: that model is left out, as long as another one has it. */
+  readonly lacking: readonly Lack[];
+  readonly theories: readonly {
+    readonly path: string;
+    readonly name: string;
+    readonly warnings: readonly Diagnostic[];
+  }[];
+  /** Configurations called `deep` that `--all` leaves to those who ask for them by name. */
+  readonly deep: number;
+}
+
+interface Choice {
+  readonly config?: string;
+  readonly all: boolean;
+  readonly only: readonly string[];
+  /** Also the properties that the configuration's `checks` leave out. */
+  readonly every?: boolean;
+  /** The only one of them that will be evaluated. */
+  readonly judged?: string;
+  /** All violations are looked for, not only those that are expected. */
+  readonly continue?: boolean;
+  /** Whether the caller can go through a family; otherwise naming one is a mistake. */
+  readonly families?: boolean;
+  /** Given beside the file; they win over those of the configuration. */
+  readonly settings: readonly Setting[];
+  /** Whether a model that lacks what is named may be left out; otherwise that is a mistake. */
+  readonly skips?: boolean;
+  /** Only this model of the file. */
+  readonly model?: string;
+  /** It is for the interpreter alone, whose sets may have any size. */
+  readonly largeSets?: boolean;
+}
+
+/** What `choice` means in the file at `path`. */
+export function selectJobs(path: string, library: Library, choice: Choice): Phase<Selection> {
+  const program = link(path, library);
+  if (!program.value || program.diagnostics.length > 0) return { diagnostics: program.diagnostics };
+  const checks: (Job | Family)[] = [];
+  const lacking: Lack[] = [];
+  const theories: Selection["theories"][number][] = [];
+  let deep = 0;
+  const diagnostics: Diagnostic[] = [];
+  for (const unit of program.value.units) {
+    if (choice.model !== undefined && unit.name.text !== choice.model) continue;
+    if (unit.kind === "theory") {
+      const typed = lower(program.value, unit, []);
+      diagnostics.push(...typed.diagnostics);
+      theories.push({ path, name: unit.name.text, warnings: typed.value?.deprecations ?? [] });
+      continue;
+    }
+    if (choice.all && choice.config === undefined) deep += configurations(unit).filter(isDeep).length;
+    const phase = selectModel(path, program.value, unit, choice);
+    checks.push(...(phase.value ?? []));
+    for (const mistake of phase.diagnostics) {
+      if (choice.skips && isLack(mistake, choice)) lacking.push({ model: unit.name.text, mistake });
+      else diagnostics.push(mistake);
+    }
+  }
+  // A model that has syntax errors, or uses a file that has, is not missing: the library reports those.
+  const { units, unread } = program.value;
+  const isThere =
+    unread.has(choice.model ?? "") || units.some(({ kind, name }) => kind === "model" && name.text === choice.model);
+  if (choice.model !== undefined && !isThere && checks.length + lacking.length + diagnostics.length === 0) {
+    diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
+  }
+  return { value: { checks, jobs: checks.filter(isJob), lacking, theories, deep }, diagnostics };
+}
+
+/** Minutes of work, by convention: what only a bug that hides deep would need. */
+const isDeep = ({ name }: Configuration): boolean => name === "deep";
+
+/** About what was asked for, and one model only. */
+function isLack({ rule, span }: Diagnostic, { settings }: Choice): boolean {
+  if (rule === "unknown-configuration" || rule === "unknown-property") return true;
+  return rule === "unknown-parameter" && isIn(settings, span);
+}
+
+/** Whether a place is in one of these settings, and not in the file. */
+const isIn = (settings: readonly Setting[], span: Span | undefined): boolean =>
+  settings.some((setting) => setting.span.source === span?.source);
+
+/** The settings that were given win over those of the configuration. */
+function override(configured: readonly Setting[], given: readonly Setting[]): readonly Setting[] {
+  const last = new Map(given.map((setting) => [settingName(setting), setting]));
+  return [...configured.filter((setting) => !last.has(settingName(setting))), ...last.values()];
+}
+
+function selectModel(path: string, program: Program, unit: Unit, choice: Choice): Phase<readonly (Job | Family)[]> {
+  const known = configurations(unit);
+  const chosen = chosenOf(known, unit, choice);
+  if (chosen.length === 0 && choice.config === undefined) {
+    const message = `${unit.name.text} has only the configuration \`deep\`, which \`--all\` skips`;
+    return { diagnostics: [{ rule: "unknown-configuration", message, hint: "check it with `--config deep`" }] };
+  }
+  if (chosen.length === 0) {
+    const names = known.map((item) => item.name);
+    const near = closest(choice.config!, names);
+    return {
+      diagnostics: [
+        {
+          rule: "unknown-configuration",
+          message: `${unit.name.text} has no configuration \`${choice.config}\``,
+          expected: names.join(", "),
+          hint: near ? `did you mean \`${near}\`?` : undefined,
+        },
+      ],
+    };
+  }
+  const standard = standardOf(known);
+  const phases = chosen.map((configuration) => {
+    const meant = { path, program, unit, configuration, choice, isStandard: configuration === standard };
+    return configuration.family ? selectFamily(meant) : selectJob(meant);
+  });
+  const diagnostics = onceEach(phases.flatMap((phase) => phase.diagnostics));
+  return { value: phases.flatMap(({ value }) => value ?? []), diagnostics };
+}
+
+/** The same mistake shows in every configuration; it is told once. */
+export function onceEach(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const told = new Map<string, Diagnostic>();
+  for (const item of diagnostics) if (!told.has(placeOf(item))) told.set(placeOf(item), item);
+  return [...told.values()];
+}
+
+function chosenOf(known: readonly Configuration[], unit: Unit, { config, all }: Choice): readonly Configuration[] {
+  if (config !== undefined) return known.filter(({ name }) => name === config);
+  if (!all) return [standardOf(known)];
+  const shallow = known.filter((item) => !isDeep(item));
+  // Beside families, a `default` that nobody wrote is needed for scenarios only.
+  const written = shallow.filter(({ outcomes }) => outcomes.length > 0);
+  return written.length === 0 || unit.declarations.some(({ kind }) => kind === "run") ? shallow : written;
+}
+
+interface Meant {
+  readonly path: string;
+  readonly program: Program;
+  readonly unit: Unit;
+  readonly configuration: Configuration;
+  readonly isStandard: boolean;
+  readonly choice: Choice;
+}
+
+/** A single job, where all its parameters are given. */
+function selectFamily(meant: Meant): Phase<Job | Family> {
+  const { path, program, unit, configuration, choice } = meant;
+  const { value: members = [], diagnostics } = membersOfFamily(program, unit, configuration, choice.settings);
+  const [first] = members;
+  if (first?.length === 0) return selectJob(meant);
+  const jobOf = (member: FamilyMember): Phase<Job> => {
+    const phase = selectJob(meant, member);
+    return { ...phase, diagnostics: phase.diagnostics.map((one) => inMember(one, member, configuration.span)) };
+  };
+  const tried: Phase<Job> = first ? jobOf(first) : { diagnostics };
+  if (!first || !tried.value) {
+    // What is wrong with the model's own values too is not the family's fault.
+    const plain = selectJob(meant);
+    return plain.value ? tried : plain;
+  }
+  const { name } = tried.value;
+  if (choice.families) return { value: { path, configuration, name, members, jobOf }, diagnostics: [] };
+  const message = `${name} is a family, and a single configuration is needed here`;
+  return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
+}
+
+function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
+  const { path, program, unit, configuration, isStandard, choice } = meant;
+  const settings = [...configuration.settings, ...settingsOfMember(member)];
+  const wanted = wantedOf(configuration, choice);
+  const judged = choice.judged === undefined ? wanted : [choice.judged];
+  const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || named(name, judged) };
+  const lowered = (given: readonly Setting[]) => lower(program, unit, override(settings, given), options);
+  const { value: model, diagnostics } = lowered(choice.settings);
+  if (!model) return { diagnostics: blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined) };
+  const unknown = choice.only.flatMap((name) => unknownProperty(name, model));
+  if (unknown.length > 0) return { diagnostics: unknown };
+  const isAsWritten = choice.settings.length === 0;
+  const job = {
+    path,
+    configuration,
+    member,
+    model: restrict(model, wanted),
+    wanted,
+    isNarrowedByUser: choice.only.length > 0,
+    withAllProperties:
+      wanted && choice.only.length === 0 && !configuration.checks
+        ? () => selectJob({ ...meant, choice: { ...choice, every: true } }, member).value
+        : undefined,
+    name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
+    isAsWritten,
+    warnings: [...model.deprecations, ...(program.variants.get(unit.name.text)?.warnings ?? [])],
+    withRuns: isStandard && isAsWritten,
+    runsLeftOut: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
+  };
+  return { value: job, diagnostics: [] };
+}
+
+/** A check that expects a violation looks for that alone: another one would end the search before it. */
+function wantedOf(configuration: Configuration, choice: Choice): Job["wanted"] {
+  const { checks, family } = configuration;
+  if (choice.only.length > 0) return choice.only;
+  if (choice.every) return undefined;
+  if (choice.continue) return checks;
+  const expected = violationsOf(configuration);
+  if (choice.all || family) return expected ?? checks;
+  // Other values may be a repair, and then everything is of interest.
+  return choice.settings.length > 0 ? checks : (checks ?? expected);
+}
+
+/**
+ * The mistakes worth telling: where a size is wrong, not its consequences; and when the file is fine with its own values,
+ * the given setting that broke it.
+ */
+function blame(
+  diagnostics: readonly Diagnostic[],
+  given: readonly Setting[],
+  isFineWith: (some: readonly Setting[]) => boolean,
+): readonly Diagnostic[] {
+  const found = diagnostics.filter((item) => mistakesOfSize.includes(item.rule));
+  const told = found.length > 0 ? found : diagnostics;
+  const [first] = told;
+  if (!first?.span || given.length === 0 || isIn(given, first.span) || !isFineWith([])) return told;
+  const setting = given.findLast((one) => isFineWith(given.filter((other) => other !== one))) ?? given.at(-1)!;
+  return [
+    {
+      ...first,
+      span: setting.span,
+      related: [{ span: first.span, message: "this is what it breaks" }, ...(first.related ?? [])],
+    },
+  ];
+}
+
+const placeOf = ({ rule, message, span }: Diagnostic): string =>
+  `${rule} ${span?.start} ${span?.source.path} ${message}`;
+
+/** `name` as it is declared, or an axiom's name without its theory. */
+const named = (name: string, wanted: readonly string[]) =>
+  wanted.includes(name) || wanted.includes(name.slice(name.lastIndexOf(".") + 1));
+
+function unknownProperty(name: string, model: Model): readonly Diagnostic[] {
+  const names = ["deadlock", ...[...model.properties, ...model.behaviours.properties].map((item) => item.name)];
+  if (names.some((item) => named(item, [name]))) return [];
+  const near = closest(name, names);
+  return [
+    {
+      rule: "unknown-property",
+      message: `${model.name} has no property \`${name}\``,
+      expected: names.length === 0 ? "nothing: the model has none" : names.join(", "),
+      hint: near ? `did you mean \`${near}\`?` : undefined,
+    },
+  ];
+}
+
+/** The model with the wanted properties only. */
+function restrict(model: Model, wanted: readonly string[] | undefined): Model {
+  if (!wanted) return model;
+  return {
+    ...model,
+    properties: model.properties.filter((item) => named(item.name, wanted)),
+    behaviours: {
+      ...model.behaviours,
+      properties: model.behaviours.properties.filter((item) => named(item.name, wanted)),
+    },
+  };
+}

@@ -1,0 +1,157 @@
+/**
+ * Random walks through a model, on all cores. A violation is made shorter, and then looked for among all shorter behaviours,
+ * as far as that is affordable: so it is known whether it is a shortest one.
+ */
+
+import { type Finding, minimise, type Traced, type Verdict } from "../counterexample/index.ts";
+import { assembleProbe, withEnoughRoom } from "../engine/index.ts";
+import { randomWalks, type SimulationResult, type WalkStatistics } from "../explore/index.ts";
+import { asSearchable, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
+import { findingOf, reordered } from "./findings.ts";
+import { toPlain } from "./plain-states.ts";
+import type { SearchRequest } from "./request.ts";
+import { checkSafety } from "./safety.ts";
+import { Watch } from "./watch.ts";
+import type { World } from "./world.ts";
+
+interface SimulationRequest extends SearchRequest {
+  readonly walks?: number;
+  readonly depth?: number;
+}
+
+/** What was done, beside the verdict. */
+export interface Simulation extends WalkStatistics {
+  readonly seed: number;
+  /** States of a walk, at most. */
+  readonly depth: number;
+  /** What became of the violation, if there was one. */
+  readonly found?: {
+    /** From 1. */
+    readonly walk: number;
+    /** Steps of the walk that found it. */
+    readonly steps: number;
+    /** Whether no behaviour with fewer steps ends like this, as far as anybody has looked. */
+    readonly shortest: boolean;
+  };
+}
+
+const defaults = { walks: 10_000, depth: 100, seed: 1 };
+/** States that may be visited to find a shorter way. */
+const mostSearched = 2_000_000;
+
+export async function simulateModel(
+  machine: Machine,
+  request: SimulationRequest,
+  world: World,
+): Promise<{ readonly verdict: Verdict; readonly simulation: Simulation }> {
+  const { walks, depth, seed } = { ...defaults, ...defined(request) };
+  const result = await takeWalks(machine, { ...request, walks, depth, seed }, world);
+  const { outcome, statistics } = result;
+  const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], machine) : undefined;
+  const shorter = first && isTraced(first) ? await shorten(first, machine, request, world) : undefined;
+  const finding = shorter?.finding ?? first;
+  return {
+    verdict: {
+      findings: finding ? [reordered(finding, machine)] : [],
+      limit: outcome.kind === "inconclusive" ? outcome.limit : undefined,
+      properties: outcome.properties,
+      statistics: {
+        states: statistics.states,
+        transitions: statistics.steps,
+        depth: outcome.statistics.depth,
+        seconds: statistics.seconds,
+        cut: outcome.statistics.cut,
+        cpuSeconds: world.computer?.cpuSeconds(),
+        peakMemory: world.computer?.peakMemory(),
+      },
+    },
+    simulation: {
+      ...statistics,
+      seed,
+      depth,
+      found:
+        first && isTraced(first) && shorter
+          ? { walk: (result.walk ?? 0) + 1, steps: first.trace.steps.length, shortest: shorter.shortest }
+          : undefined,
+    },
+  };
+}
+
+const defined = (request: SimulationRequest): Partial<typeof defaults> =>
+  Object.fromEntries(
+    (["walks", "depth", "seed"] as const).flatMap((name) =>
+      request[name] === undefined ? [] : [[name, request[name]]],
+    ),
+  );
+
+const isTraced = (finding: Finding): finding is Traced => "trace" in finding && finding.trace !== undefined;
+
+type Done = Extract<SimulationResult<State, Step, Label, Failure>, { readonly kind: "done" }>;
+
+async function takeWalks(machine: Machine, request: SimulationRequest & typeof defaults, world: World): Promise<Done> {
+  const { model } = machine;
+  const { computer } = world;
+  const watch = new Watch(world, request);
+  watch.enter("random walks");
+  try {
+    return await withEnoughRoom(model, (layout) => {
+      const simulated = {
+        probe: assembleProbe(layout, [...model.properties.keys()]),
+        encode: (state: State) => layout.encode(toPlain(layout, state)),
+      };
+      const options = {
+        walks: request.walks,
+        depth: request.depth,
+        seed: request.seed,
+        deadlock: request.deadlock,
+        maxTime: request.maxTime,
+        workers: request.workers ?? computer?.cores ?? 1,
+        startWorker: computer?.startWorker,
+        sleep: computer?.sleep,
+        now: () => world.now(),
+        endable: watch.endable,
+      };
+      return randomWalks<State, Step, Label, Failure>(asSearchable(machine), simulated, options, async (seen) => {
+        watch.show(seen);
+        return (await watch.pause()) ? "stop" : "continue";
+      });
+    });
+  } finally {
+    watch.end();
+  }
+}
+
+/** The same violation with fewer steps, and whether there is none with fewer still. */
+async function shorten(
+  finding: Traced,
+  machine: Machine,
+  request: SimulationRequest,
+  world: World,
+): Promise<{ readonly finding: Finding; readonly shortest: boolean }> {
+  const minimal = minimise(finding, machine);
+  const states = minimal.trace.steps.length + 1;
+  if (states === 1) return { finding: minimal, shortest: true };
+  const search = {
+    ...request,
+    continue: false,
+    // A step that fails leads to no state: the states in front of it are what is to be fewer.
+    maxDepth: finding.kind === "error" ? states : states - 1,
+    maxStates: mostSearched,
+    exact: false,
+  };
+  const { showProgress } = world;
+  const shown = showProgress && ((phase: string) => showProgress(`shorter ways, ${phase}`));
+  const { verdict } = await checkSafety(machine, search, { ...world, showProgress: shown });
+  const other = verdict.findings.find((item) => isSame(item, finding));
+  if (other && isTraced(other) && other.trace.steps.length < minimal.trace.steps.length)
+    return { finding: other, shortest: true };
+  const complete = verdict.findings.length === 0 && (verdict.limit === undefined || verdict.limit === "depth");
+  return { finding: minimal, shortest: complete };
+}
+
+function isSame(one: Finding, other: Finding): boolean {
+  if (one.kind !== other.kind) return false;
+  if (one.kind === "violated" && other.kind === "violated") return one.property === other.property;
+  if (one.kind === "error" && other.kind === "error") return one.failure.span === other.failure.span;
+  return true;
+}

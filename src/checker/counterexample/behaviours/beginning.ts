@@ -1,0 +1,288 @@
+/**
+ * Whether a finite trace decides a formula, whatever follows: the judge of beginnings that were found in a graph. It knows
+ * no graph and no automata. Mostly it is enough to evaluate the formula with everything unknown that lies ahead; where
+ * parts of it contradict each other (`◇ a` and `□ ¬a`), it is asked for a continuation with every guess of what is true there.
+ */
+
+import { InternalError } from "../../../base/source/index.ts";
+import type { Behaviours, Formula } from "../../../language/ir/index.ts";
+import type { Machine } from "../../interpreter/index.ts";
+import type { Reaching } from "./behaviour.ts";
+import { stateAt, type Trace } from "./trace.ts";
+
+type Known = boolean | undefined;
+
+/** More guesses than these would take too long. */
+const mostTemporal = 7;
+const mostLiterals = 9;
+
+/** The value that the formula has on all behaviours that begin like this; undefined when it is open, or nobody knows. */
+export function valueFrom(
+  trace: Trace,
+  formula: Formula,
+  behaviours: Behaviours,
+  machine: Machine,
+  reaching: Reaching,
+): Known {
+  const count = trace.steps.length;
+  const ofPlace = Array.from({ length: count + 1 }, (_none, at) => {
+    const state = stateAt(trace, at);
+    const label = trace.steps[at]?.label;
+    return new Map(
+      literalsIn(formula).map((literal): readonly [string, Known] => {
+        const name = nameOf(literal);
+        if (literal.kind === "canReach") return [name, reaching(literal.goal, state)];
+        if (literal.kind === "taken") {
+          const patterns = behaviours.events[literal.event] ?? [];
+          // After the last state, the behaviour may pause first.
+          return [name, label !== undefined && patterns.some((pattern) => machine.fits(pattern, label))];
+        }
+        const result = machine.evaluate(behaviours.atoms[literal.atom]!, state);
+        return [name, "value" in result ? result.value : undefined];
+      }),
+    );
+  });
+  return decided(formula, ofPlace);
+}
+
+type Places = readonly ReadonlyMap<string, Known>[];
+
+function decided(formula: Formula, ofPlace: Places): Known {
+  const plain = evaluated(formula, ofPlace);
+  if (plain !== undefined) return plain;
+  if (!isSmall(formula)) return decidedInParts(formula, ofPlace);
+  const names = [...new Set(literalsIn(formula).map(nameOf))];
+  const temporal = [...new Set(temporalIn(formula))];
+  const guesses = new Guesses(temporal, names);
+  const canBe = (value: boolean) => guesses.canGoOn(formula, value, ofPlace);
+  return canBe(true) ? (canBe(false) ? undefined : true) : false;
+}
+
+/** Of a formula that is too large, one part may be enough: what is said of one member. */
+function decidedInParts(formula: Formula, ofPlace: Places): Known {
+  if (formula.kind === "not") return not(decided(formula.operand, ofPlace));
+  if (formula.kind === "and" || formula.kind === "or") {
+    const { kind, operands } = formula;
+    // With each operand, those that may contradict it.
+    const groups = operands.map((operand): Formula => {
+      const names = literalsIn(operand).map(nameOf);
+      const near = operands.filter((other) => literalsIn(other).some((literal) => names.includes(nameOf(literal))));
+      const group = { kind, operands: near };
+      return near.length > 1 && isSmall(group) ? group : operand;
+    });
+    return (kind === "and" ? and : or)(groups.map((group) => decided(group, ofPlace)));
+  }
+  if (formula.kind !== "always" && formula.kind !== "eventually") return undefined;
+  const kind = formula.kind === "always" ? "and" : "or";
+  const operands = partsOf(formula.operand).map((operand) => ({ ...formula, operand }));
+  return formula.operand.kind === kind ? decidedInParts({ kind, operands }, ofPlace) : undefined;
+}
+
+const isSmall = (formula: Formula): boolean =>
+  new Set(temporalIn(formula)).size <= mostTemporal && new Set(literalsIn(formula).map(nameOf)).size <= mostLiterals;
+
+type Literal = Extract<Formula, { readonly kind: "state" | "taken" | "canReach" }>;
+
+const nameOf = (literal: Literal): string => JSON.stringify(literal);
+
+function partsOf(formula: Formula): readonly Formula[] {
+  switch (formula.kind) {
+    case "not":
+    case "always":
+    case "eventually":
+      return [formula.operand];
+    case "and":
+    case "or":
+      return formula.operands;
+    case "until":
+      return [formula.left, formula.right];
+    case "constant":
+    case "state":
+    case "taken":
+    case "canReach":
+      return [];
+  }
+}
+
+function literalsIn(formula: Formula): readonly Literal[] {
+  if (formula.kind === "state" || formula.kind === "taken" || formula.kind === "canReach") return [formula];
+  return partsOf(formula).flatMap(literalsIn);
+}
+
+function temporalIn(formula: Formula): readonly Formula[] {
+  const inner = partsOf(formula).flatMap(temporalIn);
+  const isTemporal = formula.kind === "always" || formula.kind === "eventually" || formula.kind === "until";
+  return isTemporal ? [formula, ...inner] : inner;
+}
+
+const not = (value: Known): Known => (value === undefined ? undefined : !value);
+const or = (values: readonly Known[]): Known =>
+  values.includes(true) ? true : values.includes(undefined) ? undefined : false;
+const and = (values: readonly Known[]): Known => not(or(values.map(not)));
+
+/** The value in the first place; behind the last one, everything is unknown. */
+function evaluated(formula: Formula, places: Places): Known {
+  const values = (part: Formula): readonly Known[] => {
+    const backwards = (rule: (at: number, later: Known) => Known): readonly Known[] => {
+      const found: Known[] = places.map(() => undefined);
+      for (let at = places.length - 1; at >= 0; at--) found[at] = rule(at, found[at + 1]);
+      return found;
+    };
+    switch (part.kind) {
+      case "constant":
+        return places.map(() => part.value);
+      case "not":
+        return values(part.operand).map(not);
+      case "and":
+      case "or": {
+        const lists = part.operands.map(values);
+        return places.map((_place, at) => (part.kind === "and" ? and : or)(lists.map((list) => list[at])));
+      }
+      case "always": {
+        const now = values(part.operand);
+        return backwards((at, later) => and([now[at], later]));
+      }
+      case "eventually": {
+        const now = values(part.operand);
+        return backwards((at, later) => or([now[at], later]));
+      }
+      case "until": {
+        const [left, right] = [values(part.left), values(part.right)];
+        return backwards((at, later) => or([right[at], and([left[at], later])]));
+      }
+      default:
+        return places.map((place) => place.get(nameOf(part)));
+    }
+  };
+  return values(formula)[0];
+}
+
+/** The value of a temporal part here if it is false from the next place on, and if it is true. */
+function rangeOf(part: Formula, isTrue: (inner: Formula) => boolean): readonly [boolean, boolean] {
+  switch (part.kind) {
+    case "always":
+      return [false, isTrue(part.operand)];
+    case "eventually":
+      return [isTrue(part.operand), true];
+    case "until":
+      return [isTrue(part.right), isTrue(part.right) || isTrue(part.left)];
+    default:
+      throw new InternalError("only temporal parts are guessed");
+  }
+}
+
+/** What is true of a state and the step from it. */
+type Letter = ReadonlyMap<string, boolean>;
+
+/** What a guess and a letter ask of the next guess (`next & mask` is `bits`), and which promises are not put off. */
+interface Onward {
+  readonly mask: number;
+  readonly bits: number;
+  readonly kept: number;
+}
+
+/** Guesses of which temporal parts are true in a place, in bits; those from which some behaviour is as guessed are alive. */
+class Guesses {
+  readonly #temporal: readonly Formula[];
+  readonly #names: readonly string[];
+  #alive: readonly number[];
+
+  constructor(temporal: readonly Formula[], names: readonly string[]) {
+    this.#temporal = temporal;
+    this.#names = names;
+    this.#alive = Array.from({ length: 2 ** temporal.length }, (_none, guess) => guess);
+    const letters = this.#letters(new Map());
+    const onward = this.#alive.map((guess) => {
+      const ways = letters.flatMap((letter) => this.#onward(guess, letter) ?? []);
+      return [...new Map(ways.map((way) => [`${way.mask} ${way.bits} ${way.kept}`, way])).values()];
+    });
+    for (let before = -1; before !== this.#alive.length; ) {
+      before = this.#alive.length;
+      // No step at all, if nothing is promised, is no way to go on either.
+      for (const promise of [0, ...temporal.map((_part, at) => 1 << at)]) this.#keep(onward, promise);
+    }
+  }
+
+  /** Whether some behaviour begins like this and gives the formula this value. */
+  canGoOn(formula: Formula, value: boolean, places: readonly ReadonlyMap<string, Known>[]): boolean {
+    let guesses: ReadonlySet<number> | undefined;
+    for (const place of places) {
+      const letters = this.#letters(place);
+      const next = new Set<number>();
+      for (const guess of guesses ?? Array.from({ length: 2 ** this.#temporal.length }, (_none, at) => at)) {
+        for (const letter of letters) {
+          if (!guesses && this.#isTrue(formula, guess, letter) !== value) continue;
+          const way = this.#onward(guess, letter);
+          if (way) for (const after of this.#alive) if ((after & way.mask) === way.bits) next.add(after);
+        }
+      }
+      guesses = next;
+    }
+    return guesses !== undefined && guesses.size > 0;
+  }
+
+  /** Leaves those from which a way leads to a step that keeps the promise. */
+  #keep(onward: readonly (readonly Onward[])[], promise: number): void {
+    const found = new Set<number>();
+    for (let before = -1; before !== found.size; ) {
+      before = found.size;
+      for (const guess of this.#alive) {
+        const leads = ({ mask, bits, kept }: Onward) =>
+          this.#alive.some((next) => (next & mask) === bits && ((kept & promise) === promise || found.has(next)));
+        if (!found.has(guess) && (onward[guess] as readonly Onward[]).some(leads)) found.add(guess);
+      }
+    }
+    this.#alive = [...found];
+  }
+
+  /** All letters that agree with what is known. */
+  #letters(known: ReadonlyMap<string, Known>): readonly Letter[] {
+    let letters: readonly Letter[] = [new Map()];
+    for (const name of this.#names) {
+      const value = known.get(name);
+      const values = value === undefined ? [false, true] : [value];
+      letters = letters.flatMap((letter) => values.map((one) => new Map([...letter, [name, one]])));
+    }
+    return letters;
+  }
+
+  /** Undefined when the guess is wrong with this letter. */
+  #onward(guess: number, letter: Letter): Onward | undefined {
+    let [mask, bits, kept] = [0, 0, 0];
+    for (const [at, part] of this.#temporal.entries()) {
+      const bit = 1 << at;
+      const isGuessed = (guess & bit) !== 0;
+      const isTrue = (inner: Formula) => this.#isTrue(inner, guess, letter);
+      const [low, high] = rangeOf(part, isTrue);
+      if (low !== isGuessed && high !== isGuessed) return undefined;
+      if (low !== high) {
+        mask |= bit;
+        if (isGuessed) bits |= bit;
+      }
+      const isPutOff = part.kind === "always" ? !isGuessed && high : isGuessed && !low;
+      if (!isPutOff) kept |= bit;
+    }
+    return { mask, bits, kept };
+  }
+
+  #isTrue(formula: Formula, guess: number, letter: Letter): boolean {
+    switch (formula.kind) {
+      case "constant":
+        return formula.value;
+      case "not":
+        return !this.#isTrue(formula.operand, guess, letter);
+      case "and":
+        return formula.operands.every((part) => this.#isTrue(part, guess, letter));
+      case "or":
+        return formula.operands.some((part) => this.#isTrue(part, guess, letter));
+      case "state":
+      case "taken":
+      case "canReach":
+        return letter.get(nameOf(formula)) === true;
+      case "always":
+      case "eventually":
+      case "until":
+        return (guess & (1 << this.#temporal.indexOf(formula))) !== 0;
+    }
+  }
+}

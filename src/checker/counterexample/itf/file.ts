@@ -1,0 +1,83 @@
+/**
+ * The versions of a saved ITF file. In version 2, every field of `#meta` is a string, as the Rust `itf` crate requires; structured
+ * fields hold JSON text. Version 1 has no `format-version`, and holds those fields as JSON values. `ItfDocument` is version 1,
+ * which is also what `--json` embeds.
+ */
+import type { Json } from "../../../base/log/index.ts";
+import type { ItfDocument, TraceOrigin } from "./document.ts";
+
+const versionField = "format-version";
+const currentVersion = "lockstep/itf/2";
+const structuredFields = ["parameters", "set", "fault", "failed"];
+
+type Meta = Readonly<Record<string, Json>>;
+
+/** The document as it is saved. */
+export function storedDocument(document: ItfDocument): ItfDocument {
+  const fields = Object.entries(document["#meta"] as Meta).map(([name, value]) => [
+    name,
+    structuredFields.includes(name) ? JSON.stringify(value) : value,
+  ]);
+  return { ...document, "#meta": { [versionField]: currentVersion, ...Object.fromEntries(fields) } };
+}
+
+type Failure = { readonly failure: string };
+
+/** Parses a saved file of any known version. `failure` is a sentence that says why the text is not such a file. */
+export function readDocument(text: string): { readonly document: ItfDocument; readonly origin: TraceOrigin } | Failure {
+  const json = parsed(text) as Partial<ItfDocument> | null | undefined;
+  if (json === undefined) return { failure: "it is no JSON" };
+  const read = readMeta((json?.["#meta"] ?? {}) as Meta);
+  if ("failure" in read) return read;
+  if (typeof json !== "object" || json === null || !Array.isArray(json.states) || json.states.length === 0) {
+    return { failure: "it is no ITF trace: it has no `states`" };
+  }
+  if (!json.states.every((state) => typeof state === "object" && state !== null))
+    return { failure: "one of its states is no object" };
+  const origin = read.meta as Partial<TraceOrigin>;
+  if (typeof origin.source !== "string" || typeof origin.model !== "string") {
+    return {
+      failure:
+        "its `#meta` does not say which model it is of (`source`, `model`); only traces that Lockstep saved can be replayed",
+    };
+  }
+  const texts = (value: unknown): readonly string[] =>
+    Array.isArray(value) ? value.filter((item) => typeof item === "string") : [];
+  return {
+    document: { ...(json as ItfDocument), "#meta": read.meta },
+    origin: {
+      source: origin.source,
+      model: origin.model,
+      configuration: typeof origin.configuration === "string" ? origin.configuration : "default",
+      parameters: origin.parameters ?? {},
+      set: texts(origin.set),
+      fault: texts(origin.fault),
+      kind: origin.kind ?? "violated",
+      property: typeof origin.property === "string" ? origin.property : undefined,
+    },
+  };
+}
+
+/** Converts `#meta` to version 1. */
+function readMeta({ [versionField]: version, ...stored }: Meta): { readonly meta: Meta } | Failure {
+  if (version === undefined) return { meta: stored };
+  if (version !== currentVersion)
+    return {
+      failure: `its format is ${JSON.stringify(version)}, and this version of Lockstep reads "${currentVersion}" and older; use a newer Lockstep`,
+    };
+  const meta: Record<string, Json> = { ...stored };
+  for (const name of structuredFields.filter((field) => field in stored)) {
+    const value = parsed(String(stored[name]));
+    if (value === undefined) return { failure: `\`${name}\` in its \`#meta\` is not JSON text` };
+    meta[name] = value;
+  }
+  return { meta };
+}
+
+function parsed(text: string): Json | undefined {
+  try {
+    return JSON.parse(text) as Json;
+  } catch {
+    return undefined;
+  }
+}

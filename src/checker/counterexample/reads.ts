@@ -1,0 +1,141 @@
+/** Which parts of a formula read the state, so that their values say something to people. */
+
+import { spanText } from "../../base/source/index.ts";
+import {
+  type Binder,
+  type Expr,
+  isTemporal,
+  isTooLargeToBuild,
+  type Local,
+  mentions,
+  partsOf,
+  type StateRead,
+} from "../../language/ir/index.ts";
+import type { Machine, State, Value } from "../interpreter/index.ts";
+import { type Frame, phrase } from "./text/expressions.ts";
+
+/** An expression with what its names stand for: it can be evaluated in any state. */
+export interface Closure {
+  readonly expression: Expr;
+  readonly scope: Frame;
+}
+
+const most = { reads: 16, visits: 5000 };
+
+/** What these formulas read, by its text: `b1.value`. Quantifiers range over what their domains have in `state`. */
+export function stateReads(
+  formulas: readonly Closure[],
+  machine: Machine,
+  state: State,
+  old?: State,
+): ReadonlyMap<string, Closure> {
+  const found = new Map<string, Closure>();
+  // Names that a comprehension or a pattern binds have no one value.
+  const open = new Set<number>();
+  let visits = 0;
+  const isEnough = () => found.size >= most.reads || ++visits > most.visits;
+
+  function visit(expression: Expr, scope: Frame): void {
+    if (isEnough()) return;
+    const isWhole = readable(expression) || isBuiltIn(expression);
+    if (isWhole && !desugared(expression) && !isTemporal(expression) && !mentions(expression, open))
+      found.set(phrase(expression, scope, machine), { expression, scope });
+    else if (expression.kind === "quantifier") each(expression.binders, expression.body, scope);
+    else if (expression.kind === "apply" && isTemporal(expression)) enter(expression, scope);
+    else if (!isBuiltIn(expression) && expression.kind !== "old") {
+      for (const { id } of boundBy(expression)) open.add(id);
+      for (const part of partsOf(expression)) visit(part, scope);
+    }
+  }
+
+  function each([binder, ...rest]: readonly Binder[], body: Expr, scope: Frame): void {
+    if (!binder) visit(body, scope);
+    if (!binder || mentions(binder.domain, open)) return;
+    visit(binder.domain, scope);
+    for (const item of machine.items(binder.domain, state, old, scope.bindings, scope.self) ?? []) {
+      if (isEnough()) return;
+      each(rest, body, { ...scope, bindings: new Map(scope.bindings).set(binder.local.id, item) });
+    }
+  }
+
+  function enter(call: Expr & { kind: "apply" }, { bindings, self }: Frame): void {
+    if (call.arguments.some(isTemporal)) return;
+    const inner = frameOfCall(call, (part) => machine.value(part, state, old, bindings, self));
+    if (inner) visit(call.define.body, inner);
+  }
+
+  for (const { expression, scope } of formulas) visit(expression, scope);
+  return found;
+}
+
+/** What names stand for in the body of a define; undefined where an argument has no value. */
+export function frameOfCall(
+  call: Expr & { kind: "apply" },
+  evaluate: (part: Expr) => Value | undefined,
+): Frame | undefined {
+  const bindings = new Map<number, Value>();
+  for (const [index, parameter] of call.define.parameters.entries()) {
+    const argument = call.arguments[index];
+    const value = argument && evaluate(argument);
+    if (value === undefined) return undefined;
+    bindings.set(parameter.id, value);
+  }
+  const self = call.self && evaluate(call.self);
+  return { bindings, self: typeof self === "string" ? self : undefined };
+}
+
+/** `sent Vote`, `partitioned(p, q)`: it reads the state, and the parts that do so have no text of their own. */
+const isBuiltIn = (expression: Expr): boolean =>
+  expression.kind === "sent" ||
+  expression.kind === "enabled" ||
+  (!isTemporal(expression) &&
+    partsOf(expression).some((part) => desugared(part) || (part.span === expression.span && !isStateless(part))));
+
+export function boundBy(expression: Expr): readonly Local[] {
+  if (expression.kind === "match") return expression.arms.flatMap(({ binds }) => binds.flatMap((local) => local ?? []));
+  if (expression.kind === "choose") return [expression.binder.local];
+  return "binders" in expression ? expression.binders.map(({ local }) => local) : [];
+}
+
+/** Whether the value says something that the text does not: a read of the state, not a constant. */
+export const readable = (expression: Expr): boolean =>
+  [
+    "read",
+    "field",
+    "index",
+    "valueOf",
+    "caseField",
+    "apply",
+    "aggregate",
+    "slice",
+    "old",
+    "builtin",
+    "choose",
+  ].includes(expression.kind) &&
+  !isStateless(expression) &&
+  !isTooLargeToBuild(expression);
+
+/** Whether a read of the environment stands where its variable is not written. */
+export const desugared = (expression: Expr) =>
+  expression.kind === "read" &&
+  expression.variable.role !== "field" &&
+  !spanText(expression.span).includes(expression.variable.name);
+
+export function isStateless(expression: Expr): boolean {
+  switch (expression.kind) {
+    case "read":
+    case "inbox":
+    case "sent":
+    case "enabled":
+    case "urgent":
+    case "apply":
+    case "old":
+    case "choose":
+    case "setOf":
+    case "mapOf":
+    case "sequenceOf":
+      return false;
+    default:
+      return partsOf(expression satisfies Exclude<Expr, StateRead>).every(isStateless);
+  }
+}

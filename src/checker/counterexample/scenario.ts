@@ -1,0 +1,186 @@
+/**
+ * Runs a scenario (`run NAME { … }`): a set of candidate states is followed from the initial states, each line keeps the
+ * targets of the steps that it means, and every `expect` must hold in each candidate. A failure says which line, what was
+ * possible instead, and what blocks the wanted step.
+ */
+
+import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
+import type { Run, RunStep, RunTarget } from "../../language/ir/index.ts";
+import type { Machine, State, Step, Value } from "../interpreter/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
+import { explain } from "./explain.ts";
+import { distance, matches, matchesEnvelope } from "./match.ts";
+import { oneLine } from "./text/expressions.ts";
+import { actionText, actor, messageText } from "./text/label.ts";
+import { shower } from "./text/show.ts";
+
+export interface RunResult {
+  readonly run: Run;
+  /** Why it fails; absent when it passes. */
+  readonly failure?: Diagnostic;
+  /** One way through it, as far as it goes: to a state in which it fails, if it does. */
+  readonly trace?: Trace;
+}
+
+/** More candidates than this are no scenario: it has to say more about its steps. */
+const mostCandidates = 20_000;
+
+export function runScenario(machine: Machine, run: Run): RunResult {
+  const arrivals = new WeakMap<State, { readonly from: State; readonly step: Step }>();
+  const traceTo = (state: State | undefined): Trace | undefined => {
+    if (!state) return undefined;
+    const way = [];
+    for (let last = arrivals.get(state); last; last = arrivals.get(last.from)) way.unshift(last);
+    return { model: machine.model, initial: way[0]?.from ?? state, steps: way.map(({ step }) => step) };
+  };
+  const fail = (diagnostic: Omit<Diagnostic, "rule">, state?: State): RunResult => ({
+    run,
+    trace: traceTo(state),
+    failure: { rule: "scenario", ...diagnostic },
+  });
+  const initial = machine.initialStates();
+  const error = initial.failures[0];
+  if (error)
+    return fail({ span: error.span, message: `run ${run.name}: a model error in the initial state: ${error.message}` });
+  let candidates = distinct(machine, initial.states);
+  for (const step of run.steps) {
+    if (step.kind === "expect") {
+      for (const state of candidates) {
+        const failure = expectation(machine, run, step, state, candidates.length);
+        if (failure) return fail(failure, state);
+      }
+      continue;
+    }
+    const next: State[] = [];
+    for (const state of candidates) {
+      const expansion = machine.expand(state, step.target.actions);
+      const found = expansion.steps.filter((item) => matches(machine, step.target, item.label, state));
+      const failed = expansion.failures.find((item) => matches(machine, step.target, item.label, state));
+      if (failed)
+        return fail({ span: step.span, message: `run ${run.name}: this step fails: ${failed.failure.message}` }, state);
+      if (step.kind === "disabled" && found.length > 0) {
+        return fail(
+          {
+            span: step.span,
+            message: `run ${run.name}: ${text(step.target)} is enabled here, and was expected not to be`,
+          },
+          state,
+        );
+      }
+      for (const item of found) arrivals.set(item.target, { from: state, step: item });
+      next.push(...found.map((item) => item.target));
+    }
+    if (step.kind === "disabled") continue;
+    if (next.length === 0) return fail(impossible(machine, run, step.target, candidates), candidates[0]);
+    candidates = distinct(machine, next);
+    if (candidates.length > mostCandidates) {
+      return fail({
+        span: step.span,
+        message: `run ${run.name}: more than ${mostCandidates} states are possible after this step`,
+        hint: "name the members, parameters and picks that are meant",
+      });
+    }
+  }
+  return { run, trace: traceTo(candidates[0]) };
+}
+
+const text = (target: RunTarget) => `\`${oneLine(spanText(target.span))}\``;
+
+function distinct(machine: Machine, states: readonly State[]): readonly State[] {
+  const known = new Map(states.map((state) => [machine.key(state), state]));
+  return [...known.values()];
+}
+
+function expectation(
+  machine: Machine,
+  run: Run,
+  step: RunStep & { kind: "expect" },
+  state: State,
+  candidates: number,
+): Omit<Diagnostic, "rule"> | undefined {
+  const { condition } = step;
+  const result = machine.evaluate(condition, state);
+  if ("failure" in result)
+    return { span: step.span, message: `run ${run.name}: this expectation has no value: ${result.failure.message}` };
+  if (result.value) return undefined;
+  const reason = explain(machine, condition, state);
+  const values = reason?.values.length ? reason.values.join(", ") : undefined;
+  return {
+    span: step.span,
+    message: `run ${run.name}: this expectation does not hold${candidates > 1 ? ` in one of ${candidates} possible states` : ""}`,
+    expected: oneLine(spanText(condition.span)),
+    found: reason ? [reason.facts.join(" ∧ "), ...(values ? [values] : [])].join(", where ") : undefined,
+  };
+}
+
+/** What could have happened instead, and why the wanted step could not. */
+function impossible(
+  machine: Machine,
+  run: Run,
+  target: RunTarget,
+  candidates: readonly State[],
+): Omit<Diagnostic, "rule"> {
+  const show = shower(machine);
+  const enabled = new Set<string>();
+  for (const state of candidates) {
+    for (const { label } of machine.expand(state).steps) {
+      const sender = label.envelope ? ` from ${label.envelope.from}` : "";
+      enabled.add(
+        label.self === undefined ? actionText(label, show) : `${actor(label)}.${actionText(label, show)}${sender}`,
+      );
+    }
+  }
+  const listed = [...enabled].slice(0, 8).join(", ");
+  const [state] = candidates;
+  const reason = state && obstacle(machine, target, state);
+  return {
+    span: target.span,
+    message: `run ${run.name}: ${text(target)} cannot happen here${reason === undefined ? "" : `: ${reason}`}`,
+    found:
+      enabled.size === 0
+        ? "nothing is enabled"
+        : `enabled: ${listed}${enabled.size > 8 ? ` and ${enabled.size - 8} more` : ""}`,
+  };
+}
+
+/** What is in the way of the wanted step: of a message, that it is not there, and which one comes nearest. */
+function obstacle(machine: Machine, target: RunTarget, state: State): string | undefined {
+  const { envelope: wanted } = target;
+  const to = wanted?.to && machine.value(wanted.to, state);
+  const missing = wanted && absence(machine, wanted, to, state);
+  if (missing !== undefined) return missing;
+  const self = target.self ? machine.value(target.self, state) : to;
+  const blocked = machine
+    .blocked(state, 2000)
+    .find(
+      ({ action, self: actor, envelope }) =>
+        target.actions.includes(action) &&
+        (self === undefined || actor === undefined || actor === self) &&
+        (!wanted || !envelope || matchesEnvelope(machine, wanted, envelope, state)),
+    );
+  if (!blocked) return undefined;
+  const { source, start } = blocked.span;
+  // A variant's guard may stand in the file of its base.
+  const where = source.path === machine.model.path ? "line " : `${source.path}:`;
+  return `${blocked.reason} (${where}${positionAt(source, start).line})`;
+}
+
+/** Undefined when such a message is in flight. */
+function absence(
+  machine: Machine,
+  wanted: NonNullable<RunTarget["envelope"]>,
+  to: Value | undefined,
+  state: State,
+): string | undefined {
+  const { message } = wanted;
+  const inFlight = state
+    .envelopes(message.network)
+    .map(({ envelope }) => envelope)
+    .filter((envelope) => envelope.message === message && (to === undefined || envelope.to === to));
+  const distances = inFlight.map((envelope) => distance(machine, wanted, envelope, state));
+  const least = Math.min(...distances);
+  if (least === 0) return undefined;
+  const nearest = inFlight[distances.indexOf(least)];
+  if (!nearest) return `no ${message.name}${to === undefined ? "" : ` to ${machine.show(to)}`} is in flight`;
+  return `no such message is in flight; the nearest is ${messageText(nearest, shower(machine))} from ${nearest.from} to ${nearest.to}`;
+}

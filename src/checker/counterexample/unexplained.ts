@@ -1,0 +1,162 @@
+/**
+ * Why the history of a trace is not linearizable: the first answer that no order explains, the operation that stands in its way,
+ * and the last order that worked. Orders are tried one by one: traces are short.
+ */
+
+import { spanText } from "../../base/source/index.ts";
+import {
+  isAboutHistory,
+  type Model,
+  type ModelHistory,
+  type Property,
+  type TemporalProperty,
+} from "../../language/ir/index.ts";
+import {
+  equal,
+  type Failure,
+  type ImmutableMap,
+  type Machine,
+  type State,
+  type Value,
+  type Variant,
+} from "../interpreter/index.ts";
+import type { Trace } from "./behaviours/trace.ts";
+import { eventsOf, type Invocation, type TracedEvent } from "./client-events.ts";
+import { shower } from "./text/show.ts";
+
+export interface Unexplained {
+  readonly why: string;
+  readonly before: string;
+  /** Among all events of the trace: the position of that answer, and those of the calls in the order that worked. */
+  readonly answer: number;
+  readonly order: readonly number[];
+}
+
+/** An operation between two places among the events; one that is open ends at Infinity. */
+interface Interval extends Invocation {
+  readonly begin: number;
+  readonly end: number;
+  readonly answer?: TracedEvent["answer"];
+}
+
+interface Explanation {
+  readonly order: readonly Interval[];
+  readonly holds: Value;
+}
+
+type Explain = (operations: readonly Interval[]) => Explanation | undefined;
+
+/** Of the first history that the property is about and that is not linearizable. */
+export function unexplainedIn(
+  property: Property | TemporalProperty,
+  trace: Trace,
+  machine: Machine,
+): Unexplained | undefined {
+  const { model } = machine;
+  for (const history of model.histories.filter((one) => isAboutHistory(property, one, model))) {
+    const all = eventsOf(trace, machine);
+    const events = all.filter(({ invocation }) => invocation.history === history);
+    const explain = explainer(history, machine, trace.initial);
+    const last = events.findIndex(({ kind }, at) => kind === "respond" && !explain(intervals(events.slice(0, at + 1))));
+    if (last < 0) continue;
+    const { order, holds } = explain(intervals(events.slice(0, last)))!;
+    const fields = history.object.fields.map(
+      ({ name, type }) => `${name} = ${shower(machine)((holds as ImmutableMap<string, Value>).get(name)!, type)}`,
+    );
+    const worked =
+      order.length === 0 ? "nothing had to have happened" : `this order did: ${order.map(named).join(", ")}`;
+    return {
+      why: blame(events.slice(0, last + 1), explain),
+      before: `${worked} · then ${history.object.name} has ${fields.join(", ")}`,
+      answer: all.indexOf(events[last]!),
+      order: order.map(({ begin }) => all.indexOf(events[begin]!)),
+    };
+  }
+  return undefined;
+}
+
+function intervals(events: readonly TracedEvent[]): readonly Interval[] {
+  return events.flatMap(({ kind, invocation }, begin) => {
+    if (kind !== "invoke") return [];
+    const end = events.findIndex((event) => event.kind === "respond" && event.invocation === invocation);
+    return [{ ...invocation, begin, end: end < 0 ? Number.POSITIVE_INFINITY : end, answer: events[end]?.answer }];
+  });
+}
+
+const named = ({ text, answer, client }: Interval): string =>
+  `${text}${answer ? ` → ${answer.text}` : ""} by ${client}`;
+
+/** The last event has no explanation. The other operation is found by what would give it one. */
+function blame(events: readonly TracedEvent[], explain: Explain): string {
+  const all = intervals(events);
+  const failing = all.find(({ end }) => end === events.length - 1)!;
+  const others = all.filter((one) => one !== failing);
+  const answered = others.filter(({ end }) => Number.isFinite(end)).sort((a, b) => b.end - a.end);
+  const placed = (one: Interval) => {
+    const [first, last] = [events[one.begin]!.step, events[one.end]!.step];
+    return `${named(one)} (${first === last ? `step ${first}` : `steps ${first}–${last}`})`;
+  };
+  const reason = (): string => {
+    if (!explain([...others, { ...failing, answer: undefined }]))
+      return `${failing.history.object.name} can't do it in any: a \`require\` is false, or a range or capacity is too small`;
+    const earlier = answered.find(
+      ({ end }) => end < failing.begin && explain([...others, { ...failing, begin: end - 0.5 }]),
+    );
+    if (earlier)
+      return `it began after ${named(earlier)} had been answered (step ${events[earlier.end]!.step}), and would have to come before it`;
+    const rival =
+      answered.find((one) => explain(all.filter((other) => other !== one))) ??
+      answered.find(({ end }) =>
+        explain([...others.filter((other) => other.end < end || !answered.includes(other)), failing]),
+      );
+    return rival
+      ? `it fits neither before nor after ${placed(rival)}`
+      : "nothing that was asked for leads to this answer";
+  };
+  return `no order explains ${placed(failing)}: ${reason()}`;
+}
+
+function explainer({ perform, initial }: ModelHistory, machine: Machine, state: State): Explain {
+  const after = (holds: Value, { call, answer }: Interval): Value | undefined => {
+    const bindings = new Map(perform.parameters.map(({ id }, at) => [id, at === 0 ? holds : call]));
+    const option = machine.value(perform.body, state, undefined, bindings) as Variant | undefined;
+    const outcome = option?.arguments.get(0) as ImmutableMap<string, Value> | undefined;
+    if (!outcome) return undefined;
+    const isRight = !answer || equal(answer.value, (outcome.get("effect") as Variant).arguments.get(0)!);
+    return isRight ? outcome.get("holds") : undefined;
+  };
+  return (operations) => {
+    const tried = new Set<string>();
+    const search = (holds: Value, left: readonly Interval[]): Explanation | undefined => {
+      const due = left[0]?.end ?? Number.POSITIVE_INFINITY;
+      if (!Number.isFinite(due)) return { order: [], holds };
+      const key = `${left.map(({ begin }) => begin)} ${machine.show(holds)}`;
+      if (tried.has(key)) return undefined;
+      tried.add(key);
+      for (const one of left) {
+        const next = one.begin < due ? after(holds, one) : undefined;
+        const rest =
+          next &&
+          search(
+            next,
+            left.filter((other) => other !== one),
+          );
+        if (rest) return { ...rest, order: [one, ...rest.order] };
+      }
+      return undefined;
+    };
+    return search(
+      machine.value(initial, state)!,
+      operations.toSorted((a, b) => a.end - b.end || 0),
+    );
+  };
+}
+
+/** A failure in the words of the model: what a monitor is made of has the place of its history, and no text of its own. */
+export function withoutMonitor(failure: Failure, { histories }: Model): Failure {
+  const values = failure.values.filter(({ text }) => !histories.some(({ span }) => spanText(span) === text));
+  const full = histories.find(({ span }) => span === failure.span && failure.rule === "capacity");
+  if (!full) return { ...failure, values };
+  const message = `too many histories of \`${full.object.name}\`: fewer clients or values, or more room for explanations, such as \`with { ways = 100 }\``;
+  return { ...failure, message, values: [] };
+}

@@ -1,0 +1,132 @@
+/**
+ * Whether the order of rows could be noticed where members have none. Where the text proves that it cannot, nothing is
+ * generated; elsewhere the rows are run in other orders from the same state, and everything that can be observed is
+ * compared.
+ */
+import type { OrderProof } from "../../../language/ir/index.ts";
+import { type Address, addressCode, offsetBy } from "../code/representation.ts";
+import type { Scope } from "../code/routine.ts";
+import { copyCells, sameCells } from "../code/values.ts";
+import { type Code, i32, local, select } from "../wasm/instructions.ts";
+import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
+import { Choices } from "./choices.ts";
+import type { Flow } from "./flow.ts";
+import { eachOrder, type RowAt } from "./orders.ts";
+
+const outcome = { next: 1, leave: 2, cut: 3, failed: 4 } as const;
+
+interface Repetition {
+  readonly run: (rowAt: RowAt, flow: Flow) => Code;
+  /** How many rows there are, repeatable. */
+  readonly count: Code;
+  readonly proof: Exclude<OrderProof, "text">;
+  readonly chooses: boolean;
+}
+
+/** Fails if another order has other effects. What fails in all of them is left to the run itself. */
+export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition): Code {
+  const { routine } = scope;
+  const { plan } = routine.unit;
+  const { chooses } = repetition;
+  const width = 1 + plan.cellCount;
+  const start = routine.temporary(plan.cellCount);
+  const present: Address = { base: scope.state, offset: 0 };
+  const save = (to: Address): Code => copyCells(to, present, plan.cellCount);
+  const restore = (from: Address): Code => copyCells(present, from, plan.cellCount);
+
+  const most = chooses ? plan.room.ways : 1;
+  /** What the first order ends in, and what another one does. */
+  const tables = routine.temporary(2 * width * most);
+  const expected: Endings = { table: tables, count: routine.local() };
+  const into = routine.local();
+  const found: Endings = { table: { base: local.get(into), offset: 0 }, count: routine.local() };
+  const [base, ended, known] = [routine.local(), routine.local(), routine.local()];
+  const choices = chooses ? new Choices(routine) : undefined;
+  const way = (rowAt: RowAt): Code => {
+    const labels = { blocked: new Label("blocked"), cut: new Label("cut"), leave: new Label("leave") };
+    const done = new Label("way");
+    const inner: Flow = { ...flow, ...labels, choices, trial: true };
+    const end = (how: number): Code => [local.set(ended, i32.const(how)), jump(done)];
+    return [
+      restore(start),
+      local.set(ended, i32.const(0)),
+      block(done, [
+        block(labels.blocked, [
+          block(labels.cut, [
+            block(labels.leave, [
+              routine.trying(() => [repetition.run(rowAt, inner), end(outcome.next)], end(outcome.failed)),
+            ]),
+            end(outcome.leave),
+          ]),
+          end(outcome.cut),
+        ]),
+      ]),
+      when(local.get(ended), [
+        when(i32.geS(local.get(found.count), i32.const(most)), routine.needRoom("ways")),
+        local.set(base, i32.add(local.get(into), i32.mul(local.get(found.count), i32.const(4 * width)))),
+        // Of a cut or failed way nothing else counts: it is the same as any other of its kind.
+        when(i32.geS(local.get(ended), i32.const(outcome.cut)), restore(start)),
+        i32.store(local.get(base), local.get(ended)),
+        save({ base: local.get(base), offset: 4 }),
+        isKnown(scope, { base: local.get(base), offset: 0 }, found, width, known),
+        when(i32.eqz(local.get(known)), local.set(found.count, i32.add(local.get(found.count), i32.const(1)))),
+      ]),
+    ];
+  };
+  const differ = routine.local();
+  const compare = [
+    local.set(differ, i32.ne(local.get(found.count), local.get(expected.count))),
+    scan(scope, found, width, (entry) => [
+      isKnown(scope, entry, expected, width, known),
+      local.set(differ, i32.or(local.get(differ), i32.eqz(local.get(known)))),
+    ]),
+    when(local.get(differ), [restore(start), routine.fail()]),
+  ];
+  const others = offsetBy(tables, 4 * width * most);
+  const orders = eachOrder(routine, repetition.count, repetition.proof, (rowAt, number) => [
+    local.set(into, select(addressCode(others), addressCode(tables), number)),
+    local.set(found.count, i32.const(0)),
+    choices ? choices.everyWay(way(rowAt)) : way(rowAt),
+    when(number, compare, local.set(expected.count, local.get(found.count))),
+  ]);
+  return [save(start), orders, restore(start)];
+}
+
+/** What the ways end in, each once; `count` is a local. */
+interface Endings {
+  readonly table: Address;
+  readonly count: number;
+}
+
+/** Sets the local `found` to whether the list has the entry. */
+function isKnown(scope: Scope, entry: Address, list: Endings, width: number, found: number): Code {
+  const done = new Label("known");
+  return [
+    local.set(found, i32.const(0)),
+    block(
+      done,
+      scan(scope, list, width, (other) =>
+        when(sameCells(scope.routine, entry, other, width), [local.set(found, i32.const(1)), jump(done)]),
+      ),
+    ),
+  ];
+}
+
+function scan({ routine }: Scope, list: Endings, width: number, body: (entry: Address) => Code): Code {
+  const [base, left] = [routine.local(), routine.local()];
+  const [again, done] = [new Label("entries"), new Label("no more entries")];
+  return [
+    local.set(base, list.table.base),
+    local.set(left, local.get(list.count)),
+    block(
+      done,
+      loop(again, [
+        jumpIf(i32.eqz(local.get(left)), done),
+        body({ base: local.get(base), offset: list.table.offset }),
+        local.set(base, i32.add(local.get(base), i32.const(4 * width))),
+        local.set(left, i32.sub(local.get(left), i32.const(1))),
+        jump(again),
+      ]),
+    ),
+  ];
+}

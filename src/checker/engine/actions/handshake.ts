@@ -1,0 +1,73 @@
+/** The end of a step that has sent on a network of `capacity 0`, in generated code: as `checker/interpreter/actions/handshake.ts`. */
+
+import { assert } from "../../../base/source/index.ts";
+import { type Action, conjunctsOf, type Takers, takersOf } from "../../../language/ir/index.ts";
+import { holds } from "../code/evaluate.ts";
+import type { Scope } from "../code/routine.ts";
+import { fromLocal, load } from "../code/values.ts";
+import { takeFromSlot } from "../network/changes.ts";
+import { decode, eachSlotWith, fieldOfCode, planOf } from "../network/envelopes.ts";
+import { type Code, i32, local } from "../wasm/instructions.ts";
+import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
+import { see } from "./coverage-marks.ts";
+import type { Flow } from "./flow.ts";
+import { execute } from "./statements.ts";
+
+export function shakeHands(action: Action, scope: Scope, flow: Flow): Code {
+  const all = takersOf(scope.routine.unit.model, action);
+  if (all.length === 0) return [];
+  const leave = new Label("shaken");
+  return block(
+    leave,
+    all.map((takers) => offerTo(takers, scope, { ...flow, leave })),
+  );
+}
+
+/** Goes on behind its code only if the envelope is not for these. */
+function offerTo({ message, process, handlers }: Takers, scope: Scope, flow: Flow): Code {
+  const { routine } = scope;
+  const plan = planOf(routine, message);
+  assert(plan.kind === "slots", "a handshake waits in a slot");
+  const [from, to, chosen] = [routine.local(), routine.local(), routine.local()];
+  const receiver: Scope = { ...scope, self: local.get(to), selfNumber: undefined };
+  const member = i32.sub(local.get(to), i32.const(routine.unit.shapes.firstOf(process)));
+  return eachSlotWith(routine, scope.state, plan, message, (at, position) => {
+    const content = decode(routine, plan, message, at);
+    const ways = handlers.map((handler, way) => {
+      scope.names.set(handler.receives!.sender.id, fromLocal(message.from, from));
+      scope.names.set(handler.receives!.content.id, content.value);
+      return when(i32.eq(local.get(chosen), i32.const(way)), receive(handler, receiver, flow));
+    });
+    return [
+      local.set(from, fieldOfCode(load(at), plan.from)),
+      local.set(to, fieldOfCode(load(at), plan.to)),
+      when(i32.ltU(member, i32.const(process.members.length)), [
+        jumpIf(i32.eq(local.get(from), local.get(to)), flow.blocked),
+        content.before,
+        takeFromSlot(scope, plan, position),
+        handlers.length > 1
+          ? flow.choices!.choose(chosen, i32.const(handlers.length))
+          : local.set(chosen, i32.const(0)),
+        ways,
+      ]),
+    ];
+  });
+}
+
+function receive(handler: Action, scope: Scope, flow: Flow): Code {
+  const { conditions, guard, bound, body } = handler;
+  const [leave, cut] = [new Label("taken"), new Label("cut")];
+  const seen = scope.trial ? [] : see(scope.routine.unit, ({ actions }) => actions.get(handler));
+  const required = [...conditions.map(({ condition }) => condition), ...conjunctsOf(guard)];
+  return [
+    required.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), flow.blocked)),
+    block(cut, [
+      bound ? jumpIf(i32.eqz(holds(bound, scope)), cut) : [],
+      block(leave, execute(body, scope, { ...flow, leave, cut })),
+      seen,
+      jump(flow.leave),
+    ]),
+    seen,
+    jump(flow.cut),
+  ];
+}

@@ -1,0 +1,79 @@
+/** The assignments of some names, listed in memory before anything is done with the first of them. */
+
+import { assert } from "../../../base/source/index.ts";
+import type { Binder, Expr } from "../../../language/ir/index.ts";
+import type { Address, Value } from "../code/representation.ts";
+import type { Scope } from "../code/routine.ts";
+import { countedLoop, hold, scalar, stored } from "../code/values.ts";
+import { eachAssignment, mostAssignments } from "../expressions/comprehensions.ts";
+import { convertInto } from "../values/conversion.ts";
+import { type Code, i32, local } from "../wasm/instructions.ts";
+import { when } from "../wasm/structure.ts";
+import { asTheyCome, type RowAt } from "./orders.ts";
+
+interface Rows {
+  readonly collect: Code;
+  /** How many there are, after `collect`. */
+  readonly count: Code;
+  /** Runs the body for every row, with the names bound. */
+  readonly each: (body: () => Code, rowAt?: RowAt) => Code;
+}
+
+export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scope: Scope): Rows {
+  const { routine } = scope;
+  const { shapes } = routine.unit;
+  const [next, total] = [routine.local(), routine.local()];
+  let made: { values: readonly Value[]; cells: number; memory: Address; most: number } | undefined;
+  const collecting = eachAssignment(binders, where, scope, () => {
+    const values = binders.map(({ local: name }) => {
+      const value = scope.names.get(name.id);
+      assert(value, "a binder has a value");
+      return value;
+    });
+    const cells = values.reduce((sum, value) => sum + shapes.cells(value.type), 0);
+    const possible = mostAssignments(binders, scope);
+    const most = Math.min(routine.unit.plan.room.rows, possible);
+    const memory = routine.temporary(Math.max(1, cells * most));
+    made = { values, cells, memory, most };
+    let offset = memory.offset;
+    const write = values.map((value) => {
+      const code = convertInto(routine, { base: local.get(next), offset }, value, value.type);
+      offset += 4 * shapes.cells(value.type);
+      return code;
+    });
+    return [
+      possible > most ? when(i32.geS(local.get(total), i32.const(most)), routine.needRoom("rows")) : [],
+      write,
+      local.set(next, i32.add(local.get(next), i32.const(4 * cells))),
+      local.set(total, i32.add(local.get(total), i32.const(1))),
+    ];
+  });
+  const start = made?.memory.base ?? i32.const(0);
+  const each = (body: () => Code, rowAt = asTheyCome): Code => {
+    if (!made) return [];
+    const { values, cells, memory } = made;
+    const row = routine.local();
+    return countedLoop(routine, i32.const(0), local.get(total), (position) => {
+      let offset = memory.offset;
+      const bind = values.map((value, at) => {
+        const place = { base: local.get(row), offset };
+        offset += 4 * shapes.cells(value.type);
+        const id = binders[at]?.local.id ?? 0;
+        if (!shapes.isScalar(value.type)) {
+          scope.names.set(id, stored(value.type, place));
+          return [];
+        }
+        const held = hold(routine, scalar(value.type, i32.load(place.base, place.offset)));
+        scope.names.set(id, held.value);
+        return held.before;
+      });
+      const start = i32.add(memory.base, i32.mul(rowAt(position), i32.const(4 * cells)));
+      return [local.set(row, start), bind, body()];
+    });
+  };
+  return {
+    collect: [local.set(next, start), local.set(total, i32.const(0)), collecting],
+    count: local.get(total),
+    each,
+  };
+}

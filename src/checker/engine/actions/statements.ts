@@ -1,0 +1,185 @@
+/**
+ * Statements as code that changes the working copy of the state. Where a list of statements can end early, it jumps: to
+ * `blocked` (this branch does not exist), `cut` (a bound), `leave` (the end of the procedure or step), or it fails.
+ */
+
+import { assert, unreachable } from "../../../base/source/index.ts";
+import { type Expr, type Place, proofOfLoop, type Stmt } from "../../../language/ir/index.ts";
+import { evaluate, holds } from "../code/evaluate.ts";
+import { type Address, offsetBy, type Value } from "../code/representation.ts";
+import type { Routine, Scope } from "../code/routine.ts";
+import { touch } from "../code/touched.ts";
+import { cellOf, fromLocal, hold, keep, stored } from "../code/values.ts";
+import { variableAt, writePath } from "../expressions/access.ts";
+import { bindArm, selectArm } from "../expressions/branching.ts";
+import { eachAssignment } from "../expressions/comprehensions.ts";
+import { asParameter, convertInto } from "../values/conversion.ts";
+import { type Code, i32, local } from "../wasm/instructions.ts";
+import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
+import { statementsChoose } from "./choices.ts";
+import { compareOrders } from "./commute.ts";
+import { see } from "./coverage-marks.ts";
+import type { Flow } from "./flow.ts";
+import type { RowAt } from "./orders.ts";
+import { rowsOf } from "./rows.ts";
+import { sendAll } from "./sending.ts";
+
+export const execute = (statements: readonly Stmt[], scope: Scope, flow: Flow): Code =>
+  statements.map((statement) => executeOne(statement, scope, flow));
+
+function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
+  const { routine } = scope;
+  switch (statement.kind) {
+    case "assign":
+      return assign(statement.place, evaluate(statement.value, scope), scope);
+    case "let":
+      return declare(statement, scope);
+    case "if":
+      return when(
+        holds(statement.condition, scope),
+        execute(statement.then, scope, flow),
+        statement.otherwise.length > 0 ? execute(statement.otherwise, scope, flow) : undefined,
+      );
+    case "match": {
+      const subject = keep(routine, evaluate(statement.subject, scope));
+      const bodies = statement.arms.map((arm) => {
+        bindArm(arm, subject.value, scope);
+        return execute(arm.body, scope, flow);
+      });
+      return [subject.before, selectArm(statement.arms, subject.value, bodies)];
+    }
+    case "for":
+      return repeat(statement, scope, flow);
+    case "pick":
+      return pick(statement, scope, flow);
+    case "send":
+      return sendAll(statement, scope, flow);
+    case "require":
+      return jumpIf(i32.eqz(holds(statement.condition, scope)), flow.blocked);
+    case "assert":
+      return when(i32.eqz(holds(statement.condition, scope)), routine.fail());
+    case "call": {
+      const { parameters } = statement.procedure;
+      const values = statement.arguments.map((argument, at) => {
+        const value = evaluate(argument, scope);
+        return keep(routine, asParameter(routine, value, parameters[at]?.type ?? value.type));
+      });
+      for (const [at, { id }] of parameters.entries()) {
+        const value = values[at]?.value;
+        if (value) scope.names.set(id, value);
+      }
+      const leave = new Label("procedure");
+      return [
+        values.map(({ before }) => before),
+        block(leave, execute(statement.procedure.body, scope, { ...flow, leave })),
+      ];
+    }
+    case "leave":
+      return jump(flow.leave);
+    default:
+      return unreachable(statement);
+  }
+}
+
+function declare({ local: name, value }: Extract<Stmt, { kind: "let" }>, scope: Scope): Code {
+  const kept = keep(scope.routine, evaluate(value, scope));
+  scope.names.set(name.id, kept.value);
+  return kept.before;
+}
+
+function assign({ root, path }: Place, value: Value, scope: Scope): Code {
+  const { routine } = scope;
+  const held = hold(routine, value);
+  const owner = root.owner && hold(routine, evaluate(root.owner, scope));
+  touch(root.variable, owner?.value, scope);
+  const { before, at } = variableAt(root.variable, owner?.value, scope);
+  const { type } = root.variable;
+  const start = [held.before, owner?.before ?? [], before];
+  if (path.length === 0) return [start, convertInto(routine, at, held.value, type)];
+  return [start, writePath({ form: "stored", type, before: [], at, changes: true }, path, held.value, scope)];
+}
+
+function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, flow: Flow): Code {
+  const { binders, where, body } = statement;
+  const check = checkCommutes(statement, scope, flow);
+  if (!where && binders.every(({ domain }, at) => isSnapshot(domain, at))) {
+    return [check, eachAssignment(binders, undefined, scope, () => execute(body, scope, flow))];
+  }
+  const rows = rowsOf(binders, where, scope);
+  return [check, rows.collect, rows.each(() => execute(body, scope, flow))];
+}
+
+/** Fails if the order of the rows could be noticed where members have none. */
+function checkCommutes(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, flow: Flow): Code {
+  const { model } = scope.routine.unit;
+  const proof = proofOfLoop(statement, model);
+  if (proof === "text") return [];
+  const { binders, where, body } = statement;
+  const rows = rowsOf(binders, where, scope);
+  const run = (rowAt: RowAt, inner: Flow): Code => rows.each(() => execute(body, scope, inner), rowAt);
+  const chooses = statementsChoose(body, model);
+  const compared = compareOrders(scope, flow, { run, count: rows.count, proof, chooses });
+  return [rows.collect, when(i32.gtS(rows.count, i32.const(1)), compared)];
+}
+
+/** Whether the items of a domain are fixed before the first of them is used. */
+function isSnapshot(domain: Expr, at: number): boolean {
+  if (domain.kind === "domain") return true;
+  if (domain.kind === "setOf") return false;
+  return at === 0;
+}
+
+function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Flow): Code {
+  const { routine } = scope;
+  const { shapes } = routine.unit;
+  const { binders, where } = statement;
+  assert(flow.choices, "a pick is a choice");
+  const [ways, chosen, at] = [routine.local(), routine.local(), routine.local()];
+  const found = new Label("picked");
+  const counting = eachAssignment(binders, where, scope, () => local.set(ways, i32.add(local.get(ways), i32.const(1))));
+  let picked: { value: Value; place?: Address; index?: number; name: number }[] = [];
+  const searching = eachAssignment(binders, where, scope, () => {
+    picked = binders.map(({ local: name }) => {
+      const value = scope.names.get(name.id);
+      assert(value, "a binder has a value");
+      if (shapes.isScalar(value.type)) return { value, index: routine.local(), name: name.id };
+      return { value, place: routine.temporary(shapes.cells(value.type)), name: name.id };
+    });
+    const take = picked.map(({ value, place, index }) =>
+      index !== undefined
+        ? local.set(index, cellOf(value))
+        : convertInto(routine, place ?? routine.at(0), value, value.type),
+    );
+    return [
+      when(i32.eq(local.get(at), local.get(chosen)), [take, jump(found)]),
+      local.set(at, i32.add(local.get(at), i32.const(1))),
+    ];
+  });
+  const none = jump(flow.blocked);
+  if (picked.length === 0) return [searching, none];
+  for (const { value, place, index, name } of picked) {
+    scope.names.set(
+      name,
+      index !== undefined ? fromLocal(value.type, index) : stored(value.type, place ?? offsetBy(routine.at(0), 0)),
+    );
+  }
+  return [
+    when(i32.eqz(flow.choices.isKnown), [
+      local.set(ways, i32.const(0)),
+      counting,
+      jumpIf(i32.eqz(local.get(ways)), flow.blocked),
+      scope.trial || flow.trial ? [] : seePick(statement, ways, routine),
+    ]),
+    flow.choices.choose(chosen, local.get(ways)),
+    local.set(at, i32.const(0)),
+    block(found, searching),
+    execute(statement.body, scope, flow),
+  ];
+}
+
+/** Notes that a pick has a way on, or several. */
+function seePick(statement: Extract<Stmt, { kind: "pick" }>, ways: number, { unit }: Routine): Code {
+  const several = see(unit, ({ picks }) => picks.get(statement)?.several);
+  const reached = see(unit, ({ picks }) => picks.get(statement)?.reached);
+  return reached.length === 0 ? [] : [reached, when(i32.gtS(local.get(ways), i32.const(1)), several)];
+}

@@ -1,0 +1,157 @@
+/**
+ * Actions that wait at one place each: steps of tasks, and all whose guards begin with `phase = Idle` or `pc = 7`. Of hundreds, one
+ * or two can happen in a state. So it is noted at which places somebody is, and actions of other places are not looked at.
+ */
+import { type Action, canFail, type Expr, type Variable } from "../../../language/ir/index.ts";
+import type { Routine } from "../code/routine.ts";
+import { countedLoop } from "../code/values.ts";
+import { isWide } from "../layout/shapes.ts";
+import { type Code, call, i32, local } from "../wasm/instructions.ts";
+import { when } from "../wasm/structure.ts";
+import { planGuards } from "./instances.ts";
+
+/** A value that a variable has to have. */
+interface Place {
+  readonly variable: Variable;
+  readonly value: number;
+}
+
+/** A function of the module, for an action. */
+interface Compiled {
+  readonly action: Action;
+  readonly index: number;
+}
+
+/** With fewer actions at places of one variable, looking at them costs less than noting places. */
+const fewActions = 12;
+const mostPlaces = 2 ** 16;
+
+/** Calls all actions that can happen in the state at `state`, in their order. */
+export function callActions(routine: Routine, actions: readonly Compiled[], state: Code): Code {
+  const places = new Map(actions.map(({ action }) => [action, placeOf(action)]));
+  const noted = new Map<Variable, Notes>();
+  for (const place of places.values()) {
+    const waiting = [...places.values()].filter((other) => other?.variable === place?.variable);
+    if (place && waiting.length >= fewActions && !noted.has(place.variable))
+      noted.set(place.variable, new Notes(routine, place.variable, state));
+  }
+  const code: Code[] = [];
+  let run: { readonly notes: Notes; readonly word: number; mask: number; readonly calls: Code[] } | undefined;
+  const end = (): void => {
+    if (run) code.push(when(i32.and(run.notes.word(run.word), i32.const(run.mask)), run.calls));
+    run = undefined;
+  };
+  for (const { action, index } of actions) {
+    const place = places.get(action);
+    const notes = place && noted.get(place.variable);
+    if (!notes) {
+      end();
+      code.push(call(index));
+      continue;
+    }
+    const { word, bit } = notes.bitOf(place.value);
+    if (run?.notes !== notes || run.word !== word) end();
+    run ??= { notes, word, mask: 0, calls: [] };
+    run.mask |= 1 << bit;
+    run.calls.push(when(i32.and(notes.word(word), i32.const(1 << bit)), call(index)));
+  }
+  end();
+  const all = [...noted.values()];
+  return [all.map((notes) => notes.note()), code, all.map((notes) => notes.forget())];
+}
+
+/** Bits in memory, one for each value of a variable: whether it, or that of some member, has it. */
+class Notes {
+  readonly #routine: Routine;
+  readonly #variable: Variable;
+  readonly #state: Code;
+  readonly #low: number;
+  readonly #bits: number;
+
+  constructor(routine: Routine, variable: Variable, state: Code) {
+    this.#routine = routine;
+    this.#variable = variable;
+    this.#state = state;
+    const { low, count } = valuesOf(variable);
+    this.#low = low;
+    this.#bits = routine.temporary(Math.ceil(count / 32)).offset;
+  }
+
+  bitOf(value: number): { readonly word: number; readonly bit: number } {
+    const at = value - this.#low;
+    return { word: at >>> 5, bit: at & 31 };
+  }
+
+  word = (word: number): Code => i32.load(i32.const(this.#bits), 4 * word);
+
+  note(): Code {
+    const at = this.#routine.local();
+    return this.#each((value) => [
+      local.set(at, value),
+      i32.store(
+        wordAt(local.get(at)),
+        i32.or(i32.load(wordAt(local.get(at)), this.#bits), i32.shl(i32.const(1), local.get(at))),
+        this.#bits,
+      ),
+    ]);
+  }
+
+  forget = (): Code => this.#each((value) => i32.store(wordAt(value), i32.const(0), this.#bits));
+
+  /** Runs `body` with the value that the variable has, or that each member's has, from 0. */
+  #each(body: (value: Code) => Code): Code {
+    const { plan } = this.#routine.unit;
+    const { cell, stride } = plan.variables.get(this.#variable) ?? { cell: 0, stride: 0 };
+    const read = (member: Code): Code =>
+      i32.load(i32.add(this.#state, i32.mul(member, i32.const(4 * stride))), 4 * cell);
+    return countedLoop(this.#routine, i32.const(0), i32.const(this.#variable.process?.members.length ?? 1), (member) =>
+      body(i32.sub(read(member), i32.const(this.#low))),
+    );
+  }
+}
+
+const wordAt = (bit: Code): Code => i32.shl(i32.shrU(bit, i32.const(5)), i32.const(2));
+
+/** The numbers that a variable's first cell can have. */
+function valuesOf({ type }: Variable): { readonly low: number; readonly count: number } {
+  switch (type.kind) {
+    case "int":
+      return { low: type.low, count: isWide(type) ? Number.POSITIVE_INFINITY : type.high - type.low + 1 };
+    case "option":
+      return { low: 0, count: 2 };
+    case "variant":
+      return { low: 0, count: type.cases.length };
+    default:
+      return { low: 0, count: Number.POSITIVE_INFINITY };
+  }
+}
+
+/** Where somebody has to be before anything else of an action is looked at that could fail. */
+function placeOf(action: Action): Place | undefined {
+  for (const formula of planGuards(action).early) {
+    const place = placeIn(formula);
+    if (place) return place;
+    if (canFail(formula)) return undefined;
+  }
+  return undefined;
+}
+
+function placeIn(formula: Expr): Place | undefined {
+  if (formula.kind === "is") return placed(formula.operand, formula.caseIndex);
+  if (formula.kind !== "compare" || formula.operator !== "=") return undefined;
+  const { left, right } = formula;
+  return placed(left, constantOf(right)) ?? placed(right, constantOf(left));
+}
+
+/** What the first cell of a value is that is written down. */
+function constantOf(expr: Expr): number | undefined {
+  if (expr.kind === "literal" && typeof expr.value === "number") return expr.value;
+  return expr.kind === "construct" && expr.arguments.length === 0 ? expr.caseIndex : undefined;
+}
+
+function placed(read: Expr, value: number | undefined): Place | undefined {
+  if (value === undefined || read.kind !== "read" || (read.owner && read.owner.kind !== "self")) return undefined;
+  const { variable } = read;
+  const { low, count } = valuesOf(variable);
+  return value >= low && value < low + count && count <= mostPlaces ? { variable, value } : undefined;
+}

@@ -1,0 +1,356 @@
+/**
+ * A model as functions of a WebAssembly module: one for every action and property, and the few that the search calls.
+ * What they mean is the interpreter's; this file only says which functions there are.
+ */
+import { type Action, coverageMarksOf, type Expr, type Property } from "../../language/ir/index.ts";
+import { lookAtImplications, see } from "./actions/coverage-marks.ts";
+import { someCompletes } from "./actions/enabled.ts";
+import { eachInstance, type Instance } from "./actions/instances.ts";
+import { runInstance } from "./actions/run.ts";
+import { callActions } from "./actions/whereabouts.ts";
+import type { Compile, CompiledModel, CompileOptions, ImagePlace, Runtime } from "./code/compiled-model.ts";
+import { evaluate, holds } from "./code/evaluate.ts";
+import { packWords, unpackWords, wordsOf } from "./code/packing.ts";
+import { Area, type Compilation, Routine, type Scope, Sites } from "./code/routine.ts";
+import { allCells, restore } from "./code/touched.ts";
+import { sameCells } from "./code/values.ts";
+import { evaluateForm } from "./expressions/forms.ts";
+import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
+import type { Layout } from "./layout/layout.ts";
+import type { Plan } from "./layout/plan.ts";
+import { refinementFunction } from "./refinement.ts";
+import { remembering, statesOfStep } from "./remembered/properties.ts";
+import { defineOrbits } from "./symmetry/representatives.ts";
+import { convertInto } from "./values/conversion.ts";
+import { type Code, call, global, i32, i64, local, ret, select } from "./wasm/instructions.ts";
+import type { ModuleBuilder } from "./wasm/module.ts";
+import { block, jump, jumpIf, Label, when } from "./wasm/structure.ts";
+
+interface Places {
+  readonly cur: number;
+  readonly next: number;
+  /** Global, i32: something counts against a deadlock. */
+  readonly live: number;
+}
+
+export const compile: Compile = (model, layout, module, runtime, options = {}): CompiledModel => {
+  const unit = makeUnit(layout, module, runtime, options);
+  const { plan } = layout;
+  const places: Places = {
+    cur: unit.area.take(4 * plan.cellCount),
+    next: unit.area.take(4 * plan.cellCount),
+    live: module.global("i32"),
+  };
+  const unpack = module.function("unpack", ["i32"]);
+  const expand = module.function("expand");
+  const check = module.function("check", ["i32"]);
+  const checkStep = module.function("check step");
+  const inside = model.constraints.length > 0 ? module.function("inside", ["i32"], ["i32"]) : undefined;
+
+  const unpacking = new Routine(unit, unpack);
+  const { past, next } = statesOf(unit, places);
+  // What was known of the state before it.
+  const forgotten: number[] = [];
+
+  const tables: LabelTables = new Map();
+  const actions = model.actions.map((action) => actionFunction(unit, places, action, tables));
+  const expanding = new Routine(unit, expand);
+  expanding.finish([
+    global.set(places.live, i32.const(0)),
+    callActions(
+      expanding,
+      actions.map(({ index }, at) => ({ action: model.actions[at]!, index })),
+      past,
+    ),
+    when(i32.eqz(global.get(places.live)), deadlock(expanding, places)),
+  ]);
+
+  const wanted = [...model.properties.entries()].filter(([position]) => isWanted(options, position));
+  const ofSteps = wanted.filter(([, property]) => isOfSteps(property));
+  const ofStates = wanted.filter((item) => !ofSteps.includes(item));
+  const checking = new Routine(unit, check);
+  const images = new Map<number, ImagePlace>();
+  const refinement = (property: Property, position: number): number => {
+    const compiled = refinementFunction(unit, layout, { past, next }, property, position);
+    images.set(position, compiled.place);
+    forgotten.push(compiled.known);
+    return compiled.index;
+  };
+  const properties = new Map([
+    ...ofStates.map(([position, property]) => [position, stateProperty(unit, places, property, position)] as const),
+    ...ofSteps.map(([position, property]) => {
+      const isRefinement = property.kind === "refinement";
+      const index = isRefinement ? refinement(property, position) : stepProperty(unit, places, property, position);
+      return [position, index] as const;
+    }),
+  ]);
+  checking.finish([
+    ofStates.map(([position]) => call(properties.get(position) ?? -1, local.get(0))),
+    lookAtImplications(unit, implicationsOf(unit, ofStates), () => stateRoutine(unit, "implications"), [local.get(0)]),
+  ]);
+  const stepping = new Routine(unit, checkStep);
+  const wordsAt = (pointer: number) => ({ base: global.get(pointer), offset: 0 });
+  stepping.finish([
+    // A step that changes nothing is a pause, which all of them allow.
+    when(
+      i32.eqz(sameCells(stepping, wordsAt(runtime.tail), wordsAt(runtime.parent), layout.wordCount)),
+      ofSteps.map(([position]) => call(properties.get(position) ?? -1)),
+    ),
+    lookAtImplications(unit, implicationsOf(unit, ofSteps), () => stepRoutine(unit, places, "step implications"), []),
+  ]);
+  if (inside) constraints(new Routine(unit, inside));
+  const atoms = options.atoms && atomsFunction(unit, layout, options.atoms, options.refinements ?? []);
+  const mapped = options.tellsRenaming ? atomsFunction(unit, layout, [], options.refinements ?? []) : undefined;
+  const observe = options.observed && observer(unit, options.observed);
+  const { sorts = [] } = options;
+  const states = { past: runtime.frame + places.cur, next: runtime.frame + places.next };
+  const symmetry = sorts.length > 0 ? defineOrbits(unit, options, states) : undefined;
+  forgotten.push(...(symmetry?.known ?? []));
+  unpacking.finish([
+    unpackWords(unpacking, plan, local.get(0), past, next),
+    forgotten.map((known) => global.set(known, i32.const(0))),
+  ]);
+  for (let generate = unit.waiting.shift(); generate; generate = unit.waiting.shift()) generate();
+
+  return {
+    layout,
+    privateBytes: unit.area.bytes,
+    curOffset: places.cur,
+    nextOffset: places.next,
+    unpack: unpack.index,
+    expand: expand.index,
+    check: check.index,
+    checkStep: checkStep.index,
+    inside: inside?.index,
+    hasStateProperties: ofStates.length > 0,
+    hasStepProperties: ofSteps.length > 0,
+    cut: unit.cut,
+    marks: unit.marks && { offset: unit.marks.offset, count: unit.marks.marks.count },
+    touched: actions.map(({ touched }) => touched),
+    actions: actions.map(({ index }) => index),
+    atoms,
+    mapped,
+    observe,
+    tables: [...tables.values(), ...(symmetry?.tables ?? [])],
+    properties,
+    images,
+    representatives: symmetry?.representatives,
+    orbits: symmetry?.orbits,
+    orderShows: unit.orderShows,
+  };
+};
+
+/** Whether a property is about steps, and not about states. */
+export const isOfSteps = ({ kind }: Property): boolean => kind === "step invariant" || kind === "refinement";
+
+const isWanted = ({ properties }: CompileOptions, position: number): boolean =>
+  properties === undefined || properties.includes(position);
+
+const implicationsOf = ({ marks }: Compilation, properties: readonly (readonly [number, Property])[]) =>
+  (marks?.marks.implications ?? []).filter(({ property }) => properties.some(([position]) => position === property));
+
+function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, options: CompileOptions): Compilation {
+  const area = new Area();
+  const marks = options.marks ? coverageMarksOf(layout.model) : undefined;
+  return {
+    model: layout.model,
+    shapes: layout.plan.shapes,
+    plan: layout.plan,
+    module,
+    runtime,
+    area,
+    marks: marks && { marks, offset: area.take(marks.count) },
+    sites: new Sites(),
+    remembered: options.remembered,
+    evaluate: evaluateForm,
+    someCompletes,
+    cut: module.global("i64"),
+    orderShows: (options.sorts ?? []).length > 0 ? module.global("i32") : undefined,
+    functions: new Map(),
+    definitions: new Map(),
+    waiting: [],
+  };
+}
+
+/** The addresses of the state that is expanded and of the working copy. */
+const statesOf = ({ runtime }: Compilation, { cur, next }: Places): { readonly past: Code; readonly next: Code } => ({
+  past: i32.const(runtime.frame + cur),
+  next: i32.const(runtime.frame + next),
+});
+
+const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
+
+/** Faults do not hide a deadlock; what the environment owes does. */
+function countsAgainstDeadlock(action: Action, { forged }: Instance): boolean {
+  if (action.kind === "restart" || action.kind === "heal") return action.fair;
+  return living.has(action.kind) && !forged;
+}
+
+/** () → (): all instances of an action, in order. */
+function actionFunction(
+  unit: Compilation,
+  places: Places,
+  action: Action,
+  tables: LabelTables,
+): { readonly index: number; readonly touched: readonly number[] } {
+  const { runtime, plan } = unit;
+  const builder = unit.module.function(`action ${action.id} ${action.name}`);
+  const routine = new Routine(unit, builder);
+  const { past, next } = statesOf(unit, places);
+  const touchedByAll = new Set<number>();
+  const [tail, parent] = [routine.local(), routine.local()];
+  const scope: Scope = { routine, state: past, past, changes: false, names: new Map() };
+  const number = i32.const(unit.model.actions.indexOf(action));
+  const alive = (instance: Instance): Code =>
+    countsAgainstDeadlock(action, instance) ? global.set(places.live, i32.const(1)) : [];
+  const seen = ({ forged }: Instance): Code => [
+    see(unit, ({ actions }) => actions.get(action)),
+    forged ? see(unit, (marks) => marks.forged) : [],
+  ];
+  const cut = (instance: Instance, inner: Scope): Code => [
+    global.set(unit.cut, i64.add(global.get(unit.cut), i64.const(1))),
+    seen(instance),
+    alive(instance),
+    runtime.labels ? [setLabel(action, inner, runtime.labels, tables, instance.forged), call(runtime.labels.cut)] : [],
+  ];
+  const failed = (instance: Instance): Code => [call(runtime.fail, number), alive(instance)];
+  const code = eachInstance(action, scope, {
+    cut,
+    failed,
+    ready: (instance, inner) => {
+      const working: Scope = { ...inner, state: next, changes: true };
+      routine.touched = { cells: new Set(), own: new Set() };
+      return runInstance(action, instance, working, () => {
+        const cells = allCells(plan, routine.touched);
+        for (const cell of cells) touchedByAll.add(cell);
+        const moves =
+          action.kind === "tick" ? when(i32.eqz(isSame(routine, plan, next, past)), alive(instance)) : alive(instance);
+        return {
+          start: [],
+          completed: [
+            local.set(tail, global.get(runtime.tail)),
+            local.set(parent, global.get(runtime.parent)),
+            packWords(plan, next, local.get(tail), local.get(parent), cells),
+            moves,
+            seen(instance),
+            runtime.labels ? setLabel(action, working, runtime.labels, tables, instance.forged) : [],
+            call(runtime.emit, number),
+          ],
+          cut: cut(instance, working),
+          failed: failed(instance),
+          end: restore(routine, routine.touched, next, past, inner.self),
+        };
+      });
+    },
+  });
+  routine.finish(code);
+  return { index: builder.index, touched: wordsOf(plan, touchedByAll) };
+}
+
+const isSame = (routine: Routine, plan: Plan, next: Code, past: Code): Code =>
+  sameCells(routine, { base: next, offset: 0 }, { base: past, offset: 0 }, plan.cellCount);
+
+/** Nothing can happen: that is fine where a terminal formula holds. */
+function deadlock(routine: Routine, places: Places): Code {
+  const { runtime, model } = routine.unit;
+  const { past } = statesOf(routine.unit, places);
+  const scope: Scope = { routine, state: past, past, changes: false, names: new Map() };
+  const done = new Label("terminal");
+  return [
+    block(done, [
+      routine.trying(
+        () => model.terminal.map((formula) => jumpIf(holds(formula, scope), done)),
+        [call(runtime.fail, i32.const(model.actions.length)), jump(done)],
+      ),
+      call(runtime.deadlock),
+    ]),
+  ];
+}
+
+/** (cells) → (): an invariant or a reachable. */
+function stateProperty(unit: Compilation, places: Places, property: Property, position: number): number {
+  const { runtime } = unit;
+  const { routine, scope } = stateRoutine(unit, `property ${position} ${property.name}`);
+  const { past } = statesOf(unit, places);
+  const { builder } = routine;
+  const words = routine.local();
+  const remembered = (code: () => Code): Code => [
+    local.set(words, select(global.get(runtime.parent), global.get(runtime.tail), i32.eq(local.get(0), past))),
+    remembering(routine, [{ cells: scope.state, words: local.get(words) }], unit.remembered, () =>
+      routine.trying(code, [call(runtime.failed, i32.const(position)), ret()]),
+    ),
+  ];
+  if (property.kind === "invariant") {
+    const violated = [call(runtime.violated, i32.const(position)), ret()];
+    routine.finish(remembered(() => when(i32.eqz(holds(property.formula, scope)), violated)));
+    return builder.index;
+  }
+  const known = unit.module.global("i32");
+  const reached = [global.set(known, i32.const(1)), call(runtime.reached, i32.const(position)), ret()];
+  routine.finish(
+    when(
+      i32.eqz(global.get(known)),
+      remembered(() => when(holds(property.formula, scope), reached)),
+    ),
+  );
+  return builder.index;
+}
+
+/** () → (): a step invariant, of the step from `cur` to `next`: □[P]_vars, so one that changes nothing satisfies it. */
+function stepProperty(unit: Compilation, places: Places, property: Property, position: number): number {
+  const { runtime, plan } = unit;
+  const { routine, scope } = stepRoutine(unit, places, `property ${position} ${property.name}`);
+  const { past, state: next } = scope;
+  // Nothing is remembered of a step that changes nothing: another one may agree with it in what the formula reads.
+  const ifChanged = (tell: number): Code => [
+    when(i32.eqz(isSame(routine, plan, next, past)), call(tell, i32.const(position))),
+    ret(),
+  ];
+  const code = remembering(routine, statesOfStep(runtime, scope), unit.remembered, () =>
+    routine.trying(
+      () => when(i32.eqz(holds(property.formula, scope)), ifChanged(runtime.violated)),
+      ifChanged(runtime.failed),
+    ),
+  );
+  routine.finish(code);
+  return routine.builder.index;
+}
+
+function observer(unit: Compilation, expr: Expr): CompiledModel["observe"] {
+  const routine = new Routine(unit, unit.module.function("observe", ["i32"], ["i32"]));
+  const state = local.get(0);
+  const value = evaluate(expr, { routine, state, past: state, changes: false, names: new Map() });
+  const cells = unit.shapes.cells(value.type);
+  const place = routine.temporary(cells);
+  routine.finish([convertInto(routine, place, value, value.type), i32.const(0)], ret(i32.const(1)));
+  return { index: routine.builder.index, address: place.offset, cells };
+}
+
+/** A function about the state whose cells it is called with. */
+function stateRoutine(unit: Compilation, name: string): { readonly routine: Routine; readonly scope: Scope } {
+  const routine = new Routine(unit, unit.module.function(name, ["i32"]));
+  const state = local.get(0);
+  return { routine, scope: { routine, state, past: state, changes: false, names: new Map() } };
+}
+
+/** A function about the step from `cur` to `next`. */
+function stepRoutine(
+  unit: Compilation,
+  places: Places,
+  name: string,
+): { readonly routine: Routine; readonly scope: Scope } {
+  const routine = new Routine(unit, unit.module.function(name));
+  const { past, next } = statesOf(unit, places);
+  return { routine, scope: { routine, state: next, past, changes: false, names: new Map() } };
+}
+
+/** (cells) → 1 inside, 0 outside, 2 failed. */
+function constraints(routine: Routine): void {
+  const state = local.get(0);
+  const scope: Scope = { routine, state, past: state, changes: false, names: new Map() };
+  const code = routine.trying(
+    () => routine.unit.model.constraints.map((formula) => when(i32.eqz(holds(formula, scope)), ret(i32.const(0)))),
+    ret(i32.const(2)),
+  );
+  routine.finish([code, i32.const(1)]);
+}

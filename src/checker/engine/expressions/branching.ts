@@ -1,0 +1,87 @@
+/** One of several values: the branches of `if`, the arms of `match`. Statements choose their arms in the same way. */
+import { type Expr, type MatchArm, partsOf } from "../../../language/ir/index.ts";
+import { evaluate } from "../code/evaluate.ts";
+import type { Value } from "../code/representation.ts";
+import type { Scope } from "../code/routine.ts";
+import { after, cellOf, hold, scalar, stored, zero } from "../code/values.ts";
+import { joinTypes } from "../layout/shapes.ts";
+import { convert, convertInto } from "../values/conversion.ts";
+import { caseParts, tagOf } from "../values/ordinals.ts";
+import { type Code, i32, local, select } from "../wasm/instructions.ts";
+import { block, jump, Label, when } from "../wasm/structure.ts";
+
+/** One of several values, in a type that has them all; `choose` is handed code that leaves each of them in one place. */
+export function branches(scope: Scope, values: readonly Value[], choose: (codes: readonly Code[]) => Code): Value {
+  const { routine } = scope;
+  const { shapes } = routine.unit;
+  const type = values.map((value) => value.type).reduce(joinTypes);
+  if (shapes.isScalar(type)) {
+    const result = routine.local();
+    const code = choose(values.map((value) => local.set(result, cellOf(convert(routine, value, type)))));
+    return scalar(type, [code, local.get(result)]);
+  }
+  const at = routine.temporary(shapes.cells(type));
+  return stored(type, at, choose(values.map((value) => convertInto(routine, at, value, type))));
+}
+
+/** Whether it takes less to compute, wanted or not, than a branch that the processor has not foreseen. It can't fail. */
+export const isAtHand = (expr: Expr): boolean =>
+  ["literal", "member", "local", "construct"].includes(expr.kind) && partsOf(expr).every(isAtHand);
+
+export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Value {
+  const held = hold(scope.routine, evaluate(expr.subject, scope));
+  const values = expr.arms.map((arm) => {
+    bindArm(arm, held.value, scope);
+    return evaluate(arm.body, scope);
+  });
+  const type = values.map((value) => value.type).reduce(joinTypes);
+  const isTable = expr.arms.every(({ body, binds }) => isAtHand(body) && !binds.some(Boolean));
+  if (!isTable || !scope.routine.unit.shapes.isScalar(type))
+    return branches(scope, values, (codes) => [held.before, selectArm(expr.arms, held.value, codes)]);
+  const cells = values.map((value) => cellOf(convert(scope.routine, value, type)));
+  const chosen = cells.reduceRight((rest, cell, at) => {
+    const { caseIndex } = expr.arms[at]!;
+    return caseIndex === undefined ? cell : select(cell, rest, i32.eq(tagOf(held.value), i32.const(caseIndex)));
+  });
+  return scalar(type, [held.before, chosen]);
+}
+
+/** The field of whichever case has it; a failure in the others. */
+export function caseField({ operand, name, type }: Extract<Expr, { kind: "caseField" }>, scope: Scope): Value {
+  const { routine } = scope;
+  const { before, value } = hold(routine, evaluate(operand, scope));
+  if (value.type.kind !== "variant") return after(before, zero(routine, type));
+  const arms = value.type.cases.flatMap(({ fields }, caseIndex) => {
+    const field = caseParts(routine, value, caseIndex)[fields.findIndex((one) => one.name === name)];
+    return field ? [{ caseIndex, field }] : [];
+  });
+  const fields = arms.map(({ field }) => field);
+  return branches(scope, fields, (codes) => [before, selectArm([...arms, {}], value, [...codes, routine.fail()])]);
+}
+
+/** Gives the names of an arm to the parts of its case. */
+export function bindArm(arm: MatchArm<unknown>, subject: Value, scope: Scope): void {
+  if (arm.caseIndex === undefined) return;
+  const parts = caseParts(scope.routine, subject, arm.caseIndex);
+  for (const [position, bound] of arm.binds.entries()) {
+    // Of a plain `None` nothing is known but that this arm does not run. It is compiled all the same, with any value.
+    const value = bound && parts[position]?.type.kind === "never" ? zero(scope.routine, bound.type) : parts[position];
+    if (bound && value) scope.names.set(bound.id, value.form === "scalar" ? { ...value, repeatable: true } : value);
+  }
+}
+
+/** Runs the code of the arm that takes the subject. */
+export function selectArm(
+  arms: readonly { readonly caseIndex?: number }[],
+  subject: Value,
+  codes: readonly Code[],
+): Code {
+  const done = new Label("match");
+  const code = arms.map(({ caseIndex }, at) => {
+    const body = codes[at] ?? [];
+    const last = at === arms.length - 1;
+    if (caseIndex === undefined || last) return [body, jump(done)];
+    return when(i32.eq(tagOf(subject), i32.const(caseIndex)), [body, jump(done)]);
+  });
+  return block(done, code);
+}

@@ -1,0 +1,37 @@
+/** Defines are put in place where they are applied, unless they take long: their arguments are computed first, and named. */
+import type { Expr } from "../../../language/ir/index.ts";
+import { evaluate } from "../code/evaluate.ts";
+import type { Value } from "../code/representation.ts";
+import type { Scope } from "../code/routine.ts";
+import { after, cellOf, hold } from "../code/values.ts";
+import { callRemembered } from "../remembered/definitions.ts";
+import { asParameter } from "../values/conversion.ts";
+import type { Code } from "../wasm/instructions.ts";
+
+type Application = Extract<Expr, { kind: "apply" }>;
+
+export function applyDefine(expr: Application, scope: Scope): Value {
+  const { before, inner, known } = enterDefine(expr, scope);
+  return after(before, callRemembered(expr.define, inner, known) ?? evaluate(expr.define.body, inner));
+}
+
+/** Computes the arguments (`known`, held once `before` has run), and gives the scope of the define's body. */
+export function enterDefine(expr: Application, scope: Scope): { before: Code; inner: Scope; known: readonly Value[] } {
+  const { define } = expr;
+  const { routine } = scope;
+  const values = expr.arguments.map((argument, at) => {
+    const value = evaluate(argument, scope);
+    return hold(routine, asParameter(routine, value, define.parameters[at]?.type ?? value.type));
+  });
+  const self = expr.self && hold(routine, evaluate(expr.self, scope));
+  for (const [position, { id }] of define.parameters.entries()) {
+    const value = values[position]?.value;
+    if (value) scope.names.set(id, value);
+  }
+  const around = define.process ? scope : { ...scope, self: undefined, selfNumber: undefined };
+  const inner = self ? { ...scope, self: cellOf(self.value), selfNumber: numberOf(self.value) } : around;
+  const known = values.map(({ value }) => value);
+  return { before: [values.map(({ before }) => before), self?.before ?? []], inner, known };
+}
+
+const numberOf = (value: Value): number | undefined => (value.form === "scalar" ? value.constant : undefined);

@@ -1,0 +1,65 @@
+/**
+ * Whether some envelope in slots has certain bits, in generated code. Where a code is one cell, four are compared at once and
+ * nothing is decoded: without a branch to guess, going through all of them takes less time than a bisection.
+ */
+import type { Message } from "../../../language/ir/index.ts";
+import type { Value } from "../code/representation.ts";
+import type { Routine, Scope } from "../code/routine.ts";
+import { contentType, type SlotsPlan } from "../layout/plan.ts";
+import { type Code, call, i32, local, v128 } from "../wasm/instructions.ts";
+import { leafBits, maskOfFields, placed, tagBits } from "./envelopes.ts";
+
+const mostSlots = 256;
+
+export const canMatch = ({ width, slots }: SlotsPlan): boolean => width === 1 && slots >= 4 && slots <= mostSlots;
+
+/** Whether the bits of `mask` are those of `pattern` in some slot. An empty one has the tag of no message. */
+export function someSlotMatches({ routine, state }: Scope, plan: SlotsPlan, mask: number, pattern: Code): Code {
+  const { functions, module } = routine.unit;
+  const name = `match in network ${plan.network.id}`;
+  if (!functions.has(name)) {
+    const builder = module.function(name, ["i32", "i32", "i32"], ["i32"]);
+    const [masks, patterns] = [builder.local("v128"), builder.local("v128")];
+    const matches = Array.from({ length: Math.ceil(plan.slots / 4) }, (_none, at) => {
+      const codes = v128.load(local.get(0), 4 * (plan.cell + Math.min(4 * at, plan.slots - 4)));
+      return v128.equal32(v128.and(codes, local.get(masks)), local.get(patterns));
+    });
+    builder.body = [
+      local.set(masks, v128.splat32(local.get(1))),
+      local.set(patterns, v128.splat32(local.get(2))),
+      v128.anyTrue(matches.reduce((some, one) => v128.or(some, one))),
+    ];
+    functions.set(name, builder.index);
+  }
+  return call(functions.get(name)!, state, i32.const(mask), pattern);
+}
+
+/** What is known of an envelope. Fields are held, and of the message's types. */
+interface PartialEnvelope {
+  readonly message: Message;
+  readonly fields: readonly (Value | undefined)[];
+  readonly from: Code | undefined;
+  readonly to: Code | undefined;
+}
+
+/** Which bits of its code are known, and what they are. */
+export function knownBits(
+  { unit: { shapes } }: Routine,
+  plan: SlotsPlan,
+  { message, fields, from, to }: PartialEnvelope,
+): readonly [mask: number, pattern: Code] {
+  const leaves = message.fields.flatMap(({ name, type }, at) => {
+    const value = fields[at];
+    if (!value) return [];
+    const { offset } = shapes.fieldOffset(contentType(message), name);
+    return (plan.codes.get(message)?.leaves ?? [])
+      .filter(({ cell }) => offset <= cell && cell < offset + shapes.cells(type))
+      .map((leaf) => ({ place: leaf.place, bits: leafBits(leaf, value, offset) }));
+  });
+  const ends = [...(from ? [{ place: plan.from, bits: from }] : []), ...(to ? [{ place: plan.to, bits: to }] : [])];
+  const known = [...ends, ...leaves].filter(({ place }) => place.bits > 0);
+  return [
+    maskOfFields([plan.tag, ...known.map(({ place }) => place)]),
+    known.reduce((code, { place, bits }) => i32.or(code, placed(bits, place)), i32.const(tagBits(plan, message))),
+  ];
+}

@@ -1,0 +1,214 @@
+/**
+ * The search runtime as the compiled model and the parts of the runtime see it: imports, globals and functions have their
+ * numbers before any of them has a body. The bodies are in `runtime.ts`.
+ */
+import type { Expr, Property, StepClasses } from "../../../language/ir/index.ts";
+import type { Runtime } from "../code/compiled-model.ts";
+import { type Code, call, i32, local } from "../wasm/instructions.ts";
+import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
+import { warmCount } from "./table.ts";
+
+/** What the compiled model or the runtime tells the caller by `notice(kind, id)`. */
+export const notices = [
+  "failed action",
+  "deadlock",
+  "violated",
+  "reached",
+  "failed property",
+  "failed constraint",
+  "crowded",
+  "image",
+] as const;
+export type Notice = (typeof notices)[number];
+
+/** Where the private area of the compiled model starts. */
+export const frameAddress = 1024;
+
+export interface RuntimeOptions {
+  /** In how many tables a fingerprint may be; all but the last that is in use are full. */
+  readonly tables: number;
+  /** Compare whole states. */
+  readonly exact: boolean;
+  /** Steps are written down, too; without `exact`, and with one table. */
+  readonly recording?: RecordingOptions;
+  /** Bits of the fingerprint that are used, for tests of what a bad hash does. */
+  readonly fingerprintMask?: bigint;
+}
+
+/** What is to be written down beside the states. */
+export interface RecordingOptions {
+  readonly classes: StepClasses;
+  readonly atoms: readonly Expr[];
+  /** Whose images of each state are written behind its predicates. */
+  readonly refinements?: readonly Property[];
+  /** A step is one word: target << shift | label. Numbers that do not fit are for the caller to notice. */
+  readonly shift: number;
+}
+
+/** What a search needs that writes steps down: indices of globals and functions. */
+export interface RecordingRuntime {
+  readonly label: number;
+  /** Of the next new state, and how much is added for the one after it. */
+  readonly nextNumber: number;
+  readonly numberStride: number;
+  readonly stepTail: number;
+  readonly startTail: number;
+  readonly atomTail: number;
+  /** A predicate of some state has no value. */
+  readonly failed: number;
+  readonly cutStep: FunctionBuilder;
+  readonly find: FunctionBuilder;
+}
+
+export interface DeclaredRuntime extends Runtime {
+  readonly functions: {
+    readonly emit: FunctionBuilder;
+    readonly flush: FunctionBuilder;
+    readonly offer: FunctionBuilder;
+    readonly represent: FunctionBuilder;
+    readonly run: FunctionBuilder;
+    readonly lookUp: FunctionBuilder;
+    readonly sums: FunctionBuilder;
+    readonly violated: FunctionBuilder;
+    readonly fail: FunctionBuilder;
+    readonly deadlock: FunctionBuilder;
+    readonly reached: FunctionBuilder;
+    readonly failed: FunctionBuilder;
+    readonly crowded: FunctionBuilder;
+    readonly image: FunctionBuilder;
+    readonly constraintFailed: FunctionBuilder;
+  };
+  readonly imports: {
+    readonly drain: number;
+    readonly pressure: number;
+    readonly insert: readonly number[];
+    readonly contains: readonly number[];
+    readonly warm: number;
+    readonly seek: number;
+    readonly low: number;
+    readonly put: number;
+    readonly number: number;
+  };
+  readonly globals: {
+    readonly batch: number;
+    readonly out: number;
+    readonly ordinal: number;
+    readonly position: number;
+    readonly logged: number;
+    readonly logTail: number;
+    /** Of the state that is expanded, for the fingerprints of its successors. */
+    readonly sums: readonly [number, number];
+    readonly room: number;
+    readonly halted: number;
+    readonly mode: number;
+    readonly phase: number;
+    readonly fullTables: number;
+    readonly transitions: number;
+    readonly constrained: number;
+    readonly fresh: number;
+    /** Takes what was read only to have it in the cache. */
+    readonly warmed: number;
+    /** With `exact`: how many states are kept. */
+    readonly stored: number;
+  };
+  readonly recording: RecordingRuntime | undefined;
+}
+
+/** Declares imports, globals and functions; `defineRuntime` gives them bodies when the model is compiled. */
+export function declareRuntime(module: ModuleBuilder, options: RuntimeOptions): DeclaredRuntime {
+  const numbers = (count: number) => [...new Array(count).keys()];
+  const imported = (name: string, parameters: number) =>
+    module.importFunction("search", name, new Array(parameters).fill("i32"), []);
+  const notice = imported("notice", 2);
+  const drain = imported("drain", 0);
+  const pressure = imported("pressure", 0);
+  const tables = options.exact || options.recording ? 0 : options.tables;
+  const imports = {
+    drain,
+    pressure,
+    insert: numbers(tables).map((table) => module.importFunction(`table${table}`, "insert", ["i64"], ["i32"])),
+    contains: numbers(tables).map((table) => module.importFunction(`table${table}`, "contains", ["i64"], ["i32"])),
+    warm: options.exact ? -1 : module.importFunction("table0", "warm", new Array(warmCount).fill("i64"), ["i64"]),
+    seek: options.exact ? module.importFunction("table0", "seek", ["i32", "i32"], ["i32"]) : -1,
+    low: options.exact ? module.importFunction("table0", "low", ["i32"], ["i32"]) : -1,
+    number: options.recording ? module.importFunction("table0", "number", ["i64", "i32"], ["i32"]) : -1,
+    put: options.exact ? module.importFunction("table0", "put", ["i32", "i32", "i32"], []) : -1,
+  };
+  const globals = {
+    batch: module.global("i32"),
+    out: module.global("i32", 0, "out"),
+    ordinal: module.global("i32", 0, "ordinal"),
+    position: module.global("i32", 0, "position"),
+    logged: module.global("i32", 0, "logged"),
+    logTail: module.global("i32", 0, "logTail"),
+    sums: [module.global("i64"), module.global("i64")] as const,
+    room: module.global("i32", 0, "room"),
+    halted: module.global("i32", 0, "halted"),
+    mode: module.global("i32", 0, "mode"),
+    phase: module.global("i32", 0, "phase"),
+    fullTables: module.global("i32", 0, "fullTables"),
+    transitions: module.global("i64", 0, "transitions"),
+    constrained: module.global("i64", 0, "constrained"),
+    fresh: module.global("i64", 0, "fresh"),
+    warmed: module.global("i64"),
+    stored: module.global("i32"),
+  };
+  const reporter = (name: string, kind: Notice, own?: Code): FunctionBuilder => {
+    const builder = module.function(name, own ? [] : ["i32"]);
+    builder.body = call(notice, i32.const(notices.indexOf(kind)), own ?? local.get(0));
+    return builder;
+  };
+  const functions = {
+    emit: module.function("emit", ["i32"]),
+    flush: module.function("flush", [], [], true),
+    offer: module.function("offer", ["i32"], [], true),
+    represent: module.function("represent", [], [], true),
+    run: module.function("run", ["i32", "i32"], ["i32"], true),
+    lookUp: module.function("lookUp", ["i64", "i32"], ["i32"]),
+    sums: module.function("sums"),
+    violated: reporter("violated", "violated"),
+    fail: reporter("fail", "failed action"),
+    deadlock: reporter("deadlock", "deadlock", i32.const(0)),
+    reached: reporter("reached", "reached"),
+    failed: reporter("failed", "failed property"),
+    crowded: reporter("crowded", "crowded"),
+    image: reporter("image", "image"),
+    constraintFailed: reporter("constraintFailed", "failed constraint", i32.const(0)),
+  };
+  const recording = options.recording && declareRecording(module);
+  return {
+    recording,
+    ...(recording && options.recording
+      ? { labels: { classes: options.recording.classes, label: recording.label, cut: recording.cutStep.index } }
+      : {}),
+    frame: frameAddress,
+    tail: module.global("i32", 0, "tail"),
+    site: module.global("i32", 0, "site"),
+    parent: module.global("i32", 0, "parent"),
+    emit: functions.emit.index,
+    fail: functions.fail.index,
+    deadlock: functions.deadlock.index,
+    violated: functions.violated.index,
+    reached: functions.reached.index,
+    failed: functions.failed.index,
+    crowded: functions.crowded.index,
+    image: functions.image.index,
+    functions,
+    imports,
+    globals,
+  };
+}
+
+function declareRecording(module: ModuleBuilder): RecordingRuntime {
+  return {
+    label: module.global("i32"),
+    nextNumber: module.global("i32", 1, "nextNumber"),
+    numberStride: module.global("i32", 1, "numberStride"),
+    stepTail: module.global("i32", 0, "stepTail"),
+    startTail: module.global("i32", 0, "startTail"),
+    atomTail: module.global("i32", 0, "atomTail"),
+    failed: module.global("i32", 0, "failed"),
+    cutStep: module.function("cut step"),
+    find: module.function("find", [], ["i32"], true),
+  };
+}

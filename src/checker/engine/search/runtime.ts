@@ -1,0 +1,214 @@
+/**
+ * The search runtime: what becomes of a successor, in the same WebAssembly module as the compiled model, which calls it.
+ * A successor is hashed and joins a batch at the tail of the output; a full batch is looked up in the table of visited
+ * states and what is new is moved together in place, so that the memory latencies of a batch overlap. How each new state was
+ * reached goes to a log. An instance belongs to one worker and has a small memory of its own: states to expand are copied
+ * in and new ones out in chunks by the caller, who also lends the functions of the table.
+ */
+import { assert } from "../../../base/source/index.ts";
+import type { CompiledModel } from "../code/compiled-model.ts";
+import { keyCount } from "../code/keys.ts";
+import {
+  block,
+  br,
+  brIf,
+  type Code,
+  call,
+  global,
+  i32,
+  i64,
+  local,
+  loop,
+  nothing,
+  ret,
+  when,
+} from "../wasm/instructions.ts";
+import type { FunctionBuilder } from "../wasm/module.ts";
+import { pageBytes } from "../wasm/platform.ts";
+import { batchSize, flushBody, joinBatch, lookUpBody, recentEntries, recordBytes } from "./batch.ts";
+import { type DeclaredRuntime, frameAddress, type RuntimeOptions } from "./declared-runtime.ts";
+import { defineExactLookup } from "./exact.ts";
+import { defineSums, fingerprintCode, isWorthIt, spreadCode, whenSame } from "./fingerprint.ts";
+import { Recorder, type RecordingPlaces, recordedBatch } from "./recording.ts";
+
+/** Bits of `mode`. */
+export const checking = 1;
+export const expanding = 2;
+
+/** Places in an instance's memory, in bytes. */
+export interface Places {
+  /** The private area of the compiled model. */
+  readonly frame: number;
+  readonly keys: number;
+  readonly keyCount: number;
+  readonly input: number;
+  readonly output: number;
+  readonly log: number;
+  /** Of the input, and of what one `drain` gets at most. */
+  readonly chunkBytes: number;
+  /** Where the states are kept with `exact`. */
+  readonly stored: number;
+  readonly recording?: RecordingPlaces;
+  readonly pages: number;
+  /** What has to stand in the private area before anything is called. */
+  readonly tables: CompiledModel["tables"];
+}
+
+/** Writes the bodies of the declared functions, and says where everything lies. */
+export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel, options: RuntimeOptions): Places {
+  const { functions, globals, tail, parent } = runtime;
+  const stride = compiled.layout.wordCount * 4;
+  assert(stride > 0, "a state has words");
+  const chunkBytes = pageBytes * Math.max(1, Math.ceil((batchSize * 4 * stride) / pageBytes));
+  let end = frameAddress + compiled.privateBytes;
+  const take = (bytes: number): number => {
+    const start = Math.ceil(end / 64) * 64;
+    end = start + bytes;
+    return start;
+  };
+  const { representatives, orbits } = compiled;
+  const keysNeeded = orbits?.keyCount ?? keyCount(compiled.layout.wordCount);
+  const keys = take(keysNeeded * 8);
+  // A batch is warmed up by eights: what lies behind its end is read, too.
+  const { recording } = runtime;
+  const recorder =
+    recording && options.recording && new Recorder(runtime, recording, options.recording, compiled, take);
+  const batch = recorder ? recordedBatch : batchSize;
+  const records = take(recorder ? 0 : batch * recordBytes);
+  const input = take(chunkBytes);
+  const output = take(chunkBytes + batch * stride);
+  // Two numbers of at most 5 bytes for each new state.
+  const log = take((chunkBytes / stride + batch) * 10);
+  const recent = options.exact || recorder ? undefined : take(recentEntries * 8);
+  const places = { records, recent };
+  const stored = take(0);
+
+  const { wordCount } = compiled.layout;
+  const { touched } = compiled;
+  const hashed = { tail, parent, sums: globals.sums, keys, wordCount, touched, mask: options.fingerprintMask };
+  functions.sums.body = defineSums(functions.sums, hashed);
+  const isWhole = !representatives && !orbits;
+  const needsSums = isWhole && touched.some((words) => isWorthIt(words, wordCount));
+  const join: Join = (builder, action, ordinal) => {
+    const fingerprint = builder.local("i64");
+    // A state that has a successor was visited. Only who writes steps down has to know of it.
+    const stay = recorder || action === undefined ? nothing : ret();
+    return [
+      isWhole ? nothing : whenSame(hashed, stay),
+      representatives ? call(representatives.index) : nothing,
+      orbits
+        ? [
+            local.set(fingerprint, call(orbits.index, i32.const(keys))),
+            spreadCode(fingerprint, options.fingerprintMask),
+          ]
+        : // A representative may differ from the state before in every word.
+          fingerprintCode(builder, hashed, fingerprint, representatives ? undefined : action, isWhole ? stay : nothing),
+      recorder
+        ? recorder.join(builder, fingerprint, ordinal, action !== undefined)
+        : joinBatch(builder, runtime, stride, places, fingerprint, ordinal),
+    ];
+  };
+  functions.emit.body = emitBody(functions.emit, runtime, compiled, join, recorder?.outside() ?? nothing);
+  if (recording && recorder) {
+    const fingerprint = recording.find.local("i64");
+    recording.find.body = [fingerprintCode(recording.find, hashed, fingerprint, undefined), recorder.find(fingerprint)];
+    recording.cutStep.body = recorder.outside();
+  }
+  functions.represent.body = representatives
+    ? [call(compiled.unpack, global.get(tail)), call(representatives.index)]
+    : nothing;
+  functions.offer.body = [
+    global.set(globals.transitions, i64.add(global.get(globals.transitions), i64.const(1))),
+    isWhole ? nothing : call(compiled.unpack, global.get(tail)),
+    join(functions.offer, undefined, local.get(0)),
+  ];
+  functions.lookUp.body = options.exact
+    ? defineExactLookup(functions.lookUp, runtime, stride, stored)
+    : recorder
+      ? i32.const(0)
+      : lookUpBody(runtime);
+  functions.flush.body =
+    recorder?.flush(functions.flush, output + chunkBytes) ??
+    flushBody(functions.flush, runtime, stride, places, output + chunkBytes);
+  functions.run.body = [
+    block(
+      loop([
+        brIf(i32.geU(local.get(0), local.get(1)), 1),
+        brIf(global.get(globals.halted), 1),
+        global.set(parent, local.get(0)),
+        call(compiled.unpack, local.get(0)),
+        global.set(globals.phase, i32.const(checking)),
+        compiled.hasStateProperties
+          ? when(
+              i32.and(global.get(globals.mode), i32.const(checking)),
+              call(compiled.check, i32.const(frameAddress + compiled.curOffset)),
+            )
+          : nothing,
+        when(i32.and(global.get(globals.mode), i32.const(expanding)), [
+          global.set(globals.phase, i32.const(expanding)),
+          global.set(globals.ordinal, i32.const(0)),
+          recorder?.startState() ?? nothing,
+          needsSums ? call(functions.sums.index) : nothing,
+          call(compiled.expand),
+          global.set(
+            globals.transitions,
+            i64.add(global.get(globals.transitions), i64.extendU(global.get(globals.ordinal))),
+          ),
+        ]),
+        global.set(globals.position, i32.add(global.get(globals.position), i32.const(1))),
+        local.set(0, i32.add(local.get(0), i32.const(stride))),
+        br(0),
+      ]),
+    ),
+    call(functions.flush.index),
+    local.get(0),
+  ];
+  return {
+    frame: frameAddress,
+    keys,
+    keyCount: keysNeeded,
+    input,
+    output,
+    log,
+    chunkBytes,
+    stored,
+    recording: recorder?.places,
+    pages: Math.ceil(end / pageBytes),
+    tables: compiled.tables,
+  };
+}
+
+type Join = (builder: FunctionBuilder, action: Code | undefined, ordinal: Code) => Code;
+
+/** `leave`: what becomes of a step into what the constraints leave out. */
+function emitBody(
+  emit: FunctionBuilder,
+  runtime: DeclaredRuntime,
+  compiled: CompiledModel,
+  join: Join,
+  leave: Code,
+): Code {
+  const { functions, globals } = runtime;
+  const ordinal = emit.local("i32");
+  const inside = emit.local("i32");
+  const countUp = (index: number): Code => global.set(index, i64.add(global.get(index), i64.const(1)));
+  const next = i32.const(frameAddress + compiled.nextOffset);
+  return [
+    local.set(ordinal, global.get(globals.ordinal)),
+    global.set(globals.ordinal, i32.add(local.get(ordinal), i32.const(1))),
+    compiled.hasStepProperties ? call(compiled.checkStep) : nothing,
+    compiled.inside === undefined
+      ? nothing
+      : [
+          local.set(inside, call(compiled.inside, next)),
+          // A state outside the constraints is looked at and counted, not kept.
+          when(i32.ne(local.get(inside), i32.const(1)), [
+            leave,
+            compiled.hasStateProperties ? call(compiled.check, next) : nothing,
+            when(local.get(inside), call(functions.constraintFailed.index), countUp(globals.constrained)),
+            ret(),
+          ]),
+        ],
+    join(emit, local.get(0), local.get(ordinal)),
+  ];
+}

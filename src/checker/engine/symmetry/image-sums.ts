@@ -1,0 +1,164 @@
+/**
+ * Sums over the image of a part of a state, under each renaming: what the search tells orbits apart by (`orbit-fingerprint.ts`). A
+ * record of them has two numbers of 64 bits for each renaming, by which one is chosen, and behind these two more for each, of
+ * which the fingerprint is made.
+ */
+import { assert } from "../../../base/source/index.ts";
+import type { CompiledModel } from "../code/compiled-model.ts";
+import { keyCount, keyOffset } from "../code/keys.ts";
+import { wordsWith } from "../code/packing.ts";
+import { addressCode } from "../code/representation.ts";
+import { type Compilation, Routine } from "../code/routine.ts";
+import { countedLoop } from "../code/values.ts";
+import type { SlotsPlan } from "../layout/plan.ts";
+import { mostKeys, openMemory } from "../remembered/memory.ts";
+import { type Code, call, i32, i64, local, memory } from "../wasm/instructions.ts";
+import { block, jump, Label } from "../wasm/structure.ts";
+import type { Renaming } from "./images.ts";
+import type { Members } from "./members.ts";
+import { renamingsOf } from "./renamings.ts";
+
+/** Of all records of one part. */
+const mostBytes = 2 ** 22;
+
+/** Numbers of a record that belong together. */
+export const pairBytes = 16;
+
+export class ImageSums {
+  readonly renaming: Renaming;
+  /** How many renamings there are. */
+  readonly count: number;
+  readonly prepared: CompiledModel["tables"];
+  /** Room for the image of a state, and for another one. */
+  readonly image: number;
+  readonly spare: number;
+  readonly #unit: Compilation;
+  readonly #lists: number;
+  readonly #blank: number;
+  /** By the cells that are summed up. */
+  readonly #sums = new Map<ReadonlySet<number>, number>();
+
+  constructor(unit: Compilation, members: Members) {
+    const { area, plan, runtime } = unit;
+    const take = (cells: number): number => area.take(4 * cells);
+    const renamings = renamingsOf(members);
+    const [lists, blank] = [take(renamings.length * members.count), take(plan.cellCount)];
+    const low = new Array<number>(plan.cellCount).fill(0);
+    for (const field of plan.bits) low[field.cell] = field.low;
+    this.#unit = unit;
+    this.#lists = runtime.frame + lists;
+    this.#blank = runtime.frame + blank;
+    this.count = renamings.length;
+    this.renaming = { members, list: runtime.frame + take(members.count) };
+    this.image = runtime.frame + take(plan.cellCount);
+    this.spare = runtime.frame + take(plan.cellCount);
+    this.prepared = [
+      { offset: lists, values: renamings.flat() },
+      { offset: blank, values: low },
+    ];
+  }
+
+  get recordBytes(): number {
+    return 2 * pairBytes * this.count;
+  }
+
+  /** Runs `body` with each renaming in the list, and with where its first pair is in a record. */
+  each(routine: Routine, body: (offset: Code) => Code): Code {
+    const bytes = 4 * this.renaming.members.count;
+    return countedLoop(routine, i32.const(0), i32.const(this.count), (at) => [
+      memory.copy(
+        i32.const(this.renaming.list),
+        i32.add(i32.mul(at, i32.const(bytes)), i32.const(this.#lists)),
+        i32.const(bytes),
+      ),
+      body(i32.mul(at, i32.const(pairBytes))),
+    ]);
+  }
+
+  /** Makes these cells of the image those of a state whose words are all 0. */
+  clear(cells: ReadonlySet<number>): Code {
+    const [first, last] = [Math.min(...cells), Math.max(...cells)];
+    return memory.copy(
+      i32.const(this.image + 4 * first),
+      i32.const(this.#blank + 4 * first),
+      i32.const(4 * (last + 1 - first)),
+    );
+  }
+
+  /** (pair: i32, keys: i32) → (): writes both pairs of the image, of which only these cells count. */
+  summing(cells: ReadonlySet<number>): number {
+    const known = this.#sums.get(cells);
+    if (known !== undefined) return known;
+    const { plan, module } = this.#unit;
+    const builder = module.function("sums of an image", ["i32", "i32"]);
+    const routine = new Routine(this.#unit, builder);
+    const word = routine.local("i64");
+    const sums = [0, 1, 2, 3].map(() => routine.local("i64"));
+    const keysOf = (at: number): readonly number[] => [
+      keyOffset(at, 0) + choosing(plan.wordCount),
+      keyOffset(at, 1) + choosing(plan.wordCount),
+      keyOffset(at, 0),
+      keyOffset(at, 1),
+    ];
+    routine.finish([
+      [...wordsWith(plan, cells, i32.const(this.image))].map(([at, code]) => [
+        local.set(word, i64.extendU(code)),
+        keysOf(at).map((key, sum) =>
+          local.set(sums[sum]!, i64.add(local.get(sums[sum]!), i64.mul(local.get(word), i64.load(local.get(1), key)))),
+        ),
+      ]),
+      this.store(
+        local.get(0),
+        sums.map((sum) => local.get(sum)),
+      ),
+    ]);
+    this.#sums.set(cells, builder.index);
+    return builder.index;
+  }
+
+  /** Writes both pairs of a renaming. */
+  store(pair: Code, numbers: readonly Code[]): Code {
+    const far = pairBytes * this.count;
+    return numbers.map((number, at) => i64.store(pair, number, (at & 1) * 8 + (at < 2 ? 0 : far)));
+  }
+
+  /** The code of a function that leaves the address of the record of what has these words; `compute` is called to make it. */
+  remembered(routine: Routine, words: readonly Code[], compute: number, ...more: readonly Code[]): Code {
+    const size = { bytes: mostBytes, most: this.#unit.remembered ?? mostKeys };
+    const memory = openMemory(routine, { words, envelopes: [] }, size, this.recordBytes);
+    assert(memory, "records are not so large that there is no room for a few");
+    const record = addressCode(memory.notes);
+    const done = new Label("remembered");
+    return [block(done, [memory.lookUp(jump(done)), memory.enter, call(compute, record, ...more)]), record];
+  }
+
+  /** (record: i32, keys: i32) → (): writes the record of a part, whose image `write` makes; it lies in these cells. */
+  define(name: string, cells: ReadonlySet<number>, write: (routine: Routine) => Code): number {
+    const routine = new Routine(this.#unit, this.#unit.module.function(`images of ${name}`, ["i32", "i32"]));
+    const summing = this.summing(cells);
+    routine.finish(
+      this.each(routine, (offset) => [
+        this.clear(cells),
+        write(routine),
+        call(summing, i32.add(local.get(0), offset), local.get(1)),
+      ]),
+      [0x00],
+    );
+    return routine.builder.index;
+  }
+}
+
+/** Where the keys start by which a renaming is chosen: two for each word. */
+const choosing = (wordCount: number): number => 8 * keyCount(wordCount);
+
+/** Where the keys are that make numbers of an envelope's code: one for each number of a pair, and two for each cell. */
+export function keysOfCodes({ width }: SlotsPlan, wordCount: number) {
+  const start = choosing(wordCount) + keyOffset(wordCount, 0);
+  const cells = start + 4 * 8;
+  return { streams: [0, 1, 2, 3].map((at) => start + 8 * at), cells, end: cells + keyOffset(width, 0) };
+}
+
+/** How many keys there are, when codes have at most so many cells. */
+export const orbitKeyCount = (wordCount: number, sorted: readonly SlotsPlan[]): number =>
+  Math.max(choosing(wordCount) + keyOffset(wordCount, 0), ...sorted.map((plan) => keysOfCodes(plan, wordCount).end)) /
+  8;

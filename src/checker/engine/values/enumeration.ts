@@ -1,0 +1,269 @@
+/**
+ * All values of a type in generated code, in their order. Mostly the ordinals are counted through, without those that belong
+ * to no value. Some types have few values among too many ordinals: sets, sequences and bags of a few out of many items, and
+ * records of such. Their collections are counted through as stacks of ordinals.
+ */
+
+import { assert } from "../../../base/source/index.ts";
+import { cardinality, type Type } from "../../../language/ir/index.ts";
+import { type Address, offsetBy, type Value } from "../code/representation.ts";
+import type { Routine } from "../code/routine.ts";
+import {
+  cellOf,
+  clearCells,
+  constant,
+  countedLoop,
+  hold,
+  load,
+  part,
+  put,
+  scalar,
+  stored,
+  write,
+  zero,
+} from "../code/values.ts";
+import { mostBits, type Shapes, sortedFields } from "../layout/shapes.ts";
+import { type Code, i32, local } from "../wasm/instructions.ts";
+import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
+import { caseParts, rank, tagOf, tupleParts, unrank } from "./ordinals.ts";
+import { addItem, eachInSet } from "./set-items.ts";
+
+/** So many stacks are counted through at most, proper values or not. */
+const mostStacks = 2 ** 26;
+
+type Collection = Extract<Type, { kind: "set" | "seq" | "bag" }>;
+
+/** Whether generated code can go through the values of a type, or rightly fails because they are too many. */
+export function canGoThrough(shapes: Shapes, type: Type): boolean {
+  if (cardinality(type) > mostBits || shapes.space(type) <= mostBits) return true;
+  switch (type.kind) {
+    case "record":
+      return type.fields.every((field) => canGoThrough(shapes, field.type));
+    case "tuple":
+      return type.items.every((item) => canGoThrough(shapes, item));
+    case "set":
+    case "seq":
+    case "bag":
+      return stacks(shapes, type) <= mostStacks;
+    default:
+      return false;
+  }
+}
+
+function stacks(shapes: Shapes, type: Collection): number {
+  const items = shapes.space(type.item);
+  return items > mostBits ? Infinity : cardinality({ ...type, item: { kind: "int", low: 0, high: items - 1 } });
+}
+
+/** Runs `body` for every value of a type. */
+export function eachOf(routine: Routine, type: Type, body: (item: Value) => Code): Code {
+  const { shapes } = routine.unit;
+  const space = shapes.space(type);
+  // Nobody could wait for them: as in the interpreter, this is an error of the model.
+  if (cardinality(type) > mostBits) return [routine.fail(), body(zero(routine, type))];
+  if (space > mostBits) return eachSparse(routine, type, body);
+  if (space === 0) return [];
+  if (space === 1 && shapes.isScalar(type) && type.kind === "process") {
+    return body(constant(type, shapes.segments(type)[0]?.first ?? 0));
+  }
+  return countedLoop(routine, i32.const(0), i32.const(space), (ordinal) => {
+    const value = unrank(routine, type, ordinal);
+    const held = hold(
+      routine,
+      value.form === "scalar" && value.code === ordinal ? { ...value, repeatable: true } : value,
+    );
+    const inner = body(held.value);
+    return [held.before, shapes.isDense(type) ? inner : when(isProper(routine, held.value), inner)];
+  });
+}
+
+/** Whether the ordinal that `value` was made of belongs to a value: of lists and sets with a maximum some do not. */
+export function isProper(routine: Routine, value: Value): Code {
+  const { shapes } = routine.unit;
+  const { type } = value;
+  if (shapes.isDense(type)) return i32.const(1);
+  const all = (parts: readonly Value[]): Code =>
+    parts.reduce<Code>((sum, item) => i32.and(sum, isProper(routine, item)), i32.const(1));
+  const held = hold(routine, value);
+  const whole = held.value;
+  const test = (): Code => {
+    switch (type.kind) {
+      case "set": {
+        const few = type.max === undefined ? i32.const(1) : i32.leS(i32.popcnt(cellOf(whole)), i32.const(type.max));
+        if (shapes.isDense(type.item)) return few;
+        const fine = routine.local();
+        const each = eachInSet(routine, whole, (item) =>
+          local.set(fine, i32.and(local.get(fine), isProper(routine, item))),
+        );
+        return [local.set(fine, few), each, local.get(fine)];
+      }
+      case "record": {
+        let offset = 0;
+        return all(
+          sortedFields(type.fields).map((field) => {
+            const found = part(routine, whole, field.type, offset);
+            offset += shapes.cells(field.type);
+            return found;
+          }),
+        );
+      }
+      case "tuple":
+        return all(tupleParts(routine, whole));
+      case "option":
+        return i32.or(i32.eqz(tagOf(whole)), all(caseParts(routine, whole, 1)));
+      case "variant":
+        return type.cases.reduce<Code>(
+          (sum, _one, at) =>
+            i32.and(sum, i32.or(i32.ne(tagOf(whole), i32.const(at)), all(caseParts(routine, whole, at)))),
+          i32.const(1),
+        );
+      case "map":
+        return all(
+          Array.from({ length: shapes.space(type.key) }, (_none, key) =>
+            part(routine, whole, type.value, key * shapes.cells(type.value)),
+          ),
+        );
+      case "seq":
+      case "bag": {
+        const fine = routine.local();
+        const itemCells = shapes.cells(type.item);
+        const previous = routine.local();
+        const current = routine.local();
+        assert(whole.form === "stored" || type.max === 0, "lists lie in memory");
+        if (whole.form === "scalar") return i32.const(1);
+        return [
+          local.set(fine, i32.const(1)),
+          local.set(previous, i32.const(0)),
+          countedLoop(routine, i32.const(0), tagOf(whole), (index) => {
+            const base = routine.local();
+            const item: Value = shapes.isScalar(type.item)
+              ? scalar(type.item, i32.load(local.get(base), whole.at.offset + 4), true)
+              : stored(type.item, { base: local.get(base), offset: whole.at.offset + 4 });
+            return [
+              local.set(base, i32.add(whole.at.base, i32.mul(index, i32.const(4 * itemCells)))),
+              local.set(fine, i32.and(local.get(fine), isProper(routine, item))),
+              type.kind === "bag"
+                ? [
+                    local.set(current, rank(routine, item)),
+                    local.set(fine, i32.and(local.get(fine), i32.geU(local.get(current), local.get(previous)))),
+                    local.set(previous, local.get(current)),
+                  ]
+                : [],
+            ];
+          }),
+          local.get(fine),
+        ];
+      }
+      default:
+        return i32.const(1);
+    }
+  };
+  return [held.before, test()];
+}
+
+/** Runs `body`, which is made once, for every value of a type that `canGoThrough` and has no dense numbers. */
+function eachSparse(routine: Routine, type: Type, body: (item: Value) => Code): Code {
+  const { shapes } = routine.unit;
+  if (type.kind === "set" || type.kind === "seq" || type.kind === "bag") return eachStack(routine, type, body);
+  assert(type.kind === "record" || type.kind === "tuple", "other types have numbers for their values");
+  const parts = type.kind === "tuple" ? type.items : sortedFields(type.fields).map((field) => field.type);
+  const at = routine.temporary(Math.max(1, shapes.cells(type)));
+  const level = (position: number, cell: number): Code => {
+    const part = parts[position];
+    if (!part) return body(valueAt(routine, type, at));
+    return eachOf(routine, part, (item) => [
+      write(routine, offsetBy(at, 4 * cell), item),
+      level(position + 1, cell + shapes.cells(part)),
+    ]);
+  };
+  return level(0, 0);
+}
+
+const valueAt = (routine: Routine, type: Type, at: Address): Value =>
+  routine.unit.shapes.isScalar(type) ? scalar(type, load(at), true) : stored(type, at);
+
+function eachStack(routine: Routine, type: Collection, body: (item: Value) => Code): Code {
+  const { shapes } = routine.unit;
+  const items = shapes.space(type.item);
+  const most = items === 0 ? 0 : type.kind === "set" ? Math.min(type.max ?? items, items) : type.max;
+  const stack = routine.temporary(most + 1);
+  const [size, top, at] = [routine.local(), routine.local(), routine.temporary(Math.max(1, shapes.cells(type)))];
+  const entry = (index: Code): Address => ({
+    base: i32.add(stack.base, i32.shl(index, i32.const(2))),
+    offset: stack.offset,
+  });
+  const uppermost = entry(i32.sub(local.get(size), i32.const(1)));
+  const push = (ordinal: Code): Code => [
+    put(entry(local.get(size)), ordinal),
+    local.set(size, i32.add(local.get(size), i32.const(1))),
+  ];
+  const [again, next, grown, done] = [new Label("stacks"), new Label("next"), new Label("grown"), new Label("all")];
+  /** The last entry becomes greater; where it cannot, the one below it does. */
+  const carry = loop(next, [
+    jumpIf(i32.eqz(local.get(size)), done),
+    local.set(top, i32.add(load(uppermost), i32.const(1))),
+    local.set(size, i32.sub(local.get(size), i32.const(1))),
+    type.kind === "set"
+      ? when(local.get(size), jumpIf(i32.eq(load(uppermost), local.get(top)), next))
+      : jumpIf(i32.eq(local.get(top), i32.const(items)), next),
+    // The greatest entry of a set has nothing below it to become greater.
+    jumpIf(i32.eq(local.get(top), i32.const(items)), done),
+    push(local.get(top)),
+  ]);
+  const value = valueAt(routine, type, at);
+  const inner = body(value);
+  const fine = shapes.isDense(type.item) ? undefined : routine.local();
+  return [
+    local.set(size, i32.const(0)),
+    block(
+      done,
+      loop(again, [
+        build(routine, type, at, (index) => load(entry(index)), local.get(size), fine),
+        fine === undefined ? inner : when(local.get(fine), inner),
+        block(grown, [
+          when(i32.ltS(local.get(size), i32.const(most)), grow(type, local.get(size), uppermost, push, grown)),
+          carry,
+        ]),
+        jump(again),
+      ]),
+    ),
+  ];
+}
+
+/** The first stack that starts with this one, if there is one: then it jumps to `grown`. */
+function grow(type: Collection, size: Code, uppermost: Address, push: (ordinal: Code) => Code, grown: Label): Code {
+  const least = [push(i32.const(0)), jump(grown)];
+  if (type.kind === "seq") return least;
+  // Entries of a set fall, so below 0 there is none; those of a bag rise, or stay.
+  if (type.kind === "set") return when(i32.eqz(size), least, when(load(uppermost), least));
+  return when(i32.eqz(size), least, [push(load(uppermost)), jump(grown)]);
+}
+
+/** Writes the collection of the items with these ordinals, and says in `fine` whether all of them are ordinals of values. */
+function build(
+  routine: Routine,
+  type: Collection,
+  at: Address,
+  ordinal: (index: Code) => Code,
+  size: Code,
+  fine: number | undefined,
+): Code {
+  const { shapes } = routine.unit;
+  const [found, base] = [routine.local(), routine.local()];
+  const width = 4 * shapes.cells(type.item);
+  const place = { base: local.get(base), offset: at.offset + 4 };
+  const item = hold(routine, unrank(routine, type.item, local.get(found)));
+  const enter = type.kind === "set" ? addItem(routine, at, type, item.value) : write(routine, place, item.value);
+  return [
+    clearCells(at, shapes.cells(type)),
+    type.kind === "set" ? [] : put(at, size),
+    fine === undefined ? [] : local.set(fine, i32.const(1)),
+    countedLoop(routine, i32.const(0), size, (index) => [
+      local.set(found, ordinal(index)),
+      local.set(base, i32.add(at.base, i32.mul(index, i32.const(width)))),
+      item.before,
+      fine === undefined ? [] : local.set(fine, i32.and(local.get(fine), isProper(routine, item.value))),
+      enter,
+    ]),
+  ];
+}

@@ -1,0 +1,385 @@
+/**
+ * The same search as `search/search.ts`, with a compiled model: level by level, small levels in this thread, large ones by a
+ * team of workers. States are checked when they are expanded, which finds the same violations one level later; so what is
+ * expanded beyond is not counted. What was noticed is examined by the reference machine (the interpreter), which has to
+ * find the same: otherwise the two disagree, and there is no verdict.
+ */
+
+import { assert, isLackOfMemory } from "../../../base/source/index.ts";
+import { pageBytes } from "../../engine/index.ts";
+import { Findings } from "../search/findings.ts";
+import type { Figures, Limit } from "../search/outcome.ts";
+import type { Progress } from "../search/search.ts";
+import type { Edge, Searchable } from "../search/searchable.ts";
+import { Ended, inStretches, type Stretches, untilItEnds } from "../search/stretches.ts";
+import { Arrivals } from "./arrivals.ts";
+import { Control } from "./control.ts";
+import { type CompiledOutcome, type CompiledSearchOptions, type Engine, type Resources, reduced } from "./engine.ts";
+import { examine, type Sighting } from "./examine.ts";
+import { type Counts, type Event, Explorer } from "./explorer.ts";
+import { prepare } from "./prepare.ts";
+import { RecordedGraph } from "./recorded-graph.ts";
+import { Team } from "./team.ts";
+
+const millisecondsBetweenPauses = 100;
+const millisecondsOfPiece = 20;
+const mostInPiece = 1024;
+const defaultSpreadFrom = 20_000;
+
+export async function searchCompiled<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  engine: Engine<State>,
+  options: CompiledSearchOptions,
+  progress?: Progress,
+): Promise<CompiledOutcome<State, Step, Label, Failure>> {
+  // One instance alone would take all that there is.
+  if (engine.assembly.places.pages * pageBytes > options.memoryBytes) return withNothing(machine, options, "memory");
+  const { endable = untilItEnds } = options;
+  const started = options.now();
+  const begin = (its: CompiledSearchOptions) => new CompiledSearch(machine, engine, its, progress, started);
+  let search: ReturnType<typeof begin>;
+  try {
+    search = endable(() => begin(options));
+  } catch (error) {
+    if (error instanceof Ended) return withNothing(machine, options, error.limit);
+    if (isLackOfMemory(error)) return withNothing(machine, options, "memory");
+    throw error;
+  }
+  const result = await search.run();
+  if (result !== "again") return result;
+  // Workers find the same states in another order. For the path that one worker finds, only its levels are needed again.
+  const enough = options.continueAfterViolation ? Number.POSITIVE_INFINITY : search.depth + 2;
+  const maxDepth = Math.min(options.maxDepth ?? Number.POSITIVE_INFINITY, enough);
+  const alone = { ...options, workers: 1, maxDepth };
+  const second = await begin(alone).run();
+  assert(second !== "again", "one worker is enough for one worker");
+  if (second.kind === "crowded" || second.outcome.kind !== "inconclusive") return second;
+  return { ...second, outcome: { ...second.outcome, found: search.noticed } };
+}
+
+/** A search that did not get to begin. */
+function withNothing<State, Step extends Edge<State>, Label, Failure>(
+  machine: Searchable<State, Step, Label, Failure>,
+  { only }: CompiledSearchOptions,
+  limit: Limit,
+): CompiledOutcome<State, Step, Label, Failure> {
+  const figures = { states: 0, transitions: 0, depth: 0, cut: 0, constrained: 0, queue: 0, seconds: 0 };
+  const nowhere = new Arrivals(() => false);
+  const outcome = new Findings(machine, only).outcome(nowhere, figures, limit, false);
+  return { kind: "done", outcome, resources: { bytesPerState: 0, collision: 0 }, marks: new Uint8Array() };
+}
+
+class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
+  readonly started: number;
+  readonly #machine: Searchable<State, Step, Label, Failure>;
+  readonly #engine: Engine<State>;
+  readonly #options: CompiledSearchOptions;
+  readonly #progress: Progress | undefined;
+  readonly #findings: Findings<State, Step, Label, Failure>;
+  readonly #control: Control;
+  readonly #explorer: Explorer;
+  readonly #arrivals: Arrivals;
+  readonly #team: Team | undefined;
+  readonly #recorded: RecordedGraph<State>;
+  #initial: readonly State[] = [];
+  /** What was noticed, with the level in which it was. */
+  readonly #sightings: Sighting[] = [];
+  #paused: number;
+  #depth = 0;
+  /** Transitions into states outside the constraints, at the start. */
+  #constrained = 0;
+  #crowded: number | undefined;
+  /** How many states are expanded before looking at the time. */
+  #piece = 16;
+  /** How many states there were before the level that is expanded. */
+  #known = 0;
+
+  constructor(
+    machine: Searchable<State, Step, Label, Failure>,
+    engine: Engine<State>,
+    options: CompiledSearchOptions,
+    progress: Progress | undefined,
+    started: number,
+  ) {
+    this.#engine = engine;
+    this.#options = options;
+    this.#progress = progress;
+    this.started = started;
+    this.#paused = options.now();
+    const { program, shared } = prepare(engine.assembly, options);
+    this.#control = new Control(shared.control);
+    const stopAtViolation = !options.continueAfterViolation;
+    this.#explorer = new Explorer(program, shared, this.#control, stopAtViolation);
+    this.#machine = reduced(machine, engine, this.#explorer);
+    this.#findings = new Findings(this.#machine, options.only);
+    if (!this.#explorer.table.start()) this.#control.set("exhausted", 1);
+    this.#arrivals = new Arrivals((bytes) => this.#control.reserveBytes(bytes));
+    this.#explorer.onLog = (bytes) => this.#arrivals.append(bytes);
+    const { workers, startWorker } = options;
+    this.#recorded = new RecordedGraph(engine, this.#explorer, this.#control);
+    if (workers > 1 && startWorker && !engine.assembly.exact) {
+      this.#team = new Team(workers, startWorker, { program, shared, stopAtViolation }, this.#control);
+    }
+  }
+
+  get depth(): number {
+    return this.#depth;
+  }
+
+  /** "again": something was found by several workers, and one has to find it once more. */
+  async run(): Promise<CompiledOutcome<State, Step, Label, Failure> | "again"> {
+    const { endable = untilItEnds } = this.#options;
+    try {
+      return await inStretches(this.#run(), endable);
+    } catch (error) {
+      if (error instanceof Ended) return this.#abandoned(error.limit);
+      if (isLackOfMemory(error)) return this.#abandoned("memory");
+      throw error;
+    } finally {
+      await this.#team?.end();
+    }
+  }
+
+  /** Names of what is wrong as far as it was noticed; the way to it may not be known. */
+  get noticed(): readonly string[] {
+    const names = this.#sightings.map(({ event: { notice, id } }) => {
+      if (notice === "deadlock") return "a deadlock";
+      const isOfProperty = notice === "violated" || notice === "failed property";
+      return (isOfProperty ? this.#machine.properties[id]?.name : undefined) ?? "a model error";
+    });
+    return [...new Set(names)];
+  }
+
+  /** Ended in the middle of something: nothing that the engine holds can be relied on but its counts. */
+  #abandoned(limit: Limit): CompiledOutcome<State, Step, Label, Failure> {
+    const { noticed } = this;
+    const statistics = this.#figures(0);
+    const properties = this.#findings.verdicts(false);
+    const found = noticed.length > 0 ? { found: noticed } : {};
+    const outcome = { kind: "inconclusive", limit, statistics, properties, ...found } as const;
+    return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks };
+  }
+
+  *#run(): Stretches<CompiledOutcome<State, Step, Label, Failure> | "again"> {
+    const { continueAfterViolation, maxStates, maxDepth } = this.#options;
+    let size = this.#start();
+    for (let queue: 0 | 1 = 0; size > 0; queue = queue === 0 ? 1 : 0) {
+      if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
+      this.#depth += 1;
+      const before = this.#figures(size);
+      this.#known = before.states;
+      const limit: Limit | undefined =
+        maxStates !== undefined && before.states >= maxStates
+          ? "states"
+          : maxDepth !== undefined && this.#depth >= maxDepth
+            ? "depth"
+            : undefined;
+      if (limit || (this.#isBad && !continueAfterViolation)) {
+        this.#check(queue, this.#depth);
+        return this.#finish(limit, before);
+      }
+      const reached = yield* this.#expandLevel(queue, size);
+      if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
+      if (this.#team?.isUsed && this.#isBad) return "again";
+      const found = this.#sightings.some(({ event, level }) => level === this.#depth && !event.expanding);
+      if (found && !continueAfterViolation) return this.#finish(undefined, before);
+      const states = this.#states;
+      if (reached) {
+        if (reached !== "interrupted") this.#checkRest(queue);
+        const waiting = states - before.states;
+        return this.#finish(reached, { ...this.#figures(waiting), depth: this.#depth + (waiting > 0 ? 1 : 0) });
+      }
+      this.#recorded.finishLevel(this.#team?.takeShares() ?? []);
+      this.#explorer.frontier.clear(queue);
+      size = states - before.states;
+    }
+    return this.#finish(undefined, this.#figures(0));
+  }
+
+  /** Enters the initial states; the reference machine has computed them, and judges them too. */
+  #start(): number {
+    const { states, failures } = this.#machine.initial((count) => this.#options.show?.(`${count} initial states`));
+    this.#initial = states;
+    const known = new Set<string>();
+    this.#arrivals.startLevel(0);
+    this.#explorer.startLevel(0);
+    for (const failure of failures) this.#findings.fail(failure, 1, undefined);
+    for (const [ordinal, state] of states.entries()) {
+      const arrival = { parent: undefined, ordinal };
+      const key = this.#machine.key(state);
+      this.#findings.check(state, undefined, !known.has(key), 1, arrival);
+      const inside = this.#machine.inside(state);
+      if ("failure" in inside) this.#findings.fail(inside.failure, 1, arrival);
+      if (!("failure" in inside) && inside.value) {
+        known.add(key);
+        const words = this.#engine.encode(state);
+        if ("crowded" in words) this.#crowded ??= words.crowded;
+        else this.#explorer.offer(words, ordinal);
+      } else this.#constrained += 1;
+    }
+    this.#explorer.finishLevel();
+    return this.#crowded === undefined ? this.#states : 1;
+  }
+
+  *#expandLevel(queue: 0 | 1, size: number): Stretches<Limit | undefined> {
+    const { spreadFrom = defaultSpreadFrom } = this.#options;
+    const target = queue === 0 ? 1 : 0;
+    const team = this.#team;
+    if (team && size >= spreadFrom) {
+      // Nobody keeps a log any more.
+      this.#explorer.onLog = undefined;
+      const meanwhile = (idle: Promise<void>) => {
+        this.#recorded.catchUp();
+        return this.#pause(idle);
+      };
+      const limit = yield () => team.expand(queue, this.#recorded.shareOut(), meanwhile);
+      this.#note(team.takeEvents());
+      return limit as Limit | undefined;
+    }
+    this.#arrivals.startLevel(this.#states);
+    this.#explorer.startLevel(target);
+    const limit = yield* this.#expandHere(queue);
+    this.#explorer.finishLevel();
+    this.#note(this.#explorer.takeEvents());
+    return limit ?? (this.#explorer.halted ? "memory" : undefined);
+  }
+
+  *#expandHere(queue: 0 | 1): Stretches<Limit | undefined> {
+    const { now } = this.#options;
+    while (this.#explorer.claim(queue)) {
+      for (;;) {
+        const started = now();
+        if (!this.#explorer.explore(true, this.#piece)) break;
+        // A state may take a microsecond or a minute: who waits wants to be heard in either case.
+        const elapsed = now() - started;
+        if (elapsed > millisecondsOfPiece) this.#piece = Math.max(1, this.#piece >> 2);
+        else if (elapsed < millisecondsOfPiece / 4) this.#piece = Math.min(mostInPiece, this.#piece << 1);
+        const limit = yield* this.#pauseWhenDue();
+        if (limit) return limit;
+      }
+      if (this.#explorer.halted) return "memory";
+      const limit = yield* this.#pauseWhenDue();
+      if (limit) return limit;
+    }
+    return undefined;
+  }
+
+  *#pauseWhenDue(): Stretches<Limit | undefined> {
+    if (this.#options.now() - this.#paused < millisecondsBetweenPauses) return undefined;
+    return (yield () => this.#pause(undefined)) as Limit | undefined;
+  }
+
+  /** Lets the user look and decide; `idle` is what a caller waits for who has nothing else to do. */
+  async #pause(idle: Promise<unknown> | undefined): Promise<Limit | undefined> {
+    const { maxTime, now, sleep } = this.#options;
+    if (idle && sleep) await Promise.race([idle, sleep(millisecondsBetweenPauses)]);
+    if (maxTime !== undefined && now() - this.started >= maxTime * 1000) return "time";
+    const answer = await this.#progress?.(this.#figures(this.#states - this.#known));
+    this.#paused = now();
+    return answer === "stop" ? "interrupted" : undefined;
+  }
+
+  #note(events: readonly Event[]): void {
+    for (const event of events) {
+      if (event.notice === "crowded") this.#crowded ??= event.id;
+      else if (event.notice === "reached") this.#findings.reach(event.id);
+      else if (event.notice !== "deadlock" || this.#options.deadlock !== false) {
+        this.#sightings.push({ event, level: this.#depth });
+      }
+    }
+  }
+
+  get #isBad(): boolean {
+    return this.#findings.any || this.#sightings.length > 0;
+  }
+
+  /** Looks at the states of a level that will not be expanded. */
+  #check(queue: 0 | 1, level: number): void {
+    this.#explorer.startLevel(queue);
+    this.#explorer.checkRest(queue);
+    this.#noteAt(level);
+  }
+
+  /** After a limit: what is left of the level, and the states found so far of the next one. */
+  #checkRest(queue: 0 | 1): void {
+    this.#explorer.checkRest(queue);
+    this.#noteAt(this.#depth);
+    this.#check(queue === 0 ? 1 : 0, this.#depth + 1);
+  }
+
+  #noteAt(level: number): void {
+    const depth = this.#depth;
+    this.#depth = level;
+    this.#note(this.#explorer.takeEvents());
+    this.#depth = depth;
+  }
+
+  #finish(limit: Limit | undefined, figures: Figures): CompiledOutcome<State, Step, Label, Failure> | "again" {
+    const { continueAfterViolation = false } = this.#options;
+    if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
+    if (this.#team?.isUsed && this.#isBad) return "again";
+    examine(
+      this.#machine,
+      this.#engine,
+      this.#findings,
+      this.#arrivals,
+      this.#sightings,
+      this.#options.deadlock !== false,
+    );
+    const isComplete = limit === undefined && (continueAfterViolation || !this.#findings.any);
+    if (isComplete) this.#findings.finish(this.#depth);
+    const statistics = { ...figures, seconds: this.#seconds };
+    const ended =
+      this.#findings.any && !continueAfterViolation && (limit === "states" || limit === "depth") ? undefined : limit;
+    const outcome = this.#findings.outcome(this.#arrivals, statistics, ended, continueAfterViolation);
+    const graph = isComplete ? this.#recorded.finish(this.#initial) : undefined;
+    return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks, ...(graph ? { graph } : {}) };
+  }
+
+  #resources(): Resources {
+    const states = this.#states;
+    const bytes = this.#explorer.table.bytes + this.#arrivals.bytes + this.#explorer.keptBytes;
+    const pairs = states * (states - 1);
+    return {
+      bytesPerState: states === 0 ? 0 : bytes / states,
+      collision: this.#engine.assembly.exact ? 0 : -Math.expm1(-pairs / 2 ** 65),
+      approximate: this.#control.get("approximate") !== 0,
+      orderShows: this.#control.get("orderShows") !== 0,
+    };
+  }
+
+  get #marks(): Uint8Array {
+    const others = this.#team?.marks ?? new Uint8Array();
+    return this.#explorer.marks.map((mark, at) => mark | (others[at] ?? 0));
+  }
+
+  get #counts(): readonly Counts[] {
+    return [this.#explorer.counts, ...(this.#team?.counts ?? [])];
+  }
+
+  get #states(): number {
+    return this.#sum("states");
+  }
+
+  #sum(name: keyof Counts): number {
+    return this.#counts.reduce((sum, counts) => sum + counts[name], 0);
+  }
+
+  get #seconds(): number {
+    return (this.#options.now() - this.started) / 1000;
+  }
+
+  /** `waiting`: states that were found in the level before. */
+  #figures(waiting: number): Figures {
+    const constrained = this.#sum("constrained") + this.#constrained;
+    return {
+      states: this.#states,
+      transitions: this.#sum("transitions") + this.#constrained,
+      depth: this.#depth,
+      cut: this.#sum("cut"),
+      constrained,
+      queue: waiting,
+      seconds: this.#seconds,
+    };
+  }
+}

@@ -1,0 +1,175 @@
+/**
+ * What an automaton reads: for each state of a graph and each step from it, which of some formulas about now are true there.
+ * States and steps for which the same ones are true are one letter, so there are few, however large the graph is.
+ */
+import { assert } from "../../../../base/source/index.ts";
+import { holdsNow, type Literal, type Normal } from "../formulas/formula.ts";
+import { outside, type StateGraph } from "../graph/graph.ts";
+import type { Pause } from "../graph/pause.ts";
+
+/** Nothing of what formulas mention was taken, as in the step that changes nothing. */
+const noEvents = 0;
+
+/** A graph seen from afar: groups of states that read the same, with every way to go on that some state of them has. */
+export interface Outline {
+  readonly initial: readonly number[];
+  /** By group. */
+  readonly ways: readonly (readonly { readonly letter: number; readonly to: number }[])[];
+}
+
+const stepsBetweenPauses = 1 << 20;
+
+export class Letters {
+  readonly graph: StateGraph;
+  /** By label of the graph: which combination of events its steps are. */
+  readonly eventsOf: Uint16Array;
+  readonly #facts: readonly Normal[];
+  readonly #positions: ReadonlyMap<string, number>;
+  readonly #combinations: readonly ReadonlySet<number>[];
+  /** By valuation and combination of events, one more than the letter; 0 where nobody asked. */
+  readonly #letters: Uint32Array;
+  readonly #numbers = new Map<string, number>();
+  /** By letter: "1" for each fact that is true, "0" for the others. */
+  readonly #truths: string[] = [];
+
+  /** `facts`: formulas about now. */
+  constructor(graph: StateGraph, facts: readonly Normal[]) {
+    this.graph = graph;
+    const byKey = new Map(facts.map((fact) => [fact.key, fact]));
+    this.#facts = [...byKey.values()];
+    this.#positions = new Map([...byKey.keys()].map((key, at) => [key, at]));
+    const mentioned = eventsIn(this.#facts);
+    const combinations: ReadonlySet<number>[] = [new Set()];
+    const names = new Map([["", noEvents]]);
+    this.eventsOf = Uint16Array.from(graph.labels, ({ events }) => {
+      const own = events.filter((event) => mentioned.has(event));
+      const known = names.get(own.join());
+      if (known !== undefined) return known;
+      names.set(own.join(), combinations.length);
+      return combinations.push(new Set(own)) - 1;
+    });
+    this.#combinations = combinations;
+    this.#letters = new Uint32Array(graph.valuations.length * combinations.length);
+  }
+
+  /** Combinations of events. */
+  get eventCount(): number {
+    return this.#combinations.length;
+  }
+
+  letterOf(valuation: number, events: number): number {
+    const at = valuation * this.#combinations.length + events;
+    const known = this.#letters[at] as number;
+    if (known !== 0) return known - 1;
+    const letter = this.#computed(valuation, events);
+    this.#letters[at] = letter + 1;
+    return letter;
+  }
+
+  /** Whether one of the facts is true where this letter is read. */
+  isTrue(letter: number, { key }: Normal): boolean {
+    const position = this.#positions.get(key);
+    assert(position !== undefined, "letters tell apart what formulas ask");
+    return this.#truths[letter]?.[position] === "1";
+  }
+
+  #computed(valuation: number, events: number): number {
+    const taken = this.#combinations[events];
+    const truth = ({ of, number }: Literal): boolean =>
+      of === "state" ? this.graph.isTrue(valuation, number) : (taken?.has(number) ?? false);
+    return this.#numberOf(truth);
+  }
+
+  #numberOf(truth: (literal: Literal) => boolean): number {
+    const name = this.#facts.map((fact) => (holdsNow(fact, truth) ? "1" : "0")).join("");
+    const known = this.#numbers.get(name);
+    if (known !== undefined) return known;
+    this.#numbers.set(name, this.#truths.length);
+    return this.#truths.push(name) - 1;
+  }
+
+  /**
+   * Every letter that there could be, whatever the graph has, in any order: for what may follow where a bound has cut.
+   * Undefined when there are too many.
+   */
+  get ofAnything(): Outline | undefined {
+    const literals = [...new Set(this.#facts.flatMap(literalsIn))];
+    if (literals.length > mostLiterals) return undefined;
+    const ways = new Set<number>();
+    for (let bits = 0; bits < 2 ** literals.length; bits++) {
+      const truth = ({ of, number }: Literal) => (bits & (1 << literals.indexOf(nameOf(of, number)))) !== 0;
+      ways.add(this.#numberOf(truth));
+    }
+    return inAnyOrder(ways);
+  }
+
+  /** One group, in which everything can follow everything. */
+  get loosely(): Outline {
+    const ways = new Set<number>();
+    for (let valuation = 0; valuation < this.graph.valuations.length; valuation++)
+      for (let events = 0; events < this.eventCount; events++) ways.add(this.letterOf(valuation, events));
+    return inAnyOrder(ways);
+  }
+
+  /** What can follow what: one look at all steps. Undefined when the caller wanted it to stop. */
+  async closely(stop: Pause): Promise<Outline | undefined> {
+    const { graph, eventCount } = this;
+    const numbers = new Map<string, number>();
+    const groupOf = Uint32Array.from(graph.valuations, (_row, valuation) => {
+      const name = Array.from({ length: eventCount }, (_none, events) => this.letterOf(valuation, events)).join();
+      const known = numbers.get(name) ?? numbers.size;
+      numbers.set(name, known);
+      return known;
+    });
+    const known = new Set<number>();
+    const ways = Array.from({ length: numbers.size }, (): { letter: number; to: number }[] => []);
+    const enter = (state: number, events: number, target: number): void => {
+      const from = groupOf[graph.valuation[state] as number] as number;
+      const to = groupOf[graph.valuation[target] as number] as number;
+      const name = (from * eventCount + events) * numbers.size + to;
+      if (known.has(name)) return;
+      known.add(name);
+      ways[from]?.push({ letter: this.letterOf(graph.valuation[state] as number, events), to });
+    };
+    let untilPause = stepsBetweenPauses;
+    for (let state = 1; state <= graph.size; state++) {
+      enter(state, noEvents, state);
+      const end = graph.offsets[state + 1] as number;
+      for (let step = graph.offsets[state] as number; step < end; step++) {
+        const target = graph.target(step);
+        if (target !== outside) enter(state, this.eventsOf[graph.label(step)] as number, target);
+      }
+      untilPause -= end - (graph.offsets[state] as number) + 1;
+      if (untilPause > 0) continue;
+      if (await stop()) return undefined;
+      untilPause = stepsBetweenPauses;
+    }
+    const initial = new Set(graph.initial.map((state) => groupOf[graph.valuation[state] as number] as number));
+    return { initial: [...initial], ways };
+  }
+}
+
+/** Twice as many letters for each more, at worst. */
+const mostLiterals = 13;
+
+const inAnyOrder = (letters: ReadonlySet<number>): Outline => ({
+  initial: [0],
+  ways: [[...letters].map((letter) => ({ letter, to: 0 }))],
+});
+
+const nameOf = (of: Literal["of"], number: number): string => `${of} ${number}`;
+
+function literalsIn(formula: Normal): readonly string[] {
+  if (formula.kind === "literal") return [nameOf(formula.of, formula.number)];
+  return formula.kind === "and" || formula.kind === "or" ? formula.operands.flatMap(literalsIn) : [];
+}
+
+function eventsIn(facts: readonly Normal[]): ReadonlySet<number> {
+  const found = new Set<number>();
+  const visit = (formula: Normal): void => {
+    if (formula.kind === "literal" && formula.of === "taken") found.add(formula.number);
+    else if (formula.kind === "and" || formula.kind === "or") formula.operands.forEach(visit);
+  };
+  facts.forEach(visit);
+  return found;
+}

@@ -1,0 +1,122 @@
+/**
+ * A graph of states and steps as the model sees it that is refined: in each state, which of its conditions of fairness are
+ * enabled there, as predicates; of each step, which of them it takes, as events. Fairness of the graph's own stays as it
+ * was, so that a fair behaviour can be looked for that is not fair to the abstract model.
+ */
+
+import { assert } from "../../../base/source/index.ts";
+import { NumberedRows } from "../search/numbered-rows.ts";
+import type { Lasso } from "./fairness/lasso.ts";
+import { type GraphStep, StateGraph, type StepLabel, shiftFor } from "./graph/graph.ts";
+
+/** What is known of the abstract model; images are numbers, equal for equal abstract states. */
+export interface AbstractBehaviour {
+  /** By valuation of the graph's states. */
+  imageOf(valuation: number): number;
+  /** Among orbits, by annotation of a step: of its successor, before that was renamed. */
+  imageAfter?(annotation: number): number;
+  /** Positions of the conditions of which some step is enabled that changes something, also if a bound cuts it. */
+  enabled(image: number): readonly number[];
+  /** Positions of the conditions that a step between two different images is of. */
+  taken(before: number, after: number): readonly number[];
+}
+
+interface RefinedGraph {
+  /** Its predicates and events are the abstract model's conditions of fairness, by position. */
+  readonly graph: StateGraph;
+  /** A lasso of it as one of the graph that it was made from. */
+  original(lasso: Lasso): Lasso;
+}
+
+export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, conditions: number): RefinedGraph {
+  const images = Array.from(graph.valuations, (_row, valuation) => abstract.imageOf(valuation));
+  const words = Math.ceil(conditions / 32);
+  const valuations = images.map((image) => {
+    const row = new Uint32Array(words);
+    for (const at of abstract.enabled(image)) row[at >>> 5] = ((row[at >>> 5] as number) | (1 << (at & 31))) >>> 0;
+    return row;
+  });
+  const labels = new Labels(graph.labels);
+  const wide = new Uint16Array(graph.steps.length);
+  const pairs = new NumberedRows(2);
+  const pair = new Uint32Array(2);
+  const taken: Taken[] = [];
+  const nothing = labels.taking([]);
+  const imageAfter = (step: number): number =>
+    (graph.orbits && abstract.imageAfter?.(graph.orbits.ofStep[step] as number)) ??
+    (images[graph.valuation[graph.target(step)] as number] as number);
+  for (let state = 1; state <= graph.size; state++) {
+    const before = images[graph.valuation[state] as number] as number;
+    const end = graph.offsets[state + 1] as number;
+    for (let step = graph.offsets[state] as number; step < end; step++) {
+      const after = graph.target(step) === 0 ? before : imageAfter(step);
+      let events = nothing;
+      if (after !== before) {
+        pair[0] = before;
+        pair[1] = after;
+        const number = pairs.numberOf(pair);
+        taken[number] ??= labels.taking(abstract.taken(before, after));
+        events = taken[number];
+      }
+      wide[step] = labels.numberOf(graph.label(step), events);
+    }
+  }
+  const shape = { ...encoded(graph, wide, labels.all.length), labels: labels.all, orbits: graph.orbits };
+  return {
+    graph: new StateGraph(shape, { valuation: graph.valuation, valuations }),
+    original: ({ initial, prefix, loop }) => {
+      const back = (step: GraphStep): GraphStep => ({ ...step, label: labels.original(step.label) });
+      return { initial, prefix: prefix.map(back), loop: loop.map(back) };
+    },
+  };
+}
+
+/** Events that a step may be, and by label of the graph the number of both together. */
+interface Taken {
+  readonly events: readonly number[];
+  readonly numbers: number[];
+}
+
+/** Labels of the graph together with events, numbered as they come. */
+class Labels {
+  readonly all: StepLabel[] = [];
+  readonly #from: readonly StepLabel[];
+  readonly #originals: number[] = [];
+  readonly #taken = new Map<string, Taken>();
+
+  constructor(from: readonly StepLabel[]) {
+    this.#from = from;
+  }
+
+  taking(events: readonly number[]): Taken {
+    const taken = this.#taken.get(events.join()) ?? { events, numbers: [] };
+    this.#taken.set(events.join(), taken);
+    return taken;
+  }
+
+  numberOf(label: number, { events, numbers }: Taken): number {
+    const known = numbers[label];
+    if (known !== undefined) return known;
+    const number = this.all.push({ fair: this.#from[label]?.fair ?? [], events }) - 1;
+    this.#originals.push(label);
+    assert(number < 2 ** 16, "labels fit into 16 bits");
+    numbers[label] = number;
+    return number;
+  }
+
+  original(label: number): number {
+    return this.#originals[label] ?? 0;
+  }
+}
+
+/** The steps of the graph with other labels, beside their targets where there is room. */
+function encoded(graph: StateGraph, labels: Uint16Array, count: number) {
+  const { initial, size, offsets } = graph;
+  const shift = shiftFor(size, count);
+  const steps = new Uint32Array(graph.steps.length);
+  for (let step = 0; step < steps.length; step++) {
+    const target = graph.target(step);
+    steps[step] = shift === undefined ? target : ((target << shift) | (labels[step] as number)) >>> 0;
+  }
+  return { initial, size, offsets, steps, shift: shift ?? 0, wide: shift === undefined ? labels : undefined };
+}

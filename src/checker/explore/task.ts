@@ -1,0 +1,35 @@
+/** What a thread does when it is started with a task. */
+import { unreachable } from "../../base/source/index.ts";
+import type { ExpandRequest, SearchTask } from "./compiled/team.ts";
+import { joinTeam } from "./compiled/team-member.ts";
+import { beginCases, beginExpanding, type CasesTask, type GraphTask } from "./liveness/index.ts";
+import type { StartWorkerFor } from "./search/worker.ts";
+import { Walker, type WalkOrder, type WalkTask } from "./simulation/walker.ts";
+
+export type Task = SearchTask | GraphTask | CasesTask | WalkTask;
+
+export type StartWorker = StartWorkerFor<Task>;
+
+/** Makes ready what the task tells; the result carries out one order after the other, and returns its report or a promise of it. */
+export function beginTask(task: Task): (order: unknown) => unknown {
+  switch (task.kind) {
+    case "search": {
+      const carryOut = joinTeam(task.assignment);
+      return (order) => carryOut(order as ExpandRequest);
+    }
+    case "graph": {
+      const expand = beginExpanding(task);
+      return (order) => expand(order as Uint32Array);
+    }
+    case "cases": {
+      const search = beginCases(task);
+      return (order) => search(order as Parameters<typeof search>[0]);
+    }
+    case "walks": {
+      const walker = new Walker(task.assignment);
+      return (order) => walker.take(order as WalkOrder);
+    }
+    default:
+      return unreachable(task);
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * What statements mean: they run in order on a branch's copy of the state, as if everything were deterministic; where
+ * there is a choice the branch's `choices` decide (see `choices.ts`). The result says how the list ended; a model error
+ * or failed assertion is thrown.
+ */
+import { type Set as ImmutableSet, List } from "immutable";
+import { spanText, unreachable } from "../../../base/source/index.ts";
+import { type Expr, nameOfLoop, type Place, proofOfLoop, type Stmt } from "../../../language/ir/index.ts";
+import { assignments, bind } from "../expressions/bind.ts";
+import { store } from "../expressions/checked.ts";
+import { contributions } from "../expressions/contributions.ts";
+import { matchArm } from "../expressions/match.ts";
+import { change } from "../expressions/paths.ts";
+import { evaluate, holds, type Scope } from "../expressions/scope.ts";
+import { ModelFailure } from "../states/failure.ts";
+import { send } from "../states/network.ts";
+import type { Branch, Flow } from "../states/state.ts";
+import type { CaseValue, Value } from "../values/values.ts";
+import { checkCommutes } from "./commute.ts";
+
+/** Runs statements; `scope.view` is `branch`, so that expressions see what was assigned before. */
+export function execute(statements: readonly Stmt[], scope: Scope, branch: Branch): Flow {
+  for (const statement of statements) {
+    const flow = executeOne(statement, scope, branch);
+    if (flow !== "next") return flow;
+  }
+  return "next";
+}
+
+function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
+  scope.evaluator.observer?.executed(statement);
+  switch (statement.kind) {
+    case "assign":
+      assign(statement.place, storedValue(statement.value, spanText(statement.place.span), scope), scope, branch);
+      return "next";
+    case "let":
+      scope.locals.set(statement.local.id, storedValue(statement.value, statement.local.name, scope));
+      return "next";
+    case "if":
+      return execute(holds(statement.condition, scope) ? statement.then : statement.otherwise, scope, branch);
+    case "match":
+      return execute(matchArm(statement.arms, evaluate(statement.subject, scope) as CaseValue, scope), scope, branch);
+    case "for":
+      return repeat(statement, scope, branch);
+    case "pick":
+      return pick(statement, scope, branch);
+    case "send":
+      return sendAll(statement, scope, branch);
+    case "require":
+      if (holds(statement.condition, scope)) return "next";
+      branch.blocked = { reason: `${spanText(statement.condition.span)} is false`, span: statement.condition.span };
+      return "blocked";
+    case "assert":
+      if (holds(statement.condition, scope)) return "next";
+      throw new ModelFailure({
+        kind: "assertion",
+        rule: "assertion",
+        message: statement.why,
+        span: statement.span,
+        values: contributions(statement.condition, scope),
+      });
+    case "call": {
+      const values = statement.arguments.map((argument) => evaluate(argument, scope));
+      for (const [at, { id }] of statement.procedure.parameters.entries()) scope.locals.set(id, values[at]!);
+      const flow = execute(statement.procedure.body, scope, branch);
+      return flow === "leave" ? "next" : flow;
+    }
+    case "leave":
+      return "leave";
+    default:
+      return unreachable(statement);
+  }
+}
+
+/** The value of an expression whose `checked` node, if it has one, fails in the name of the place. */
+function storedValue(value: Expr, place: string, scope: Scope): Value {
+  return value.kind === "checked" ? store(value, place, scope) : evaluate(value, scope);
+}
+
+function assign({ root, path }: Place, value: Value, scope: Scope, branch: Branch): void {
+  const owner = root.owner && (evaluate(root.owner, scope) as string);
+  const slot = scope.universe.slot(root.variable, owner);
+  branch.slots[slot] = path.length === 0 ? value : change(branch.slots[slot]!, path, value, scope);
+}
+
+function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch: Branch): Flow {
+  const { binders } = statement;
+  const rows = assignments(binders, statement.where, scope);
+  const run = (order: readonly (readonly Value[])[], copy: Branch, inner: Scope): Flow => {
+    for (const row of order) {
+      bind(binders, row, inner);
+      const flow = execute(statement.body, inner, copy);
+      if (flow !== "next") return flow;
+    }
+    return "next";
+  };
+  const proof = proofOfLoop(statement, scope.universe.model);
+  if (proof !== "text" && rows.length > 1 && branch.choices.fresh) {
+    const { span } = statement;
+    checkCommutes({ rows, run, proof, what: nameOfLoop(statement), span }, scope, branch);
+  }
+  return run(rows, branch, scope);
+}
+
+function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, branch: Branch): Flow {
+  const { binders } = statement;
+  const row = branch.choices.among(() => {
+    const rows = assignments(binders, statement.where, scope);
+    const { observer, isTrial } = scope.evaluator;
+    if (rows.length > 0 && !isTrial) observer?.chosen?.(statement, rows.length);
+    return rows;
+  });
+  if (!row) {
+    const names = binders.map(({ local }) => local.name).join(", ");
+    branch.blocked = { reason: `nothing to pick for ${names}`, span: statement.span };
+    return "blocked";
+  }
+  bind(binders, row, scope);
+  for (const { local } of binders)
+    branch.picks.push({ name: local.name, value: scope.locals.get(local.id)!, type: local.type });
+  return execute(statement.body, scope, branch);
+}
+
+function sendAll(statement: Extract<Stmt, { kind: "send" }>, scope: Scope, branch: Branch): Flow {
+  const { message } = statement;
+  const fields = statement.fields.map((field, at) => {
+    const place = `${message.name}.${message.fields[at]!.name}`;
+    return storedValue(field, place, scope);
+  });
+  const from = evaluate(statement.from, scope) as string;
+  const to = evaluate(statement.to, scope);
+  const receivers = (
+    typeof to === "string" ? [to] : scope.universe.order.items(to as ImmutableSet<Value>)
+  ) as readonly string[];
+  return send(scope.universe, branch, message, from, receivers, List(fields), statement.span);
+}

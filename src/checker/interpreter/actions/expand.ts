@@ -1,0 +1,116 @@
+/**
+ * Everything that can happen in a state: all instances in the order of the model's actions, members, parameters and
+ * envelopes, and every branch of each that is ready.
+ */
+import { type Action, isHandshake } from "../../../language/ir/index.ts";
+import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
+import { type Branch, keyOf, StoredState } from "../states/state.ts";
+import type { Blocked, Expansion, Failure, Label, Step } from "../states/steps.ts";
+import type { Universe } from "../states/universe.ts";
+import type { Value } from "../values/values.ts";
+import { actors, eachInstance, type Instance } from "./instances.ts";
+import { type Ending, endings } from "./run.ts";
+
+export function expand(
+  evaluator: Evaluator,
+  state: StoredState,
+  locals: Map<number, Value>,
+  memo: Memo,
+  actions = evaluator.universe.model.actions,
+): Expansion {
+  const { universe } = evaluator;
+  const steps: Step[] = [];
+  const failures: { label: Label; failure: Failure }[] = [];
+  const cuts: Label[] = [];
+  let deadlocked = true;
+  for (const action of actions) {
+    for (const self of actors(action)) {
+      const scope = new Scope(evaluator, state, { self, locals, memo });
+      eachInstance(action, self, scope, (instance, standing) => {
+        const live = countsAgainstDeadlock(instance);
+        if (standing.kind === "refused") return;
+        if (standing.kind !== "ready") {
+          if (standing.kind === "cut") cuts.push(labelOf(instance));
+          else failures.push({ label: labelOf(instance), failure: standing.failure });
+          if (live) deadlocked = false;
+          return;
+        }
+        endings(instance, scope, (ending) => {
+          if (ending.kind === "blocked") return;
+          if (ending.kind === "cut") cuts.push(labelOf(instance, ending.branch));
+          else if (ending.kind === "failed")
+            failures.push({ label: labelOf(instance, ending.branch), failure: ending.failure });
+          else steps.push(stepOf(universe, instance, ending.branch));
+          if (live && movesOn(universe, state, action, ending)) deadlocked = false;
+        });
+      });
+    }
+  }
+  return { steps, failures, cuts, cut: cuts.length, deadlocked };
+}
+
+export function labelOf({ action, self, parameters, envelope, forged }: Instance, branch?: Branch): Label {
+  return { action, self, parameters, picks: branch?.picks ?? [], envelope, forged, handshake: branch?.handshake };
+}
+
+export function stepOf(universe: Universe, instance: Instance, branch: Branch): Step {
+  const target = new StoredState(universe, branch.slots, branch.networks);
+  return { label: labelOf(instance, branch), target, sent: branch.sent };
+}
+
+const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
+
+/** Faults do not hide a deadlock; what the environment owes does. */
+function countsAgainstDeadlock({ action, forged }: Instance): boolean {
+  if (action.kind === "restart" || action.kind === "heal") return action.fair;
+  return living.has(action.kind) && !forged;
+}
+
+/** Whether something is still to come: time that passes without changing anything is not. */
+function movesOn(universe: Universe, state: StoredState, { kind }: Action, ending: Ending): boolean {
+  if (kind !== "tick" || ending.kind !== "completed") return true;
+  return keyOf(universe, state) !== keyOf(universe, ending.branch);
+}
+
+/** One entry for each instance without a step, with the reason, in the order of `expand`; `most` at most. */
+export function blockedIn(evaluator: Evaluator, state: StoredState, most: number): readonly Blocked[] {
+  const found: Blocked[] = [];
+  for (const action of evaluator.universe.model.actions) {
+    // Why a handshake is not taken is said of its sender.
+    if (isHandshake(evaluator.universe.model, action.receives?.message)) continue;
+    for (const self of actors(action)) {
+      if (found.length >= most) return found;
+      const scope = new Scope(evaluator, state, { self });
+      eachInstance(action, self, scope, (instance, standing) => {
+        const refusal = standing.kind === "ready" ? refusalOf(instance, scope) : reasonOf(standing);
+        if (!refusal || instance.forged || found.length >= most) return;
+        const { parameters, envelope } = instance;
+        const { reason, span, formula } = refusal;
+        found.push({ action, self, parameters, envelope, reason, span, formula });
+      });
+    }
+  }
+  return found;
+}
+
+type Refusal = Pick<Blocked, "reason" | "span" | "formula">;
+type Reasons = Parameters<Parameters<typeof eachInstance>[3]>[1];
+
+function reasonOf(standing: Exclude<Reasons, { kind: "ready" }>): Refusal {
+  if (standing.kind === "refused") return standing;
+  if (standing.kind === "cut") return { reason: "its bound cuts it here", span: standing.span };
+  return { reason: standing.failure.message, span: standing.failure.span };
+}
+
+/** Why a ready instance has no step: the first way that ends early. Undefined when some way completes. */
+function refusalOf(instance: Instance, scope: Scope): Refusal | undefined {
+  let refusal: Refusal | undefined;
+  let completes = false;
+  endings(instance, scope, (ending) => {
+    if (ending.kind === "completed") completes = true;
+    else if (ending.kind === "blocked") refusal ??= ending.branch.blocked;
+    else if (ending.kind === "cut") refusal ??= { reason: "a bound cuts it here", span: instance.action.span };
+    else refusal ??= { reason: ending.failure.message, span: ending.failure.span };
+  });
+  return completes ? undefined : refusal;
+}

@@ -1,0 +1,66 @@
+/**
+ * One step that is known in part: who takes which action, perhaps with which parameters and which envelope. Only the
+ * instances that fit are looked at, so that following a known run costs a fraction of expanding every state of it.
+ */
+import type { Action } from "../../../language/ir/index.ts";
+import { contributions } from "../expressions/contributions.ts";
+import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
+import type { StoredState } from "../states/state.ts";
+import type { Attempt, Refusal, Step, Wanted } from "../states/steps.ts";
+import type { Value } from "../values/values.ts";
+import { labelOf, stepOf } from "./expand.ts";
+import { actors, eachInstance } from "./instances.ts";
+import { endings } from "./run.ts";
+
+export function take(
+  evaluator: Evaluator,
+  state: StoredState,
+  wanted: Wanted,
+  locals: Map<number, Value>,
+  memo: Memo,
+): Attempt {
+  const steps: Step[] = [];
+  const refusals: Refusal[] = [];
+  let cut = 0;
+  for (const self of actorsOf(wanted.action, wanted.self)) {
+    const scope = new Scope(evaluator, state, { self, locals, memo });
+    const refuse = (refusal: Omit<Refusal, "label">, instance: Parameters<typeof labelOf>[0]) =>
+      refusals.push({ label: labelOf(instance), ...refusal });
+    eachInstance(
+      wanted.action,
+      self,
+      scope,
+      (instance, standing) => {
+        if (standing.kind === "cut") cut += 1;
+        else if (standing.kind === "failed")
+          refuse(
+            {
+              reason: standing.failure.message,
+              span: standing.failure.span,
+              values: standing.failure.values,
+              failure: standing.failure,
+            },
+            instance,
+          );
+        else if (standing.kind === "refused") {
+          const { reason, span, formula } = standing;
+          const values = formula && wanted.explained ? contributions(formula, scope) : [];
+          refuse({ reason, span, values }, instance);
+        } else
+          endings(instance, scope, (ending) => {
+            if (ending.kind === "completed") steps.push(stepOf(evaluator.universe, instance, ending.branch));
+            else if (ending.kind === "cut") cut += 1;
+            else if (ending.kind === "failed") {
+              const { message: reason, span, values } = ending.failure;
+              refuse({ reason, span, values, failure: ending.failure }, instance);
+            } else if (ending.branch.blocked) refuse({ ...ending.branch.blocked, values: [] }, instance);
+          });
+      },
+      wanted,
+    );
+  }
+  return { steps, refusals, cut };
+}
+
+const actorsOf = (action: Action, self: string | undefined): readonly (string | undefined)[] =>
+  self === undefined ? actors(action) : actors(action).filter((actor) => actor === self);

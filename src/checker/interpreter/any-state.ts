@@ -1,0 +1,225 @@
+/**
+ * Whether a formula says anything of a model: it does not where no state could make it false, reached or not. So each variable
+ * that steps change takes any value of its type here, whatever the others hold, and each message is in flight or is not. What
+ * no step ever changes is as it was at the start. Values are chosen when they are first read, so what a formula does not
+ * look at costs nothing.
+ */
+import { List } from "immutable";
+import {
+  cardinality,
+  type Expr,
+  type Message,
+  type Model,
+  type Place,
+  type Variable,
+} from "../../language/ir/index.ts";
+import { evaluatorOf } from "./evaluate.ts";
+import { type Evaluator, holds, Scope } from "./expressions/scope.ts";
+import { initialStates } from "./initial.ts";
+import { Choices } from "./states/choices.ts";
+import { attempt } from "./states/failure.ts";
+import { type Parcel, parcel, type View } from "./states/state.ts";
+import type { State } from "./states/steps.ts";
+import { membersOf, Universe } from "./states/universe.ts";
+import { anyValue, combinations, enumerate } from "./values/domains.ts";
+import type { Value } from "./values/values.ts";
+
+/** So many states are tried at random, and then so many one after the other. */
+const mostGuesses = 300;
+const mostStates = 5_000;
+/** Types with more values are not gone through. */
+const mostValues = 4_096;
+
+export interface ValuesInAnyState {
+  readonly found: ReadonlySet<boolean>;
+  /** Whether all states were looked at: then it has no other value. */
+  readonly complete: boolean;
+}
+
+/** The values that a formula has in states of any kind, or a step formula between any two; looked for until there are `enough`. */
+export function valuesInAnyState(
+  model: Model,
+  formula: Expr,
+  enough: (found: ReadonlySet<boolean>) => boolean,
+): ValuesInAnyState {
+  const universe = new Universe(model);
+  const evaluator = evaluatorOf(universe);
+  const found = new Set<boolean>();
+  const look = (ways: Ways, most: number, next: () => boolean): boolean => {
+    const anything = new Anything(evaluator, ways);
+    try {
+      for (let looked = 0; looked < most; looked++) {
+        // Where it has no value, it is not meant to be asked.
+        const result = attempt(() => holds(formula, anything.scope()));
+        if ("value" in result) found.add(result.value);
+        if (enough(found)) return false;
+        if (!next()) return true;
+      }
+    } catch (problem) {
+      if (!(problem instanceof TooMuch)) throw problem;
+    }
+    return false;
+  };
+  look(atRandom(universe), mostGuesses, () => true);
+  if (enough(found)) return { found, complete: false };
+  const choices = new Choices();
+  const complete = look(oneByOne(choices, universe), mostStates, () => choices.advance());
+  return { found, complete };
+}
+
+/** It is asked for more than can be tried out. */
+class TooMuch extends Error {}
+
+/** How one of several ways is chosen. */
+interface Ways {
+  choose(of: number): number;
+  among<T>(list: () => readonly T[]): T | undefined;
+  valueOf(variable: Variable): Value;
+}
+
+const oneByOne = (choices: Choices, universe: Universe): Ways => ({
+  choose: (of) => choices.choose(of),
+  among: (list) => choices.among(list),
+  valueOf: ({ type, span }) => {
+    if (cardinality(type) > mostValues) throw new TooMuch();
+    return choices.among(() => universe.domain(type, span).items)!;
+  },
+});
+
+/** The same ones each time. */
+function atRandom({ order }: Universe): Ways {
+  let seed = 1;
+  const choose = (of: number) => {
+    seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((seed / 2 ** 32) * of);
+  };
+  const among = <T>(list: () => readonly T[]) => {
+    const ways = list();
+    return ways[choose(ways.length)];
+  };
+  return { choose, among, valueOf: ({ type }) => anyValue(type, order, choose) };
+}
+
+class Anything {
+  readonly #evaluator: Evaluator;
+  readonly #universe: Universe;
+  readonly #ways: Ways;
+  /** By slot. */
+  readonly #variables: readonly Variable[];
+  readonly #changed: ReadonlySet<Variable>;
+  readonly #possible = new Map<number, readonly Parcel[]>();
+  #initial: readonly State[] | undefined;
+  /** Where the behaviour began, once that matters. */
+  #start: State | undefined;
+
+  constructor(evaluator: Evaluator, ways: Ways) {
+    const { universe } = evaluator;
+    const { model } = universe;
+    this.#evaluator = evaluator;
+    this.#universe = universe;
+    this.#ways = ways;
+    this.#variables = model.variables.flatMap((variable) =>
+      variable.process ? variable.process.members.map(() => variable) : [variable],
+    );
+    this.#changed = changedIn(model);
+  }
+
+  /** A step between any two states. */
+  scope(): Scope {
+    this.#start = undefined;
+    return new Scope(this.#evaluator, this.#view(), { before: this.#view() });
+  }
+
+  #view(): View {
+    const slots = new Map<number, Value>();
+    const inFlight = new Map<string, boolean>();
+    return {
+      slots: listOf((slot) => {
+        const value = slots.get(slot) ?? this.#valueOf(slot);
+        slots.set(slot, value);
+        return value;
+      }),
+      networks: listOf(() => {
+        throw new TooMuch();
+      }),
+      parcelsOf: ({ network }) =>
+        onlySome((matches) =>
+          this.#parcels(network).some((item) => {
+            if (!matches(item)) return false;
+            const isThere = inFlight.get(item.text) ?? this.#ways.choose(2) === 1;
+            inFlight.set(item.text, isThere);
+            return isThere;
+          }),
+        ),
+    };
+  }
+
+  #valueOf(slot: number): Value {
+    const variable = this.#variables[slot]!;
+    if (this.#changed.has(variable)) return this.#ways.valueOf(variable);
+    this.#initial ??= initialStates(this.#evaluator).states;
+    this.#start ??= this.#ways.among(() => this.#initial!);
+    if (!this.#start) throw new TooMuch();
+    return this.#start.get(variable, variable.process?.members[slot - this.#variables.indexOf(variable)]);
+  }
+
+  /** All that a network could carry. */
+  #parcels(network: number): readonly Parcel[] {
+    let parcels = this.#possible.get(network);
+    if (!parcels) {
+      const messages = this.#universe.model.messages.filter((message) => message.network === network);
+      parcels = messages.flatMap((message) => parcelsOf(message, this.#universe));
+      this.#possible.set(network, parcels);
+    }
+    return parcels;
+  }
+}
+
+function parcelsOf(message: Message, universe: Universe): readonly Parcel[] {
+  const senders = membersOf(message.from);
+  const receivers = membersOf(message.to);
+  const contents = message.fields.reduce((count, { type }) => count * cardinality(type), 1);
+  if (senders.length * receivers.length * contents > mostValues) throw new TooMuch();
+  const fields = combinations(message.fields.map(({ type }) => enumerate(type, universe.order)));
+  return senders.flatMap((from) =>
+    receivers.flatMap((to) => fields.map((values) => parcel(universe, message, from, to, List(values)))),
+  );
+}
+
+/** A list of which single items are read, each made when it is. */
+function listOf<T>(itemAt: (position: number) => T): readonly T[] {
+  return new Proxy<readonly T[]>([], {
+    get: (_none, name) => {
+      if (typeof name === "string" && /^\d+$/.test(name)) return itemAt(Number(name));
+      // Actions copy whole states: what they could do from anywhere is not looked at.
+      throw new TooMuch();
+    },
+  });
+}
+
+/** A list that can only be asked whether it has some item. */
+function onlySome<T>(some: (matches: (item: T) => boolean) => boolean): readonly T[] {
+  return new Proxy({} as readonly T[], {
+    get: (_none, name) => {
+      if (name === "some") return some;
+      throw new TooMuch();
+    },
+  });
+}
+
+/** The variables that some action assigns. */
+function changedIn({ actions }: Model): ReadonlySet<Variable> {
+  const changed = new Set<Variable>();
+  const seen = new Set<object>();
+  const visit = (part: unknown): void => {
+    if (typeof part !== "object" || part === null || seen.has(part)) return;
+    seen.add(part);
+    if ("root" in part && "path" in part) changed.add((part as Place).root.variable);
+    for (const [name, inner] of Object.entries(part)) if (!notCode.has(name)) visit(inner);
+  };
+  for (const { body, rounds } of actions) visit([body, rounds]);
+  return changed;
+}
+
+/** What hangs on statements without being part of them. */
+const notCode = new Set(["type", "span", "variable", "message", "process", "define", "reads"]);

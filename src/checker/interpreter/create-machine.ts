@@ -1,0 +1,123 @@
+/** The machine of a model: the interpreter's functions behind the interface that other rooms know. */
+import { is, type List } from "immutable";
+import { assert } from "../../base/source/index.ts";
+import type { Expr, Model, Property } from "../../language/ir/index.ts";
+import { blockedIn, expand } from "./actions/expand.ts";
+import { take } from "./actions/take.ts";
+import { evaluatorOf } from "./evaluate.ts";
+import { itemsOf } from "./expressions/bind.ts";
+import type { Observer } from "./expressions/observer.ts";
+import { evaluate, holds, type Memo, Scope } from "./expressions/scope.ts";
+import { initialStates } from "./initial.ts";
+import type { Bindings, Evaluation, Machine } from "./machine.ts";
+import { Refinement } from "./refinement.ts";
+import { changed, changesOf } from "./states/changes.ts";
+import { attempt } from "./states/failure.ts";
+import { arranged } from "./states/network.ts";
+import { keyOf, StoredState } from "./states/state.ts";
+import type { State } from "./states/steps.ts";
+import { Universe } from "./states/universe.ts";
+import { hashWell } from "./values/hashing.ts";
+import type { Value } from "./values/values.ts";
+
+/** `observer` is told what is evaluated and executed. */
+export function createMachine(model: Model, observer?: Observer): Machine {
+  hashWell();
+  const universe = new Universe(model);
+  let evaluator = evaluatorOf(universe, observer);
+  // Names are bound before they are read, so one table serves every evaluation that is not inside another.
+  const locals = new Map<number, Value>();
+  // What is known of the two states that were looked at last: a step's.
+  let known: readonly { readonly state: StoredState; readonly memo: Memo }[] = [];
+  const memoOf = (state: StoredState): Memo => {
+    const found = known.find((entry) => entry.state === state) ?? { state, memo: new Map() };
+    if (known[0] !== found) known = [found, ...known.filter((entry) => entry !== found).slice(0, 1)];
+    return found.memo;
+  };
+  const evaluateIn = (formula: Expr, state: State, old?: State): Evaluation => {
+    const view = stored(state);
+    const before = old && stored(old);
+    const pastMemo = before && memoOf(before);
+    const scope = new Scope(evaluator, view, { locals, before, pastMemo, memo: memoOf(view) });
+    return attempt(() => holds(formula, scope));
+  };
+  const looking = (state: State, old?: State, bindings?: Bindings, self?: string) =>
+    new Scope(evaluator, stored(state), { before: old && stored(old), self, locals: new Map(bindings) });
+
+  const refinements = new Map<Property, Refinement>();
+  const refinementOf = (property: Property): Refinement => {
+    const known = refinements.get(property);
+    if (known) return known;
+    const { abstraction, formula } = property;
+    assert(abstraction, "only a refinement has an image");
+    const valuesOf = (state: State) => {
+      const view = stored(state);
+      return attempt(
+        () => evaluate(formula, new Scope(evaluator, view, { locals, memo: memoOf(view) })) as List<Value>,
+      );
+    };
+    const abstract = abstraction.model;
+    const refinement = new Refinement(createMachine(abstract), evaluatorOf(new Universe(abstract)), valuesOf);
+    refinements.set(property, refinement);
+    return refinement;
+  };
+
+  /** □[P]_vars: a step that changes nothing satisfies every step invariant, as pauses do. */
+  const stepHolds = (formula: Expr, state: State, old: State): Evaluation => {
+    const result = evaluateIn(formula, state, old);
+    if ("value" in result && result.value) return result;
+    return keyOf(universe, stored(state)) === keyOf(universe, stored(old)) ? { value: true } : result;
+  };
+
+  return {
+    model,
+    initialStates: (tell) => initialStates(evaluator, tell),
+    expand: (state, actions) => expand(evaluator, stored(state), locals, memoOf(stored(state)), actions),
+    take: (state, wanted) => take(evaluator, stored(state), wanted, locals, memoOf(stored(state))),
+    changes: (before, steps) => changesOf(universe, stored(before), steps),
+    changed: (state, changes) => changed(universe, stored(state), changes),
+    key: (state) => keyOf(universe, stored(state)),
+    // Variables in the model's order, their members in the kind's: that is the order of slots.
+    stateWith: (values, envelopes) =>
+      new StoredState(
+        universe,
+        values.flat(),
+        model.networks.map((network) => arranged(universe, network, envelopes[network.id] ?? [])),
+      ),
+    evaluate: evaluateIn,
+    property: (property, state, old) => {
+      if (property.abstraction) return refinementOf(property).holds(state, old);
+      const isOfStep = property.kind === "step invariant" && old !== undefined;
+      return isOfStep ? stepHolds(property.formula, state, old) : evaluateIn(property.formula, state, old);
+    },
+    image: (property) => refinementOf(property),
+    fits: ({ action, self, honest, where }, label) =>
+      action === label.action &&
+      !(honest && label.forged) &&
+      (self === undefined || self === label.self) &&
+      where.every(({ local, value }) => {
+        // It reads no state.
+        const wanted = evaluate(value, new Scope(evaluator, new StoredState(universe, [], [])));
+        const at = action.parameters.findIndex((parameter) => parameter.local === local);
+        return is(wanted, at < 0 ? label.envelope?.from : label.parameters[at]?.value);
+      }),
+    value: (expression, state, old, bindings, self) => {
+      const result = attempt(() => evaluate(expression, looking(state, old, bindings, self)));
+      return "failure" in result ? undefined : result.value;
+    },
+    items: (domain, state, old, bindings, self) => {
+      const result = attempt(() => itemsOf(domain, looking(state, old, bindings, self)));
+      return "failure" in result ? undefined : result.value;
+    },
+    watch: (watcher) => {
+      evaluator = evaluatorOf(universe, watcher);
+    },
+    blocked: (state, most) => blockedIn(evaluator, stored(state), most),
+    show: universe.order.text,
+  };
+}
+
+function stored(state: State): StoredState {
+  assert(state instanceof StoredState, "a state of another machine");
+  return state;
+}

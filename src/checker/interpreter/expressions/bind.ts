@@ -1,0 +1,211 @@
+/**
+ * Names that range over sets: quantifiers, comprehensions, `count` and `sum`, `choose`, and the rows of a `for` or `pick`.
+ * Binders are taken from left to right, the last changes fastest; a later domain may mention earlier names.
+ */
+import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
+import { assert, spanText } from "../../../base/source/index.ts";
+import {
+  type Binder,
+  cardinality,
+  type Expr,
+  hasInterchangeable,
+  includes,
+  mentions,
+} from "../../../language/ir/index.ts";
+import { fail } from "../states/failure.ts";
+import { mayBeForged, sentLike } from "../states/network.ts";
+import { mostValues } from "../values/domains.ts";
+import { equal, mapValue, type Value } from "../values/values.ts";
+import { contributions } from "./contributions.ts";
+import { sumOf } from "./operators.ts";
+import { evaluate, evaluateNumber, holds, type Scope } from "./scope.ts";
+
+/** The values of a binder's domain in order; types and ranges need no set for it. */
+export function itemsOf(domain: Expr, scope: Scope): readonly Value[] {
+  if (domain.kind === "domain") return scope.universe.domain(domain.of, domain.span).items;
+  if (domain.kind === "range") return integersOf(domain, scope);
+  return scope.universe.order.items(evaluate(domain, scope));
+}
+
+type RangeExpr = Extract<Expr, { kind: "range" }>;
+
+/** Of a range, unless its integers are too many to go through one by one. */
+function extentOf(expr: RangeExpr, scope: Scope): { readonly low: number; readonly count: number } {
+  const low = evaluateNumber(expr.low, scope);
+  const count = evaluateNumber(expr.high, scope) - low + 1;
+  if (count > mostValues)
+    fail("capacity", `${spanText(expr.span)} has ${count} values, too many to go through one by one`, expr.span, [
+      ...contributions(expr.low, scope),
+      ...contributions(expr.high, scope),
+    ]);
+  return { low, count };
+}
+
+export function integersOf(expr: RangeExpr, scope: Scope): readonly number[] {
+  const { low, count } = extentOf(expr, scope);
+  const integers: number[] = [];
+  for (let offset = 0; offset < count; offset++) integers.push(low + offset);
+  return integers;
+}
+
+/** Calls `visit` with the names bound to every assignment that satisfies `where`, until it returns true; whether it did. */
+export function someAssignment(
+  binders: readonly Binder[],
+  where: Expr | undefined,
+  scope: Scope,
+  visit: () => boolean,
+  from = 0,
+): boolean {
+  const binder = binders[from];
+  if (!binder) return (!where || holds(where, scope)) && visit();
+  if (binder.domain.kind === "range") {
+    // Not as a list: each of many nested binders would hold megabytes.
+    const { low, count } = extentOf(binder.domain, scope);
+    for (let offset = 0; offset < count; offset++) {
+      scope.locals.set(binder.local.id, low + offset);
+      if (someAssignment(binders, where, scope, visit, from + 1)) return true;
+    }
+    return false;
+  }
+  for (const item of itemsOf(binder.domain, scope)) {
+    scope.locals.set(binder.local.id, item);
+    if (someAssignment(binders, where, scope, visit, from + 1)) return true;
+  }
+  return false;
+}
+
+/** The values of the binders' names in every assignment that satisfies `where`. */
+export function assignments(
+  binders: readonly Binder[],
+  where: Expr | undefined,
+  scope: Scope,
+): readonly (readonly Value[])[] {
+  const rows: (readonly Value[])[] = [];
+  someAssignment(binders, where, scope, () => {
+    scope.evaluator.observer?.listed?.(1);
+    rows.push(binders.map(({ local }) => scope.locals.get(local.id)!));
+    return false;
+  });
+  return rows;
+}
+
+/** Binds the names to one row of `assignments`. */
+export function bind(binders: readonly Binder[], row: readonly Value[], scope: Scope): void {
+  for (const [position, { local }] of binders.entries()) scope.locals.set(local.id, row[position]!);
+}
+
+export function quantify(expr: Extract<Expr, { kind: "quantifier" }>, scope: Scope): boolean {
+  const { binders, body } = expr;
+  const witnesses = sentWitnesses(expr, scope);
+  if (witnesses)
+    return witnesses.some((value) => {
+      bind(binders, [value], scope);
+      return holds(body, scope);
+    });
+  if (expr.quantifier === "exists") return someAssignment(binders, undefined, scope, () => holds(body, scope));
+  return !someAssignment(binders, undefined, scope, () => !holds(body, scope));
+}
+
+/** Of a type with so many values, fewer have been sent. */
+const manyValues = 256;
+
+/** `∃ x ∈ T: sent(M { f: x } from q) ∧ …` can hold only of what some M holds, unless q may forge it. */
+function sentWitnesses({ quantifier, binders, body }: Extract<Expr, { kind: "quantifier" }>, scope: Scope) {
+  const first = body.kind === "logic" && body.operator === "and" ? body.operands[0]! : body;
+  if (quantifier !== "exists" || binders.length !== 1 || first.kind !== "sent" || first.inFlight) return undefined;
+  const { local, domain } = binders[0]!;
+  const { message, fields, from, to } = first;
+  const at = fields.findIndex((field) => field?.kind === "local" && field.local.id === local.id);
+  if (
+    domain.kind !== "domain" ||
+    at < 0 ||
+    cardinality(domain.of) < manyValues ||
+    !includes(domain.of, message.fields[at]!.type)
+  )
+    return undefined;
+  const others = [...fields.toSpliced(at, 1), from, to].filter((part) => part !== undefined);
+  if (others.some((part) => mentions(part, new Set([local.id])))) return undefined;
+  const given = (part: Expr | undefined) => part && evaluate(part, scope);
+  const pattern = {
+    message,
+    fields: fields.with(at, undefined).map(given),
+    from: given(from) as string | undefined,
+    to: given(to) as string | undefined,
+  };
+  if (mayBeForged(scope.universe, scope.view, pattern)) return undefined;
+  const parcels = sentLike(scope.view, pattern);
+  return scope.universe.order.items(ImmutableSet(parcels.map(({ envelope }) => envelope.fields.get(at)!)));
+}
+
+/** `count` and `sum` go over assignments: equal values count as often as they occur. */
+export function total(expr: Extract<Expr, { kind: "aggregate" }>, scope: Scope): number {
+  const { operator, value, binders, where } = expr;
+  let count = 0;
+  const summands: number[] = [];
+  someAssignment(binders, where, scope, () => {
+    count += 1;
+    if (operator === "sum") {
+      assert(value, "a sum without a summand");
+      summands.push(evaluateNumber(value, scope));
+    }
+    return false;
+  });
+  return operator === "sum" ? sumOf(summands, expr, scope) : count;
+}
+
+/** The one value like this; of values that have an order, the first. */
+export function chooseWitness(expr: Extract<Expr, { kind: "choose" }>, scope: Scope): Value {
+  const { local, domain } = expr.binder;
+  // The items of a sequence stand in an order of their own.
+  const most = domain.type.kind === "seq" || !hasInterchangeable(local.type) ? 1 : 2;
+  const found: Value[] = [];
+  someAssignment([expr.binder], expr.where, scope, () => found.push(scope.locals.get(local.id)!) >= most);
+  if (found.length === 0)
+    fail("missing", `nothing to choose: no ${local.name} like this`, expr.span, contributions(domain, scope));
+  if (found.length > 1) {
+    const shown = found.map((value) => ({ text: local.name, value }));
+    fail(
+      "choose",
+      `both ${found.map(scope.universe.order.text).join(" and ")} could be chosen, and nothing tells them apart`,
+      expr.span,
+      shown,
+    );
+  }
+  scope.locals.set(local.id, found[0]!);
+  return found[0]!;
+}
+
+/** A set, map or sequence that is described by a comprehension. */
+export function tabulate(expr: Extract<Expr, { kind: "setOf" | "mapOf" | "sequenceOf" }>, scope: Scope): Value {
+  if (expr.kind === "mapOf") return tabulateMap(expr, scope);
+  const values: Value[] = [];
+  someAssignment(expr.binders, expr.where, scope, () => {
+    values.push(evaluate(expr.value, scope));
+    return false;
+  });
+  return expr.kind === "setOf" ? ImmutableSet(values) : List(values);
+}
+
+function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Value {
+  const { text } = scope.universe.order;
+  const entries: ImmutableMap<Value, Value> = ImmutableMap<Value, Value>().asMutable();
+  someAssignment(expr.binders, expr.where, scope, () => {
+    const key = evaluate(expr.key, scope);
+    const value = evaluate(expr.value, scope);
+    const other = entries.get(key);
+    if (other !== undefined && !equal(other, value)) {
+      fail("partial-map", `the map has two values for ${text(key)}: ${text(other)} and ${text(value)}`, expr.span);
+    }
+    entries.set(key, value);
+    return false;
+  });
+  if (expr.type.kind === "map" && entries.size < cardinality(expr.type.key)) {
+    const missing = scope.universe.domain(expr.type.key, expr.span).items.find((key) => !entries.has(key));
+    if (missing !== undefined) {
+      // A literal has no one text for its keys.
+      const key = expr.key.span === expr.span ? [] : [{ text: spanText(expr.key.span), value: missing }];
+      fail("partial-map", `the map has no value for ${text(missing)}`, expr.span, key);
+    }
+  }
+  return mapValue(entries.asImmutable());
+}

@@ -1,0 +1,23 @@
+/** What is stored has to fit its type: where it does not, that is a model error in the name of the place. */
+import type { Expr } from "../../../language/ir/index.ts";
+import { fail } from "../states/failure.ts";
+import { misfit } from "../values/domains.ts";
+import type { Value } from "../values/values.ts";
+import { contributions } from "./contributions.ts";
+import { evaluate, type Scope } from "./scope.ts";
+
+/** The value of a `checked` node, or a model error in the name of `place`, where it was to be stored. */
+export function store(expr: Extract<Expr, { kind: "checked" }>, place: string, scope: Scope): Value {
+  const value = evaluate(expr.operand, scope);
+  requireFit(value, expr, place, scope);
+  return value;
+}
+
+export function requireFit(value: Value, expr: Expr, place: string, scope: Scope): void {
+  const { order } = scope.universe;
+  const found = misfit(expr.type, value, order);
+  if (!found) return;
+  const message = `${place}${found.path} becomes ${order.text(found.value)}, ${found.words}`;
+  const operand = expr.kind === "checked" ? expr.operand : expr;
+  fail(found.rule, message, operand.span, contributions(operand, scope));
+}

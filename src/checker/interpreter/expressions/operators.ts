@@ -1,0 +1,126 @@
+/** Arithmetic, comparison and what sets and bags can do. */
+import type { Set as ImmutableSet } from "immutable";
+import { Set as SetOf } from "immutable";
+import { InternalError, spanText, unreachable } from "../../../base/source/index.ts";
+import {
+  type ArithmeticOperator,
+  type ComparisonOperator,
+  type Expr,
+  euclidean,
+  type SetOperator,
+} from "../../../language/ir/index.ts";
+import { fail } from "../states/failure.ts";
+import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
+import { contributions } from "./contributions.ts";
+import type { Scope } from "./scope.ts";
+
+export function calculate(
+  expr: Extract<Expr, { kind: "arithmetic" }>,
+  left: number,
+  right: number,
+  scope: Scope,
+): number {
+  if (right === 0 && (expr.operator === "div" || expr.operator === "mod")) {
+    fail(
+      "division",
+      `${spanText(expr.right.span)} is 0: nothing can be divided by it`,
+      expr.span,
+      contributions(expr, scope),
+    );
+  }
+  return requireInteger(operate(expr.operator, left, right), expr, scope);
+}
+
+/** Integers beyond 2^53 would not be exact: there are none. */
+export function requireInteger(result: number, expr: Expr, scope: Scope): number {
+  if (!Number.isSafeInteger(result))
+    fail("range", `${spanText(expr.span)} is too large a number`, expr.span, contributions(expr, scope));
+  return result + 0; // never −0
+}
+
+/** Those above and below 0 are added apart: whether a sum becomes too large must not depend on the order of its summands. */
+export function sumOf(summands: readonly number[], expr: Expr, scope: Scope): number {
+  const add = (sum: number, summand: number) => requireInteger(sum + summand, expr, scope);
+  return summands.filter((one) => one > 0).reduce(add, 0) + summands.filter((one) => one < 0).reduce(add, 0);
+}
+
+/** Division and remainder are Euclid's: the remainder is never negative. */
+function operate(operator: ArithmeticOperator, left: number, right: number): number {
+  switch (operator) {
+    case "+":
+      return left + right;
+    case "-":
+      return left - right;
+    case "*":
+      return left * right;
+    case "mod":
+      return euclidean(left, right).remainder;
+    case "div":
+      return euclidean(left, right).quotient;
+    default:
+      return unreachable(operator);
+  }
+}
+
+export function compareBy(operator: ComparisonOperator, left: Value, right: Value, scope: Scope): boolean {
+  const { compare } = scope.universe.order;
+  switch (operator) {
+    case "=":
+      return equal(left, right);
+    case "!=":
+      return !equal(left, right);
+    case "<":
+      return compare(left, right) < 0;
+    case "<=":
+      return compare(left, right) <= 0;
+    case ">":
+      return compare(left, right) > 0;
+    case ">=":
+      return compare(left, right) >= 0;
+    default:
+      return unreachable(operator);
+  }
+}
+
+export function combine(operator: Exclude<SetOperator, "in" | "notin">, left: Value, right: Value): Value {
+  if (left instanceof MapOrBag && right instanceof MapOrBag) return combineBags(operator, left, right);
+  if (!SetOf.isSet(left) || !SetOf.isSet(right)) throw new InternalError(`${operator} of no sets`);
+  const [mine, others] = [left as ImmutableSet<Value>, right as ImmutableSet<Value>];
+  switch (operator) {
+    case "subset":
+      return mine.every((item) => others.has(item));
+    case "union":
+      return mine.union(others);
+    case "intersect":
+      return mine.filter((item) => others.has(item));
+    case "minus":
+      return mine.filter((item) => !others.has(item));
+    default:
+      return unreachable(operator);
+  }
+}
+
+/** Bags count: union adds, minus takes away, intersect keeps the smaller multiplicity. */
+function combineBags(operator: Exclude<SetOperator, "in" | "notin">, left: MapOrBag, right: MapOrBag): Value {
+  const inLeft = (item: Value) => left.entries.get(item, 0) as number;
+  const inRight = (item: Value) => right.entries.get(item, 0) as number;
+  const counted = (count: (item: Value) => number) =>
+    bagValue(
+      left.entries
+        .merge(right.entries)
+        .map((_, item) => count(item) as Value)
+        .filter((multiplicity) => (multiplicity as number) > 0),
+    );
+  switch (operator) {
+    case "subset":
+      return left.entries.every((count, item) => (count as number) <= inRight(item));
+    case "union":
+      return counted((item) => inLeft(item) + inRight(item));
+    case "intersect":
+      return counted((item) => Math.min(inLeft(item), inRight(item)));
+    case "minus":
+      return counted((item) => inLeft(item) - inRight(item));
+    default:
+      return unreachable(operator);
+  }
+}

@@ -1,0 +1,126 @@
+/**
+ * Evaluates invariants and step invariants along a path of states, and redoes only the work that a step has invalidated. The
+ * results are those of `Machine.property`. The techniques are in `incremental/`.
+ */
+
+import { assert } from "../../base/source/index.ts";
+import type { Model, Property } from "../../language/ir/index.ts";
+import { evaluatorOf } from "./evaluate.ts";
+import type { Evaluator } from "./expressions/scope.ts";
+import { Compiler } from "./incremental/compiler.ts";
+import { type CacheSettings, Graph } from "./incremental/graph.ts";
+import { Meter, WorkExceeded } from "./incremental/meter.ts";
+import type { Evaluation } from "./machine.ts";
+import { attempt } from "./states/failure.ts";
+import { keyOf, StoredState } from "./states/state.ts";
+import type { State } from "./states/steps.ts";
+import { Universe } from "./states/universe.ts";
+
+const defaultCache: CacheSettings = { maxSize: 12_000_000, smallSize: 500_000, minWork: 24, blockSize: 16 };
+
+/** The cache is rebuilt when it has grown by this factor, because much of it may be stale. */
+const maxGrowth = 4;
+/** It is also rebuilt when maintaining it has taken this many times the work of building it. */
+const maxUpkeep = 200;
+
+interface Options {
+  /** Called regularly during an evaluation. It may throw to end it. */
+  readonly checkpoint?: (() => void) | undefined;
+  readonly cache?: CacheSettings;
+}
+
+/** One lifetime of the cache. */
+interface Generation {
+  readonly compiler: Compiler;
+  readonly workAtStart: number;
+  /** The size of the cache after its first state, and the work that it took. */
+  built?: { readonly size: number; readonly work: number };
+  /** Cells that were compared with later states. */
+  upkeep: number;
+}
+
+export class IncrementalEvaluator {
+  readonly #interpreter: Evaluator;
+  readonly #cache: CacheSettings;
+  readonly #meter: Meter;
+  #generation: Generation | undefined;
+  #mayBuildSets = true;
+  #state: StoredState | undefined;
+  #before: StoredState | undefined;
+
+  constructor(model: Model, { checkpoint, cache = defaultCache }: Options = {}) {
+    this.#interpreter = evaluatorOf(new Universe(model));
+    this.#cache = cache;
+    this.#meter = new Meter(checkpoint);
+  }
+
+  /** Expressions evaluated and items visited so far. */
+  get work(): number {
+    return this.#meter.work;
+  }
+
+  /** Takes the step from the present state to this one. The first call sets the initial state. */
+  advance(state: State): void {
+    assert(state instanceof StoredState, "a state of another machine");
+    const before = this.#state ?? state;
+    this.#before = this.#state;
+    this.#state = state;
+    const generation = this.#generation;
+    if (!generation || this.#isWornOut(generation)) {
+      this.#rebuild(state);
+      return;
+    }
+    const { graph, present, past } = generation.compiler;
+    graph.nextRevision();
+    generation.upkeep += present.moveTo(state) + past.moveTo(before);
+  }
+
+  /** An invariant in the present state, or a step invariant in the last step. Undefined if it takes more than `maxWork`. */
+  evaluate(property: Property, maxWork = Infinity): Evaluation | undefined {
+    const { kind, formula } = property;
+    const [generation, state, before] = [this.#generation, this.#state, this.#before];
+    assert(generation && state, "there is no state yet");
+    const isStep = kind === "step invariant";
+    if (isStep && !before) return { value: true };
+    this.#meter.allow(maxWork);
+    try {
+      const result = attempt(() => generation.compiler.evaluate(formula, isStep) as boolean);
+      if ("failure" in result && generation.compiler.buildsSets) {
+        // The error may be one that the interpreter does not run into.
+        this.#mayBuildSets = false;
+        this.#rebuild(state);
+        return this.evaluate(property, maxWork);
+      }
+      if (!isStep || !before || ("value" in result && result.value)) return result;
+      // A step that changes nothing satisfies every step invariant.
+      const { universe } = this.#interpreter;
+      return keyOf(universe, state) === keyOf(universe, before) ? { value: true } : result;
+    } catch (problem) {
+      if (problem instanceof WorkExceeded) return undefined;
+      throw problem;
+    }
+  }
+
+  /** Like `evaluate`, but only if the property held when it was last evaluated and nothing that it read has changed. */
+  cached({ kind, formula }: Property): Evaluation | undefined {
+    const isStep = kind === "step invariant";
+    const holds = (isStep && !this.#before) || this.#generation?.compiler.cached(formula, isStep) === true;
+    return holds ? { value: true } : undefined;
+  }
+
+  #rebuild(state: StoredState): void {
+    const compiler = new Compiler(this.#interpreter, new Graph(this.#cache), this.#meter, state, this.#before ?? state);
+    compiler.mayBuildSets = this.#mayBuildSets;
+    this.#generation = { compiler, workAtStart: this.work, upkeep: 0 };
+  }
+
+  #isWornOut(generation: Generation): boolean {
+    const { graph } = generation.compiler;
+    const { smallSize } = this.#cache;
+    const work = this.work - generation.workAtStart;
+    generation.built ??= { size: graph.size, work };
+    const { built, upkeep } = generation;
+    if (graph.size > Math.max(smallSize, maxGrowth * built.size)) return true;
+    return upkeep + (graph.isFull ? work : 0) > smallSize + maxUpkeep * built.work;
+  }
+}

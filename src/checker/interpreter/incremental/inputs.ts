@@ -1,0 +1,79 @@
+/** What the value of an expression can depend on: its free locals, and the state. */
+import { type Binder, type Expr, partsOf } from "../../../language/ir/index.ts";
+
+/** A free local, or the field of one that is all that is used of it: `entry.term`. */
+export interface LocalUse {
+  readonly id: number;
+  readonly fields: readonly string[];
+}
+
+export interface Inputs {
+  readonly locals: readonly LocalUse[];
+  /** Decides only where caching pays off: actual reads are recorded as they happen. */
+  readonly readsState: boolean;
+  readonly readsPast: boolean;
+}
+
+export const noInputs: Inputs = { locals: [], readsState: false, readsPast: false };
+
+const known = new WeakMap<Expr, Inputs>();
+
+export function inputsOf(expr: Expr): Inputs {
+  const inputs = known.get(expr) ?? findInputs(expr);
+  known.set(expr, inputs);
+  return inputs;
+}
+
+function findInputs(expr: Expr): Inputs {
+  const use = localUse(expr);
+  if (use) return { ...noInputs, locals: [use] };
+  const parts = union(partsOf(expr).map(inputsOf));
+  if ("binders" in expr) return without(parts, idsOf(expr.binders));
+  switch (expr.kind) {
+    case "choose":
+      return without(parts, idsOf([expr.binder]));
+    case "match":
+      return without(
+        parts,
+        expr.arms.flatMap(({ binds }) => binds.flatMap((local) => local?.id ?? [])),
+      );
+    case "apply": {
+      const parameters = expr.define.parameters.map(({ id }) => id);
+      return union([parts, without(inputsOf(expr.define.body), parameters)]);
+    }
+    case "old":
+      return { ...parts, readsPast: true };
+    case "read":
+    case "sent":
+    case "enabled":
+    case "urgent":
+      return { ...parts, readsState: true };
+    default:
+      return parts;
+  }
+}
+
+function localUse(expr: Expr): LocalUse | undefined {
+  if (expr.kind === "local") return { id: expr.local.id, fields: [] };
+  if (expr.kind !== "field") return undefined;
+  const whole = localUse(expr.record);
+  return whole && { id: whole.id, fields: [...whole.fields, expr.name] };
+}
+
+export const idsOf = (binders: readonly Binder[]): readonly number[] => binders.map(({ local }) => local.id);
+
+export const without = (inputs: Inputs, bound: readonly number[]): Inputs => ({
+  ...inputs,
+  locals: inputs.locals.filter(({ id }) => !bound.includes(id)),
+});
+
+export function union(all: readonly Inputs[]): Inputs {
+  const uses = all.flatMap(({ locals }) => locals).sort((a, b) => a.id - b.id || a.fields.length - b.fields.length);
+  const covers = (whole: LocalUse, part: LocalUse) =>
+    whole.id === part.id && whole.fields.every((name, at) => name === part.fields[at]);
+  return {
+    locals: uses.filter((use, at) => uses.findIndex((other) => covers(other, use)) === at),
+    readsState: all.some(({ readsState }) => readsState),
+    readsPast: all.some(({ readsPast }) => readsPast),
+  };
+}

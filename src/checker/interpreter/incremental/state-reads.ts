@@ -1,0 +1,135 @@
+/** Compiles reads of the state so that each depends on the smallest part that decides it: `s.log[i].term`, `i ≤ len(s.log)`. */
+import type { Set as ImmutableSet, List } from "immutable";
+import type { ComparisonOperator, Expr } from "../../../language/ir/index.ts";
+import { fieldOf } from "../expressions/paths.ts";
+import { type CaseValue, MapOrBag, type Value } from "../values/values.ts";
+import type { Cell, Projection } from "./cells.ts";
+import { type Code, type Context, itemCount } from "./context.ts";
+import { inputsOf } from "./inputs.ts";
+import type { TrackedState } from "./tracked-state.ts";
+
+/** Undefined where the interpreter fails. */
+export const itemAt: Projection = (collection, index) => {
+  if (collection instanceof MapOrBag)
+    return collection.entries.get(index) ?? (collection.kind === "bag" ? 0 : undefined);
+  return (index as number) < 1 ? undefined : (collection as List<Value>).get((index as number) - 1);
+};
+
+const field: Projection = (record, name) => fieldOf(record, name as string);
+const optionValue: Projection = (option) => (option as CaseValue).arguments.get(0);
+const length: Projection = (collection) => itemCount(collection);
+const has: Projection = (set, item) => (set as ImmutableSet<Value>).has(item);
+const isBelow: Projection = (number, bound) => (number as number) < (bound as number);
+const isAbove: Projection = (number, bound) => (number as number) > (bound as number);
+
+/** The test of the left operand against the right one, and the outcome for which the comparison holds. */
+const orderTests: Partial<Record<ComparisonOperator, readonly [Projection, boolean]>> = {
+  "<": [isBelow, true],
+  ">=": [isBelow, false],
+  ">": [isAbove, true],
+  "<=": [isAbove, false],
+};
+
+/** Undefined if the expression is no part of a variable, and no test of one. */
+export function compileStateRead(context: Context, expr: Expr): Code | undefined {
+  if (expr.kind === "compare") return compileOrderTest(context, expr);
+  if (expr.kind === "setOperation") return compileMembership(context, expr);
+  const locate = compilePath(context, expr);
+  if (!locate) return undefined;
+  const { graph, meter } = context;
+  return (scope) => {
+    meter.charge(1);
+    const cell = locate(scope);
+    graph.read(cell);
+    return cell.value!;
+  };
+}
+
+/** Finds the cell of a part that exists, and otherwise fails as the interpreter does. */
+function compilePath(context: Context, expr: Expr): Code<Cell> | undefined {
+  const { graph, universe, exactKey } = context;
+  const partOf = (whole: Expr, project: Projection, argumentOf: () => Code): Code<Cell> | undefined => {
+    const locate = compilePath(context, whole);
+    if (!locate) return undefined;
+    const argument = argumentOf();
+    const fail = context.interpret(expr);
+    return (scope) => {
+      const parent = locate(scope);
+      const value = argument(scope);
+      const cell = parent.part(graph, project, value, exactKey(value));
+      if (cell.value === undefined) fail(scope);
+      return cell;
+    };
+  };
+  switch (expr.kind) {
+    case "read": {
+      const { variable } = expr;
+      const owner = expr.owner && (context.compile(expr.owner) as Code<string>);
+      return (scope) => (scope.view as TrackedState).cells[universe.slot(variable, owner?.(scope))]!;
+    }
+    case "index":
+      return partOf(expr.collection, itemAt, () => context.compile(expr.index));
+    case "field":
+      return partOf(expr.record, field, () => () => expr.name);
+    case "valueOf":
+      return partOf(expr.option, optionValue, () => () => 0);
+    case "builtin": {
+      const [collection] = expr.arguments;
+      if (expr.name !== "len" || !collection || collection.type.kind === "bag") return undefined;
+      return partOf(collection, length, () => () => 0);
+    }
+    case "old": {
+      const locate = compilePath(context, expr.operand);
+      return locate && ((scope) => locate(scope.past()));
+    }
+    case "apply": {
+      // A define without parameters may be another name for a part of the state.
+      const locate = expr.arguments.length === 0 ? compilePath(context, expr.define.body) : undefined;
+      if (!locate || !expr.self) return locate;
+      const self = context.compile(expr.self) as Code<string>;
+      return (scope) => locate(scope.as(self(scope)));
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** A counter that grows by one changes `i ≤ counter` for one `i` only. */
+function compileOrderTest(context: Context, { operator, left, right }: Extract<Expr, { kind: "compare" }>) {
+  const test = orderTests[operator];
+  if (!test || left.type.kind !== "int" || inputsOf(left).readsState === inputsOf(right).readsState) return undefined;
+  const [project, outcome] = test;
+  return inputsOf(left).readsState
+    ? compileTest(context, left, right, project, outcome, "path first")
+    : compileTest(context, right, left, project === isBelow ? isAbove : isBelow, outcome, "argument first");
+}
+
+function compileMembership(context: Context, { operator, left, right }: Extract<Expr, { kind: "setOperation" }>) {
+  if ((operator !== "in" && operator !== "notin") || right.type.kind !== "set") return undefined;
+  return compileTest(context, right, left, has, operator === "in", "argument first");
+}
+
+/** `order` is that of the source text, which decides the error when both operands fail. */
+function compileTest(
+  context: Context,
+  path: Expr,
+  other: Expr,
+  project: Projection,
+  outcome: boolean,
+  order: "path first" | "argument first",
+): Code | undefined {
+  const locate = compilePath(context, path);
+  if (!locate) return undefined;
+  const { graph, meter, exactKey } = context;
+  const argument = context.compile(other);
+  return (scope) => {
+    meter.charge(1);
+    const early = order === "path first" ? locate(scope) : undefined;
+    const value = argument(scope);
+    const whole = early ?? locate(scope);
+    // The number of tests is not bounded by the size of the state.
+    const cell = graph.isFull ? undefined : whole.part(graph, project, value, exactKey(value));
+    graph.read(cell ?? whole);
+    return (cell ? cell.value : project(whole.value!, value)) === outcome;
+  };
+}

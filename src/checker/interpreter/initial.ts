@@ -1,0 +1,94 @@
+/** Where a model starts: every way to choose initial values, as far as `initially` allows it. */
+
+import { assert, type Span, spanText } from "../../base/source/index.ts";
+import type { Variable } from "../../language/ir/index.ts";
+import { itemsOf } from "./expressions/bind.ts";
+import { requireFit, store } from "./expressions/checked.ts";
+import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
+import { type Choices, everyWay } from "./states/choices.ts";
+import { ModelFailure } from "./states/failure.ts";
+import { Branch, StoredState } from "./states/state.ts";
+import type { Failure, State } from "./states/steps.ts";
+import type { Value } from "./values/values.ts";
+
+const betweenTellings = 1024;
+
+/** `tell`: hears now and then how many there are so far. */
+export function initialStates(
+  evaluator: Evaluator,
+  tell?: (count: number) => void,
+): { states: readonly State[]; failures: readonly Failure[] } {
+  const states: State[] = [];
+  const obstacle = new Obstacle();
+  const failures: Failure[] = [];
+  let tried = 0;
+  everyWay((choices) => {
+    if (++tried % betweenTellings === 0) tell?.(states.length);
+    try {
+      const state = start(evaluator, choices, obstacle);
+      if (state) states.push(state);
+    } catch (problem) {
+      if (!(problem instanceof ModelFailure)) throw problem;
+      failures.push(problem.failure);
+    }
+  });
+  if (states.length === 0 && failures.length === 0) failures.push(obstacle.failure());
+  return { states, failures };
+}
+
+/** What kept a model from starting: the condition that candidates came as far as and none came past. */
+class Obstacle {
+  #position = -1;
+  #span: Span | undefined;
+  #message = "";
+
+  /** Conditions are met in one order, so the farthest one that refuses a candidate refuses all that reach it, if no state starts. */
+  met(position: number, span: Span, message: string): void {
+    if (position <= this.#position) return;
+    this.#position = position;
+    this.#span = span;
+    this.#message = message;
+  }
+
+  failure(): Failure {
+    assert(this.#span, "a model that starts nowhere says why");
+    return { kind: "error", rule: "no-initial-state", message: this.#message, span: this.#span, values: [] };
+  }
+}
+
+/** One initial state: each variable in turn sees those before it. Undefined where nothing fits. */
+function start(evaluator: Evaluator, choices: Choices, obstacle: Obstacle): State | undefined {
+  const { universe } = evaluator;
+  const { model } = universe;
+  const empty = { slots: new Array<Value>(universe.slotCount), networks: model.networks.map(() => []) };
+  const branch = new Branch(empty, choices);
+  for (const [position, variable] of model.initializationOrder.entries()) {
+    for (const self of variable.process?.members ?? [undefined]) {
+      const value = initialValue(variable, new Scope(evaluator, branch, { self }), choices);
+      if (value === undefined) {
+        const { span } = variable.initial.value;
+        obstacle.met(position, span, `\`${variable.name}\` has nothing to start with: this set is empty`);
+        return undefined;
+      }
+      branch.slots[universe.slot(variable, self)] = value;
+    }
+  }
+  const state = new StoredState(universe, branch.slots, branch.networks);
+  const scope = new Scope(evaluator, state, { memo: new Map() });
+  const refusing = model.initially.findIndex((formula) => !holds(formula, scope));
+  const formula = model.initially[refusing];
+  if (!formula) return state;
+  const alone = refusing === 0 ? "" : " and the conditions before it";
+  const message = `no state can be the first one: none satisfies \`initially ${spanText(formula.span)}\`${alone}`;
+  obstacle.met(model.initializationOrder.length + refusing, formula.span, message);
+  return undefined;
+}
+
+function initialValue({ name, type, initial }: Variable, scope: Scope, choices: Choices): Value | undefined {
+  const { mode, value: expr } = initial;
+  if (mode === "value") return expr.kind === "checked" ? store(expr, name, scope) : evaluate(expr, scope);
+  const item = choices.among(() => itemsOf(expr, scope));
+  if (item === undefined) return undefined;
+  requireFit(item, { kind: "checked", operand: expr, type, span: expr.span }, name, scope);
+  return item;
+}

@@ -1,0 +1,50 @@
+/** An object by itself, without a model: the statements of an operation run on the values of its fields. */
+import type { Model, TypedObject, TypedOperation } from "../../language/ir/index.ts";
+import { execute } from "./actions/execute.ts";
+import { evaluatorOf } from "./evaluate.ts";
+import { evaluate, Scope } from "./expressions/scope.ts";
+import { Choices } from "./states/choices.ts";
+import { attempt } from "./states/failure.ts";
+import { Branch, StoredState } from "./states/state.ts";
+import { Universe } from "./states/universe.ts";
+import { hashWell } from "./values/hashing.ts";
+import type { Value } from "./values/values.ts";
+
+/** The fields afterwards, or why it can't be done. */
+type Performed = { readonly fields: readonly Value[]; readonly result?: Value } | { readonly refusal: string };
+
+interface ObjectRunner {
+  readonly initial: Performed;
+  perform(operation: TypedOperation, given: readonly Value[], fields: readonly Value[]): Performed;
+  show(value: Value): string;
+}
+
+export function createObjectRunner(object: TypedObject): ObjectRunner {
+  hashWell();
+  // All results have one number, and so one slot: the last.
+  const results = object.operations.flatMap(({ result }) => result ?? []).slice(0, 1);
+  // An object is closed: its code asks a model for nothing but variables and the members of types.
+  const universe = new Universe({
+    processes: [],
+    variables: [...object.fields, ...results],
+    object,
+  } as unknown as Model);
+  const evaluator = evaluatorOf(universe);
+  const tried = (run: () => Performed): Performed => {
+    const outcome = attempt(run);
+    return "value" in outcome ? outcome.value : { refusal: outcome.failure.message };
+  };
+  const nowhere = new Scope(evaluator, new StoredState(universe, [], []));
+  return {
+    initial: tried(() => ({ fields: object.fields.map(({ initial }) => evaluate(initial.value, nowhere)) })),
+    perform: ({ parameters, body }, given, slots) =>
+      tried(() => {
+        const branch = new Branch(new StoredState(universe, slots, []), new Choices());
+        const locals = new Map(parameters.map(({ id }, at) => [id, given[at]!]));
+        execute(body, new Scope(evaluator, branch, { locals }), branch);
+        if (branch.blocked) return { refusal: branch.blocked.reason };
+        return { fields: branch.slots.slice(0, slots.length), result: branch.slots[slots.length] };
+      }),
+    show: universe.order.text,
+  };
+}

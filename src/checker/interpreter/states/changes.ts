@@ -1,0 +1,52 @@
+/**
+ * What steps have changed, to be done again to other states: where everything is the same that the steps depend on, they lead to
+ * the same. That is far cheaper than to execute them, and the values are the same objects. Whoever asks for it knows what steps
+ * depend on.
+ */
+import { assert } from "../../../base/source/index.ts";
+import type { Value } from "../values/values.ts";
+import { insert, networkOf, takeOut } from "./network.ts";
+import { type Branch, type Parcel, parcel, StoredState } from "./state.ts";
+import type { Step } from "./steps.ts";
+import type { Universe } from "./universe.ts";
+
+export interface Changes {
+  readonly slots: readonly (readonly [slot: number, value: Value])[];
+  /** In their order. */
+  readonly parcels: readonly (readonly [what: "taken" | "sent", parcel: Parcel])[];
+}
+
+export function changesOf(universe: Universe, before: StoredState, steps: readonly Step[]): Changes {
+  const after = steps.at(-1)?.target ?? before;
+  assert(after instanceof StoredState, "a state of another machine");
+  const parcels = steps.flatMap(({ label, sent }): Changes["parcels"] => {
+    const { action, envelope, forged } = label;
+    const isTaken = envelope && !forged && networkOf(universe.model, envelope.message).discipline !== "set";
+    assert(!envelope || action.kind === "handler" || action.kind === "loss", `${action.name} is no step of a process`);
+    return [
+      ...(isTaken ? [["taken", parcelOf(universe, envelope)] as const] : []),
+      ...sent.filter(({ dropped }) => !dropped).map((one) => ["sent", parcelOf(universe, one.envelope)] as const),
+    ];
+  });
+  const slots = after.slots.flatMap((value, slot) => (value === before.slots[slot] ? [] : [[slot, value] as const]));
+  return { slots, parcels };
+}
+
+export function changed(universe: Universe, state: StoredState, { slots, parcels }: Changes): StoredState {
+  const now = state.slots.slice();
+  for (const [slot, value] of slots) now[slot] = value;
+  const into: Pick<Branch, "networks"> = { networks: state.networks.slice() };
+  for (const [what, item] of parcels) {
+    const network = networkOf(universe.model, item.envelope.message);
+    if (what === "sent") insert(universe, network, into, item, network.span);
+    else {
+      const position = into.networks[network.id]!.findIndex(({ text }) => text === item.text);
+      assert(position >= 0, "only what is in flight can be taken");
+      takeOut(network, into, position);
+    }
+  }
+  return new StoredState(universe, now, into.networks);
+}
+
+const parcelOf = (universe: Universe, { message, from, to, fields }: Step["sent"][number]["envelope"]): Parcel =>
+  parcel(universe, message, from, to, fields);

@@ -1,6 +1,0 @@
-/** Whether what a system did is a behaviour of a model, or of an object: traces, histories, code. */
-export * from "./histories/index.ts";
-export * from "./input/index.ts";
-export * from "./objects/index.ts";
-export * from "./traces/index.ts";
-export { variablesOf } from "./traces/model/reads.ts";

@@ -1,0 +1,152 @@
+/**
+ * What clients and nodes write each other. Clients may play processes of the model that have no code; what these do is told in a
+ * trace of each.
+ */
+
+import type { Json, VectorClock } from "../../../base/log/index.ts";
+import { isRecord, type Outgoing, type TypedData, viewOf } from "../../protocol/runtime/index.ts";
+import type { RequestProgress } from "../node/request-tracker.ts";
+import type { System } from "../node/system.ts";
+import type { Shape } from "../outside/shape.ts";
+import type { NodeTrace } from "../traces/node-trace.ts";
+import { NodeLinks, type Reach } from "./node-links.ts";
+
+/** What comes to a client: a message of a node; that its request was taken; or why it can't be. */
+type NodeAnswer = Written | Confirmation | { readonly problem: string };
+/** A node of an earlier release sends `taken` alone. */
+type Confirmation = RequestProgress & { readonly taken: true; readonly id?: number };
+interface Written {
+  readonly message: Json;
+  readonly clock?: VectorClock;
+}
+
+const answerShape: Shape<NodeAnswer> = (value) => (isRecord(value) ? (value as NodeAnswer) : undefined);
+
+export interface CorrespondenceSettings {
+  readonly system: System;
+  readonly reach: Reach;
+  /** The trace of a process that is played; nothing when there is none. */
+  traceOf(name: string): NodeTrace | undefined;
+  /** Takes every message that comes, of whomever it is for. */
+  hear(outgoing: Outgoing): void;
+  /** Milliseconds. A node has at least this long to confirm a request. */
+  readonly answerTimeout: number;
+}
+
+/** Milliseconds until a node must have taken a request, and between two looks whether it is there. */
+const patience = { taking: 10_000, looking: 20 };
+
+export class Correspondence {
+  readonly links: NodeLinks<object, NodeAnswer>;
+  private readonly settings: CorrespondenceSettings;
+  private readonly listening = new Set<string>();
+  /** By client, who waits until its request is taken. */
+  private readonly waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
+  /** By the id of a request, for as long as its progress may be reported. */
+  private readonly observers = new Map<number, (progress: RequestProgress) => void>();
+  private lastId = 0;
+
+  constructor(settings: CorrespondenceSettings) {
+    this.settings = settings;
+    this.links = new NodeLinks(settings.system.name, settings.reach, answerShape);
+  }
+
+  /** Why nobody can ask that, as the node would say: then it is not even sent. */
+  problemWith({ to, message }: Outgoing): string | undefined {
+    const { system } = this.settings;
+    const read = system.codec.read(system.codec.send(message));
+    const { kinds = [] } = system.nodeCalled(to) ?? {};
+    return isRecord(read) ? system.outside.problemWithRequest(kinds, { ...read, type: message.type }) : undefined;
+  }
+
+  /** Whether it was handed to the network. Otherwise nothing has happened. With an `id`, the node reports its progress. */
+  send({ to, message }: Outgoing, id?: number): boolean {
+    const { system, traceOf } = this.settings;
+    const client = message.from;
+    const node = system.nodeCalled(to)?.me.name ?? to;
+    this.listen(client);
+    if (!this.links.reaches(node)) return false;
+    const trace = this.isPlayed(client) ? traceOf(client) : undefined;
+    if (trace && system.outside.isMessage(message.type))
+      trace.write(trace.place([{ action: null, msg: { sent: [viewOf({ to, message })] } }], undefined));
+    const clock = trace ? { clock: trace.clock } : {};
+    return this.links.ask(node, client, {
+      message: system.codec.send(message),
+      ...clock,
+      ...(id === undefined ? {} : { confirm: true, id }),
+    });
+  }
+
+  /** Whether it can be sent in a moment. */
+  seek = (to: string): boolean => this.links.seek(this.settings.system.nodeCalled(to)?.me.name ?? to);
+
+  /** How often the connection to the node that runs this process was cut. */
+  cutsOf = (to: string): number => this.links.cutsOf(this.settings.system.nodeCalled(to)?.me.name ?? to);
+
+  /** Resolves when the node has taken it, and all that it answers at once has come; with the reason if it has not. */
+  async ask(outgoing: Outgoing, observe: (progress: RequestProgress) => void): Promise<string | undefined> {
+    const { to, message } = outgoing;
+    const node = this.settings.system.nodeCalled(to)?.me.name ?? to;
+    const end = performance.now() + Math.max(patience.taking, this.settings.answerTimeout);
+    const pause = () => new Promise((resolve) => setTimeout(resolve, patience.looking));
+    let reply: { readonly problem: string | undefined } | undefined;
+    const id = ++this.lastId;
+    const refuse = (problem: string) => {
+      reply = { problem };
+    };
+    this.waiting.set(message.from, { id, refuse });
+    this.observers.set(id, (progress) => {
+      reply ??= { problem: undefined };
+      if (progress.timer === undefined) this.observers.delete(id);
+      observe(progress);
+    });
+    while (!this.send(outgoing, id)) {
+      if (performance.now() > end || !this.links.living.includes(node)) return "nobody is there";
+      this.seek(to);
+      await pause();
+    }
+    const cuts = this.links.cutsOf(node);
+    while (!reply && performance.now() < end && this.links.cutsOf(node) === cuts) await pause();
+    this.waiting.delete(message.from);
+    return reply ? reply.problem : "nobody knows whether it has";
+  }
+
+  close(): void {
+    this.links.close();
+  }
+
+  private isPlayed = (name: string): boolean =>
+    [...this.settings.system.clients.values()].some((members) => members.includes(name));
+
+  private listen(client: string): void {
+    if (this.listening.has(client)) return;
+    this.listening.add(client);
+    this.links.listen(client, (from, answer) => {
+      if ("taken" in answer) this.observers.get(answer.id ?? this.waiting.get(client)?.id ?? 0)?.(answer);
+      else if ("problem" in answer) this.refuse(client, from, answer.problem);
+      else this.receive(client, from, answer);
+    });
+  }
+
+  /** The node runs another version of the code: `problemWith` knows of nothing. */
+  private refuse(client: string, node: string, problem: string): void {
+    const wait = this.waiting.get(client);
+    if (wait) wait.refuse(problem);
+    else this.settings.reach.tell?.(`${node} does not take what ${client} asks: ${problem}`);
+  }
+
+  private receive(client: string, from: string, { message: packed, clock }: Written): void {
+    const { system, traceOf, hear } = this.settings;
+    const read = system.codec.read(packed);
+    if (!isRecord(read) || typeof read.type !== "string") return;
+    const sender = String(read.from);
+    const message = { ...(read as TypedData), from: system.nodeCalled(sender)?.me.name === from ? sender : from };
+    const trace = this.isPlayed(client) ? traceOf(client) : undefined;
+    if (trace) {
+      const isOfModel = system.outside.isMessage(message.type);
+      const events = isOfModel ? [{ action: null, msg: { received: viewOf({ to: client, message }) } }] : [];
+      trace.write(trace.place(events, clock));
+    }
+    hear({ to: client, message });
+  }
+}

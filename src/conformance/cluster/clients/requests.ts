@@ -1,0 +1,54 @@
+/**
+ * Requests as people write them: `c1: Request server`, `Accept number=3 a2`. Whoever asks, and whom, may be left out where the model
+ * leaves no choice.
+ */
+import type { TypedData } from "../../protocol/runtime/index.ts";
+import type { System } from "../node/system.ts";
+
+export interface WrittenRequest {
+  readonly to: string;
+  readonly message: TypedData & { readonly from: string };
+}
+
+/** Undefined if these words are no request; in words, what is missing. */
+export function requestOf(
+  words: readonly string[],
+  system: System,
+  somebody: string,
+): WrittenRequest | string | undefined {
+  const [first = "", ...others] = words;
+  const named = first.endsWith(":") ? first.slice(0, -1) : undefined;
+  const [type, ...rest] = named === undefined ? words : others;
+  if (type === undefined || named === "") return undefined;
+  const last = rest.at(-1);
+  const given = system.nodeCalled(last ?? "") ? last : undefined;
+  const told = given === undefined ? rest : rest.slice(0, -1);
+  const fields = told.map((word) => /^([\p{L}_][\p{L}\p{N}_]*)=(.*)$/u.exec(word));
+  const strange = told.find((_word, at) => !fields[at]);
+  const meant = system.outside.misspelt(type);
+  if (strange === undefined && meant !== undefined) return `nobody knows \`${type}\`: did you mean \`${meant}\`?`;
+  const { senders, receivers } = system.outside.correspondents(type);
+  if (strange !== undefined && receivers.length === 0) return undefined;
+  if (strange !== undefined)
+    return strange === last
+      ? `there is no node \`${strange}\`: ${type} goes to ${receivers.join(", ")}`
+      : `\`${strange}\` is no field: they are written \`NAME=VALUE\``;
+  // What the model does not know, only somebody can ask who has a name.
+  if (receivers.length === 0 && (named === undefined || given === undefined)) return undefined;
+  if (named !== undefined && senders.length > 0 && !senders.includes(named))
+    return `there is no \`${named}\` that sends ${type}: it comes from ${senders.join(", ")}`;
+  const to = given ?? (receivers.length === 1 ? receivers[0] : undefined);
+  if (to === undefined) return `say whom: \`${[...words, receivers[0]].join(" ")}\``;
+  const values = fields.map((field) => [field?.[1], valueOfWord(field?.[2] ?? "")]);
+  return { to, message: { ...Object.fromEntries(values), type, from: named ?? senders[0] ?? somebody } };
+}
+
+/** JSON, or a word; `-` stands for nothing. */
+export function valueOfWord(word: string): unknown {
+  if (word === "-") return null;
+  try {
+    return JSON.parse(word);
+  } catch {
+    return word;
+  }
+}

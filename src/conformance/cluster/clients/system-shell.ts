@@ -1,0 +1,219 @@
+/**
+ * What people ask of a system of nodes: any message or request that its model has, and with a workload the operations of its object.
+ * What comes back is told when it comes.
+ */
+
+import type { Json } from "../../../base/log/index.ts";
+import type { Protocol } from "../../lockstep/index.ts";
+import { Complaint, type ObjectOperation, type Outgoing, type TypedData } from "../../protocol/runtime/index.ts";
+import type { System } from "../node/system.ts";
+import type { NodeTrace } from "../traces/node-trace.ts";
+import { ClientNames } from "./client-names.ts";
+import { Correspondence } from "./correspondence.ts";
+import { Crew } from "./crew.ts";
+import { runLoad } from "./load.ts";
+import { OpenRequests, type RequestKind } from "./open-requests.ts";
+import { commandsOf, operationOf } from "./operations.ts";
+import { requestOf } from "./requests.ts";
+import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
+import { Worker } from "./worker.ts";
+
+export interface SystemShellSettings extends ShellSettings {
+  /** The trace of a process that somebody plays; nothing when there is none. */
+  traceOf(name: string): NodeTrace | undefined;
+  /** Processes that somebody has played before: nobody knows what they wait for. */
+  readonly played?: readonly string[];
+  /** What the model says about a type of request. Without this function, no request needs an answer. */
+  kindOf?(type: string): RequestKind;
+  /** Milliseconds to wait for the answer to a typed request. */
+  readonly answerTimeout?: number | undefined;
+}
+
+const usualClients = 10;
+const defaultAnswerTimeout = 10_000;
+
+export function createSystemShell(protocol: Protocol, system: System, settings: SystemShellSettings): Shell {
+  return new SystemShell(protocol, system, settings);
+}
+
+class SystemShell implements Shell {
+  readonly commands: Shell["commands"];
+  private readonly protocol: Protocol;
+  private readonly system: System;
+  private readonly settings: SystemShellSettings;
+  private readonly correspondence: Correspondence;
+  private readonly requests: OpenRequests;
+  private readonly names: ClientNames;
+  /** Who has asked by word of mouth: people see what they are answered. */
+  private readonly askers = new Set<string>();
+  private readonly crew = new Crew(() => this.worker());
+  /** One client for each node that `query` asks, and what it was answered last. */
+  private readonly queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
+  private written = 0;
+
+  constructor(protocol: Protocol, system: System, settings: SystemShellSettings) {
+    this.protocol = protocol;
+    this.system = system;
+    this.settings = settings;
+    this.names = new ClientNames(system);
+    for (const name of settings.played ?? []) this.names.take(name);
+    const { traceOf, log: _, kindOf = () => "one-way", answerTimeout = defaultAnswerTimeout, ...reach } = settings;
+    const hear = (outgoing: Outgoing) => this.hear(outgoing);
+    this.correspondence = new Correspondence({ system, reach, traceOf, hear, answerTimeout });
+    this.requests = new OpenRequests({ correspondence: this.correspondence, kindOf, answerTimeout });
+    const { workload } = protocol;
+    const { object } = system;
+    this.commands = [
+      ...(workload && object ? commandsOf(object) : []),
+      ...(workload && object
+        ? [["load OPERATIONS [CLIENTS]", "so many operations at random, by so many clients at once"] as const]
+        : []),
+      ...(workload && !object ? [["run", "what a client does, from beginning to end"] as const] : []),
+      ...system.outside.examples().map((line) => [line, "what nodes take"] as const),
+    ];
+  }
+
+  perform(words: readonly string[]): Promise<Feedback> | undefined {
+    const { workload } = this.protocol;
+    const { object } = this.system;
+    const [verb, ...numbers] = words;
+    const operation = workload && object && operationOf(words, object);
+    if (operation) return this.guarded(() => this.operate(operation));
+    if (workload && object && verb === "load" && numbers.length > 0) {
+      const [operations = 0, clients] = numbers.map(Number);
+      const isRight = [operations, clients ?? 1].every((number) => Number.isSafeInteger(number) && number > 0);
+      return isRight && numbers.length <= 2 ? this.guarded(() => this.load(operations, clients)) : undefined;
+    }
+    if (workload && !object && verb === "run" && numbers.length === 0)
+      return this.guarded(() => this.operate(undefined));
+    const request = requestOf(words, this.system, this.names.nameless());
+    if (request === undefined) return undefined;
+    const refuse = async (problem: string): Promise<Feedback> => ({ lines: [problem], mistaken: true });
+    if (typeof request === "string") return refuse(request);
+    const problem = this.correspondence.problemWith(request);
+    return problem === undefined ? this.ask(words.join(" "), request) : refuse(problem);
+  }
+
+  async query(node: string, type: string): Promise<TypedData | undefined> {
+    const query = { client: this.queries.get(node)?.client ?? this.names.nameless(), answer: undefined };
+    this.queries.set(node, query);
+    await this.correspondence.ask({ to: node, message: { type, from: query.client } }, () => {});
+    return query.answer;
+  }
+
+  finish(): Promise<readonly FailedRequest[]> {
+    return this.requests.finish();
+  }
+
+  hasUnanswered(): boolean {
+    return this.requests.hasUnanswered();
+  }
+
+  close(): void {
+    this.correspondence.close();
+  }
+
+  private async ask(command: string, request: Outgoing): Promise<Feedback> {
+    const { from } = request.message;
+    this.askers.add(from);
+    this.names.take(from);
+    this.crew.dismiss(from);
+    const failure = await this.requests.send(command, request);
+    return failure === undefined ? { lines: [] } : { lines: [failure], unknown: true };
+  }
+
+  /** Without an operation, all that a client does. */
+  private async operate(operation: ObjectOperation | undefined): Promise<Feedback> {
+    const worker = operation ? this.crew.oneFor(operation) : this.crew.hire();
+    if (!worker) return this.refuse(1, 0);
+    const result = await worker.perform(operation);
+    if (result === undefined && !worker.isSpent)
+      return { lines: ["the workload passes this operation over: nobody was asked"], mistaken: true };
+    return result === undefined
+      ? { lines: ["nobody answered: it may have happened, or not"], unknown: true }
+      : { lines: [resultText(result)] };
+  }
+
+  /** Without a number of clients, as many as are usual, or there are. */
+  private async load(operations: number, clients: number | undefined): Promise<Feedback> {
+    const room = this.crew.free.length + this.names.left;
+    if (room < (clients ?? 1)) return this.refuse(clients ?? 1, room);
+    const from = performance.now();
+    const workers = this.crew.several(clients ?? Math.min(usualClients, room));
+    const { done, unknown, passed, left, isVain } = await runLoad(operations, workers, () => this.crew.hire());
+    const seconds = (performance.now() - from) / 1000;
+    const why = isVain ? "nobody answers any more" : `no client is left: ${this.names.remedy}`;
+    const rest = left === 0 ? "" : `, ${left} not begun because ${why}`;
+    const others = passed === 0 ? "" : `, ${passed} passed over by the workload`;
+    const rate = Math.round(done / seconds);
+    return {
+      lines: [`${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} a second`],
+      unknown: unknown > 0 || left > 0 || done === 0,
+    };
+  }
+
+  private refuse(wanted: number, free: number): Feedback {
+    const hint = `${this.names.remedy}; who was asked for by hand, had no answer, holds a lock or has a trace from before is not free`;
+    const needs = wanted === 1 ? "a client" : `${wanted} clients`;
+    return {
+      lines: [`this needs ${needs}, and ${free === 0 ? "none" : `only ${free}`} can do it`],
+      hint,
+      mistaken: true,
+    };
+  }
+
+  private worker(): Worker | undefined {
+    const name = this.names.next();
+    if (name === undefined) return undefined;
+    const { workload } = this.protocol;
+    const { object } = this.system;
+    const { system, settings } = this;
+    const client = {
+      name,
+      workload: workload as never,
+      object,
+      nodes: system.nodes[0]?.me.nodes ?? {},
+      everybody: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
+      random: Math.random,
+      fresh: () => ++this.written,
+    };
+    return new Worker(client, this.correspondence, (line) =>
+      settings.log({ ...line, client: this.names.inHistory(line.client) }),
+    );
+  }
+
+  private hear(outgoing: Outgoing): void {
+    const { to, message } = outgoing;
+    for (const worker of this.crew.workers) worker.hear(outgoing);
+    for (const query of this.queries.values()) if (query.client === to) query.answer = message;
+    if (!this.askers.has(to)) return;
+    this.requests.noteAnswer(to);
+    const { type, from, ...fields } = message;
+    const told = Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+    const receiver = this.names.isNameless(to) ? [] : [to];
+    this.settings.tell?.([`${from}:`, type, ...told, ...receiver].join(" "));
+  }
+
+  /** What the workload does wrong is told as everything else. */
+  private async guarded(work: () => Promise<Feedback>): Promise<Feedback> {
+    try {
+      return await work();
+    } catch (problem) {
+      if (!(problem instanceof Complaint)) throw problem;
+      return { lines: [problem.message, ...problem.details], unknown: true };
+    }
+  }
+}
+
+/** `{ kind: "value", value: 3 }` is `3`, `{ kind: "written" }` its kind, `{ kind: "swapped", swapped: false }` `not swapped`. */
+function resultText(result: Json): string {
+  if (result === null) return "-";
+  if (typeof result !== "object" || Array.isArray(result)) return String(result);
+  const { kind, ...rest } = result as { readonly [name: string]: Json };
+  const [first, ...others] = Object.entries(rest);
+  if (others.length > 0) return JSON.stringify(result);
+  if (!first) return String(kind);
+  const [name, value] = first;
+  if (name === kind && name !== "value" && typeof value === "boolean") return value ? name : `not ${name}`;
+  return resultText(value);
+}

@@ -1,0 +1,110 @@
+/** A client that does what the protocol's workload says, in real time, one operation after the other. */
+import type { Json, OperationLine } from "../../../base/log/index.ts";
+import {
+  type ClientMove,
+  type ClientSettings,
+  Complaint,
+  type ObjectOperation,
+  OperationDraw,
+  type Outgoing,
+  WorkloadClient,
+} from "../../protocol/runtime/index.ts";
+import type { Correspondence } from "./correspondence.ts";
+
+/** Milliseconds between two tries to reach a node, and how many there are before patience begins to run. */
+const [betweenTries, mostTries] = [20, 50];
+
+export class Worker {
+  readonly name: string;
+  /** Nobody knows what has become of its last operation: it does no other. */
+  isSpent = false;
+  private readonly client: WorkloadClient;
+  private readonly draw: OperationDraw | undefined;
+  private wanted: ObjectOperation | undefined;
+  private readonly correspondence: Correspondence;
+  private readonly log: (line: OperationLine) => void;
+  private patience: NodeJS.Timeout | undefined;
+  private again: NodeJS.Timeout | undefined;
+  private finish: (result: Json | undefined) => void = () => {};
+  private fail: (problem: unknown) => void = () => {};
+
+  constructor(
+    settings: Omit<ClientSettings, "wishes" | "operations">,
+    correspondence: Correspondence,
+    log: (line: OperationLine) => void,
+  ) {
+    const { name, object, random, fresh } = settings;
+    this.name = name;
+    const draw = object && new OperationDraw(object, random, fresh);
+    this.draw = draw;
+    const wishes = draw && {
+      next: () => this.wanted ?? draw.next(),
+      ended: (...end: Parameters<OperationDraw["ended"]>) => draw.ended(...end),
+    };
+    this.client = new WorkloadClient({ ...settings, wishes, operations: Number.POSITIVE_INFINITY });
+    this.correspondence = correspondence;
+    this.log = log;
+  }
+
+  /** Whether it has the lock, if the object is one. */
+  get holds(): boolean {
+    return this.draw?.holds ?? false;
+  }
+
+  /** This operation, or else what it draws: the result, or nothing when nobody knows whether it has happened. */
+  perform(wanted?: ObjectOperation): Promise<Json | undefined> {
+    this.wanted = wanted;
+    return new Promise((resolve, reject) => {
+      this.finish = resolve;
+      this.fail = reject;
+      this.act(() => this.client.begin());
+    });
+  }
+
+  hear(outgoing: Outgoing): void {
+    this.act(() => this.client.hear(outgoing));
+  }
+
+  private act(move: () => ClientMove | undefined): void {
+    try {
+      const next = move();
+      if (next) this.carryOut(next);
+    } catch (problem) {
+      clearTimeout(this.patience);
+      clearTimeout(this.again);
+      this.isSpent = true;
+      this.fail(problem);
+    }
+  }
+
+  /**
+   * As soon as there is a connection: it may just have been cut. Until a node that has begun a moment ago is reached, nobody can be
+   * impatient with its answer.
+   */
+  private deliver(ask: Outgoing, within: number | undefined, tries = 0): void {
+    const isSent = this.correspondence.send(ask);
+    const isComing = !isSent && tries < mostTries && this.correspondence.seek(ask.to);
+    if (!isComing) this.wait(within);
+    if (!isSent) this.again = setTimeout(() => this.deliver(ask, within, tries + 1), betweenTries);
+  }
+
+  private wait(within: number | undefined): void {
+    if (this.patience !== undefined || within === undefined) return;
+    // Where nobody runs who could answer, there is nothing to wait for.
+    const isVain = this.correspondence.links.living.length === 0;
+    this.patience = setTimeout(() => this.act(() => this.client.giveUp()), isVain ? 0 : within);
+  }
+
+  private carryOut({ told, ask, within }: ClientMove): void {
+    clearTimeout(this.patience);
+    clearTimeout(this.again);
+    this.patience = undefined;
+    const problem = ask && this.correspondence.problemWith(ask);
+    if (problem !== undefined) throw new Complaint(`the workload asks ${ask?.to} for what it can't take: ${problem}`);
+    for (const line of told) this.log(line);
+    this.isSpent ||= told.some(({ operation }) => operation === "info");
+    if (ask) this.deliver(ask, within);
+    else this.wait(within);
+    if (within === undefined) this.finish(told.find(({ operation }) => operation === "ok")?.result);
+  }
+}

@@ -1,0 +1,47 @@
+/**
+ * Migrates a node's journal of release 0f38c42, whose records were specific to the protocol. The original is copied first, and one
+ * rename then replaces the journal, so that a crash at any step leaves either the old journal or the whole new one.
+ */
+import { existsSync, readFileSync, statSync } from "node:fs";
+import type { Json } from "../../../base/log/index.ts";
+import { replaceFile } from "../disk/durable-files.ts";
+import { type Identity, identityIn, isTornIdentity, readNodeLog } from "../disk/node-log.ts";
+import { encodeRecords } from "../disk/record-format.ts";
+import { type Failure, isFailure } from "../outside/failure.ts";
+import { keepOriginal } from "./original.ts";
+import type { LegacyProtocol } from "./protocol.ts";
+
+export interface Migration {
+  /** Where the original is kept. */
+  readonly original: string;
+  /** Bytes of a torn write at its end, which were left out. */
+  readonly torn: number;
+}
+
+/** The caller holds the folder's lock. Undefined if there is no old journal at `path`. */
+export function migrateJournal(
+  path: string,
+  identity: Identity,
+  legacy: LegacyProtocol,
+): Migration | Failure | undefined {
+  if (!existsSync(path)) return undefined;
+  const bytes = readFileSync(path);
+  const old: Identity = { ...identity, lockstep: "log/1", protocol: legacy.name };
+  const isTorn = isTornIdentity(bytes, old) && !isTornIdentity(bytes, identity);
+  if (!isTorn && identityIn(bytes)?.protocol !== legacy.name) return undefined;
+  const log = readNodeLog(bytes, old, (record) => record as Json | undefined, path);
+  if (isFailure(log)) return log;
+  const disk = legacy.restore(log.entries.map(({ record }) => record));
+  if (!disk) {
+    const hint = "restore the file from a backup; it was not changed";
+    return { about: "data", failure: `\`${path}\` has a record that is not valid for ${legacy.name}`, hint };
+  }
+  // A trace that was cut off by a kill gets its missing lines from these.
+  const events = log.entries.flatMap((entry) => entry.events.map(legacy.convertLine));
+  const starts = log.starts.map((start) => ({ start }));
+  const original = keepOriginal(path);
+  // The starts come last: only damage that a later record follows can be told from a torn write.
+  const records = [identity, { record: { disk }, events }, ...starts];
+  replaceFile(path, encodeRecords(records), statSync(path).mode & 0o777);
+  return { original, torn: log.torn };
+}

@@ -1,0 +1,119 @@
+/**
+ * One end of a connection, whoever called: it proves that it knows the key and wants the same of the other side, and then
+ * carries values in both directions. What one side can make the other keep or wait for is limited.
+ */
+import { randomBytes } from "node:crypto";
+import type { Socket } from "node:net";
+import type { Json } from "../../../base/log/index.ts";
+import { FrameReader, FrameWriter } from "./frames.ts";
+import { type Role, shakeHands } from "./handshake.ts";
+
+/** Bytes of one value: of a greeting, of what clients ask and are answered, of what nodes send each other. */
+export const longest = { greeting: 16 * 1024, client: 256 * 1024, peer: 64 * 1024 * 1024 };
+
+/** Milliseconds until everybody must have greeted, and until a value that has begun must be whole. */
+export interface Patience {
+  readonly greeting: number;
+  readonly value: number;
+}
+export const patience: Patience = { greeting: 5000, value: 30_000 };
+
+export interface ChannelEvents {
+  /** The other side knows the key. */
+  proved(): void;
+  value(value: Json): void;
+  /** It speaks something else, does not know the key, or sends what makes no sense. The connection is over. */
+  failed(why: "stranger" | "other-key" | "nonsense"): void;
+}
+
+export class Channel {
+  readonly socket: Socket;
+  private readonly events: ChannelEvents;
+  private readonly patience: Patience;
+  private readonly hand: { readonly role: Role; readonly key: Uint8Array; readonly nonce: Uint8Array };
+  private heard = Buffer.alloc(0);
+  private said = 0;
+  private isWelcome = false;
+  private reader: FrameReader | undefined;
+  private writer: FrameWriter | undefined;
+  private late: NodeJS.Timeout | undefined;
+
+  constructor(socket: Socket, role: Role, key: Uint8Array, events: ChannelEvents, wait: Patience = patience) {
+    this.socket = socket;
+    this.events = events;
+    this.patience = wait;
+    this.hand = { role, key, nonce: randomBytes(32) };
+    this.hurry(wait.greeting);
+    socket.on("error", () => {}); // it closes
+    socket.on("close", () => clearTimeout(this.late));
+    socket.on("data", (piece) => (this.reader ? this.read(piece) : this.greet(piece)));
+    this.greet(Buffer.alloc(0));
+  }
+
+  /** The greeting is over, and values may be so long from here on. */
+  welcome(most: number): void {
+    this.hurry(undefined);
+    this.isWelcome = true;
+    if (this.reader) this.reader.longest = most;
+  }
+
+  /** Whether it was handed to the network: not if it is too long, or if the other side has not taken `mostWaiting` bytes. */
+  send(value: unknown, most: number, mostWaiting: number): boolean {
+    if (!this.writer || this.socket.destroyed || this.socket.writableLength > mostWaiting) return false;
+    const frame = this.writer.encode(value, most);
+    if (frame) this.socket.write(frame);
+    return frame !== undefined;
+  }
+
+  /** Says one last thing. Whatever comes is not read any more. */
+  end(value: unknown): void {
+    this.socket.removeAllListeners("data").resume();
+    const frame = this.writer?.encode(value, longest.greeting);
+    // Who goes on sending, or does not take this, has no longer than a greeting.
+    this.hurry(this.patience.greeting);
+    this.socket.end(frame ?? Buffer.alloc(0), () => this.socket.destroy());
+  }
+
+  private greet(piece: Buffer): void {
+    this.heard = Buffer.concat([this.heard, piece]);
+    const progress = shakeHands(this.hand, this.heard);
+    if (progress.kind === "refused") {
+      this.socket.destroy();
+      this.events.failed(progress.why);
+      return;
+    }
+    if (progress.says.length > this.said) this.socket.write(progress.says.subarray(this.said));
+    this.said = progress.says.length;
+    if (progress.kind === "waiting") return;
+    this.reader = new FrameReader(progress.session.receiving, longest.greeting);
+    this.writer = new FrameWriter(progress.session.sending);
+    this.events.proved();
+    const rest = this.heard.subarray(progress.used);
+    this.heard = Buffer.alloc(0);
+    this.read(rest);
+  }
+
+  private read(piece: Buffer): void {
+    const { reader } = this;
+    if (!reader) return;
+    let whole = 0;
+    for (const value of reader.push(piece)) {
+      if (this.socket.destroyed || this.socket.writableEnded) return;
+      if (value === undefined) {
+        this.events.failed("nonsense");
+        return;
+      }
+      whole++;
+      this.events.value(value);
+    }
+    if (!this.isWelcome) return;
+    if (whole > 0 || !reader.isWaiting) this.hurry(undefined);
+    if (reader.isWaiting && this.late === undefined) this.hurry(this.patience.value);
+  }
+
+  /** Without an end to what comes next in so many milliseconds, the connection is cut. */
+  private hurry(milliseconds: number | undefined): void {
+    clearTimeout(this.late);
+    this.late = milliseconds === undefined ? undefined : setTimeout(() => this.socket.destroy(), milliseconds);
+  }
+}

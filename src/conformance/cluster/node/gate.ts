@@ -1,0 +1,71 @@
+/**
+ * What may come to the code of a node from a connection. Whoever knows the key is let in, and may still have another version of the
+ * code, or make a mistake.
+ */
+import type { VectorClock } from "../../../base/log/index.ts";
+import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
+import { fields, natural, optional, record, type Shape, shortText, truth } from "../outside/shape.ts";
+import type { System, SystemNode } from "./system.ts";
+
+export interface Heard {
+  readonly input: TypedData & { readonly from: string };
+  readonly clock?: VectorClock | undefined;
+  /** Who asks wants to know when it is taken. */
+  readonly confirm?: boolean | undefined;
+  /** With an id, the client also gets the request's later progress. */
+  readonly id?: number | undefined;
+}
+
+/** Characters in the name of a client. */
+const longestName = 200;
+const anything: Shape<unknown> = (value) => value;
+
+export class Gate {
+  private readonly system: System;
+  private readonly own: SystemNode;
+  private readonly clock: Shape<VectorClock | undefined>;
+
+  constructor(system: System, own: SystemNode) {
+    const everybody = Object.values<readonly string[]>(own.me.nodes).flat();
+    this.system = system;
+    this.own = own;
+    this.clock = optional(fields(everybody, natural));
+  }
+
+  /** What another node sends, as one of its processes, or why it can't be that. */
+  message(value: unknown, node: string): Heard | string {
+    const heard = this.read(value);
+    if (typeof heard === "string") return heard;
+    const { from } = heard.input;
+    if (this.system.nodeCalled(from)?.me.name !== node) return `it says that it comes from ${from}`;
+    return this.system.outside.problemWithMessage(this.own.kinds, heard.input) ?? heard;
+  }
+
+  /** What a client asks, or why nobody can ask that. Nothing when it is no request at all. */
+  request(value: unknown): Heard | { readonly client: string; readonly problem: string } | undefined {
+    const asked = record({ client: shortText(longestName), request: anything })(value);
+    if (!asked) return undefined;
+    const { client, request } = asked;
+    if (this.system.nodeCalled(client)) return { client, problem: `${client} is a node` };
+    const heard = this.read(request);
+    const problem =
+      typeof heard === "string" || heard.input.from !== client
+        ? "it is no request of this client"
+        : this.system.outside.problemWithRequest(this.own.kinds, heard.input);
+    return problem === undefined ? (heard as Heard) : { client, problem };
+  }
+
+  private read(value: unknown): Heard | string {
+    const found = record({ message: anything, clock: this.clock, confirm: optional(truth), id: optional(natural) })(
+      value,
+    );
+    const message = found && this.system.codec.read(found.message as never);
+    if (!isRecord(message) || typeof message.type !== "string") return "it is no message";
+    return {
+      input: { ...message, type: message.type, from: String(message.from) },
+      clock: found?.clock,
+      confirm: found?.confirm,
+      id: found?.id,
+    };
+  }
+}

@@ -1,0 +1,297 @@
+/**
+ * One node in a process of the operating system. What arrives, from the network, timers or clients, becomes an input of its code,
+ * one at a time. What a step stores is durable, and told in the trace, before anything leaves the node.
+ */
+import type { VectorClock } from "../../../base/log/index.ts";
+import {
+  Complaint,
+  type DiskData,
+  type Ground,
+  LiveNode,
+  type Outgoing,
+  type StepPart,
+  type Timer,
+  type TraceNote,
+  type TypedData,
+  type Wait,
+  waitOf,
+} from "../../protocol/runtime/index.ts";
+import type { DurableLine, Identity, NodeLog, Start } from "../disk/node-log.ts";
+import type { Address } from "../network/addresses.ts";
+import { type Answer, Entrance } from "../network/entrance.ts";
+import { Link } from "../network/link.ts";
+import { type Failure, failureOf } from "../outside/failure.ts";
+import type { NodeTraces } from "../traces/node-traces.ts";
+import { Clientele } from "./clientele.ts";
+import type { CrashPoint } from "./crash-point.ts";
+import { DurableData, type Written } from "./durable-data.ts";
+import { Gate, type Heard } from "./gate.ts";
+import { RequestTracker } from "./request-tracker.ts";
+import type { System, SystemNode } from "./system.ts";
+import { Timers } from "./timers.ts";
+
+/** What a node needs that was opened for it. */
+export interface Equipment {
+  readonly system: System;
+  readonly own: SystemNode;
+  readonly identity: Identity;
+  /** What everybody must know who is to be let in. */
+  readonly key: Uint8Array;
+  readonly addresses: ReadonlyMap<string, Address>;
+  readonly log: NodeLog<Written>;
+  readonly trace: NodeTraces | undefined;
+  readonly start: Start;
+  readonly waits: { readonly [name: string]: Wait };
+  readonly crashPoint: CrashPoint;
+  /** Takes what people should know, line by line. */
+  tell(line: string): void;
+}
+
+export class ProcessNode implements Ground {
+  /** Resolves when it has stopped, with the reason if it had to. Rejects with a mistake of ours. */
+  readonly ended: Promise<Failure | undefined>;
+  private readonly equipment: Equipment;
+  private readonly name: string;
+  private readonly live: LiveNode;
+  private readonly gate: Gate;
+  private readonly data: DurableData;
+  private readonly timers: Timers;
+  /** What comes when a timer has run out, by its key. */
+  private readonly due = new Map<string, TypedData>();
+  private readonly entrance: Entrance;
+  private readonly links = new Map<string, Link>();
+  private readonly clients = new Clientele();
+  private readonly requests = new RequestTracker();
+  private readonly told = new Set<string>();
+  private end: (failure: Failure | undefined) => void = () => {};
+  private fail: (error: unknown) => void = () => {};
+  private hasBegun = false;
+  private stopped = false;
+
+  /** Throws a complaint when its log holds what makes no sense. */
+  constructor(equipment: Equipment) {
+    const { own, identity, key, system, log, trace, tell } = equipment;
+    this.equipment = equipment;
+    this.name = own.me.name;
+    this.live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
+    this.gate = new Gate(system, own);
+    this.data = new DurableData(log, system.codec);
+    this.ended = new Promise((resolve, reject) => {
+      this.end = resolve;
+      this.fail = reject;
+    });
+    this.timers = new Timers((key) => {
+      const input = this.due.get(key);
+      this.due.delete(key);
+      if (input) this.requests.runTimer(key, () => this.take({ input }, false));
+    });
+    this.entrance = new Entrance(identity, key, {
+      message: (from, value) => this.hearPeer(from, value),
+      request: (value, answer) => {
+        const heard = this.gate.request(value);
+        if (!heard) return false;
+        if ("problem" in heard) answer({ client: heard.client, answer: { problem: heard.problem } });
+        else this.hearClient(heard, answer);
+        return true;
+      },
+      came: (answer) => this.clients.welcome(answer),
+      left: (answer) => this.clients.forget(answer),
+      lost: (peer) => this.reportFailure(peer),
+      tell,
+    });
+  }
+
+  /** Listens, recovers what its disk holds, and calls the others. */
+  async begin(): Promise<Failure | undefined> {
+    const { addresses, log, start, system } = this.equipment;
+    const address = addresses.get(this.name);
+    const failure = address ? await this.entrance.listen(address) : undefined;
+    if (failure) return failure;
+    const type = log.starts.length > 0 ? "restart" : "start";
+    try {
+      this.live.recover(this.data.content);
+      // Who could not even listen, or recover, has not run.
+      log.begin(start);
+      for (const { me } of system.nodes) {
+        const other = addresses.get(me.name);
+        if (me.name !== this.name && other) this.links.set(me.name, this.call(me.name, other));
+      }
+      this.hasBegun = true;
+      this.live.carryOut(this.live.ask({ type, from: this.name }));
+      return undefined;
+    } catch (problem) {
+      return this.failureOf(problem);
+    }
+  }
+
+  /** Stops in order; what is not durable by now is not relied on by anybody. */
+  stop(failure?: Failure): void {
+    if (this.stopped) return;
+    this.silence();
+    try {
+      this.equipment.trace?.close();
+      this.equipment.log.close();
+      this.end(failure);
+    } catch (error) {
+      this.end(failure ?? failureOf("trace", `${this.name} can't end its trace`, error));
+    }
+  }
+
+  /** Stops as a process does that is killed: nothing is written or closed in order. */
+  crash(): void {
+    this.silence();
+    this.end(undefined);
+  }
+
+  private silence(): void {
+    this.stopped = true;
+    this.timers.stopAll();
+    this.entrance.close();
+    for (const link of this.links.values()) link.close();
+  }
+
+  private call(peer: string, address: Address): Link {
+    const { identity, key, tell } = this.equipment;
+    const { protocol, nodes } = identity;
+    const hello = { protocol, nodes, from: this.name, to: peer };
+    return new Link(address, key, hello, {
+      up: () => tell(`reaches ${peer}`),
+      down: () => {
+        tell(`has lost ${peer}`);
+        this.reportFailure(peer);
+      },
+      refused: (reason) => tell(`${peer} does not let it in: ${reason}`),
+    });
+  }
+
+  // ------------------------------------------------------------------------------------------------- what comes
+
+  private hearPeer(from: string, value: unknown): boolean {
+    const heard = this.gate.message(value, from);
+    if (typeof heard === "string") this.tellOnce(`does not take what ${from} sends: ${heard}`);
+    else this.take(heard, true);
+    return typeof heard !== "string";
+  }
+
+  private hearClient(heard: Heard, answer: Answer): void {
+    const { input, confirm, id } = heard;
+    this.clients.remember(input.from, answer);
+    const step = () => this.take(heard, this.equipment.system.outside.isMessage(input.type));
+    const report = (progress: object) => {
+      if (confirm && !this.stopped) answer({ client: input.from, answer: { taken: true, id, ...progress } });
+    };
+    if (id !== undefined) this.requests.runRequest(report, step);
+    else report({ problem: step() });
+  }
+
+  /** A process that dies closes its connections, and one that is slow does not. The one in either direction may be the only one yet. */
+  private reportFailure(peer: string): void {
+    const report = this.equipment.own.code.detector?.(peer);
+    if (report) this.take({ input: { ...report, from: this.name } }, false);
+  }
+
+  /** Before it has begun, it hears nobody. Returns what the code threw, in words. */
+  private take(
+    { input, clock }: Heard | { readonly input: TypedData; readonly clock?: VectorClock },
+    isMessage: boolean,
+  ): string | undefined {
+    if (this.stopped || !this.hasBegun) return undefined;
+    // Who has heard of something comes after it, even if the message changes nothing.
+    if (clock) this.equipment.trace?.hear(clock);
+    let call: ReturnType<LiveNode["ask"]> | undefined;
+    try {
+      call = this.live.ask(input);
+      if (call.after !== call.before) this.requests.noteEffect();
+      this.live.carryOut(call, isMessage);
+    } catch (problem) {
+      if (!call && problem instanceof Complaint) {
+        // Nothing has happened: it is as if this had been lost.
+        this.tellOnce([this.ownWords(problem), ...problem.details].join("; "));
+        return this.ownWords(problem);
+      }
+      this.halt(problem);
+    }
+    return undefined;
+  }
+
+  /** A disk that refuses ends the node at once: it must not go on as if something were durable. */
+  private halt(problem: unknown): void {
+    this.silence();
+    try {
+      this.end(this.failureOf(problem));
+    } catch (mistake) {
+      this.fail(mistake);
+    }
+  }
+
+  private failureOf(problem: unknown): Failure {
+    if (problem instanceof Complaint)
+      return { about: "protocol", failure: problem.message, hint: problem.details.join("; ") || undefined };
+    if (problem instanceof Error && "syscall" in problem)
+      return failureOf("data", `${this.name} can't write its data`, problem);
+    throw problem;
+  }
+
+  /** Everybody sees whose words these are. */
+  private ownWords({ message }: Complaint): string {
+    const { name } = this;
+    const own = [`${name}: `, `${name} `].find((beginning) => message.startsWith(beginning)) ?? "";
+    return message.slice(own.length);
+  }
+
+  /** Who says the same again and again fills no terminal. */
+  private tellOnce(text: string): void {
+    if (!this.told.has(text)) this.equipment.tell(text);
+    this.told.add(text);
+  }
+
+  // ------------------------------------------------------------------------------------------ what its steps do
+
+  isUp(): boolean {
+    if (!this.stopped && this.equipment.crashPoint()) this.crash();
+    return !this.stopped;
+  }
+
+  write(change: StepPart & { readonly kind: "store" }, disk: DiskData, notes: readonly TraceNote[]): void {
+    const lines = notes.flatMap((note) => this.place(note));
+    this.requests.noteEffect();
+    this.data.write(change, disk, lines);
+    if (lines.length > 0 && this.isUp()) this.equipment.trace?.write(lines);
+  }
+
+  note(note: TraceNote): void {
+    this.equipment.trace?.write(this.place(note));
+  }
+
+  send({ to, message }: Outgoing): void {
+    const { system, trace } = this.equipment;
+    const node = system.nodeCalled(to);
+    // Who is several processes hears which of them is meant.
+    const told = node && node.kinds.length > 1 ? { ...message, to } : message;
+    const packed = { message: system.codec.send(told), ...(trace ? { clock: trace.clock } : {}) };
+    const receiver = node?.me.name;
+    this.requests.noteEffect();
+    if (node) this.requests.noteMessageToNode();
+    if (receiver === undefined) this.clients.answer(to, packed);
+    else if (receiver === this.name) setImmediate(() => this.hearPeer(receiver, packed));
+    else this.links.get(receiver)?.send(packed);
+  }
+
+  later({ key, input }: Timer, after: unknown): void {
+    if (after === null) {
+      this.due.delete(key);
+      this.timers.stop(key);
+      this.requests.noteTimer(key, undefined);
+      return;
+    }
+    this.due.set(key, input);
+    const wait = waitOf(after, this.equipment.waits);
+    this.timers.start(key, wait);
+    this.requests.noteTimer(key, wait[1]);
+  }
+
+  private place(note: TraceNote): readonly DurableLine[] {
+    const { trace, log } = this.equipment;
+    return trace?.place(note, log.starts.length + 1) ?? [];
+  }
+}

@@ -1,0 +1,49 @@
+/** Starts a node: opens what it has on the disk, and lets it run. */
+import { Complaint, type Wait } from "../../protocol/runtime/index.ts";
+import { type Identity, logVersion } from "../disk/node-log.ts";
+import type { Address } from "../network/addresses.ts";
+import { type Failure, isFailure } from "../outside/failure.ts";
+import { type CrashPoint, dieAfter, never } from "./crash-point.ts";
+import { writtenShape } from "./durable-data.ts";
+import { type NodePlaces, openNodeFiles, tornText } from "./node-files.ts";
+import { ProcessNode } from "./process-node.ts";
+import type { System } from "./system.ts";
+
+export interface StartSettings extends NodePlaces {
+  readonly node: string;
+  readonly addresses: ReadonlyMap<string, Address>;
+  /** What everybody must know who is to be let in. */
+  readonly key: Uint8Array;
+  /** In place of those of the protocol. */
+  readonly waits: { readonly [name: string]: Wait };
+  /** For tests: dies after so many of the things that its steps do. */
+  readonly dieAfter?: number | undefined;
+  readonly crashPoint?: CrashPoint;
+}
+
+export async function startNode(system: System, settings: StartSettings): Promise<ProcessNode | Failure> {
+  const { node, addresses, key, waits, dieAfter: performed, tell } = settings;
+  const own = system.nodes.find(({ me }) => me.name === node);
+  if (!own) return { about: "usage", failure: `${system.name} has no node ${node}` };
+  const nodes = system.nodes.map(({ me }) => me.name);
+  const identity: Identity = { lockstep: logVersion, protocol: system.name, node, nodes };
+  const files = openNodeFiles(settings, identity, writtenShape, Object.values(own.me.names), system.header);
+  if (isFailure(files)) return files;
+  const { log, trace, start, release } = files;
+  if (log.starts.length > 0) tell(`comes back with what it has stored${tornText(log.torn)}`);
+  const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;
+  const equipment = { system, own, identity, key, addresses, log, trace, start, crashPoint, tell };
+  try {
+    const running = new ProcessNode({ ...equipment, waits: { ...system.waits, ...waits } });
+    running.ended.then(release, release);
+    const failure = await running.begin();
+    if (failure) running.stop();
+    const address = addresses.get(node);
+    if (!failure && address) tell(`listens at ${address.host}:${address.port}`);
+    return failure ?? running;
+  } catch (problem) {
+    release();
+    if (!(problem instanceof Complaint)) throw problem;
+    return { about: "data", failure: `\`${settings.folder}\`: ${problem.message}`, hint: problem.details.join("; ") };
+  }
+}

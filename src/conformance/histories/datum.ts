@@ -1,0 +1,97 @@
+/**
+ * The values in a history: arguments, results and keys. They are JSON values, except that an integer outside the safe range is a
+ * `bigint` and a number may be infinite or NaN (EDN has those). A safe integer is always a `number`, so each value has one form.
+ */
+import type { Json } from "../../base/log/index.ts";
+import { isBigInteger, type JsonObject } from "../input/index.ts";
+
+export type Datum = null | boolean | number | bigint | string | readonly Datum[] | Fields;
+export type Fields = { readonly [name: string]: Datum };
+export type Integer = number | bigint;
+
+export const isList = (value: Datum | undefined): value is readonly Datum[] => Array.isArray(value);
+
+export function isFields(value: unknown): value is Fields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+export const isInteger = (value: Datum | undefined): value is Integer =>
+  typeof value === "bigint" || Number.isSafeInteger(value);
+
+/** An integer in its one form. */
+export function integerOf(value: bigint): Integer {
+  const rounded = Number(value);
+  return Number.isSafeInteger(rounded) ? rounded : value;
+}
+
+/** The exact sum. */
+export function addIntegers(a: Integer, b: Integer): Integer {
+  if (typeof a === "number" && typeof b === "number" && Number.isSafeInteger(a + b)) return a + b;
+  return integerOf(BigInt(a) + BigInt(b));
+}
+
+/** A text that two values share exactly when they are equal: the fields of objects are sorted. */
+export function canonical(value: Datum): string {
+  if (typeof value === "string") return JSON.stringify(value);
+  if (value === null || typeof value !== "object") return String(value);
+  if (isList(value)) return `[${value.map(canonical).join(",")}]`;
+  const fields = Object.keys(value)
+    .sort()
+    .map((name) => `${JSON.stringify(name)}:${canonical(value[name] ?? null)}`);
+  return `{${fields.join(",")}}`;
+}
+
+export function sameDatum(a: Datum, b: Datum): boolean {
+  if (a === b || Object.is(a, b)) return true;
+  if (isList(a) && isList(b) && a.length !== b.length) return false;
+  return typeof a === "object" && typeof b === "object" && a !== null && b !== null && canonical(a) === canonical(b);
+}
+
+/** A keyword or string without its leading colon; empty for any other value. */
+export const wordOf = (value: Datum | undefined): string => (typeof value === "string" ? value.replace(/^:/, "") : "");
+
+const maxShownLength = 40;
+
+/** A value for people, shortened in the middle. */
+export function shown(value: Datum): string {
+  const text = typeof value === "string" && /^[\w.:-]+$/.test(value) ? value : canonical(value);
+  if (text.length <= maxShownLength) return text;
+  return `${text.slice(0, maxShownLength / 2)}…${text.slice(1 - maxShownLength / 2)}`;
+}
+
+const sets = new WeakSet<readonly Datum[]>();
+
+/** A set, as a list in an order that is the same for equal sets. */
+export function setOf(items: readonly Datum[]): readonly Datum[] {
+  const keyed = items.map((item) => ({ item, key: canonical(item) }));
+  const sorted = keyed.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0)).map(({ item }) => item);
+  sets.add(sorted);
+  return sorted;
+}
+
+/** Whether a list was written as a set, so that its order means nothing. */
+export const isSet = (list: readonly Datum[]): boolean => sets.has(list);
+
+/** A value of the input layer, whose large integers are objects. */
+export function datumOf(json: Json): Datum {
+  if (!hasBigInteger(json)) return json;
+  if (isBigInteger(json)) return BigInt(json["#bigint"]);
+  if (Array.isArray(json)) return json.map(datumOf);
+  return Object.fromEntries(Object.entries(json as object).map(([name, part]) => [name, datumOf(part)]));
+}
+
+function hasBigInteger(json: Json | undefined): boolean {
+  if (typeof json !== "object" || json === null) return false;
+  if (Array.isArray(json)) return json.some(hasBigInteger);
+  for (const name in json) if (name === "#bigint" || hasBigInteger((json as JsonObject)[name])) return true;
+  return false;
+}
+
+/** For JSON output. A large integer, an infinity and NaN become strings, which readers of JSON do not round. */
+export function jsonOf(value: Datum): Json {
+  if (typeof value === "bigint" || (typeof value === "number" && !Number.isFinite(value))) return String(value);
+  if (isList(value)) return value.map(jsonOf);
+  return isFields(value)
+    ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, jsonOf(part)]))
+    : value;
+}

@@ -1,0 +1,126 @@
+/**
+ * Reads a history in any format through the input layer. The result is the history up to the first error, the errors as
+ * diagnostics, and the account of every line.
+ */
+import type { Diagnostic } from "../../base/source/index.ts";
+import {
+  type ByteSource,
+  InputError,
+  type InputSummary,
+  type JsonFormat,
+  Ledger,
+  lineSpan,
+  lineText,
+  readJson,
+  readLines,
+} from "../input/index.ts";
+import { datumOf, type Fields } from "./datum.ts";
+import { ednEntries } from "./edn-entries.ts";
+import { type HistoryEntry, quotesOperation, resemblesOperation } from "./history-entry.ts";
+import {
+  type EventOptions,
+  EventReader,
+  type HistoryEvent,
+  operationFields,
+  unrelatedReason,
+  withLoggedTime,
+} from "./history-event.ts";
+import { formatOf, type HistoryFormat } from "./history-format.ts";
+import { jepsenTextEntries } from "./jepsen-text.ts";
+import type { History } from "./operation.ts";
+import { Pairing } from "./pairing.ts";
+import { TimeCheck, type TimeConflict } from "./time-order.ts";
+
+export interface HistoryFile {
+  readonly format: HistoryFormat;
+  readonly history: History;
+  readonly diagnostics: readonly Diagnostic[];
+  /** With errors: the history is the part before this line. */
+  readonly cutAt?: number;
+  /** Absent if the input was refused as a whole. */
+  readonly input?: InputSummary;
+  /** Fields of Jepsen's invocations that were ignored. */
+  readonly annotations: readonly string[];
+  readonly timeConflict?: TimeConflict;
+}
+
+export const maxErrors = 20;
+
+export function readHistory(path: string, source: ByteSource | Uint8Array, options: EventOptions): HistoryFile {
+  try {
+    return read(path, sourceOf(source), options);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const history = { operations: [], events: 0 };
+    return { format: "JSON", history, diagnostics: [error.diagnostic(path)], cutAt: 1, annotations: [] };
+  }
+}
+
+export const sourceOf = (source: ByteSource | Uint8Array): ByteSource =>
+  typeof source === "function" ? source : () => [source];
+
+function read(path: string, open: ByteSource, options: EventOptions): HistoryFile {
+  const format = formatOf(open);
+  const [events, ledger, pairing, times] = [new EventReader(options), new Ledger(), new Pairing(), new TimeCheck()];
+  const spanAt = (line: number, text = lineText(open, line), column = 0) => lineSpan(path, line, text, column);
+  const diagnostics: Diagnostic[] = [];
+  let cutAt: number | undefined;
+  for (const entry of entriesOf(format, open, events, ledger)) {
+    if ("problem" in entry) {
+      const { line, text, column, problem, hint } = entry;
+      diagnostics.push({ rule: "log-line", span: spanAt(line, text, column), message: problem, ...(hint && { hint }) });
+    } else if (cutAt === undefined) {
+      const error = pairing.add(entry.value, entry.line);
+      if (!error) {
+        times.add(entry.value, entry.line);
+        continue;
+      }
+      const related = error.begunAt && { related: [{ span: spanAt(error.begunAt), message: "it began here" }] };
+      diagnostics.push({ rule: "history-event", span: spanAt(entry.line), message: error.message, ...related });
+    }
+    cutAt ??= entry.line;
+    if (diagnostics.length >= maxErrors) break;
+  }
+  return {
+    format,
+    history: pairing.history(),
+    diagnostics,
+    cutAt,
+    input: ledger.summary(),
+    annotations: [...events.annotations],
+    timeConflict: times.conflict,
+  };
+}
+
+function entriesOf(
+  format: HistoryFormat,
+  open: ByteSource,
+  events: EventReader,
+  ledger: Ledger,
+): Iterable<HistoryEntry> {
+  if (format === "EDN") return ednEntries(readLines(open), events, ledger);
+  if (format === "Jepsen's log") return jepsenTextEntries(readLines(open), events, ledger);
+  return jsonEntries(open, events, ledger);
+}
+
+const concealedOperation = {
+  problem: "this record is not an operation, but it has the fields of one",
+  hint: "write each operation as a JSON object of its own, with field names in lower case, or remove the line",
+};
+
+function* jsonEntries(open: ByteSource, events: EventReader, ledger: Ledger): Generator<HistoryEntry> {
+  const json: JsonFormat<HistoryEvent> = {
+    interpret({ value, duplicates }) {
+      const found = events.read(datumOf(value) as Fields);
+      const twice = duplicates && "value" in found && operationFields.find((name) => duplicates.has(name));
+      return twice ? { problem: `the field \`${twice}\` occurs twice, with different values` } : found;
+    },
+    resembles: resemblesOperation,
+    refuseSkip: (text, reason) =>
+      reason === unrelatedReason && quotesOperation(text) ? concealedOperation : undefined,
+  };
+  for (const entry of readJson(open, json, ledger)) {
+    if ("problem" in entry || entry.loggedAt === undefined) yield entry;
+    else yield { line: entry.line, value: withLoggedTime(entry.value, datumOf(entry.loggedAt)) };
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * From a file to a question that can be answered. Every operation must have a clear meaning for the object; where one does not,
+ * the history ends before it.
+ */
+import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
+import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-file.ts";
+import { detectKeys } from "./independent-keys.ts";
+import { type OtherReading, otherReadingsOf } from "./other-readings.ts";
+import { prefixOf } from "./pairing.ts";
+import { type Choices, type HistoryOptions, interpret, type Reading } from "./reading.ts";
+import type { Specification } from "./sequential-object.ts";
+
+export interface HistoryInput extends HistoryFile {
+  /** Absent where errors leave nothing to check. */
+  readonly about?: Reading;
+  readonly otherReadings: readonly OtherReading[];
+  /** The history was cut at an operation that does not fit, so the object or the reading may be the wrong one. */
+  readonly hasMisfits: boolean;
+  /** What was assumed in reading it. */
+  readonly notes: readonly string[];
+}
+
+/** `file` is what `readHistory` made of the same source and options. */
+export function prepareHistory(
+  path: string,
+  source: ByteSource | Uint8Array,
+  options: HistoryOptions,
+  file = readHistory(path, source, options),
+): HistoryInput {
+  const open = sourceOf(source);
+  const spanAt = (line: number) => lineSpan(path, line, lineText(open, line));
+  const { timeConflict } = file;
+  const detected = options.keyed === undefined ? detectKeys(file.history.operations) : undefined;
+  const choices: Choices = {
+    keys: options.keyed || detected === "certain" ? "pairs" : undefined,
+    clock: options.order === "time" ? (timeConflict?.clock ?? "time") : undefined,
+  };
+  const notes = [
+    ...(detected === "certain" ? ["values were read as [key value] pairs; --no-keyed turns that off"] : []),
+    ...(file.annotations.length > 0
+      ? [`ignored fields of invocations: ${file.annotations.slice(0, 10).join(", ")}`]
+      : []),
+  ];
+  let input: HistoryInput = { ...file, otherReadings: [], hasMisfits: false, notes };
+  const refused = (...more: readonly Diagnostic[]) => ({ ...input, diagnostics: [...input.diagnostics, ...more] });
+  if (file.history.operations.length === 0 && file.diagnostics.length === 0) {
+    const hint =
+      "a history is JSON, EDN or the text of Jepsen's log, with invocations and completions (docs/histories.md)";
+    return refused({ rule: "no-operations", message: `\`${path}\` has no operations`, hint });
+  }
+
+  let specified: Phase<Specification> | undefined;
+  const specifyOnce: HistoryOptions["specify"] = (operations) => {
+    specified ??= options.specify(operations);
+    return specified;
+  };
+  let about: Reading | undefined;
+  while (!about) {
+    const { history, cutAt = Number.POSITIVE_INFINITY } = input;
+    if (history.operations.length === 0) return input;
+    const outcome = interpret(path, history.operations, choices, { ...options, specify: specifyOnce });
+    if ("diagnostics" in outcome) return refused(...outcome.diagnostics);
+    if ("object" in outcome) about = outcome;
+    else {
+      const errors = outcome.misfits.slice(0, maxErrors).map(({ operation, problem, hint, isInResult }): Diagnostic => {
+        const span = spanAt((isInResult && operation.lastLine) || operation.firstLine);
+        const keyed = detected === "possible" ? ". If values are [key value] pairs, give `--keyed`" : "";
+        return { rule: "history-operation", span, message: problem, ...(hint && { hint: hint + keyed }) };
+      });
+      // The lines before an error are a prefix of the history only if lines are in the order of time.
+      if (choices.clock || input.hasMisfits) return input.hasMisfits ? input : refused(...errors);
+      const { begin, firstLine } = outcome.misfits.reduce((a, b) =>
+        b.operation.begin < a.operation.begin ? b : a,
+      ).operation;
+      input = {
+        ...refused(...errors),
+        history: prefixOf(history, begin),
+        cutAt: Math.min(firstLine, cutAt),
+        hasMisfits: true,
+      };
+    }
+  }
+  if (input.diagnostics.length > 0)
+    return choices.clock || (timeConflict && !options.order) ? input : { ...input, about };
+
+  const others = otherReadingsOf({ path, file, about, choices, mayHaveKeys: detected === "possible", spanAt }, options);
+  return Array.isArray(others) ? { ...input, about, otherReadings: others } : refused(others);
+}

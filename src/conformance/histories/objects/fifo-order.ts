@@ -1,0 +1,96 @@
+/**
+ * Where operations append one item or take the first, items leave in their order: a queue is hopeless when one of its items is
+ * taken out before a dequeue begins that takes one in front of it. What an answered dequeue got, no pending one got; and a pending
+ * enqueue of what nobody got may as well not have happened. All this of items that are enqueued once: of others, nobody knows
+ * which dequeue took which.
+ */
+import { canonical, type Datum, isList, sameDatum } from "../datum.ts";
+import type { Operation } from "../operation.ts";
+import type { Narrowing, Stay } from "../sequential-object.ts";
+import { itemsIn, needed, type Primitive } from "./primitive.ts";
+
+/** An enqueue, a dequeue, or a look that finds it empty. */
+function isOfQueue({ outcome }: Operation, { needs, update }: Primitive): boolean {
+  if (update.kind === "append") return needs.length === 0 && isList(update.value) && update.value.length === 1;
+  const others = needs.filter(
+    ({ kind, value }) => kind !== (update.kind === "tail" ? "isNot" : "is") || !sameDatum(value, []),
+  );
+  if (update.kind === "tail" && outcome === "ok") return others.length === 1 && others[0]?.kind === "head";
+  return (update.kind === "tail" || update.kind === "keep") && others.length === 0;
+}
+
+export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial: Datum): Narrowing | undefined {
+  const enqueued = new Map<Operation, Datum>();
+  const dequeues = new Map<Operation, Datum | undefined>();
+  for (const [operation, primitive] of happened) {
+    if (!isOfQueue(operation, primitive)) return undefined;
+    const { update } = primitive;
+    if (update.kind === "append") enqueued.set(operation, itemsIn(update.value)[0]!);
+    if (update.kind === "tail") dequeues.set(operation, needed(primitive, "head"));
+  }
+  const times = new Map<string, number>();
+  for (const name of [...itemsIn(initial), ...enqueued.values()].map(canonical))
+    times.set(name, (times.get(name) ?? 0) + 1);
+  const unanswered = [...dequeues.keys()].filter((operation) => operation.outcome === "pending");
+  // What no answer tells of may have gone to somebody who never heard, or stays for ever.
+  const from = unanswered.reduce((earliest, { begin }) => Math.min(earliest, begin), Number.POSITIVE_INFINITY);
+  const other: Stay = { from, to: Number.POSITIVE_INFINITY };
+  const stays = new Map<string, Stay>();
+  for (const [name, count] of times) if (count === 1) stays.set(name, other);
+  for (const [{ begin, end }, result] of dequeues) {
+    if (result === undefined) continue;
+    const name = canonical(result);
+    if (stays.has(name)) stays.set(name, { from: begin, to: end });
+  }
+  if (stays.size === 0) return undefined;
+  const deadline = deadlines(enqueued, stays);
+  const isLost = (item: Datum): boolean => (stays.get(canonical(item)) ?? other) === other;
+  const lose = (state: Datum): Datum | undefined => {
+    const [item, ...rest] = itemsIn(state);
+    return item !== undefined && isLost(item) ? rest : undefined;
+  };
+  return {
+    effect(operation, plain) {
+      if (operation.outcome !== "pending") return plain;
+      if (dequeues.has(operation)) return { ...plain, apply: lose, queueStep: { kind: "dequeue", accepts: isLost } };
+      const value = enqueued.get(operation);
+      if (value === undefined) return plain;
+      const unneeded = times.get(canonical(value)) === 1 && isLost(value);
+      return unneeded ? undefined : plain;
+    },
+    deadline: (operation) =>
+      deadline(enqueued.has(operation) ? stays.get(canonical(enqueued.get(operation)!)) : undefined),
+    stayOf: (item) => stays.get(canonical(item)),
+  };
+}
+
+/** What leaves at `stay` was enqueued before it left, and before everything that leaves later for sure. */
+function deadlines(
+  enqueued: ReadonlyMap<Operation, Datum>,
+  stays: ReadonlyMap<string, Stay>,
+): (stay: Stay | undefined) => number {
+  const later = [...enqueued]
+    .flatMap(([{ outcome, end }, item]) => {
+      const stay = outcome === "ok" ? stays.get(canonical(item)) : undefined;
+      return stay ? [{ from: stay.from, end }] : [];
+    })
+    .sort((a, b) => b.from - a.from);
+  // From the last to leave to the first: the earliest end of their enqueues.
+  let earliest = Number.POSITIVE_INFINITY;
+  const ends = later.map(({ end }) => {
+    earliest = Math.min(earliest, end);
+    return earliest;
+  });
+  return (stay) => {
+    if (!stay || !Number.isFinite(stay.to)) return Number.POSITIVE_INFINITY;
+    let low = 0;
+    let high = later.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((later[middle]?.from ?? 0) > stay.to) low = middle + 1;
+      else high = middle;
+    }
+    // Between two events, so that no two moments are the same.
+    return Math.min(stay.to, ends[low - 1] ?? Number.POSITIVE_INFINITY) - 0.5;
+  };
+}

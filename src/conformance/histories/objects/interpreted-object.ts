@@ -1,0 +1,82 @@
+/**
+ * Any object, run by the interpreter. Its open types have the values that the log mentions; to the search, a state is the text of
+ * its fields.
+ */
+import { createObjectRunner, equal, type Value } from "../../../checker/interpreter/index.ts";
+import { showType, type TypedObject } from "../../../language/ir/index.ts";
+import { type Datum, isFields, shown } from "../datum.ts";
+import type { Operation } from "../operation.ts";
+import type { Meaning, ObjectBehaviour } from "../sequential-object.ts";
+import { type LoggedCall, onlyLooks } from "./logged-call.ts";
+import type { LoggedValues } from "./logged-values.ts";
+import { partsIn } from "./written-values.ts";
+
+const longest = 120;
+const exactRange = `this object computes with integers up to ${Number.MAX_SAFE_INTEGER}`;
+
+/** A text says what is wrong with the first state. Reading all values, it also lets `values` meet them. */
+export function interpretedObject(
+  object: TypedObject,
+  calls: ReadonlyMap<Operation, LoggedCall>,
+  values: LoggedValues,
+  first: Datum | undefined,
+): ObjectBehaviour | string {
+  const runner = createObjectRunner(object);
+  let overflow: string | undefined;
+  const states = new Map<Datum, readonly Value[]>();
+  const stateOf = (fields: readonly Value[]): string => {
+    const text = object.fields.map(({ name }, at) => `${name} = ${runner.show(fields[at]!)}`).join(", ");
+    if (!states.has(text)) states.set(text, fields);
+    return text;
+  };
+  const describe = (state: Datum) =>
+    String(state).length > longest ? `${String(state).slice(0, longest)}…` : String(state);
+
+  const meaningOf = (call: LoggedCall, number: number): Meaning => {
+    const operation = object.operations.find(({ name }) => name === call.operation.name)!;
+    const given = operation.parameters.map(({ type }, at) => values.value(type, call.given[at]!));
+    const answer = call.answer === undefined ? undefined : values.value(operation.result!.type, call.answer);
+    const wrong = given.indexOf(undefined);
+    const parameter = operation.parameters[wrong];
+    const refused = parameter ? call.given[wrong] : answer === undefined ? call.answer : undefined;
+    if (refused !== undefined && [...partsIn(refused)].some((part) => typeof part === "bigint"))
+      return { problem: `${shown(refused)} is too large: ${exactRange}`, isInResult: !parameter };
+    if (parameter)
+      return {
+        problem: `\`${parameter.name}\` of \`${operation.name}\` is ${showType(parameter.type)}, and can't be ${shown(call.given[wrong]!)}`,
+      };
+    const perform = (state: Datum) => runner.perform(operation, given as Value[], states.get(state)!);
+    return {
+      text: call.text,
+      identity: () => String(number),
+      observes: onlyLooks(operation),
+      apply(state) {
+        const after = perform(state);
+        if ("refusal" in after) {
+          if (after.refusal.endsWith("is too large a number")) overflow = `${after.refusal}: ${exactRange}`;
+          return undefined;
+        }
+        const fits = call.answer === undefined || (answer !== undefined && equal(answer, after.result!));
+        return fits ? stateOf(after.fields) : undefined;
+      },
+      refusal(state) {
+        const after = perform(state);
+        return "refusal" in after ? after.refusal : describe(state);
+      },
+    };
+  };
+  const meanings = new Map([...new Set(calls.values())].map((call, at) => [call, meaningOf(call, at)]));
+
+  const names = object.fields.map(({ name }) => name);
+  const said = first === undefined ? {} : names.length === 1 ? { [names[0]!]: first } : first;
+  if (!isFields(said) || Object.keys(said).some((name) => !names.includes(name)))
+    return `its fields are given by name: ${names.join(", ")}`;
+  const instead = object.fields.map(({ name, type }) =>
+    Object.hasOwn(said, name) ? values.value(type, said[name]!) : null,
+  );
+  const wrong = object.fields[instead.indexOf(undefined)];
+  if (wrong) return `\`${wrong.name}\` is ${showType(wrong.type)}`;
+  if ("refusal" in runner.initial) return runner.initial.refusal;
+  const initial = stateOf(runner.initial.fields.map((value, at) => instead[at] ?? value));
+  return { initial, describe, overflow: () => overflow, meaning: (operation) => meanings.get(calls.get(operation)!)! };
+}

@@ -1,0 +1,80 @@
+/** Matches the arguments of a logged call with the parameters of an operation, and finds those that no parameter takes. */
+import { type Local, showType, type TypedOperation } from "../../../language/ir/index.ts";
+import { type Datum, isFields, isList } from "../datum.ts";
+import type { Call } from "../operation.ts";
+
+export interface Arguments {
+  /** For each parameter: its value, if the call gives one. */
+  readonly said: readonly (Datum | undefined)[];
+  /** The name of an argument that is not `null` and has no parameter. */
+  readonly unused?: string;
+  /** A `Client` parameter got the `value`. */
+  readonly takesValueAsClient: boolean;
+}
+
+/** By its own name or that of its type. */
+export const isCalled = (word: "Key" | "Client", { name, type }: Local): boolean =>
+  name === word.toLowerCase() || showType(type) === word;
+
+/** Other names of `expected` and `value`, for the operations in which they can mean nothing else. */
+const aliases = new Map([
+  ["cas from", "expected"],
+  ["cas old", "expected"],
+  ["cas to", "value"],
+  ["add by", "value"],
+  ["add delta", "value"],
+  ["addAndGet by", "value"],
+  ["addAndGet delta", "value"],
+]);
+
+/**
+ * By name first. The other parameters get `key`, `expected` and `value` in this order, or the items or fields of a `value` that has
+ * them all. `takesKey`: the `key` is an argument, and not the name of one of many objects.
+ */
+export function argumentsOf(
+  call: Call,
+  operation: TypedOperation,
+  takesKey: boolean,
+  ignored: readonly string[],
+): Arguments {
+  const { parameters } = operation;
+  const hasParameter = (name: string) => parameters.some((parameter) => parameter.name === name);
+  const fields = new Map<string, Datum>();
+  if (takesKey && call.key !== undefined) fields.set("key", call.key);
+  if (call.expected !== undefined) fields.set("expected", call.expected);
+  if (call.value !== undefined) fields.set("value", call.value);
+  for (const [name, value] of Object.entries(call.more ?? {})) {
+    const alias = hasParameter(name) ? undefined : aliases.get(`${operation.name} ${name}`);
+    fields.set(alias !== undefined && (fields.get(alias) ?? null) === null ? alias : name, value);
+  }
+  const said = parameters.map(({ name }) => fields.get(name));
+  const unnamed = parameters.filter((_, at) => said[at] === undefined);
+  const isAdd = operation.name === "add" || operation.name === "addAndGet";
+  if (isAdd && unnamed.at(-1)?.type.kind === "int" && (fields.get("value") ?? null) === null) fields.set("value", 1);
+
+  const spare = ["key", "expected", "value"].filter((name) => fields.has(name) && !hasParameter(name));
+  const value = fields.get("value");
+  const isClientGiven =
+    spare.filter((name) => fields.get(name) !== null && !ignored.includes(name)).length >= unnamed.length;
+  const wanted = isClientGiven ? unnamed : unnamed.filter((parameter) => !isCalled("Client", parameter));
+  const used = new Set(parameters.map(({ name }) => name));
+  let takesValueAsClient = false;
+  const parts = wanted.length > 1 && spare.length === 1 && spare[0] === "value" ? partsOf(value, wanted) : undefined;
+  // Counted from the end: `value` is the last argument, whatever else is there or is missing.
+  const offset = value === undefined ? 0 : spare.length - wanted.length;
+  for (const [at, parameter] of wanted.entries()) {
+    const name = parts ? "value" : spare[offset + at];
+    if (name === undefined) continue;
+    said[parameters.indexOf(parameter)] = parts ? parts[at] : fields.get(name);
+    used.add(name);
+    takesValueAsClient ||= name === "value" && parameters.length === 1 && isCalled("Client", parameter);
+  }
+  const unused = [...fields].find(([name, one]) => one !== null && !used.has(name) && !ignored.includes(name))?.[0];
+  return { said, unused, takesValueAsClient };
+}
+
+function partsOf(value: Datum | undefined, wanted: readonly Local[]): readonly Datum[] | undefined {
+  if (isList(value)) return value.length === wanted.length ? value : undefined;
+  if (!isFields(value) || Object.keys(value).length !== wanted.length) return undefined;
+  return wanted.every(({ name }) => Object.hasOwn(value, name)) ? wanted.map(({ name }) => value[name]!) : undefined;
+}

@@ -1,0 +1,150 @@
+/** Which operation of an object a line of a log means, with which arguments and which answer. */
+import type { TypedObject, TypedOperation } from "../../../language/ir/index.ts";
+import { eachStatement } from "../../logs/model/reads.ts";
+import { canonical, type Datum, isFields, isInteger, isList, sameDatum, shown, wordOf } from "../datum.ts";
+import type { Operation, Problem } from "../operation.ts";
+import { argumentsOf, isCalled } from "./logged-arguments.ts";
+import { meaningOfResult, type ResultContext, repeatsArgument, resultOf } from "./logged-result.ts";
+
+export interface LoggedCall {
+  readonly operation: TypedOperation;
+  readonly given: readonly Datum[];
+  /** Absent where it has no result, or was not answered. */
+  readonly answer?: Datum;
+  readonly isAnswered: boolean;
+  /** `cas 1 7 → false` */
+  readonly text: string;
+}
+
+/** What the words of logs may be called in an object that does not have them. */
+const synonyms = new Map([
+  ["read", "get"],
+  ["get", "read"],
+  ["write", "put"],
+  ["put", "write"],
+  ["compare-and-set", "cas"],
+  ["compare-and-swap", "cas"],
+  ["increment", "add"],
+  ["lock", "acquire"],
+  ["unlock", "release"],
+]);
+
+/** Operations that some systems answer and others do not: what they are called with an answer of this type. */
+const answering = new Map([
+  ["add number", "addAndGet"],
+  ["delete boolean", "remove"],
+]);
+
+/** The name among `names` that a word of a log stands for. */
+export const nameFor = (word: string, names: readonly string[]): string | undefined =>
+  names.includes(word) ? word : names.find((name) => name === synonyms.get(word));
+
+/** A value whole, and unlike every other one. */
+export function wholeText(value: Datum): string {
+  if (isList(value)) return `[${value.map(wholeText).join(" ")}]`;
+  const isWord =
+    typeof value === "string" && /^[\w.:-]+$/.test(value) && !/^(null|true|false|NaN|-?Infinity|-?\d.*)$/.test(value);
+  return isWord ? value : canonical(value);
+}
+
+export function onlyLooks({ body, result }: TypedOperation): boolean {
+  let changes = false;
+  eachStatement(body, (statement) => {
+    changes ||= statement.kind === "assign" && statement.place.root.variable !== result;
+  });
+  return !changes;
+}
+
+export interface CallContext extends ResultContext {
+  readonly object: TypedObject;
+  /** A `key` is an argument, and not the name of one of many objects. */
+  readonly takesKey: boolean;
+  /** Some `add` returns a number other than its argument, so one that returns its argument is a sum too. */
+  readonly addsReturnSums: boolean;
+}
+
+/** A call, and why it is only a guess, if it is. */
+export interface CallReading {
+  readonly call: LoggedCall;
+  /** The same for calls that are equal. */
+  readonly identity: string;
+  readonly ambiguity?: Problem;
+  readonly takesValueAsClient: boolean;
+}
+
+/** The operation of the object that has this name, or a synonym of it. */
+export function operationNamed(word: string, { operations }: TypedObject): TypedOperation | undefined {
+  return operations.find(({ name }) => name === word) ?? operations.find(({ name }) => name === synonyms.get(word));
+}
+
+/** The variant of an operation without a result that returns one, if the log gives such a result. */
+function answeringVariant(logged: Operation, plain: TypedOperation, context: CallContext): TypedOperation | undefined {
+  if (plain.result || context.ignoredResults?.includes(logged.call.name)) return undefined;
+  const whole = resultOf(logged, context);
+  const result = !isFields(whole)
+    ? whole
+    : (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result);
+  const name = answering.get(`${plain.name} ${isInteger(result) ? "number" : typeof result}`);
+  if (name === undefined) return undefined;
+  if (logged.isJepsen && repeatsArgument(logged, result ?? null) && !context.addsReturnSums) return undefined;
+  return context.object.operations.find((operation) => operation.name === name);
+}
+
+export function loggedCall(logged: Operation, context: CallContext): CallReading | Problem {
+  const { call, result } = logged;
+  const { object, takesKey, ignoredFields = [] } = context;
+  const plain = operationNamed(call.name, object);
+  if (!plain) {
+    const names = object.operations.map(({ name }) => name);
+    return { problem: `${object.name} has no operation \`${call.name}\`, only ${names.join(", ")}` };
+  }
+  const other = answeringVariant(logged, plain, context);
+  const operation = other ?? plain;
+
+  const { said, unused, takesValueAsClient } = argumentsOf(call, operation, takesKey, ignoredFields);
+  const isComplete = !said.includes(undefined);
+  const given = isComplete
+    ? said
+    : operation.parameters.map((parameter, at) =>
+        said[at] === undefined && isCalled("Client", parameter) ? logged.client : said[at],
+      );
+  const lacking = operation.parameters[given.indexOf(undefined)];
+  if (lacking) return { problem: `the operation \`${call.name}\` has no value for \`${lacking.name}\`` };
+  const asked = [call.name, ...said.filter((value) => value !== undefined).map(wholeText)].join(" ");
+  const isAnswered = logged.outcome === "ok";
+  const type = isAnswered ? operation.result?.type : undefined;
+  // Of an attempt, logs say that it failed, or nothing.
+  const isAttempt = type?.kind === "bool" && !onlyLooks(operation);
+  const meaning = isAnswered ? meaningOfResult(logged, operation, isAttempt, context) : {};
+  const isUnclear = "problem" in meaning;
+  const answer = isUnclear ? type && (isAttempt ? result !== false : result) : meaning.answer;
+  if (type && answer === undefined && !context.ignoredResults?.includes(call.name))
+    return isUnclear ? meaning : { problem: `the operation \`${call.name}\` has no result`, isInResult: true };
+  const told = answer === undefined || (isAttempt && answer && !other) ? "" : ` → ${wholeText(answer)}`;
+  const identity = `${isAnswered} ${asked}${told}${isComplete ? "" : ` by ${logged.client}`}`;
+  const text = isList(answer) && said.length === 1 && fillsIn(answer, said[0]) ? `${call.name}${told}` : asked + told;
+  return {
+    call: { operation, given: given as Datum[], answer, isAnswered, text },
+    identity,
+    ambiguity: unusedArgument(logged, unused) ?? (isUnclear ? meaning : undefined),
+    takesValueAsClient: takesValueAsClient && wordOf(shown(call.value ?? null)) !== logged.client,
+  };
+}
+
+function unusedArgument({ call, outcome, result, isJepsen }: Operation, name: string | undefined): Problem | undefined {
+  if (name === undefined || outcome === "fail") return undefined;
+  // Knossos copies the result of a read into its invocation.
+  const isCopy = isJepsen && name === "value" && (call.name === "read" || call.name === "dequeue");
+  if (isCopy && (outcome === "pending" || sameDatum(call.value ?? null, result ?? null))) return undefined;
+  const keyed = name === "value" && isList(call.value) ? "`--keyed` reads values as [key value], " : "";
+  return {
+    problem: `\`${call.name}\` has no use for the argument \`${name}\``,
+    hint: `${keyed}\`--key-field ${name}\` takes it for the key, \`--ignore-field ${name}\` drops it, and \`--object\` chooses another object`,
+  };
+}
+
+/** Whether an answer repeats the question, with values in place of `null`: then it says all. */
+function fillsIn(answer: Datum | undefined, question: Datum | undefined): boolean {
+  if (!isList(answer) || !isList(question)) return question === null || answer === question;
+  return answer.length === question.length && answer.every((item, at) => fillsIn(item, question[at]));
+}

@@ -1,0 +1,185 @@
+/**
+ * What the logged result of an operation says. A result is taken only where its meaning is clear: it has the shape that the operation
+ * returns, or it is a reply that wraps such a value, or it reports success or refusal in common words.
+ */
+import { showType, type Type, type TypedOperation } from "../../../language/ir/index.ts";
+import { type Datum, type Fields, isFields, isList, sameDatum, shown } from "../datum.ts";
+import type { Operation, Problem } from "../operation.ts";
+import type { Conventions } from "../sequential-object.ts";
+import {
+  isMetadata,
+  isPresenceFlag,
+  isSuccessFlag,
+  isValueField,
+  meansAbsence,
+  meansRefusal,
+  meansSuccess,
+  meansTrouble,
+} from "./result-words.ts";
+import { hasShape, type WrittenValues } from "./written-values.ts";
+
+export interface ResultContext extends Conventions {
+  readonly open: ReadonlySet<Type>;
+  readonly written: WrittenValues;
+  /** From `namesReportingSuccess`. */
+  readonly reportingSuccess: ReadonlySet<string>;
+}
+
+/** `answer` is absent where the operation returns nothing, or the log gives nothing. */
+export type ResultMeaning = { readonly answer?: Datum } | Problem;
+
+/** A result that is a record, taken apart. */
+interface Reply {
+  /** Its `kind`, `type` or `status`. */
+  readonly tag?: string;
+  /** The values of the boolean fields that report success. */
+  readonly flags: readonly boolean[];
+  readonly isAbsent: boolean;
+  /** The fields that are left. */
+  readonly payload: readonly (readonly [name: string, value: Datum])[];
+}
+
+function replyOf(record: Fields, { ignoredFields = [] }: Conventions): Reply {
+  const tagName = ["kind", "type", "status"].find(
+    (name) => typeof record[name] === "string" && !ignoredFields.includes(name),
+  );
+  const tag = tagName === undefined ? undefined : String(record[tagName]);
+  const flags: boolean[] = [];
+  const payload: [string, Datum][] = [];
+  let isAbsent = tag !== undefined && meansAbsence(tag);
+  for (const [name, value] of Object.entries(record)) {
+    if (name === tagName || ignoredFields.includes(name) || isMetadata(name)) continue;
+    if (typeof value === "boolean" && (isSuccessFlag(name) || name === tag) && !isValueField(name)) flags.push(value);
+    else if (typeof value === "boolean" && isPresenceFlag(name)) isAbsent ||= !value;
+    else if (value !== null || isValueField(name)) payload.push([name, value]);
+  }
+  return { tag, flags, isAbsent, payload };
+}
+
+/** The whole result, or the field that `--result-field` names. */
+export function resultOf({ result, taggedResult }: Operation, { resultField }: Conventions): Datum | undefined {
+  const whole = taggedResult ?? result;
+  return resultField !== undefined && isFields(whole) && Object.hasOwn(whole, resultField) ? whole[resultField] : whole;
+}
+
+/** Jepsen repeats the argument where an operation has no result. */
+export function repeatsArgument({ call }: Operation, result: Datum): boolean {
+  return [call.value, call.key].some((argument) => argument !== undefined && sameDatum(argument, result));
+}
+
+/** The operations that sometimes complete with `true` or a word such as `"OK"`. Their `null` may be a refusal, as in Redis. */
+export function namesReportingSuccess(operations: readonly Operation[]): ReadonlySet<string> {
+  const reportsSuccess = (logged: Operation): boolean => {
+    const { result } = logged;
+    return (
+      (result === true || (typeof result === "string" && meansSuccess(result))) && !repeatsArgument(logged, result)
+    );
+  };
+  return new Set(operations.filter(reportsSuccess).map(({ call }) => call.name));
+}
+
+/** `isAttempt`: the operation changes the object if it can, and returns whether it did. */
+export function meaningOfResult(
+  logged: Operation,
+  operation: TypedOperation,
+  isAttempt: boolean,
+  context: ResultContext,
+): ResultMeaning {
+  const { name } = logged.call;
+  const type = operation.result?.type;
+  if (context.ignoredResults?.includes(name)) return isAttempt ? { answer: true } : {};
+  const result = resultOf(logged, context);
+  if (result === undefined) return isAttempt ? { answer: true } : {};
+  const unclear = (what: string, hint: string): Problem => ({
+    problem: `\`${name}\` completes with ${shown(result)}, ${what}`,
+    hint: isFields(result)
+      ? `\`--result-field NAME\` takes one field, \`--ignore-field NAME\` drops one, and ${hint}`
+      : hint,
+    isInResult: true,
+  });
+  if (!type) {
+    if (isAcknowledgement(logged, result, context)) return {};
+    const hint = `\`--ignore-result ${name}\` takes every result for success. Log an operation that did not happen as \`fail\``;
+    return unclear("but it returns nothing", hint);
+  }
+  if (isAttempt) {
+    const answer = successOf(logged, result, context);
+    if (answer !== undefined) return { answer };
+    return unclear(
+      "which does not say whether it succeeded",
+      `\`--ignore-result ${name}\` takes every result for success`,
+    );
+  }
+  const answer = returnedValue(logged, result, type, context);
+  if (answer !== undefined) return { answer };
+  if (isOpen(type, context))
+    return unclear(
+      "which is unlike the values that were written",
+      "`--initial VALUE` gives the first value, and `--object` another object",
+    );
+  const nil = result === null ? "`--ignore-nil-reads` ignores such reads, and " : "";
+  return unclear(`but it returns ${showType(type)}`, `${nil}\`--object\` chooses another object`);
+}
+
+function isAcknowledgement(logged: Operation, result: Datum, context: ResultContext): boolean {
+  if (result === null || result === true || repeatsArgument(logged, result)) return true;
+  // Another value in a completion of Jepsen's replaces the argument, and a value that was written may be the previous one.
+  if (typeof result === "string")
+    return meansSuccess(result) || !(logged.isJepsen || meansTrouble(result) || context.written.has(result));
+  if (!isFields(result)) return false;
+  const { tag = "", flags, payload } = replyOf(result, context);
+  return (
+    !meansTrouble(tag) &&
+    !flags.includes(false) &&
+    payload.every(([, value]) => value === null || repeatsArgument(logged, value))
+  );
+}
+
+function successOf(logged: Operation, result: Datum, context: ResultContext): boolean | undefined {
+  if (typeof result === "boolean") return result;
+  if (result === null) return context.reportingSuccess.has(logged.call.name) ? undefined : true;
+  if (repeatsArgument(logged, result)) return true;
+  if (typeof result === "string") return meansSuccess(result) ? true : meansRefusal(result) ? false : undefined;
+  if (!isFields(result)) return undefined;
+  const { tag = "", flags, isAbsent, payload } = replyOf(result, context);
+  const isFlag = ([name, value]: Reply["payload"][number]) => typeof value === "boolean" && isValueField(name);
+  const votes = [...flags, ...payload.filter(isFlag).map(([, value]) => value === true)];
+  if (meansRefusal(tag) || isAbsent) votes.push(false);
+  else if (meansTrouble(tag)) return undefined;
+  else if (votes.length === 0 && (meansSuccess(tag) || Object.keys(result).length === 0)) votes.push(true);
+  const [vote] = votes;
+  if (votes.some((other) => other !== vote)) return undefined;
+  // A refusal may come with the current value. Anything that comes with a success could contradict it.
+  const others = payload.filter((field) => !isFlag(field));
+  if (others.some(([name]) => meansTrouble(name))) return undefined;
+  return vote && others.some(([, value]) => !repeatsArgument(logged, value)) ? undefined : vote;
+}
+
+const isOpen = (type: Type, { open }: ResultContext): boolean => open.has(type.kind === "option" ? type.item : type);
+
+function returnedValue(logged: Operation, result: Datum, type: Type, context: ResultContext): Datum | undefined {
+  const { open, written } = context;
+  const fits = (value: Datum): boolean => {
+    if (!isOpen(type, context)) return hasShape(type, value, open);
+    if (value === null) return true;
+    if (isList(value) || isFields(value)) return written.hasShapeOf(value);
+    const isStatus = typeof value === "string" && (meansTrouble(value) || meansAbsence(value)) && !written.has(value);
+    return !isStatus && !written.hasOnlyInAnotherType(value);
+  };
+  const isVariant = (type.kind === "option" ? type.item : type).kind === "variant";
+  const isTagged = result === logged.taggedResult;
+  if ((!isTagged || isVariant || isOpen(type, context)) && fits(result)) return result;
+  if (!isFields(result)) return undefined;
+
+  const { tag = "", flags, isAbsent, payload } = replyOf(result, context);
+  if (type.kind === "bool" && payload.length === 0 && !meansTrouble(tag)) {
+    const [only, another] = Object.values(result).filter((value) => typeof value === "boolean");
+    if (another === undefined) return only;
+  }
+  if (isAbsent) return fits(null) ? null : undefined;
+  if (flags.includes(false) || meansTrouble(tag) || payload.some(([name]) => meansTrouble(name))) return undefined;
+  const [field, another] = payload;
+  if (field && !another && (isTagged || isValueField(field[0])) && fits(field[1])) return field[1];
+  // What is left without the `kind`: the only field, or a record.
+  return isTagged && logged.result !== undefined && fits(logged.result) ? logged.result : undefined;
+}

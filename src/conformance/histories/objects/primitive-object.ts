@@ -1,0 +1,67 @@
+/** An object of one value, for a log whose operations are all primitives. */
+import type { Type, TypedObject } from "../../../language/ir/index.ts";
+import { type Datum, isList, shown } from "../datum.ts";
+import type { Operation } from "../operation.ts";
+import type { ObjectBehaviour } from "../sequential-object.ts";
+import { narrowQueue } from "./fifo-order.ts";
+import type { LoggedCall } from "./logged-call.ts";
+import type { LoggedValues } from "./logged-values.ts";
+import { effectOfPrimitive, type Primitive, type PrimitiveEffect } from "./primitive.ts";
+import { impossibleAnswer, isUnlimited, Specializer } from "./specialize.ts";
+import { narrowValues } from "./unique-values.ts";
+
+/** Nothing where the interpreter is needed, if only to say what is wrong with a value. */
+export function primitiveObject(
+  { fields, operations }: TypedObject,
+  calls: ReadonlyMap<Operation, LoggedCall>,
+  values: LoggedValues,
+  first: Datum | undefined,
+): ObjectBehaviour | undefined {
+  const [field, another] = fields;
+  const typed: readonly { readonly type: Type }[] = [
+    ...fields,
+    ...operations.flatMap(({ parameters, result }) => [...parameters, ...(result ? [result] : [])]),
+  ];
+  if (!field || another || !typed.every(({ type }) => isUnlimited(type, values.open))) return undefined;
+  const specializer = new Specializer(field, values.open);
+  const initial = first === undefined ? specializer.initial : values.plain(field.type, first);
+  if (initial === undefined) return undefined;
+  const describe = (state: Datum) => sentence(field.name, state);
+
+  const known = new Map<LoggedCall, PrimitiveEffect>();
+  for (const call of new Set(calls.values())) {
+    const { operation, answer } = call;
+    const given = operation.parameters.map(({ type }, at) => values.plain(type, call.given[at]!));
+    if (given.includes(undefined)) return undefined;
+    const result = answer === undefined ? undefined : values.plain(operation.result!.type, answer);
+    const isOfNoType = answer !== undefined && result === undefined;
+    const primitive = isOfNoType
+      ? impossibleAnswer
+      : specializer.primitive(operation, given as Datum[], call.isAnswered, result);
+    if (!primitive || (values.hasTexts && isAboutItems(primitive))) return undefined;
+    known.set(call, effectOfPrimitive(primitive, call.text, describe));
+  }
+  return {
+    initial,
+    describe,
+    meaning: (operation) => known.get(calls.get(operation)!)!,
+    narrow(some) {
+      const happened = some.filter((operation) => operation.outcome !== "fail" && calls.has(operation));
+      const primitives = new Map(happened.map((operation) => [operation, known.get(calls.get(operation)!)!]));
+      return narrowValues(primitives, initial) ?? narrowQueue(primitives, initial);
+    },
+  };
+}
+
+/** It would make a list of a text, and then equal sequences could look different. */
+const isAboutItems = ({ update }: Primitive): boolean =>
+  update.kind === "tail" || (update.kind === "append" && isList(update.value) && update.value.length > 0);
+
+const mostShown = 4;
+
+function sentence(name: string, state: Datum): string {
+  if (!isList(state)) return state === null ? `there is no ${name}` : `the ${name} is ${shown(state)}`;
+  if (state.length === 0) return `the ${name} is empty`;
+  const more = state.length > mostShown ? ` and ${state.length - mostShown} more` : "";
+  return `the ${name} holds ${state.slice(0, mostShown).map(shown).join(", ")}${more}`;
+}

@@ -1,0 +1,160 @@
+/**
+ * From the objects of a file and the operations of a log to what the search needs. The object is taken key by key where it allows
+ * that, and as primitives where all operations are; otherwise the interpreter runs it.
+ */
+
+import { assert, type Phase } from "../../../base/source/index.ts";
+import { type DeclaredObject, lowerObject, type Type, type TypedObject } from "../../../language/ir/index.ts";
+import { type Datum, isInteger, isList } from "../datum.ts";
+import type { Operation, Problem } from "../operation.ts";
+import type { Conventions, SequentialObject, Specification } from "../sequential-object.ts";
+import { interpretedObject } from "./interpreted-object.ts";
+import { likelyObject } from "./likely-object.ts";
+import { argumentsOf, isCalled } from "./logged-arguments.ts";
+import { type CallContext, type LoggedCall, loggedCall, operationNamed } from "./logged-call.ts";
+import { namesReportingSuccess, repeatsArgument } from "./logged-result.ts";
+import { LoggedValues } from "./logged-values.ts";
+import { objectOfOneKey } from "./per-key.ts";
+import { primitiveObject } from "./primitive-object.ts";
+import { setObject } from "./set-object.ts";
+import { partsIn, WrittenValues } from "./written-values.ts";
+
+interface Lowered {
+  readonly declared: DeclaredObject;
+  readonly object: TypedObject;
+  /** The types that its theory does not define. */
+  readonly open: ReadonlySet<Type>;
+}
+
+/** Of several objects, a log is about the first that has most of its operations. */
+export function specificationOf(name: string, objects: readonly DeclaredObject[]): Phase<Specification> {
+  const phases = objects.map((declared) => lowered(declared));
+  const diagnostics = phases.flatMap((phase) => phase.diagnostics);
+  if (diagnostics.length > 0) return { diagnostics };
+  const candidates = objects.map(({ unit, node }, at) => {
+    const single = objectOfOneKey(node);
+    const operations = node.operations.map((one) => one.name.text);
+    return { operations, whole: phases[at]!.value!, single: single && lowered({ unit, node: single }).value };
+  });
+  const value: Specification = {
+    name,
+    operations: candidates.flatMap(({ operations }) => operations),
+    first: candidates[0]!.whole,
+    objectFor(operations, initial, conventions = {}) {
+      const { whole, single } = likelyObject(candidates, operations)!;
+      if (single && operations.every(({ call }) => call.key !== undefined))
+        return objectFor(single, operations, initial, false, conventions);
+      const takesKey = whole.object.operations.some(({ parameters }) => parameters.some((one) => isCalled("Key", one)));
+      return objectFor(whole, operations, initial, takesKey || single !== undefined, conventions);
+    },
+  };
+  return { value, diagnostics };
+}
+
+/** Before a log is read, open types have two members, as in every theory. */
+function lowered(declared: DeclaredObject, members?: LoggedValues["members"]): Phase<Lowered> {
+  const types = new Map<string, Type>();
+  const filled: (readonly [string[], string])[] = [];
+  for (const node of declared.unit.declarations) {
+    if (node.kind !== "type" || node.definition) continue;
+    const name = node.name.text;
+    // Under names that no text can say, so that a value of the log hides no field or parameter.
+    const own = Array.from({ length: members?.get(name)?.size ?? 2 }, (_, at) => `${name} ${at}`);
+    types.set(name, { kind: "symmetric", name, members: own, ordered: false });
+    filled.push([own, name]);
+  }
+  const { value: object, diagnostics } = lowerObject(declared, types);
+  for (const [own, name] of filled) Object.assign(own, [...(members?.get(name) ?? [])]);
+  return { value: object && { declared, object, open: new Set(types.values()) }, diagnostics };
+}
+
+function objectFor(
+  { declared, object, open }: Lowered,
+  operations: readonly Operation[],
+  initial: Datum | undefined,
+  takesKey: boolean,
+  conventions: Conventions,
+): SequentialObject | string {
+  const written = new WrittenValues(() => writtenIn(operations, initial, context));
+  const addsReturnSums = operations.some(
+    (one) =>
+      operationNamed(one.call.name, object)?.name === "add" &&
+      isInteger(one.result) &&
+      !repeatsArgument(one, one.result),
+  );
+  const reportingSuccess = namesReportingSuccess(operations);
+  const context: CallContext = { ...conventions, object, open, takesKey, written, addsReturnSums, reportingSuccess };
+  const hasKeys = !takesKey && operations.some(({ call }) => (call.key ?? null) !== null);
+  const calls = new Map<Operation, LoggedCall>();
+  const problems = new Map<Operation, Problem>();
+  const ambiguities = new Map<Operation, Problem>();
+  const withValueAsClient = new Set<Operation>();
+  // Calls that are alike are worked out once.
+  const alike = new Map<string, LoggedCall>();
+  for (const operation of operations) {
+    const reading = loggedCall(operation, context);
+    if ("problem" in reading) {
+      problems.set(operation, reading);
+      continue;
+    }
+    const { call, identity } = reading;
+    calls.set(operation, alike.get(identity) ?? alike.set(identity, call).get(identity)!);
+    const lacksKey = hasKeys && operation.call.key === undefined && operation.outcome !== "fail";
+    const ambiguity = lacksKey ? missingKey : reading.ambiguity;
+    if (ambiguity) ambiguities.set(operation, ambiguity);
+    if (reading.takesValueAsClient) withValueAsClient.add(operation);
+  }
+  const values = new LoggedValues(open, hasTexts(object, [...alike.values()], initial));
+  const interpreted = () => {
+    // Once to meet the values of the log, and once more with types that have them.
+    interpretedObject(object, calls, values, initial);
+    const sized = lowered(declared, values.members).value;
+    assert(sized, "an object has its types, however many values there are");
+    return interpretedObject(sized.object, calls, new LoggedValues(sized.open, values.hasTexts), initial);
+  };
+  const behaviour =
+    primitiveObject(object, calls, values, initial) ?? setObject(object, calls, values, initial) ?? interpreted();
+  if (typeof behaviour === "string") return `${object.name} can't begin like this: ${behaviour}`;
+  return {
+    ...behaviour,
+    isOnePerKey: !takesKey,
+    meaning: (operation) => problems.get(operation) ?? behaviour.meaning(operation),
+    ambiguity: (operation) => ambiguities.get(operation),
+    takesValueAsClient: (operation) => withValueAsClient.has(operation),
+  };
+}
+
+const missingKey: Problem = {
+  problem: "this operation has no key, though others have one",
+  hint: "`--ignore-field key` takes all operations for those of one object",
+};
+
+/** The values that a result of an open type could come from. */
+function* writtenIn(
+  operations: readonly Operation[],
+  initial: Datum | undefined,
+  context: CallContext,
+): Generator<Datum> {
+  if (initial !== undefined) yield* partsIn(initial);
+  for (const { call } of operations) {
+    const operation = operationNamed(call.name, context.object);
+    if (!operation) continue;
+    const { said } = argumentsOf(call, operation, context.takesKey, context.ignoredFields ?? []);
+    for (const [at, { type }] of operation.parameters.entries()) {
+      const value = said[at] ?? null;
+      if (context.open.has(type.kind === "option" ? type.item : type)) yield value;
+      else yield* partsIn(value);
+    }
+  }
+}
+
+/** Whether the log writes sequences as strings, and never as lists. */
+function hasTexts({ fields }: TypedObject, calls: readonly LoggedCall[], initial: Datum | undefined): boolean {
+  const isSequence = (type?: Type): boolean => (type?.kind === "option" ? type.item : type)?.kind === "seq";
+  const sequences = calls.flatMap(({ operation: { parameters, result }, given, answer }) => [
+    ...given.filter((_, at) => isSequence(parameters[at]?.type)),
+    ...(isSequence(result?.type) ? [answer] : []),
+  ]);
+  if (isSequence(fields[0]?.type)) sequences.push(initial);
+  return sequences.some((one) => typeof one === "string") && !sequences.some(isList);
+}

@@ -1,0 +1,92 @@
+/** The other ways in which a file can be read. The verdict of the first reading counts only if theirs is the same. */
+import type { Diagnostic, Span } from "../../base/source/index.ts";
+import type { HistoryFile } from "./history-file.ts";
+import { type Choices, type HistoryOptions, interpret, type Reading } from "./reading.ts";
+import { inTimeOrder } from "./time-order.ts";
+
+export interface OtherReading extends Reading {
+  /** The error to report if this reading has another verdict than the first. */
+  disagreement(isLinearizable: boolean): Diagnostic;
+}
+
+interface FirstReading {
+  readonly path: string;
+  readonly file: HistoryFile;
+  readonly about: Reading;
+  readonly choices: Choices;
+  /** Its values could also be `[key value]` pairs. */
+  readonly mayHaveKeys: boolean;
+  readonly spanAt: (line: number) => Span;
+}
+
+/** A diagnostic if the timestamps contradict the lines and give no order of their own. */
+export function otherReadingsOf(
+  { path, file, about, choices, mayHaveKeys, spanAt }: FirstReading,
+  options: HistoryOptions,
+): OtherReading[] | Diagnostic {
+  const {
+    timeConflict,
+    history: { operations },
+  } = file;
+  const doubts: Doubt[] = [];
+  if (mayHaveKeys) doubts.push(pairsDoubt);
+  else if (options.keyed === undefined && !choices.keys && hasLockNames(about)) doubts.push(lockNamesDoubt);
+  if (timeConflict && !options.order) {
+    const { clock, line, earlierLine } = timeConflict;
+    const [noun, plural] = clock === "time" ? ["timestamp", "timestamps"] : ["`index`", "indexes"];
+    const cause = `this line has an earlier ${noun} than line ${earlierLine}`;
+    const ordered = inTimeOrder(operations, clock);
+    if ("problem" in ordered) {
+      const message = `${cause}, and the ${plural} cannot order the history`;
+      const related = [{ span: spanAt(ordered.operation.firstLine), message: ordered.problem }];
+      return {
+        rule: "history-event",
+        span: spanAt(line),
+        message,
+        related,
+        hint: "`--order lines` ignores them",
+      };
+    }
+    const hint = "`--order time` or `--order lines` says which is the real order";
+    const readings = ["in the order of its lines", `in the order of its ${plural}`] as const;
+    doubts.push({ choices: { clock }, line, cause, readings, hint });
+  }
+  const combined =
+    doubts.length > 1 ? [{ ...doubts[1]!, choices: { ...doubts[0]!.choices, ...doubts[1]!.choices } }] : [];
+  return [...doubts, ...combined].flatMap(({ line, cause, readings, hint, ...doubt }): OtherReading[] => {
+    const other = interpret(path, operations, { ...choices, ...doubt.choices }, options);
+    if (!("object" in other)) return [];
+    const disagreement = (isLinearizable: boolean): Diagnostic => {
+      const [holds, fails] = isLinearizable ? readings.toReversed() : readings;
+      const message = `${cause}: the history is linearizable ${holds}, but not ${fails}`;
+      return { rule: "history-event", span: spanAt(line ?? operations[0]!.firstLine), message, hint };
+    };
+    return [{ ...other, disagreement }];
+  });
+}
+
+/** Why the history could be read with other choices. */
+interface Doubt {
+  readonly choices: Choices;
+  readonly line?: number;
+  readonly cause: string;
+  /** The first reading and the other one. */
+  readonly readings: readonly [string, string];
+  readonly hint: string;
+}
+
+const pairsDoubt: Doubt = {
+  choices: { keys: "pairs" },
+  cause: "every value is a pair",
+  readings: ["with pairs as values", "with independent keys"],
+  hint: "`--keyed` reads values as [key value], and `--no-keyed` as they are",
+};
+
+const lockNamesDoubt: Doubt = {
+  choices: { keys: "values" },
+  cause: "the operations of the lock have a value",
+  readings: ["if that names the holder", "if that names the lock"],
+  hint: "`--key-field value` takes it for the lock, `--no-keyed` for the holder, and `--ignore-field value` for neither",
+};
+
+const hasLockNames = ({ operations, object }: Reading): boolean => operations.some(object.takesValueAsClient);

@@ -1,0 +1,85 @@
+/** One reading of a history: Jepsen's conventions are resolved, the object is chosen, and every operation must fit it. */
+import type { Diagnostic, Phase } from "../../base/source/index.ts";
+import type { Datum } from "./datum.ts";
+import { drainMisfit, expandDrains } from "./drain.ts";
+import type { EventOptions } from "./history-event.ts";
+import { splitKeys } from "./independent-keys.ts";
+import { withoutNilReads } from "./nil-reads.ts";
+import type { Misfit, Operation } from "./operation.ts";
+import { type Conventions, isEffect, type SequentialObject, type Specification } from "./sequential-object.ts";
+import { inTimeOrder } from "./time-order.ts";
+import { normalizeTransactions, transactionMisfit } from "./transactions.ts";
+import { unsupportedWorkload } from "./workloads.ts";
+
+export interface HistoryOptions extends EventOptions, Conventions {
+  /** Chooses the object for these operations. */
+  readonly specify: (operations: readonly Operation[]) => Phase<Specification>;
+  readonly initial?: Datum;
+  /** Whether Jepsen's values are pairs of a key and a value. By default, that is detected. */
+  readonly keyed?: boolean;
+  /** What orders the events. By default the lines do, and the timestamps must not lead to another verdict. */
+  readonly order?: "lines" | "time";
+  readonly ignoreNilReads?: boolean;
+}
+
+/** Operations, each with a clear meaning for the object. */
+export interface Reading {
+  readonly operations: readonly Operation[];
+  readonly specification: Specification;
+  readonly object: SequentialObject;
+}
+
+/** How to read a history. `keys` says where they are: in `[key value]` pairs, or in the whole value. */
+export interface Choices {
+  readonly keys?: "pairs" | "values";
+  readonly clock?: "time" | "index";
+}
+
+type Outcome = Reading | { readonly misfits: readonly Misfit[] } | { readonly diagnostics: readonly Diagnostic[] };
+
+export function interpret(
+  path: string,
+  logged: readonly Operation[],
+  choices: Choices,
+  options: HistoryOptions,
+): Outcome {
+  let operations = logged;
+  if (choices.clock) {
+    const ordered = inTimeOrder(operations, choices.clock);
+    if ("problem" in ordered) return { misfits: [{ ...ordered, hint: "`--order lines` ignores timestamps" }] };
+    operations = ordered;
+  }
+  if (choices.keys === "pairs") {
+    const split = splitKeys(operations);
+    if (split.misfits.length > 0) return split;
+    operations = split.operations;
+  } else if (choices.keys === "values")
+    operations = operations.map((one) => ({ ...one, call: { ...one.call, key: one.call.value, value: undefined } }));
+  operations = normalizeTransactions(operations);
+
+  const { value: specification, diagnostics } = options.specify(operations);
+  if (!specification) return { diagnostics };
+  const knows = (name: string) => specification.operations.includes(name);
+  const workload = unsupportedWorkload(
+    path,
+    operations.filter(({ call }) => !knows(call.name)),
+  );
+  if (workload) return { diagnostics: [workload] };
+  const hasDrains = knows("dequeue") && !knows("drain") && operations.some(({ call }) => call.name === "drain");
+  const malformed = operations.flatMap(
+    (one) => transactionMisfit(one) ?? (hasDrains ? drainMisfit(one) : undefined) ?? [],
+  );
+  if (malformed.length > 0) return { misfits: malformed.map((misfit) => ({ ...misfit, isInResult: true })) };
+  if (hasDrains) operations = expandDrains(operations, options.initial);
+  if (options.ignoreNilReads) operations = operations.map(withoutNilReads);
+
+  const object = specification.objectFor(operations, options.initial, options);
+  if (typeof object === "string") return { diagnostics: [{ rule: "usage", message: object }] };
+  const hint = `the object is \`${specification.name}\`; \`--object\` chooses another`;
+  const misfits = operations.flatMap((operation): Misfit[] => {
+    const meaning = object.meaning(operation);
+    const problem = object.ambiguity(operation) ?? (isEffect(meaning) ? undefined : meaning);
+    return problem ? [{ operation, hint, ...problem }] : [];
+  });
+  return misfits.length > 0 ? { misfits } : { operations, specification, object };
+}

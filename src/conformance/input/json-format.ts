@@ -1,0 +1,63 @@
+/** What a format of JSON records tells the reader, and how a record that a logger has wrapped in its own is found. */
+import type { Json } from "../../base/log/index.ts";
+import { timeInFields } from "./logged-time.ts";
+import { showJson } from "./numbers.ts";
+import { isObject, type JsonObject, type ParsedJson, parseJson } from "./parse-json.ts";
+
+export interface JsonRecord {
+  readonly value: JsonObject;
+  readonly text: string;
+  /** Keys with several different values, such as a logger's `msg` beside the record's. `value` has the last one. */
+  readonly duplicates?: ReadonlyMap<string, readonly Json[]>;
+  /** It was found inside a field of another record. */
+  readonly isWrapped?: boolean;
+}
+
+export type Interpretation<T> =
+  | { readonly value: T }
+  | { readonly skip: string }
+  | { readonly problem: string; readonly hint?: string };
+
+export interface JsonFormat<T> {
+  /** Must not depend on being called once per record: it is also tried on objects inside a skipped record. */
+  interpret(record: JsonRecord): Interpretation<T>;
+  /** Whether text that is not JSON looks like part of a record of this format. */
+  resembles(text: string): boolean;
+  /** What is wrong with skipping this object, in which no record was found. */
+  refuseSkip?(text: string, reason: string): { readonly problem: string; readonly hint?: string } | undefined;
+}
+
+/** Docker's `json-file` driver wraps a line in `log`; loggers put their argument in one of the others. */
+export const envelopeFields: readonly string[] = ["log", "msg", "message", "event", "MESSAGE", "payload", "trace"];
+/** A logger's envelope inside Docker's. */
+const maxEnvelopes = 2;
+
+/** `unwrapped` is the text of the record if it was inside another, and `loggedAt` the time of that one. */
+export function interpretRecord<T>(
+  format: JsonFormat<T>,
+  parsed: ParsedJson,
+  text: string,
+  envelopes = 0,
+): Interpretation<T> & { readonly unwrapped?: string; readonly loggedAt?: Json } {
+  const { value, duplicates, nestedDuplicate } = parsed as ParsedJson & { readonly value: JsonObject };
+  const found = format.interpret({ value, text, duplicates, isWrapped: envelopes > 0 });
+  if ("value" in found && nestedDuplicate !== undefined)
+    return { problem: `the key \`${nestedDuplicate}\` occurs twice in one object, with different values` };
+  if (!("skip" in found) || envelopes === maxEnvelopes) return found;
+  for (const field of envelopeFields) {
+    for (const content of duplicates?.get(field) ?? [value[field]]) {
+      const innerText = isObject(content) ? showJson(content) : typeof content === "string" ? content.trim() : "";
+      if (!innerText.startsWith("{")) continue;
+      const inner = isObject(content) ? { value: content, nestedDuplicate } : parseJson(innerText);
+      if ("problem" in inner) {
+        if (format.resembles(innerText)) return { problem: `the record in \`${field}\` ${inner.problem}` };
+        continue;
+      }
+      const wrapped = interpretRecord(format, inner, innerText, envelopes + 1);
+      if ("problem" in wrapped) return wrapped;
+      if ("value" in wrapped)
+        return { unwrapped: innerText, ...wrapped, loggedAt: wrapped.loggedAt ?? timeInFields(value) };
+    }
+  }
+  return format.refuseSkip?.(text, found.skip) ?? found;
+}

@@ -1,0 +1,22 @@
+/** The time that a logger or a container tool has put on a record: in a field, or in the text before it. */
+import type { Json } from "../../base/log/index.ts";
+import type { JsonObject } from "./parse-json.ts";
+
+/** The time fields of pino, winston, zap, slog, structlog and similar loggers. */
+export const loggerTimeFields: readonly string[] = ["ts", "time", "timestamp", "@timestamp"];
+
+export function timeInFields(record: JsonObject): Json | undefined {
+  for (const name of loggerTimeFields) if (record[name] !== undefined && record[name] !== null) return record[name];
+  return undefined;
+}
+
+/** ISO 8601, or with slashes as Go's `log` writes it. */
+const timestamp = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/;
+const maxPrefixLength = 2000;
+
+/** The first time in front of the first brace of a line, in ISO 8601. */
+export function timeInPrefix(line: string): string | undefined {
+  if (line.startsWith("{")) return undefined;
+  const [prefix = ""] = line.slice(0, maxPrefixLength).split("{", 1);
+  return timestamp.exec(prefix)?.[0].replaceAll("/", "-");
+}

@@ -1,0 +1,115 @@
+/**
+ * Parses one JSON text without losing anything. `JSON.parse` does the work unless it has rounded an integer or dropped a
+ * duplicate key; then `lossless-json` parses the text again.
+ */
+import { parse as parseLossless, splitNumber } from "lossless-json";
+import type { Json } from "../../base/log/index.ts";
+import { inputLimits } from "./limits.ts";
+import { exactInteger } from "./numbers.ts";
+
+export type JsonObject = { readonly [name: string]: Json };
+
+export const isObject = (value: Json | undefined): value is JsonObject =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+export interface ParsedJson {
+  /** Of a key that occurs more than once, it has the last value. */
+  readonly value: Json;
+  /** The keys of the outermost object that have several different values, with all of them. */
+  readonly duplicates?: ReadonlyMap<string, readonly Json[]>;
+  /** A key with several different values further inside. */
+  readonly nestedDuplicate?: string;
+}
+
+/** The problem completes "this line …". */
+export function parseJson(text: string): ParsedJson | { readonly problem: string } {
+  let value: Json;
+  try {
+    value = JSON.parse(text) as Json;
+  } catch {
+    return { problem: "is not JSON" };
+  }
+  const keys = countKeys(value, 0);
+  if (keys === Number.POSITIVE_INFINITY) return { problem: `is nested deeper than ${inputLimits.depth} levels` };
+  return keys === countKeyColons(text) ? { value } : parseExactly(text);
+}
+
+/** Added to the count of keys for a number that may have been rounded, so that the count matches no text. */
+const rounded = 2 ** 32;
+
+/** Infinite if the value is nested too deeply. */
+function countKeys(value: Json | undefined, depth: number): number {
+  if (typeof value === "number") return Math.abs(value) > Number.MAX_SAFE_INTEGER ? rounded : 0;
+  if (typeof value !== "object" || value === null) return 0;
+  if (depth >= inputLimits.depth) return Number.POSITIVE_INFINITY;
+  let count = 0;
+  if (Array.isArray(value)) for (const item of value) count += countKeys(item, depth + 1);
+  else for (const key in value) count += 1 + countKeys((value as JsonObject)[key], depth + 1);
+  return count;
+}
+
+/** At least the number of keys in the text: the colons that follow a quote or white space. */
+function countKeyColons(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf(":"); at >= 0; at = text.indexOf(":", at + 1))
+    if (text.charCodeAt(at - 1) <= 0x22) count++;
+  return count;
+}
+
+/** The values of a duplicate key, while the text is parsed. */
+class Repeated {
+  readonly values: Json[];
+
+  constructor(first: Json) {
+    this.values = [first];
+  }
+}
+
+/** An exponent may not stand for more zeros than this. */
+const maxExponent = 1000;
+
+function parseExactly(text: string): ParsedJson | { readonly problem: string } {
+  const repeated = new Map<Repeated, string>();
+  let value: Json;
+  try {
+    value = parseLossless(text, null, {
+      parseNumber: exactNumber,
+      onDuplicateKey: ({ key, oldValue, newValue }) => {
+        const all = oldValue instanceof Repeated ? oldValue : new Repeated(oldValue as Json);
+        all.values.push(newValue as Json);
+        repeated.set(all, key);
+        return all;
+      },
+    }) as Json;
+  } catch (error) {
+    // The text is valid JSON. What remains is a huge exponent, or deep nesting in a value that `JSON.parse` dropped.
+    if (error instanceof RangeError) return { problem: "has a number or a nesting that is too large to read" };
+    throw error;
+  }
+  if (repeated.size === 0) return { value };
+  const duplicates = new Map<string, readonly Json[]>();
+  for (const [key, part] of isObject(value) ? Object.entries(value) : []) {
+    if (!(part instanceof Repeated)) continue;
+    duplicates.set(key, part.values.map(lastValues));
+    repeated.delete(part);
+  }
+  const [nestedDuplicate] = repeated.values();
+  return { value: lastValues(value), duplicates, ...(nestedDuplicate === undefined ? {} : { nestedDuplicate }) };
+}
+
+function lastValues(value: Json | Repeated): Json {
+  if (value instanceof Repeated) return lastValues(value.values.at(-1) ?? null);
+  if (Array.isArray(value)) return value.map(lastValues);
+  if (!isObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, lastValues(part)]));
+}
+
+/** An integer is exact however it is written: `1e21`, `9007199254740993.0`. */
+function exactNumber(text: string): Json {
+  const number = Number(text);
+  if (Math.abs(number) <= Number.MAX_SAFE_INTEGER) return number;
+  if (!/[.eE]/.test(text)) return exactInteger(text);
+  const { sign, digits, exponent } = splitNumber(text);
+  if (exponent > maxExponent) throw new RangeError("the exponent is too large");
+  return digits.length > exponent + 1 ? number : exactInteger(sign + digits.padEnd(exponent + 1, "0"));
+}

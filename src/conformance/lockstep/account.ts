@@ -1,0 +1,342 @@
+/**
+ * Where the code and the model part, for people: the steps that led there, what the code did, what the model could have done
+ * instead, and which of the two they have to change. Or the rule of the contract that is broken, or how the code waits for ever.
+ */
+import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
+import { isDeclared } from "./activity.ts";
+import { type CalmStory, calmStory } from "./calm-story.ts";
+import type { Breach } from "./code/calls.ts";
+import type { CodeNode } from "./code/node.ts";
+import type { Disagreement, ModelSide } from "./model-side.ts";
+import type { Parting, StatePair } from "./pairs.ts";
+import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
+import { nearestRound } from "./rounds.ts";
+import { oneWriteText, splitWriteIn } from "./split-write.ts";
+import {
+  actionTexts,
+  arrows,
+  type CodeHappening,
+  changesOfCode,
+  changesOfModel,
+  rowOf,
+  rowsTo,
+  type StepRow,
+  sentByModel,
+} from "./story.ts";
+
+/** A line with a word in front of it that says what it is about. */
+export interface Note {
+  readonly label: string;
+  readonly text: string;
+}
+
+export interface PartingAccount {
+  /** What is wrong: the model can't do it, the contract is broken, it does not come to its goal, or a call is none of a function. */
+  readonly kind: "model" | "contract" | "goal" | "call";
+  readonly title: string;
+  /** The last one is where they part, unless there is a `calm`. */
+  readonly rows: readonly StepRow[];
+  /** What the code does on its own after that. */
+  readonly calm?: CalmStory;
+  readonly notes: readonly Note[];
+  /** Lines about a call that are to be copied as they are. */
+  readonly details?: readonly string[] | undefined;
+  readonly differences: readonly Pick<Disagreement, "what" | "code" | "model">[];
+  readonly repairs?: Repairs;
+  /** What the rows are made of, for pictures. A function, so that it is no part of JSON. */
+  readonly course?: () => { readonly parting: Parting; readonly machine: Machine; readonly lastSteps: readonly Step[] };
+}
+
+const mostRefusals = 4;
+
+export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
+  const words = wordsOf(parting, nodes, model);
+  return {
+    ...words,
+    notes: [...words.notes, ...(words.kind === "call" ? [] : earlierSplitWrite(parting.pair, nodes))],
+    course: () => ({ parting, machine: model.machine, lastSteps: lastSteps(parting, model) }),
+  };
+}
+
+/** The account without a search for what the model could have done instead, for when a limit leaves no time for that. */
+export function briefAccountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
+  const { pair, happening, complaint, breach } = parting;
+  const { machine } = model;
+  const course = () => ({ parting, machine, lastSteps: [] });
+  if (!happening) return { ...wordsOf(parting, nodes, model), course };
+  const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, happening, [], [], machine)];
+  if (breach) return { ...brokenRule(breach), rows, course };
+  const notes = [{ label: "note", text: "a limit was reached before the last step could be explained" }];
+  const title = complaint?.message ?? "the code does what the model can't";
+  return {
+    kind: complaint ? "call" : "model",
+    title,
+    rows,
+    notes,
+    details: complaint?.details,
+    differences: [],
+    course,
+  };
+}
+
+/** The model may not see one of two writes. Then the crash between them shows only in a later step. */
+function earlierSplitWrite(pair: StatePair, nodes: readonly CodeNode[]): readonly Note[] {
+  for (let at = pair; at.from; at = at.from.pair) {
+    const split = splitWriteIn(at.from.happening, at.from.pair, nodes);
+    if (!split) continue;
+    const text = `the crash in step ${at.depth} falls between two writes; if that is the cause, ${oneWriteText(split)}`;
+    return [{ label: "note", text }];
+  }
+  return [];
+}
+
+function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
+  const { pair, happening, complaint, breach, standstill, lost, overdue } = parting;
+  const rows = rowsTo(pair, model.machine);
+  if (standstill) {
+    const { missing, breach: broken, complaint: failed } = standstill;
+    const calm = calmStory(standstill, rows.length);
+    if (broken) return { ...brokenRule(broken), rows, calm };
+    const lapse = standstill.ending === "endless" ? "has not reached its goal yet" : "does not come to its goal";
+    const title = failed?.message ?? `the code ${lapse}${missing === "" ? "" : `: ${missing}`}`;
+    return { kind: failed ? "call" : "goal", title, rows, calm, notes: [], details: failed?.details, differences: [] };
+  }
+  if (lost)
+    return {
+      kind: "call",
+      title: `what a saved way needs next can't happen any more: ${lost.text}`,
+      rows,
+      notes: [
+        { label: "could", text: lost.possible.join(" · ") },
+        {
+          label: "do",
+          text: "the code or the model has changed: look for partings anew, and remove this way if there are none",
+        },
+      ],
+      differences: [],
+    };
+  if (overdue) return { ...lateness(overdue, model), rows };
+  const last = happening ? [lastRow(parting, nodes, model)] : [];
+  if (breach) return { ...brokenRule(breach), rows: [...rows, ...last] };
+  if (complaint)
+    return {
+      kind: "call",
+      title: complaint.message,
+      rows: [...rows, ...last],
+      notes: [],
+      details: complaint.details,
+      differences: [],
+    };
+  if (happening?.kind === "code") return { ...partedByCode(happening, pair, nodes, model), rows: [...rows, ...last] };
+  const round = happening?.kind === "round" ? nearestRound(model, pair, happening) : undefined;
+  const differences = round?.differences ?? [...differencesWithout(parting, nodes, model)];
+  const [difference] = differences;
+  const { model: checked } = model.machine;
+  const kind = difference?.variable?.process?.name ?? "the code";
+  const action = round?.steps[0]?.label.action;
+  const split = splitWriteIn(happening, pair, nodes);
+  return {
+    kind: "model",
+    title: round
+      ? "the code does what the model can't"
+      : happening
+        ? "the code does not recover as the model does"
+        : "the code does not start as the model does",
+    rows: [...rows, ...last],
+    notes: [],
+    differences: differences.map(told),
+    repairs: split
+      ? splitWriteRepairs(split, differences, action, checked)
+      : repairsOf({ happening, kind, difference, action }, checked),
+  };
+}
+
+function lateness(
+  { node, action }: NonNullable<Parting["overdue"]>,
+  { machine }: ModelSide,
+): Omit<PartingAccount, "rows"> {
+  const where = lineOf(action.span, machine.model);
+  return {
+    kind: "model",
+    title: `${node.name} lets time pass, and in the model it has to act before`,
+    notes: [{ label: "urgent", text: `${action.name} is possible here (${where})` }],
+    differences: [],
+    repairs: {
+      code: `\`step\` of ${action.process?.name} has to do what ${action.name} does, with a timer that runs out now`,
+      model: `${action.name} need not be \`urgent\` (${where})`,
+    },
+  };
+}
+
+const brokenRule = ({ rule, why }: Breach): Omit<PartingAccount, "rows"> => ({
+  kind: "contract",
+  title: `the code does not keep its contract: ${why}`,
+  notes: [{ label: "rule", text: rule }],
+  differences: [],
+});
+
+const told = ({ what, code, model }: Disagreement) => ({ what, code, model });
+
+/** At the start, and after a crash between two steps. */
+function* differencesWithout(
+  { pair, happening }: Parting,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): Generator<Disagreement> {
+  const first = { state: pair.states[0]!, steps: [] };
+  for (const [at, node] of nodes.entries()) {
+    if (!happening) yield* model.differences(first, node, { after: pair.nodes[at]! });
+    else if (happening.kind === "crash" && happening.node === node)
+      for (const crashed of model.crash(first, node).slice(0, 1))
+        yield* model.differences(crashed, node, { after: node.crashed(pair.nodes[at]!) });
+  }
+}
+
+/** What the model would have done in the step at which they part. */
+function lastSteps({ pair, happening, complaint, breach }: Parting, model: ModelSide): readonly Step[] {
+  if (happening?.kind === "round") return nearestRound(model, pair, happening).steps;
+  if (happening?.kind === "crash")
+    return model.crash({ state: pair.states[0]!, steps: [] }, happening.node)[0]?.steps ?? [];
+  if (happening?.kind !== "code" || complaint || !happening.deed) return [];
+  const { node, deed, opening } = happening;
+  const [followed] = breach ? model.follow(pair.states, node, opening, deed) : nearestTo(happening, pair, model);
+  return followed?.steps ?? [];
+}
+
+function lastRow(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): StepRow {
+  const { pair, happening } = parting;
+  const { machine } = model;
+  const changes =
+    happening?.kind === "code" && happening.deed
+      ? changesOfCode(machine, happening.node, pair.nodes[nodes.indexOf(happening.node)]!, happening.deed)
+      : [];
+  return rowOf(pair.depth + 1, happening!, lastSteps(parting, model), changes, machine);
+}
+
+// ------------------------------------------------------------------------------------ the code does what the model can't
+
+function partedByCode(
+  happening: CodeHappening,
+  pair: StatePair,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): Omit<PartingAccount, "rows"> {
+  const { machine } = model;
+  const { node, input } = happening;
+  const [nearest] = nearestTo(happening, pair, model);
+  const { asked, refusals } = refusalsOf(happening, pair, model);
+  const [difference] = nearest?.differences ?? [];
+  const action = nearest?.steps.findLast(({ label }) => label.action.kind !== "crash")?.label.action;
+  const split = splitWriteIn(happening, pair, nodes);
+  const ownAction = nearest?.steps.findLast(({ label }) => isDeclared(label.action))?.label.action;
+  const [refusal] = asked ? refusals : [];
+  const { received, deed } = happening;
+  const isIgnored = received !== undefined && deed?.sent.length === 0 && deed.after === pair.nodes[nodes.indexOf(node)];
+  return {
+    kind: "model",
+    title: "the code does what the model can't",
+    notes: [
+      ...(nearest ? insteadOf(nearest, happening, pair, nodes, model) : []),
+      ...refusals.slice(0, mostRefusals).map(({ label, reason, span, values }): Note => {
+        const told = values
+          .filter(({ value }) => typeof value !== "boolean")
+          .map(({ text, value }) => ({ text: text.replace(/\s+/g, " "), shown: machine.show(value) }))
+          .filter(({ text, shown }) => text !== shown)
+          .map(({ text, shown }) => `${text} = ${shown}`);
+        const where = told.length > 0 ? `, where ${told.join(", ")}` : "";
+        const what = `${label.action.name}: ${reason.replace(/\s+/g, " ")}${where}`;
+        return { label: "can't", text: `${what}   (${lineOf(span, machine.model)})` };
+      }),
+    ],
+    differences: nearest?.differences.map(told) ?? [],
+    repairs: split
+      ? splitWriteRepairs(split, nearest?.differences ?? [], ownAction, machine.model)
+      : repairsOf(
+          {
+            happening,
+            kind: difference?.variable?.process?.name ?? node.parts[0]!.kind.name,
+            difference,
+            action,
+            isIgnored,
+            refusal: refusal && { action: refusal.label.action.name || input.type, span: refusal.span },
+          },
+          machine.model,
+        ),
+  };
+}
+
+interface Nearest {
+  readonly steps: readonly Step[];
+  readonly differences: readonly Disagreement[];
+  readonly changes: readonly string[];
+}
+
+/** How the code's state differs from those that the model could be in now: the most alike first, and who has done the most. */
+export function nearestTo(
+  { node, opening, deed }: CodeHappening,
+  { states }: StatePair,
+  model: ModelSide,
+): readonly Nearest[] {
+  if (!deed) return [];
+  const expected = model.expected(states[0]!, opening, deed);
+  const reached = model.reachable(states, node, opening);
+  const ends = deed.interrupted ? reached.flatMap((one) => model.crash(one, node)) : reached;
+  // One that comes to the same in fewer steps says the same with less.
+  const shortest = new Map<string, (typeof ends)[number]>();
+  for (const one of ends) {
+    const key = model.machine.key(one.state);
+    if (one.steps.length < (shortest.get(key)?.steps.length ?? Number.POSITIVE_INFINITY)) shortest.set(key, one);
+  }
+  return [...shortest.values()]
+    .map((one) => {
+      // What a crash has kept from being sent may be late, or lost.
+      const own = deed.interrupted ? [...model.differences(one, node, deed)] : [];
+      return {
+        steps: one.steps,
+        changes: changesOfModel(model.machine, states[0]!, one.state),
+        differences: own.length > 0 ? own : [...model.differences(one, node, deed, expected)],
+      };
+    })
+    .filter(({ differences }) => differences.length > 0)
+    .sort((a, b) => weight(a) - weight(b) || b.steps.length - a.steps.length);
+}
+
+/** What is only on the disk otherwise is the smaller difference. */
+const weight = ({ differences }: Pick<Nearest, "differences">): number =>
+  differences.reduce((sum, { isOnDisk }) => sum + (isOnDisk ? 1 : 10), 0);
+
+/** What the model could have done, where that looks different. */
+function insteadOf(
+  { steps, changes }: Nearest,
+  { node, deed }: CodeHappening,
+  pair: StatePair,
+  nodes: readonly CodeNode[],
+  { machine }: ModelSide,
+): readonly Note[] {
+  const sent = sentByModel(steps, machine);
+  const before = pair.nodes[nodes.indexOf(node)]!;
+  const own = deed && [...changesOfCode(machine, node, before, deed), ...arrows(deed.sent, machine)];
+  const done = [...changes, ...sent];
+  if (!deed || deed.interrupted || steps.length === 0 || own?.join() === done.join()) return [];
+  const effects = done.length > 0 ? done.join("; ") : "nothing changes";
+  return [{ label: "could", text: `${actionTexts(steps, machine).join(" · ")}: ${effects}` }];
+}
+
+/** Why the model can't take the message; or, when there is none, do any of the node's actions. `asked`: the input names it. */
+export function refusalsOf(
+  { node, opening, input }: CodeHappening,
+  { states }: StatePair,
+  model: ModelSide,
+): { readonly asked: boolean; readonly refusals: Attempt["refusals"] } {
+  const [state] = states;
+  const own = node.parts.flatMap(({ name: self, kind }) =>
+    model.actionsOf(kind, "action").map((action) => ({ action, self, explained: true })),
+  );
+  const named = own.filter(({ action }) => action.name === input.type);
+  const attempts = opening
+    ? model.openings(state!, node, opening, true)
+    : (named.length > 0 ? named : own).map((wanted) => model.machine.take(state!, wanted));
+  // One way to take the message is enough: then it is the outcome that differs.
+  const refused = opening && attempts.some(({ steps }) => steps.length > 0) ? [] : attempts;
+  return { asked: opening !== undefined || named.length > 0, refusals: refused.flatMap(({ refusals }) => refusals) };
+}

@@ -1,0 +1,22 @@
+/** Tells steps in which the code does something from steps in which it is merely called. A check without the former proves nothing. */
+import type { Action } from "../../language/ir/index.ts";
+import { isSame } from "../protocol/runtime/index.ts";
+import type { CodeNode } from "./code/node.ts";
+import type { Successor } from "./outcome.ts";
+
+/** Whether a process declares the action, as opposed to a fault or the clock. */
+export const isDeclared = ({ kind }: Action): boolean => kind === "action" || kind === "step" || kind === "handler";
+
+/** False for a node that only starts, restarts or sets a timer. `nodes` are in the order of the pair's nodes. */
+export function isActiveStep(
+  { happening, ways, pair }: Successor & { readonly kind: "pair" },
+  nodes: readonly CodeNode[],
+): boolean {
+  if (happening.kind !== "code") return happening.kind === "round";
+  if (ways.some(({ steps }) => steps.some(({ label }) => isDeclared(label.action)))) return true;
+  const { deed, node } = happening;
+  if (!deed) return false;
+  if (deed.sent.length + deed.answers.length + deed.writes.size > 0) return true;
+  const before = pair.from?.pair.nodes[nodes.indexOf(node)];
+  return before?.up === true && deed.after.up && !isSame(before.memory, deed.after.memory);
+}

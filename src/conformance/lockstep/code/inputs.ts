@@ -1,0 +1,124 @@
+/** What may come to a node at any moment: the model's actions that are no handlers, as inputs with every value of their parameters. */
+
+import { cached } from "../../../base/source/index.ts";
+import type { Machine, State, Value } from "../../../checker/interpreter/index.ts";
+import {
+  type Action,
+  conjunctsOf,
+  type Expr,
+  isFixed,
+  partsOf,
+  type Type,
+  type Variable,
+} from "../../../language/ir/index.ts";
+import { type AskedAction, Misread } from "../../index.ts";
+import { dataText, type TypedData } from "../../protocol/runtime/index.ts";
+import type { Actor } from "../model/adversary.ts";
+import type { Values } from "./values.ts";
+
+interface Surroundings {
+  readonly machine: Machine;
+  readonly actionsOf: (kind: { readonly name: string }, what: Action["kind"]) => readonly Action[];
+}
+
+export function actionInputs(
+  { machine, actionsOf }: Surroundings,
+  state: State,
+  { parts }: Pick<Actor, "parts">,
+  values: Values,
+): readonly { readonly type: string }[] {
+  const own = parts.flatMap(({ name, kind }) => actionsOf(kind, "action").map((action) => ({ action, self: name })));
+  return own.flatMap(({ action, self }) => {
+    const { name: type, parameters } = action;
+    let rows: readonly ReadonlyMap<number, Value>[] = [new Map()];
+    for (const { local, domain } of parameters)
+      rows = rows.flatMap((row) =>
+        (machine.items(domain, state, undefined, row, self) ?? []).map((item) => new Map([...row, [local.id, item]])),
+      );
+    const outside = outsideOf(action);
+    return rows
+      .filter((row) => outside.every((condition) => machine.value(condition, state, undefined, row, self)))
+      .map((row) => ({
+        type,
+        from: "client",
+        ...values.writeFields(
+          parameters.map(({ local }) => local),
+          row.values(),
+        ),
+      }));
+  });
+}
+
+/** The same where the model may be in any of these states, which the code can't tell apart. */
+export function inputsInAny(
+  surroundings: Surroundings,
+  states: readonly State[],
+  node: Pick<Actor, "parts">,
+  values: Values,
+): readonly { readonly type: string }[] {
+  const all = states.flatMap((state) => actionInputs(surroundings, state, node, values));
+  return states.length === 1 ? all : [...new Map(all.map((input) => [dataText(input, "an input"), input])).values()];
+}
+
+/** The action of the model that an input asks for, if it is called like one that has parameters. */
+export function askedBy(given: TypedData, actions: readonly Action[], values: Values): AskedAction | undefined {
+  const { type } = given;
+  const action = actions.find(
+    ({ name, kind, parameters }) => name === type && kind === "action" && parameters.length > 0,
+  );
+  const asked = action?.parameters.flatMap(({ local }) => {
+    const value = readable(local.type, given[local.name], values);
+    return value === undefined ? [] : [[local.name, value] as const];
+  });
+  return asked && { name: type, parameters: new Map(asked) };
+}
+
+/** Whether the same comes at any moment as one of these actions, in every state: then nobody has to know that a timer runs for it. */
+export const comesAnyway = ({ type, ...given }: TypedData, actions: readonly Action[], values: Values): boolean =>
+  actions.some((action) => {
+    if (action.name !== type || action.kind !== "action" || outsideOf(action).length > 0) return false;
+    const fields = Object.entries(given).filter(([, value]) => value !== undefined);
+    return (
+      fields.length === action.parameters.length &&
+      action.parameters.every(({ local, domain }) => {
+        const [, value] = fields.find(([name]) => name === local.name) ?? [];
+        return domain.kind === "domain" && readable(domain.of, value, values) !== undefined;
+      })
+    );
+  });
+
+/** Nothing when it is no value of the type, or not there. */
+function readable(type: Type, value: unknown, values: Values): Value | undefined {
+  if (value === undefined) return undefined;
+  try {
+    return values.read(type, value);
+  } catch (problem) {
+    if (problem instanceof Misread) return undefined;
+    throw problem;
+  }
+}
+
+const known = new WeakMap<Action, readonly Expr[]>();
+
+/**
+ * What the guard asks of nobody but the surroundings: who is up, whom a partition separates. No code can know it, so it decides
+ * when the input comes. Everything else is for the code to find out.
+ */
+function outsideOf(action: Action): readonly Expr[] {
+  return cached(known, action, () => conjunctsOf(action.guard).filter((part) => isFixed(part) || isOutside(part)));
+}
+
+const outside: ReadonlySet<Variable["role"]> = new Set(["up", "paused", "side", "byzantine"]);
+
+/** Whether it reads something, and only what is outside. */
+function isOutside(expr: Expr): boolean {
+  const read = rolesIn(expr);
+  return read.length > 0 && read.every((role) => outside.has(role as Variable["role"]));
+}
+
+/** The roles of all variables that it reads, and the kinds of what else it asks of a state. */
+function rolesIn(expr: Expr): readonly string[] {
+  const inside = [...partsOf(expr), ...(expr.kind === "apply" ? [expr.define.body] : [])].flatMap(rolesIn);
+  if (expr.kind === "read") return [expr.variable.role, ...inside];
+  return ["sent", "inbox", "enabled", "urgent"].includes(expr.kind) ? [expr.kind, ...inside] : inside;
+}

@@ -1,0 +1,37 @@
+/** Messages, timers and other inputs as variants: what they carry may differ in ways that count only if a receiver notices. */
+import { cached } from "../../../base/source/index.ts";
+import { exactText } from "../purity/exact-text.ts";
+import { Domain, type Variant, type Variants } from "../purity/variants.ts";
+
+export interface Payload {
+  /** The type and the fields, without the parts that the search adds on delivery. */
+  readonly variant: Variant;
+  /** Equal for inputs that may count as the same. */
+  readonly key: string;
+}
+
+export class Payloads {
+  readonly variants: Variants;
+  readonly domain: Domain;
+  /** Before and after the domain has become exact. */
+  private readonly known = [new WeakMap<object, Payload>(), new WeakMap<object, Payload>()] as const;
+
+  constructor(variants: Variants) {
+    this.variants = variants;
+    this.domain = new Domain(variants);
+  }
+
+  of(input: object): Payload {
+    return cached(this.known[this.domain.isExact ? 1 : 0], input, () => {
+      const { type, from, to, shared, ...fields } = input as { readonly [field: string]: unknown };
+      const variant = this.domain.variantOf({ type, ...fields }, `a ${String(type)}`);
+      return { variant, key: `${variant.of.id} ${exactText([from, to, shared], { aliases: false })}` };
+    });
+  }
+}
+
+/** `input` with another variant of its payload. */
+export function withPayload(input: object, payload: unknown): object {
+  const header = Object.entries(input).filter(([name]) => name === "type" || name === "from" || name === "to");
+  return { ...Object.fromEntries(header), ...(payload as object), ...("shared" in input && { shared: input.shared }) };
+}

@@ -1,0 +1,80 @@
+/** Messages as the code says them, and as the model has them: with their sender, and one for each receiver. */
+
+import type { Envelope } from "../../../checker/interpreter/index.ts";
+import type { Message, Model } from "../../../language/ir/index.ts";
+import { Misread } from "../../index.ts";
+import { Complaint, dataText, fieldsSeen, type StepPart } from "../../protocol/runtime/index.ts";
+import type { Actor } from "../model/adversary.ts";
+import type { Values } from "./values.ts";
+
+/** The fields that the code has given a message, where the model sees others. */
+export interface Content {
+  readonly type: string;
+  readonly from: string;
+  readonly fields: object;
+  readonly text: string;
+  /** Equal for contents that may count as the same. */
+  readonly key: string;
+}
+
+export type SentEnvelope = Envelope & { readonly content?: Content };
+
+export class Sender {
+  private readonly node: Actor;
+  private readonly model: Model;
+  private readonly values: Values;
+
+  constructor(node: Actor, model: Model, values: Values) {
+    this.node = node;
+    this.model = model;
+    this.values = values;
+  }
+
+  /** One for each receiver; none when it goes to somebody whom the model does not know. */
+  envelopesOf({ type, to, ...given }: (StepPart & { readonly kind: "send" })["message"]): readonly SentEnvelope[] {
+    const receivers = (Array.isArray(to) ? to : [to]).filter((name) =>
+      this.model.processes.some(({ members }) => members.includes(name as string)),
+    ) as readonly string[];
+    const message = this.model.messages.find(({ name }) => name === type);
+    const { from, fields } = this.sent(message, given);
+    const what = `${from} sends ${type} ${to === undefined ? "without `to`" : `to ${(receivers.length > 0 ? receivers : [to]).map(String).join(", ")}`}`;
+    if (!message) {
+      if (receivers.length === 0) return [];
+      throw new Complaint(`${what}, and the model has no such message`);
+    }
+    if (receivers.length === 0 && !isEmpty(to))
+      throw new Complaint(to === undefined ? what : `${what}, who is no process of the model`);
+    const seen = fieldsSeen(this.values.views, type, fields);
+    return receivers.map((receiver) => {
+      if (!isOf(message.from, from) || !isOf(message.to, receiver))
+        throw new Complaint(`${what}; in the model it goes from ${kindsOf(message.from)} to ${kindsOf(message.to)}`);
+      try {
+        const envelope = { message, from, to: receiver, fields: this.values.readFields(message.fields, seen) };
+        if (seen === fields) return envelope;
+        const text = dataText(fields, type);
+        const { key } = this.values.payloads.of({ type, ...fields });
+        return { ...envelope, content: { type, from, fields, text, key } };
+      } catch (problem) {
+        if (problem instanceof Misread) throw new Complaint(`${what} with a wrong value: ${problem.message}`);
+        throw problem;
+      }
+    });
+  }
+
+  /** As which of its processes it sends this: it may say so, with `from`, and need not where only one of them can. */
+  sent(message: Message | undefined, given: object): { readonly from: string; readonly fields: object } {
+    const { from, ...fields } = given as { readonly from?: unknown };
+    if (
+      typeof from === "string" &&
+      this.node.parts.some(({ name }) => name === from) &&
+      !message?.fields.some(({ name }) => name === "from")
+    )
+      return { from, fields };
+    const able = this.node.parts.find(({ name }) => message && isOf(message.from, name));
+    return { from: able?.name ?? this.node.name, fields: given };
+  }
+}
+
+const isEmpty = (to: unknown): boolean => Array.isArray(to) && to.length === 0;
+const isOf = ({ kinds }: Message["to"], name: string) => kinds.some(({ members }) => members.includes(name));
+const kindsOf = ({ kinds }: Message["to"]): string => kinds.map(({ name }) => name).join(" or ");

@@ -1,0 +1,110 @@
+/**
+ * Values of the model as code has them, and back: numbers, names, lists and objects, as in a log. Sets are lists, nothing is
+ * `null`. Members of an interchangeable type are their names, or what the user says that the n-th of them is.
+ */
+
+import {
+  type ImmutableMap,
+  type ImmutableSet,
+  List,
+  type MapValue,
+  type Value,
+  type Variant,
+} from "../../../checker/interpreter/index.ts";
+import type { Field, Type } from "../../../language/ir/index.ts";
+import { type Meanings, misread, modelValue, readFields } from "../../index.ts";
+import type { Options } from "../../protocol/definition/process.ts";
+import { dataText, type Projections } from "../../protocol/runtime/index.ts";
+import { Variants } from "../purity/variants.ts";
+import { Payloads } from "./payloads.ts";
+
+export class Values {
+  readonly views: Projections;
+  /** Of the data of all nodes. */
+  readonly variants = new Variants();
+  readonly payloads = new Payloads(this.variants);
+  private readonly given: Options["values"];
+  private readonly meanings: Meanings;
+
+  constructor(given: Options["values"] = {}, views: Projections = {}) {
+    this.views = views;
+    this.given = given;
+    this.meanings = {
+      process: (name) => name,
+      member: (type, data) => {
+        const text = dataText(data, type.name);
+        const member = type.members.find((name, at) => dataText(this.memberOf(type.name, name, at), name) === text);
+        return member ?? misread(data, type.members.join(", "));
+      },
+      absentIsNone: true,
+    };
+  }
+
+  /** Throws `Misread` when it is no value of the type. */
+  read(type: Type, data: unknown): Value {
+    return modelValue(type, data, this.meanings);
+  }
+
+  readFields(fields: readonly Field[], data: object): List<Value> {
+    return List(readFields(fields, data, this.meanings));
+  }
+
+  write(type: Type, value: Value): unknown {
+    switch (type.kind) {
+      case "symmetric":
+        return this.memberOf(type.name, value as string, type.members.indexOf(value as string));
+      case "variant": {
+        const { tag, index, arguments: given } = value as Variant;
+        const fields = type.cases[index]?.fields ?? [];
+        return fields.length === 0 ? tag : { [tag]: fields.map((field, at) => this.write(field.type, given.get(at)!)) };
+      }
+      case "option": {
+        const [item] = (value as Variant).arguments;
+        if (item === undefined) return null;
+        const written = this.write(type.item, item);
+        return type.item.kind === "option" ? { Some: [written] } : written;
+      }
+      case "record":
+        return this.writeFields(
+          type.fields,
+          type.fields.map(({ name }) => (value as ImmutableMap<string, Value>).get(name)!),
+        );
+      case "tuple":
+        return type.items.map((item, at) => this.write(item, (value as List<Value>).get(at)!));
+      case "seq":
+        return (value as List<Value>).toArray().map((item) => this.write(type.item, item));
+      case "set":
+        return (value as ImmutableSet<Value>)
+          .toArray()
+          .map((item) => this.write(type.item, item))
+          .sort(byText);
+      case "bag":
+        return [...(value as MapValue).entries]
+          .flatMap(([item, count]) => Array.from({ length: count as number }, () => this.write(type.item, item)))
+          .sort(byText);
+      case "map": {
+        const pairs = [...(value as MapValue).entries]
+          .map(([key, item]) => [this.write(type.key, key), this.write(type.value, item)] as const)
+          .sort(byText);
+        const isNamed = pairs.every(([key]) => ["string", "number", "boolean"].includes(typeof key));
+        return isNamed ? Object.fromEntries(pairs) : { "#map": pairs };
+      }
+      default:
+        return value;
+    }
+  }
+
+  writeFields(fields: readonly Field[], values: Iterable<Value>): { readonly [name: string]: unknown } {
+    return Object.fromEntries([...values].map((value, at) => [fields[at]!.name, this.write(fields[at]!.type, value)]));
+  }
+
+  private memberOf(type: string, name: string, at: number): unknown {
+    return this.given?.[type]?.(at + 1) ?? name;
+  }
+}
+
+const byText = (one: unknown, other: unknown): number => {
+  if (typeof one === "number" && typeof other === "number") return one - other;
+  const [a, b] = [dataText(one, ""), dataText(other, "")];
+  return a < b ? -1 : a > b ? 1 : 0;
+};

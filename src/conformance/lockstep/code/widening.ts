@@ -1,0 +1,50 @@
+/** From a model to the same with larger bounds, where a map to options may have more keys: there it is None. */
+
+import {
+  type Envelope,
+  type Machine,
+  type MapValue,
+  mapValue,
+  type State,
+  type Value,
+} from "../../../checker/interpreter/index.ts";
+import type { Model, Type } from "../../../language/ir/index.ts";
+import { blankOf } from "../../index.ts";
+import type { Actor } from "../model/adversary.ts";
+import { comparedFields } from "./compared-fields.ts";
+import type { Deed } from "./node.ts";
+
+const widened = (type: Type, value: Value): Value =>
+  type.kind === "map" && type.value.kind === "option"
+    ? mapValue(blankOf(type).concat((value as MapValue).entries))
+    : value;
+
+export function widenedEnvelope<Sent extends Envelope>({ messages }: Model, envelope: Sent): Sent {
+  const message = messages.find(({ name }) => name === envelope.message.name)!;
+  return { ...envelope, message, fields: envelope.fields.map((value, at) => widened(message.fields[at]!.type, value)) };
+}
+
+/** `model`: the smaller one, whose state it is. */
+export function widenedState(larger: Machine, state: State, model: Model): State {
+  const values = model.variables.map((variable, at) => {
+    const type = larger.model.variables[at]?.type ?? variable.type;
+    return (variable.process?.members ?? [undefined]).map((member) => widened(type, state.get(variable, member)));
+  });
+  const envelopes = model.networks.map(({ id }) =>
+    state
+      .envelopes(id)
+      .flatMap(({ envelope, count }) => Array.from({ length: count }, () => widenedEnvelope(larger.model, envelope))),
+  );
+  return larger.stateWith(values, envelopes);
+}
+
+export function widenedDeed(larger: Model, actor: Actor, { after, sent, ...deed }: Deed): Deed {
+  const fields = comparedFields(larger, actor);
+  const all = (values: typeof after.shown) =>
+    values.map((value, at) => value && widened(fields[at]!.variable.type, value));
+  return {
+    ...deed,
+    after: { ...after, shown: all(after.shown), kept: all(after.kept) },
+    sent: sent.map((envelope) => widenedEnvelope(larger, envelope)),
+  };
+}

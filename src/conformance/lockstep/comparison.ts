@@ -1,0 +1,109 @@
+/** Code beside its model, from the definition to what came of it: whoever asks has only to read the model and to tell the result. */
+
+import { createMachine } from "../../checker/interpreter/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+import { withoutBounds, withoutGhosts } from "../index.ts";
+import type { Protocol } from "../protocol/definition/protocol.ts";
+import { accountOfParting, briefAccountOfParting, type PartingAccount } from "./account.ts";
+import { Forgeries } from "./code/forgeries.ts";
+import { nodesOf } from "./code/membership.ts";
+import { CodeNode } from "./code/node.ts";
+import { abandonPrograms } from "./code/program.ts";
+import { Values } from "./code/values.ts";
+import { ModelSide } from "./model-side.ts";
+import type { Stop } from "./pausable.ts";
+import { guardProtocol } from "./purity/guard.ts";
+import type { HiddenState } from "./purity/hidden-state.ts";
+import { wayOf } from "./replay.ts";
+import { type PartingScene, sceneOfParting } from "./scene.ts";
+import { type Compared, type Exploration, explorePairs } from "./search.ts";
+
+export interface CodeAndModel extends Pick<Exploration, "runner" | "legacy"> {
+  readonly protocol: Omit<Protocol, "model">;
+  readonly model: Model;
+  /** One way to take, and no other. */
+  readonly replay?: readonly string[] | undefined;
+  /** The same with more room in everything that only bounds its exploration. */
+  readonly larger: () => Model;
+}
+
+export interface ComparisonOutcome extends Compared {
+  /** Whether `within` has kept the search from something. */
+  readonly isNarrowed: boolean;
+  /** Where the two part. */
+  readonly account?: PartingAccount;
+  readonly scene?: PartingScene;
+  /** Of `goal.givenUp`, unless there is a violation. */
+  readonly givenUpAccount?: PartingAccount;
+  /** What has happened until then, to be replayed; nothing, when it shows only in many calls. */
+  readonly way?: readonly string[] | undefined;
+}
+
+const standardPairs = 100_000;
+
+/** Only a `Stop` when a limit is reached before the search can begin. */
+export async function compareWithModel(question: CodeAndModel): Promise<ComparisonOutcome | Stop> {
+  const guard = guardProtocol(question.protocol, { inspects: true });
+  try {
+    const run = () => compare({ ...question, protocol: guard.protocol }, guard.hiddenState);
+    let outcome = await run();
+    // A promise from the code may use a turn only now; the second search fails at its first call.
+    if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
+    return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
+  } finally {
+    guard.close();
+    abandonPrograms(Object.values(question.protocol.processes));
+  }
+}
+
+async function compare(
+  { protocol, model, larger, replay, runner, legacy }: CodeAndModel,
+  hiddenState: HiddenState | undefined,
+): Promise<ComparisonOutcome | Stop> {
+  const { processes, within, pairs = standardPairs } = protocol;
+  const values = new Values(protocol.values, protocol.messages);
+  const members = nodesOf(model, processes);
+  const prepared = runner.runBriefly(() => {
+    const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, hiddenState));
+    return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes) };
+  });
+  if ("stop" in prepared) return prepared.stop;
+  const { nodes, side } = prepared.value;
+  let unbounded: ModelSide | undefined;
+  let isNarrowed = false;
+  const explored = await explorePairs({
+    nodes,
+    model: side,
+    unbounded: () => {
+      unbounded ??= new ModelSide(createMachine(withoutGhosts(withoutBounds(larger()))), nodes, true);
+      return unbounded;
+    },
+    values,
+    forgeries: protocol.forgery && new Forgeries(protocol.forgery, nodes),
+    within:
+      within &&
+      ((...given) => {
+        const answer = within(...given);
+        isNarrowed ||= answer !== true;
+        return answer;
+      }),
+    protocol,
+    mostPairs: pairs,
+    replay,
+    runner,
+    legacy,
+  });
+  const compared = { ...explored, isNarrowed };
+  const { parting, goal } = compared;
+  if (!parting)
+    return goal.givenUp ? { ...compared, givenUpAccount: accountOfParting(goal.givenUp, nodes, side) } : compared;
+  const way = wayOf(parting, side.machine);
+  // The explanation enumerates the model's steps again, which may take longer than the search did.
+  const brief = briefAccountOfParting(parting, nodes, side);
+  const explained = runner.runBriefly(() => {
+    const account = accountOfParting(parting, nodes, side);
+    const [codes, differing] = [members.map(({ code }) => code), account.differences.map(({ what }) => what)];
+    return { account, scene: sceneOfParting(parting, nodes, codes, differing, side) };
+  });
+  return { ...compared, way, ...("value" in explained ? explained.value : { account: brief }) };
+}

@@ -1,0 +1,121 @@
+/**
+ * The code when nothing fails any more: its calls, kept by what a node has in its memory and what it is given. Nothing is compared
+ * with the model here, so that calls may lead beyond its bounds; the contract has none.
+ */
+
+import { cached } from "../../../base/source/index.ts";
+import { isRecord, type Wait, waitOf } from "../../protocol/runtime/index.ts";
+import type { Breach, Calls } from "../code/calls.ts";
+import type { CodeNode, Input, NodeState } from "../code/node.ts";
+import { type RunningTimer, timersOf } from "../code/timers.ts";
+
+export interface CalmNode {
+  readonly id: number;
+  readonly node: CodeNode;
+  readonly memory: unknown;
+}
+
+/** A message on its way. */
+export interface Letter {
+  readonly id: number;
+  /** The place of the receiver. */
+  readonly to: number;
+  readonly receiver: string;
+  readonly input: Input;
+}
+
+export interface CalmCall {
+  readonly after: CalmNode;
+  readonly sent: readonly Letter[];
+  readonly timers: readonly RunningTimer[];
+  /** What is written to memory that nodes share, by variable or by node. */
+  readonly shared: readonly object[];
+  /** To clients. */
+  readonly answers: readonly Input[];
+  readonly breach?: Breach;
+}
+
+export class CalmCalls {
+  private readonly nodes: readonly CodeNode[];
+  private readonly contract: Calls;
+  private readonly waits: { readonly [name: string]: Wait };
+  private readonly states = new Map<CodeNode, Map<string, CalmNode>>();
+  private readonly ofSearch = new WeakMap<NodeState, CalmNode>();
+  private readonly letters = new Map<string, Letter>();
+  private readonly timers = new Map<string, number>();
+  private readonly known = new Map<string, CalmCall>();
+
+  constructor(nodes: readonly CodeNode[], contract: Calls, waits: { readonly [name: string]: Wait } = {}) {
+    this.nodes = nodes;
+    this.contract = contract;
+    this.waits = waits;
+  }
+
+  /** A node as the search has it; one that is down has recovered. */
+  nodeOf(node: CodeNode, state: NodeState): CalmNode {
+    return cached(this.ofSearch, state, () => this.node(node, (state.up ? state : node.recovered(state)).memory));
+  }
+
+  letter(to: number, input: Input): Letter {
+    const text = `${to} ${this.nodes[to]!.keyOf(input)}`;
+    return cached(this.letters, text, () => ({ id: this.letters.size, to, receiver: this.nodes[to]!.name, input }));
+  }
+
+  /** Of the text of a timer. */
+  numberOf(text: string): number {
+    return cached(this.timers, text, () => this.timers.size);
+  }
+
+  /** The later a node comes in the list, the longer it waits, so that they don't all do the same at once. */
+  milliseconds(after: unknown, at: number): number {
+    const [from, to] = waitOf(after, this.waits);
+    return Math.round(from + ((to - from) * at) / Math.max(1, this.nodes.length - 1));
+  }
+
+  /** `name`: equal for equal inputs. */
+  take({ id, node, memory }: CalmNode, input: Input, name: string): CalmCall {
+    const key = `${node.name} ${id} ${name}`;
+    return cached(this.known, key, () => this.call(node, memory, input));
+  }
+
+  private call(node: CodeNode, before: unknown, input: Input): CalmCall {
+    const { steps, effects } = node.ask(before, input);
+    let after = before;
+    const sent: Letter[] = [];
+    const shared: object[] = [];
+    const answers: Input[] = [];
+    for (const effect of effects) {
+      if (effect.kind === "state") after = effect.state;
+      if (effect.kind === "share") shared.push(this.sharedAfter(input, effect.writes));
+      if (effect.kind !== "send") continue;
+      const { to, message } = node.outgoing(effect.message);
+      for (const name of to) {
+        const at = this.nodes.findIndex((other) => other.isCalled(name));
+        const receiver = this.nodes[at];
+        if (receiver) sent.push(this.letter(at, receiver.parts.length > 1 ? { ...message, to: name } : message));
+        else answers.push({ ...message, to: name });
+      }
+    }
+    const breach = this.contract.breachOfStep(node, { me: node.me, before, input, steps, after });
+    const timers = timersOf(node, steps);
+    return { after: this.node(node, after), sent, shared, timers, answers, ...(breach ? { breach } : {}) };
+  }
+
+  /** Of what a node writes of its own, the rest stays. */
+  private sharedAfter({ shared }: Input, writes: { readonly [name: string]: unknown }): object {
+    const before = isRecord(shared) ? shared : {};
+    return Object.fromEntries(
+      Object.entries(writes).map(([name, value]) => {
+        const own = before[name];
+        const isNode = this.nodes.some((node) => node.isCalled(name));
+        return [name, isNode && isRecord(own) && isRecord(value) ? { ...own, ...value } : value];
+      }),
+    );
+  }
+
+  private node(node: CodeNode, memory: unknown): CalmNode {
+    const text = node.textOf(memory);
+    const states = cached(this.states, node, () => new Map<string, CalmNode>());
+    return cached(states, text, () => ({ id: states.size, node, memory }));
+  }
+}

@@ -1,0 +1,219 @@
+/**
+ * What the code does on its own when nothing fails any more: whoever is down comes back, then messages arrive, timers that have
+ * run out fire, clients ask, and when nothing of that is left, time passes. Everything comes in a fixed order, so that each state
+ * has one continuation; equal states have equal keys.
+ */
+
+import type { Goal } from "../../protocol/definition/protocol.ts";
+import { type Complaint, complaintOf, dataText } from "../../protocol/runtime/index.ts";
+import type { Breach } from "../code/calls.ts";
+import type { Input } from "../code/node.ts";
+import type { RunningTimer } from "../code/timers.ts";
+import type { CalmCall, CalmCalls, CalmNode, Letter } from "./calm-calls.ts";
+
+/** Where it begins. */
+export interface CalmStart {
+  readonly nodes: readonly CalmNode[];
+  /** Of each node. */
+  readonly timers: readonly (readonly RunningTimer[])[];
+  /** What comes to nodes that have to start, or to come back. */
+  readonly first: readonly (readonly [node: number, input: Input])[];
+  readonly letters: readonly Letter[];
+  /** Nodes that are byzantine, by place: from now on they say nothing. */
+  readonly silent: readonly number[];
+  /** The memory that nodes share. */
+  readonly shared: object | undefined;
+  /** So often time passes before anything that is sent arrives. */
+  readonly silence: number;
+}
+
+interface Countdown extends Pick<RunningTimer, "input" | "text"> {
+  /** Equal for equal texts. */
+  readonly id: number;
+  left: number;
+}
+
+/** What happened: a node has had an input. */
+export interface CalmStep {
+  readonly before: CalmNode;
+  readonly input: Input;
+  readonly call: CalmCall;
+  /** What it sends is still lost. */
+  readonly isUnheard: boolean;
+}
+
+/** How code goes on that does not come to its goal when nothing fails any more. */
+export interface Standstill {
+  readonly steps: readonly CalmStep[];
+  /** How often time passes in which everything is still lost. */
+  readonly silence: number;
+  /** What is missing of the goal. */
+  readonly missing: string;
+  /** It comes to rest, or goes round, or is given up at `Goal.maxSteps`; or its last step breaks the contract, or throws. */
+  readonly ending: "rest" | "round" | "endless" | "breach" | "complaint";
+  readonly breach?: Breach;
+  readonly complaint?: Complaint;
+}
+
+export class Calm {
+  private readonly calls: CalmCalls;
+  private readonly goal: Goal;
+  private readonly nodes: CalmNode[];
+  private first: CalmStart["first"];
+  /** In the order of sending. */
+  private letters: readonly Letter[];
+  private readonly timers: Countdown[][];
+  private readonly silent: readonly number[];
+  private shared: object | undefined;
+  private sharedText: string;
+  private silence: number;
+  /** The request that is next, and how many nodes were asked since time has passed. */
+  private request = 0;
+  private asked = 0;
+
+  constructor(calls: CalmCalls, goal: Goal, start: CalmStart) {
+    const { nodes, timers, first, letters, silent, shared, silence } = start;
+    this.calls = calls;
+    this.goal = goal;
+    this.nodes = [...nodes];
+    this.first = first.filter(([at]) => !silent.includes(at));
+    this.letters = letters;
+    this.timers = timers.map((list, at) =>
+      silent.includes(at) ? [] : list.map((timer) => this.countdown(at, timer)).sort(byText),
+    );
+    this.silence = silence;
+    this.silent = silent;
+    this.shared = shared;
+    this.sharedText = textOfShared(shared);
+  }
+
+  get key(): string {
+    let key = "";
+    for (const { id } of this.nodes) key += `${id},`;
+    for (const [at, { type }] of this.first) key += `!${at}${type}`;
+    for (const { id } of this.letters) key += `;${id}`;
+    for (const list of this.timers) {
+      key += "|";
+      for (const { id, left } of list) key += `${id} ${left},`;
+    }
+    return `${key}|${this.silence} ${this.request} ${this.asked} ${this.silent.join()}${this.sharedText}`;
+  }
+
+  /** The next step, carried out; nothing when time has to pass first. */
+  advance(): CalmStep | undefined {
+    return this.begin() ?? this.arrive() ?? this.fire() ?? this.ask();
+  }
+
+  /** What is missing of the goal, where nothing happens before time passes. */
+  missing(): string | undefined {
+    const honest = this.nodes.filter((_node, at) => !this.silent.includes(at));
+    const states = new Map(honest.map(({ node, memory }) => [node.name, memory]));
+    const lack = guarded("missing", () => this.goal.missing(states, this.shared));
+    const request = this.goal.requests?.[this.request];
+    return lack ?? (request && `nobody answers ${request.type}`);
+  }
+
+  /** Whether anything is left that time would bring about. */
+  get isWaiting(): boolean {
+    return this.timers.some((list) => list.length > 0);
+  }
+
+  /** Until the next timer has run out. */
+  wait(): void {
+    const passed = Math.min(...this.timers.flat().map(({ left }) => left));
+    for (const timer of this.timers.flat()) timer.left -= passed;
+    if (this.silence > 0) this.silence--;
+    this.asked = 0;
+  }
+
+  private begin(): CalmStep | undefined {
+    const [next, ...rest] = this.first;
+    if (!next) return undefined;
+    this.first = rest;
+    const [at, input] = next;
+    return this.give(at, input, input.type);
+  }
+
+  private arrive(): CalmStep | undefined {
+    const next = this.letters.findIndex(({ to }) => !this.silent.includes(to));
+    const letter = this.letters[next];
+    if (!letter) return undefined;
+    this.letters = this.letters.slice(next + 1);
+    return this.give(letter.to, letter.input, `${letter.id}`);
+  }
+
+  private fire(): CalmStep | undefined {
+    const at = this.timers.findIndex((list) => list.some(({ left }) => left <= 0));
+    const due = this.timers[at]?.find(({ left }) => left <= 0);
+    if (!due) return undefined;
+    this.timers[at] = this.timers[at]!.filter((timer) => timer !== due);
+    return this.give(at, { ...due.input, from: this.nodes[at]!.node.name }, `timer ${due.id}`);
+  }
+
+  private ask(): CalmStep | undefined {
+    const request = this.goal.requests?.[this.request];
+    if (!request) return undefined;
+    const { to, once, ...input } = request;
+    while (this.asked < this.nodes.length) {
+      const at = this.asked++;
+      const isLast = this.asked === this.nodes.length;
+      const isMeant = !this.silent.includes(at) && (to === undefined || isCalled(this.nodes[at]!, to));
+      const step = isMeant ? this.give(at, { from: "client", ...input }, `request ${this.request}`) : undefined;
+      if (once && isLast) this.goOn();
+      if (step) return step;
+    }
+    return undefined;
+  }
+
+  /** `name`: equal for equal inputs. */
+  private give(at: number, input: Input, name: string): CalmStep {
+    const before = this.nodes[at]!;
+    const call = this.shared
+      ? this.calls.take(before, { ...input, shared: this.shared }, `${name} ${this.sharedText}`)
+      : this.calls.take(before, input, name);
+    this.nodes[at] = call.after;
+    for (const writes of call.shared) {
+      this.shared = { ...this.shared, ...writes };
+      this.sharedText = textOfShared(this.shared);
+    }
+    if (this.silence === 0 && call.sent.length > 0) this.letters = [...this.letters, ...call.sent];
+    for (const timer of call.timers) {
+      const others = this.timers[at]!.filter(({ text }) => text !== timer.text);
+      this.timers[at] = timer.after === null ? others : [...others, this.countdown(at, timer)].sort(byText);
+    }
+    const request = this.goal.requests?.[this.request];
+    if (
+      request &&
+      !request.once &&
+      call.answers.some((answer) => guarded("isAnswer", () => this.goal.isAnswer?.(answer, request) ?? true))
+    )
+      this.goOn();
+    return { before, input, call, isUnheard: this.silence > 0 };
+  }
+
+  private goOn(): void {
+    this.request++;
+    this.asked = 0;
+  }
+
+  private countdown(at: number, { input, text, after }: RunningTimer): Countdown {
+    return { input, text, id: this.calls.numberOf(text), left: this.calls.milliseconds(after, at) };
+  }
+}
+
+/** An exception in a function of the goal is an error in the user's definition. */
+function guarded<Answer>(name: keyof Goal, call: () => Answer): Answer {
+  try {
+    return call();
+  } catch (problem) {
+    throw complaintOf("the goal", problem, `${name}(…)`);
+  }
+}
+
+const textOfShared = (shared: object | undefined): string => (shared ? dataText(shared, "shared memory") : "");
+
+/** By its own name, or that of its kind. */
+const isCalled = ({ node }: CalmNode, name: string): boolean =>
+  node.isCalled(name) || node.parts.some(({ kind }) => kind.name === name);
+
+const byText = (one: Countdown, other: Countdown): number => (one.text < other.text ? -1 : 1);

@@ -1,0 +1,94 @@
+/** Statistics of a lock-step search that release 0f38c42 reported, and that only `--json` and `--left-out` still show. */
+import type { Machine, Step } from "../../checker/interpreter/index.ts";
+import type { Action } from "../../language/ir/index.ts";
+import type { Successor } from "./outcome.ts";
+import type { StatePair } from "./pairs.ts";
+
+/** The deprecated options of `check lockstep`. */
+export interface LegacyOptions {
+  /** Also count the steps of the model that the code does not take. */
+  readonly leftOut?: boolean;
+  /** Check the goal from every n-th pair only; 0 for none. */
+  readonly progress?: number;
+}
+
+export interface LegacyFigures {
+  /** Steps of the code in which the model takes no action. */
+  readonly stutters: number;
+  /** Steps of the code with a crash in their middle. */
+  readonly interrupted: number;
+  /** Of the farthest pair; the first has depth 1. */
+  readonly depth: number;
+  readonly actions: readonly {
+    /** `Server.timeout`, `lose`. */
+    readonly name: string;
+    /** How often the action was part of a step. */
+    readonly taken: number;
+    /** With `leftOut`: its steps from the states of all pairs, and how many of these are not taken. */
+    readonly possible?: number;
+    readonly left?: number;
+  }[];
+}
+
+export class LegacyStatistics {
+  private readonly machine: Machine;
+  private readonly leftOut: boolean;
+  private readonly taken = new Map<Action, number>();
+  private readonly possible = new Map<Action, number>();
+  private readonly left = new Map<Action, number>();
+  /** The steps that were taken from the pair that is being expanded. */
+  private readonly takenHere = new Set<string>();
+  private stutters = 0;
+  private interrupted = 0;
+
+  constructor(machine: Machine, { leftOut = false }: LegacyOptions = {}) {
+    this.machine = machine;
+    this.leftOut = leftOut;
+  }
+
+  count(successor: Successor): void {
+    if (successor.kind !== "pair" && successor.kind !== "cut") return;
+    const { happening, ways = [] } = successor;
+    for (const { label } of ways[0]?.steps ?? []) increment(this.taken, label.action);
+    if (this.leftOut) for (const { steps } of ways) if (steps[0]) this.takenHere.add(this.identity(steps[0]));
+    if (successor.kind === "cut" || happening?.kind !== "code") return;
+    if (ways[0]?.steps.length === 0) this.stutters++;
+    if (happening.deed?.interrupted) this.interrupted++;
+  }
+
+  /** Called when all successors of `pair` have been counted. */
+  expanded({ states }: StatePair): void {
+    if (!this.leftOut) return;
+    for (const step of this.machine.expand(states[0]!).steps) {
+      increment(this.possible, step.label.action);
+      if (!this.takenHere.has(this.identity(step))) increment(this.left, step.label.action);
+    }
+    this.takenHere.clear();
+  }
+
+  /** `pairs` are in breadth-first order. */
+  figures(pairs: readonly StatePair[]): LegacyFigures {
+    const actions = this.machine.model.actions.map((action) => ({
+      name: action.process ? `${action.process.name}.${action.name}` : action.name,
+      taken: this.taken.get(action) ?? 0,
+      ...(this.leftOut ? { possible: this.possible.get(action) ?? 0, left: this.left.get(action) ?? 0 } : {}),
+    }));
+    return { stutters: this.stutters, interrupted: this.interrupted, depth: (pairs.at(-1)?.depth ?? 0) + 1, actions };
+  }
+
+  /** Not by the target: a step that the search has from its cache leads to the target of an earlier, similar state. */
+  private identity({ label: { action, self, parameters, envelope } }: Step): string {
+    const { show } = this.machine;
+    const message = envelope && [
+      envelope.message.name,
+      envelope.from,
+      envelope.to,
+      ...envelope.fields.map((field) => show(field)),
+    ];
+    return JSON.stringify([action.id, self, parameters.map(({ value }) => show(value)), message]);
+  }
+}
+
+const increment = (counts: Map<Action, number>, action: Action): void => {
+  counts.set(action, (counts.get(action) ?? 0) + 1);
+};

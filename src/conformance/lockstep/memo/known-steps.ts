@@ -1,0 +1,65 @@
+/**
+ * The steps that nodes can take in the model, found once for all states in which they look the same to a node. Many steps of the
+ * code are followed through the same actions, and one that the model can't follow is looked for through all of them.
+ */
+
+import { cached } from "../../../base/source/index.ts";
+import type { Changes, Machine, State, Step } from "../../../checker/interpreter/index.ts";
+import type { Actor } from "../model/adversary.ts";
+import { isOfCode, NodeView } from "./view.ts";
+
+interface Known {
+  readonly before: State;
+  readonly steps: readonly Step[];
+  /** Of each step, once they are taken again. */
+  changes?: readonly Changes[];
+}
+
+export class KnownSteps {
+  private readonly machine: Machine;
+  private readonly views = new Map<string, NodeView>();
+  private readonly known = new Map<string, Known>();
+
+  constructor(machine: Machine) {
+    this.machine = machine;
+  }
+
+  /** Those of all that the node may do by itself. */
+  ofActions(state: State, actor: Actor, isMeant: (step: Step) => boolean): readonly Step[] {
+    return this.of(state, actor, "", isMeant, () =>
+      actor.parts.flatMap(({ name: self, kind }) =>
+        (["action", "step"] as const).flatMap((what) =>
+          this.machine.model.actions
+            .filter((action) => action.kind === what && action.process?.name === kind.name)
+            .flatMap((action) => this.machine.take(state, { action, self }).steps),
+        ),
+      ),
+    );
+  }
+
+  /** `which`: what tells these steps of the node from others; `isMeant`: only these are asked for. */
+  of(
+    state: State,
+    actor: Actor,
+    which: string,
+    isMeant: (step: Step) => boolean,
+    find: () => readonly Step[],
+  ): readonly Step[] {
+    const view = cached(this.views, actor.name, () => new NodeView(this.machine, actor, isOfCode));
+    const text = view.wholeTextOf(state);
+    if (text === undefined) return find().filter(isMeant);
+    const key = `${actor.name} ${which}\n${text}`;
+    const known = this.known.get(key);
+    if (!known) {
+      const steps = find();
+      this.known.set(key, { before: state, steps });
+      return steps.filter(isMeant);
+    }
+    const { before, steps } = known;
+    known.changes ??= steps.map((step) => this.machine.changes(before, [step]));
+    const { changes } = known;
+    return steps.flatMap((step, at) =>
+      isMeant(step) ? [{ ...step, target: this.machine.changed(state, changes[at]!) }] : [],
+    );
+  }
+}

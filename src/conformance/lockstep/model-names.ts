@@ -1,0 +1,30 @@
+/** The names that a model has for what the nodes of a kind do: for the traces of simulated runs and processes. */
+import type { Model } from "../../language/ir/index.ts";
+import type { Me } from "../protocol/definition/process.ts";
+import type { ModelNames } from "../protocol/runtime/index.ts";
+import { comparedVariables } from "./code/compared-fields.ts";
+
+export const modelNamesOf = (model: Model, { names }: Me, views?: ModelNames["views"]): ModelNames => ({
+  parts: Object.entries<string>(names).map(([kind, process]) => ({
+    process,
+    variables: comparedVariables(model, kind).map(({ name, type }) => ({
+      name,
+      isSequence: type.kind === "seq",
+      isMap: type.kind === "map",
+    })),
+  })),
+  messages: new Set(model.messages.map(({ name }) => name)),
+  views,
+  processes: new Set(model.processes.flatMap(({ members }) => members)),
+});
+
+/** Of a node that is several processes: by message, which of them sends it. */
+export function sendersOf({ messages }: Model, { names }: Me): ReadonlyMap<string, string> {
+  const own: readonly string[] = Object.values(names);
+  return new Map(
+    messages.flatMap(({ name, from }) => {
+      const sender = own.find((one) => from.kinds.some(({ members }) => members.includes(one)));
+      return sender === undefined ? [] : [[name, sender] as const];
+    }),
+  );
+}

@@ -1,0 +1,77 @@
+/** Synchronous rounds as the model runs them: one step for all processes, each of which finds in its inbox what was sent before. */
+import {
+  type Envelope,
+  equal,
+  ImmutableMap,
+  type Machine,
+  none,
+  type State,
+  some,
+} from "../../../checker/interpreter/index.ts";
+import type { Explained } from "./adversary.ts";
+import type { Mail } from "./mail.ts";
+
+export class Synchrony {
+  private readonly machine: Machine;
+  private readonly mail: Mail;
+
+  constructor(machine: Machine, mail: Mail) {
+    this.machine = machine;
+    this.mail = mail;
+  }
+
+  /** Every way through the next round; none after the last one. */
+  ways(states: readonly State[]): { readonly ways: readonly Explained[]; readonly cut: number } {
+    const ways: Explained[] = [];
+    let cut = 0;
+    for (const action of this.machine.model.actions.filter(({ kind }) => kind === "round"))
+      for (const state of states) {
+        const attempt = this.machine.take(state, { action });
+        cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
+        ways.push(...attempt.steps.map((step) => ({ state: step.target, steps: [step] })));
+      }
+    return { ways, cut };
+  }
+
+  /** The number of the next round. */
+  next(state: State): unknown {
+    const variable = this.machine.model.variables.find(({ role }) => role === "round");
+    return variable && state.get(variable);
+  }
+
+  /** What these processes may receive together: what was sent, and one list for each way in which byzantine senders may lie. */
+  inboxes(state: State, receivers: readonly string[]): readonly (readonly Envelope[])[] {
+    const { isOfRound } = this.mail;
+    const sent = this.mail.sentTo(state, receivers).filter(isOfRound);
+    // Before the first round nobody can have sent anything.
+    if (this.next(state) === 0) return [sent];
+    const lies = new Map<string, Envelope[]>();
+    for (const lie of this.mail.forged(state, receivers).filter(isOfRound))
+      lies.set(channelOf(lie), [...(lies.get(channelOf(lie)) ?? []), lie]);
+    return [...lies.values()].reduce<readonly (readonly Envelope[])[]>(
+      (rows, some) => rows.flatMap((row) => [row, ...some.map((lie) => [...row, lie])]),
+      [sent],
+    );
+  }
+
+  /** What must be in flight when these have been sent in a round: what was sent in the one before is gone. */
+  after(before: State, sent: readonly Envelope[]): readonly string[] {
+    const everybody = this.machine.model.processes.flatMap(({ members }) => members);
+    return this.mail.after(before, this.mail.sentTo(before, everybody).filter(this.mail.isOfRound), sent);
+  }
+
+  /** Whether the model's processes have found the same lies in their inboxes. It says so only of messages that they look at. */
+  isReceived({ steps }: Explained, received: readonly Envelope[], receivers: readonly string[]): boolean {
+    const picks = steps.flatMap(({ label }) => label.picks);
+    return picks.every(({ name, value }) => {
+      const to = / from \S+ to (\S+)$/.exec(name)?.[1];
+      if (to === undefined || !receivers.includes(to)) return true;
+      const envelope = received.find((one) => channelOf(one) === name);
+      const content = envelope?.message.fields.map((field, at) => [field.name, envelope.fields.get(at)!] as const);
+      return equal(value, content ? some(ImmutableMap(content)) : none);
+    });
+  }
+}
+
+/** As the interpreter calls the choice of what a byzantine process sends. */
+const channelOf = ({ message, from, to }: Envelope): string => `${message.name} from ${from} to ${to}`;

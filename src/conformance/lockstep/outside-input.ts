@@ -1,0 +1,133 @@
+/**
+ * What comes to a node from outside: why it can't be what the model calls so. Bounds of the model are not looked at, as in a log,
+ * and its interchangeable values may be anything.
+ */
+
+import { closest } from "../../base/source/index.ts";
+import type { Field, Model, ProcessKind } from "../../language/ir/index.ts";
+import { type Meanings, Misread, readFields } from "../index.ts";
+import { Complaint, fieldsSeen, type Projections, type TypedData } from "../protocol/runtime/index.ts";
+
+/** What the code of a node says that may come at any moment. */
+export interface OwnInputs {
+  /** Its name, and those that it has as other processes. */
+  readonly names: readonly string[];
+  readonly types: ReadonlySet<string>;
+}
+
+/** Who has no code, and sends messages to those who have. */
+export function askersOf({ messages }: Model, hasCode: (kind: ProcessKind) => boolean): readonly ProcessKind[] {
+  const sent = messages.filter(({ to }) => to.kinds.some(hasCode));
+  const senders = new Set(sent.flatMap(({ from }) => from.kinds));
+  return [...senders].filter((kind) => !hasCode(kind));
+}
+
+export class OutsideInputs {
+  private readonly model: Model;
+  private readonly hasCode: (kind: ProcessKind) => boolean;
+  private readonly own: readonly OwnInputs[];
+  private readonly views: Projections | undefined;
+  private readonly meanings: Meanings;
+
+  /** Whose code is not in `own` takes the actions of the model. */
+  constructor(model: Model, codeKinds: ReadonlySet<string>, own: readonly OwnInputs[], views?: Projections) {
+    this.views = views;
+    this.model = model;
+    this.own = own;
+    this.hasCode = ({ name }) => codeKinds.has(name);
+    const everybody = new Set(model.processes.flatMap(({ members }) => members));
+    const anyClient = model.processes.find((kind) => !this.hasCode(kind))?.members[0];
+    this.meanings = {
+      // There may be more clients than the model has.
+      process: (name) => (everybody.has(name) ? name : (anyClient ?? name)),
+      member: ({ members }) => members[0] ?? "",
+      absentIsNone: true,
+    };
+  }
+
+  isMessage = (type: string): boolean => this.model.messages.some(({ name }) => name === type);
+
+  /** What was probably meant, if neither model nor code know anything that is called so. */
+  misspelt(type: string): string | undefined {
+    const { messages, actions } = this.model;
+    const known = [...messages, ...actions].map(({ name }) => name).concat(...this.own.map(({ types }) => [...types]));
+    return known.includes(type) ? undefined : closest(type, known);
+  }
+
+  askers = (): readonly ProcessKind[] => askersOf(this.model, this.hasCode);
+
+  /** Who sends a message without having code, and which nodes it may go to; for an action of the model, whose it is. */
+  correspondents(type: string): { readonly senders: readonly string[]; readonly receivers: readonly string[] } {
+    const { messages, actions } = this.model;
+    const membersOf = (kinds: readonly ProcessKind[]) => kinds.flatMap(({ members }) => members);
+    const message = messages.find(({ name }) => name === type);
+    if (message) {
+      const senders = message.from.kinds.filter((kind) => !this.hasCode(kind));
+      const receivers = senders.length > 0 ? message.to.kinds.filter(this.hasCode) : [];
+      return { senders: membersOf(senders), receivers: membersOf(receivers) };
+    }
+    const own = actions.filter(({ name, kind }) => kind === "action" && name === type);
+    const kinds = own.flatMap(({ process }) => (process && this.hasCode(process) ? [process] : []));
+    const silent = membersOf([...new Set(kinds)]).filter((name) => !this.own.some(({ names }) => names.includes(name)));
+    const others = this.own.flatMap(({ names, types }) => (types.has(type) ? names.slice(0, 1) : []));
+    return { senders: [], receivers: [...silent, ...others] };
+  }
+
+  /** Everything that nodes may be asked for, as people write it: `c1: Request server`. */
+  examples(): readonly string[] {
+    const messages = this.model.messages.map(({ name, fields }) => ({ name, fields }));
+    const own = this.model.actions.filter(({ kind }) => kind === "action");
+    const actions = own.map(({ name, parameters }) => ({ name, fields: parameters.map(({ local }) => local) }));
+    const types = new Set(this.own.flatMap(({ types }) => [...types]));
+    for (const { name } of [...messages, ...actions]) types.delete(name);
+    const others = [...types].map((name) => ({ name, fields: [] }));
+    return [...messages, ...actions, ...others].flatMap(({ name, fields }) => {
+      const { senders, receivers } = this.correspondents(name);
+      if (receivers.length === 0) return [];
+      const told = fields.map((field) => `${field.name}=…`);
+      return [[...senders.slice(0, 1).map((sender) => `${sender}:`), name, ...told, receivers[0]].join(" ")];
+    });
+  }
+
+  /** Of a message of another node to one of these kinds. */
+  problemWithMessage(kinds: readonly string[], { type, from, ...given }: TypedData): string | undefined {
+    const { to, ...fields } = kinds.length > 1 ? given : { ...given, to: undefined };
+    const message = this.model.messages.find(({ name }) => name === type);
+    if (!message) return `the model has no message ${type}`;
+    if (!message.from.kinds.some(({ members }) => members.includes(String(from))))
+      return `${type} does not come from ${from}`;
+    const receivers = message.to.kinds.filter(({ name }) => kinds.includes(name));
+    if (receivers.length === 0) return `${type} is not sent to ${kinds.join(", ")}`;
+    if (kinds.length > 1 && !receivers.some(({ members }) => members.includes(String(to))))
+      return `${type} is not sent to ${to}`;
+    return this.problemWithFields(message.fields, fields, type);
+  }
+
+  /** Of what a client asks. What the model does not have is for the code to understand. */
+  problemWithRequest(kinds: readonly string[], { type, from: _, ...fields }: TypedData): string | undefined {
+    if (type === "start" || type === "restart") return `nobody asks for a ${type}`;
+    const message = this.model.messages.find(({ name }) => name === type);
+    if (message) {
+      if (message.from.kinds.every(this.hasCode)) return `${type} comes from nodes, and not from clients`;
+      if (!message.to.kinds.some(({ name }) => kinds.includes(name)))
+        return `${type} is not sent to ${kinds.join(", ")}`;
+      return this.problemWithFields(message.fields, fields, type);
+    }
+    const action = this.model.actions.find(
+      ({ name, process, kind }) => kind === "action" && name === type && kinds.includes(process?.name ?? ""),
+    );
+    const parameters = action?.parameters.map(({ local }) => local) ?? [];
+    const told = parameters.filter(({ name }) => name in fields);
+    return this.problemWithFields(told, Object.fromEntries(told.map(({ name }) => [name, fields[name]])), type);
+  }
+
+  private problemWithFields(fields: readonly Field[], given: object, type: string): string | undefined {
+    try {
+      readFields(fields, fieldsSeen(this.views, type, given), this.meanings);
+      return undefined;
+    } catch (problem) {
+      if (problem instanceof Misread || problem instanceof Complaint) return `of ${type}: ${problem.message}`;
+      throw problem;
+    }
+  }
+}

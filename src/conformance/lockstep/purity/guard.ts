@@ -1,0 +1,154 @@
+/**
+ * Wraps every function of a definition, so that a search or a simulation notices what a pure, synchronous function would not do:
+ * return a promise, read a clock or a random source, start a timer, or keep state of its own.
+ */
+
+import type { CodeWarning, Processes } from "../../protocol/definition/process.ts";
+import type { Protocol } from "../../protocol/definition/protocol.ts";
+import { NoFunction, refuseDeferred } from "../../protocol/runtime/index.ts";
+import { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
+import { exactText } from "./exact-text.ts";
+import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
+import { Inspector } from "./inspector.ts";
+import { isProgramCall, Observer, observed, removeHooks } from "./interception.ts";
+import { Prober } from "./probes.ts";
+import { Reachable } from "./reachable.ts";
+
+export interface Guarded<Definition> {
+  readonly protocol: Definition;
+  /** For the nodes of a search. Undefined unless `inspects` was asked for and Node has an inspector. */
+  readonly hiddenState: HiddenState | undefined;
+  warnings(): readonly CodeWarning[];
+  /**
+   * Lets promises that the code has created settle. True if one of them has used a turn after its rule returned: from then on,
+   * every call of the definition fails with that error.
+   */
+  hasFailedLate(): Promise<boolean>;
+  /** Call it after the last call of the definition, if `inspects` was asked for. */
+  close(): void;
+}
+
+const maxSettlingTurns = 100;
+
+type Callback = (...given: never[]) => unknown;
+type Table = { readonly [name: string]: Callback | undefined };
+
+/** `inspects`: whether to watch variables of modules and closures too. Call this before any function of the definition. */
+export function guardProtocol<Definition extends Omit<Protocol, "model">>(
+  protocol: Definition,
+  { inspects = false }: { readonly inspects?: boolean } = {},
+): Guarded<Definition> {
+  const observer = new Observer();
+  const inspector = Inspector.open();
+  observer.hooksImports = true;
+  let hiddenState: HiddenState | undefined;
+  if (inspector) {
+    const reachable = new Reachable(inspector, { ...protocol.processes, messages: protocol.messages });
+    const variables = hookCaptured(reachable, observer, inspector);
+    if (inspects) {
+      hookVariables(variables, inspector);
+      hookPrivateFields(reachable, inspector);
+      hiddenState = new HiddenState(inspector, reachable, observer);
+    } else inspector.close();
+  }
+  return {
+    protocol: wrapped(protocol, observer),
+    hiddenState,
+    warnings: () => [...observer.warnings.values()],
+    async hasFailedLate() {
+      if (![...observer.warnings.values()].some(({ call }) => call === "Promise")) return false;
+      // Microtasks, since timers may be fake ones that never fire.
+      for (let turn = 0; turn < maxSettlingTurns; turn++) await undefined;
+      return observer.lateUse !== undefined;
+    },
+    close() {
+      removeHooks();
+      inspector?.close();
+    },
+  };
+}
+
+/** Undoes everything that is in place while user code runs. For code that was terminated from outside, which skips `finally`. */
+export function restoreGlobals(): void {
+  removeHooks();
+  restoreHiddenState();
+}
+
+function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definition, observer: Observer): Definition {
+  const prober = new Prober();
+
+  /** Only refuses promises and generators. */
+  const synchronous = <Fn extends Callback>(fn: Fn, name: string, self: unknown): Fn => {
+    const what = `what \`${name}\` returns`;
+    return ((...given) => {
+      const result: unknown = Reflect.apply(fn, self, given);
+      refuseDeferred(result, what);
+      return result;
+    }) as Fn;
+  };
+  /** Also notices clocks, random sources and timers. */
+  const watched: typeof synchronous = (fn, name, self) => {
+    const call = (...given: never[]) => {
+      if (observer.lateUse) throw new NoFunction(observer.lateUse.message);
+      return observed(observer, () => Reflect.apply(fn, self, given));
+    };
+    return synchronous(isProgramCall(fn) ? fn : (call as typeof fn), name, self);
+  };
+  /** Also fails if the result depends on them. A search does that itself for `step` and `recover`. */
+  const pure: typeof synchronous = (fn, name, self) => {
+    const call = watched(fn, name, self);
+    return ((...given) => {
+      const describe = () => `${name}(${given.map((one) => exactText(one, { aliases: false })).join(", ")})`;
+      return prober.call(() => call(...given), `\`${name}\``, describe);
+    }) as typeof fn;
+  };
+  /** The members of `owner` with these names, wrapped. */
+  const members = (owner: object, names: readonly string[], wrap: typeof synchronous, prefix = ""): Table =>
+    Object.fromEntries(
+      names.flatMap((name) => {
+        const fn: unknown = Reflect.get(owner, name);
+        return typeof fn === "function" ? [[name, wrap(fn as Callback, `${prefix}${name}`, owner)]] : [];
+      }),
+    );
+  const tables = (owner: object, names: readonly string[]) =>
+    Object.fromEntries(
+      names.flatMap((name) => {
+        const table = Reflect.get(owner, name) as Table | undefined;
+        return table ? [[name, inheriting(table, members(table, Object.keys(table), pure, `${name}.`))]] : [];
+      }),
+    );
+  /** `properties` and `timing` make rules that may remember, so these are never repeated. */
+  const factory: typeof synchronous = (fn, name, self) => {
+    const make = synchronous(fn, name, self);
+    return ((...given) => {
+      const rules = make(...given) as Table | undefined;
+      return rules && { ...rules, ...members(rules, Object.keys(rules), synchronous, `${name}.`) };
+    }) as typeof fn;
+  };
+  const code = (all: Processes): Processes =>
+    Object.fromEntries(
+      Object.entries(all).map(([kind, process]) => {
+        const own = {
+          ...members(process, ["step", "recover"], watched),
+          ...members(process, ["inputs", "detector"], pure),
+        };
+        return [kind, inheriting(process, { ...own, ...tables(process, ["shows"]) })];
+      }),
+    );
+
+  const { processes, liars, goal } = protocol;
+  return {
+    ...protocol,
+    ...members(protocol, ["within", "linearizable"], pure),
+    ...members(protocol, ["forgery"], watched),
+    ...members(protocol, ["properties", "timing"], factory),
+    ...tables(protocol, ["contract", "messages", "values"]),
+    processes: code(processes),
+    ...(liars && { liars: code(liars) }),
+    ...(goal && { goal: inheriting(goal, members(goal, ["missing", "isAnswer"], pure, "goal.")) }),
+  };
+}
+
+/** A copy with some members replaced. The original may be an instance of a class. */
+const inheriting = <Original extends object>(original: Original, replaced: object): Original =>
+  Object.assign(Object.create(Object.getPrototypeOf(original)), original, replaced);

@@ -1,0 +1,273 @@
+/**
+ * Finds out whether the code depends on state that it keeps outside of its arguments, in a module or a closure.
+ *
+ * Everything that the code can reach is recorded before its first call. If some of it has changed later, that may be a harmless
+ * cache or a test's counter, so it is not an error by itself. The calls are repeated, each with that state as it was at first, and
+ * then with counters far ahead; a different answer is the error. Afterwards the state is put back as the search left it.
+ */
+
+import { cached } from "../../../base/source/index.ts";
+import { Complaint, NoFunction } from "../../protocol/runtime/index.ts";
+import type { Inspector } from "./inspector.ts";
+import type { AnyFunction, Observer } from "./interception.ts";
+import { type PrivateField, type Reachable, variablesIn } from "./reachable.ts";
+import type { Snapshot } from "./snapshot.ts";
+
+export interface RepeatableCall {
+  /** Throws `NoFunction`, with `why`, if the answer is not the first one. */
+  again(why?: string): void;
+  /** Runs what has always run before this call, and may initialise a module. */
+  readonly start?: (() => void) | undefined;
+}
+
+/** A variable, or a property that is a number. */
+interface Cell {
+  readonly name: string;
+  get(): unknown;
+  set(value: unknown): void;
+}
+
+/** A variable or a private field that has changed. */
+interface Change {
+  readonly name: string;
+  readonly first: unknown;
+  readonly latest: unknown;
+  /** The functions that name it. */
+  readonly holders: AnyFunction[];
+  /** Of a private field. */
+  readonly field?: PrivateField;
+  cell?: Cell;
+}
+
+const maxCalls = 50_000;
+/** Values that are written back, for all calls together. */
+const maxResetWork = 20_000_000;
+/** Reading a `WeakMap` takes the inspector, which is slow. */
+const maxWeakResets = 200;
+const maxCounterCalls = 500;
+/** A counter is moved on to the next multiple of each of these, in turn. */
+const roundNumbers = [1e3, 2 ** 16, 1e6, 2 ** 31, 1e10];
+
+export class HiddenState {
+  /** The objects that were there before the first call, numbered. */
+  readonly constants: ReadonlyMap<object, number>;
+  private readonly inspector: Inspector;
+  private readonly reachable: Reachable;
+  private readonly observer: Observer;
+  private readonly calls: RepeatableCall[] = [];
+  private checked = 0;
+
+  constructor(inspector: Inspector, reachable: Reachable, observer: Observer) {
+    this.inspector = inspector;
+    this.reachable = reachable;
+    this.observer = observer;
+    this.constants = new Map([...reachable.objects.keys()].map(({ object }, at) => [object, at]));
+  }
+
+  record(call: RepeatableCall): void {
+    if (this.calls.length < maxCalls) this.calls.push(call);
+  }
+
+  /** Throws `NoFunction` if a recorded call depends on hidden state. */
+  check(): void {
+    if (this.checked === this.calls.length) return;
+    this.checked = this.calls.length;
+    const changes = [...this.changedVariables(), ...this.changedFields()];
+    this.findCells(changes);
+    const latest = [...this.reachable.objects.keys()].map((first) => [first, first.retake()] as const);
+    const objects = latest.flatMap(([first, now]) => (first.equals(now) ? [] : [first]));
+    if (changes.length + objects.length === 0) return;
+    const cells = changes.flatMap(({ cell }) => cell ?? []);
+    const values = cells.map((cell) => cell.get());
+    const putBack = () => {
+      for (const [, now] of latest) if (!now.equals(now.retake())) now.restore();
+      for (const [at, cell] of cells.entries()) cell.set(values[at]);
+    };
+    const reset = (resetsWeak = true) => {
+      for (const object of objects) if (resetsWeak || !object.isWeak) object.restore();
+      for (const { cell, first } of changes) cell?.set(first);
+    };
+    pendingRestore = putBack;
+    try {
+      this.checkFromStart(changes, objects, reset);
+      putBack();
+      this.checkCounters([...cells, ...objects.flatMap((first) => this.numbersOf(first))]);
+    } catch (problem) {
+      // Another search in this process must find the same error.
+      pendingRestore = reset;
+      throw problem;
+    } finally {
+      restoreHiddenState();
+    }
+  }
+
+  /** Scopes have no identity, so variables count as one if their names, their values and the names beside them agree. */
+  private changedVariables(): readonly Change[] {
+    const byScope = new Map<string, Change[]>();
+    for (const [fn, before] of this.reachable.variables) {
+      if (before.length === 0) continue;
+      const { scopes } = this.inspector.internalsOf(fn);
+      const now = variablesIn(
+        scopes,
+        before.map(({ name }) => name),
+      );
+      for (const { name, value: latest, depth } of now) {
+        const first = before.find((variable) => variable.name === name)!.value;
+        // A function changes when it is replaced with a hook.
+        if (Object.is(first, latest) || this.reachable.captures.some(({ value }) => value === first)) continue;
+        const known = cached(byScope, `${name} ${Object.keys(scopes[depth]!.object).join()}`, () => []);
+        const same = known.find((change) => Object.is(change.first, first) && Object.is(change.latest, latest));
+        if (same) same.holders.push(fn);
+        else known.push({ name, first, latest, holders: [fn] });
+      }
+    }
+    return [...byScope.values()].flat();
+  }
+
+  private changedFields(): readonly Change[] {
+    const current = new Map<object, ReadonlyMap<string, unknown>>();
+    return this.reachable.privateFields.flatMap((field) => {
+      const { owner, key, name, value: first } = field;
+      const latest = cached(current, owner, () => new Map(this.inspector.privateFieldsOf(owner))).get(key);
+      if (Object.is(first, latest)) return [];
+      const holders = [...this.reachable.variables.keys()].filter((fn) => String(fn).includes(`.${key}`));
+      return [{ name, first, latest, holders, field }];
+    });
+  }
+
+  /** A getter and a setter for a variable can only be made inside a function that sees it, so calls are repeated until one runs. */
+  private findCells(changes: readonly Change[]): void {
+    const isMissing = () => changes.some(({ cell }) => !cell);
+    for (const holder of new Set(changes.flatMap(({ holders }) => holders)))
+      this.inspector.onEntry(holder, (entry) => {
+        for (const change of changes.filter(({ cell, holders }) => !cell && holders.includes(holder))) {
+          const { name, field } = change;
+          const place = field ? `owner$.${field.key}` : name;
+          const make = entry.evaluate(`(owner$) => ({ get: () => ${place}, set: (value$) => { ${place} = value$; } })`);
+          const cell = (make as ((owner?: object) => Cell) | undefined)?.(field?.owner);
+          if (cell && isAssignable(cell)) change.cell = { ...cell, name };
+        }
+      });
+    for (const call of this.calls) {
+      if (!isMissing()) break;
+      call.again(dependsOn(changes.map(({ name }) => name)));
+    }
+  }
+
+  private checkFromStart(
+    changes: readonly Change[],
+    objects: readonly Snapshot[],
+    reset: (resetsWeak: boolean) => void,
+  ): void {
+    const names = [...changes.map(({ name }) => name), ...objects.map((one) => this.reachable.objects.get(one)!)];
+    const why = `${dependsOn(names)}; the second answer is that of a newly loaded module`;
+    const work = objects.reduce((sum, { size }) => sum + size, 1);
+    const weak = objects.filter(({ isWeak }) => isWeak).length;
+    // Variables may belong together with a weak collection, as a counter does that numbers its keys.
+    const isWeakNeeded = weak > 0 && (weak === objects.length || changes.length > 0);
+    const count = Math.min(Math.ceil(maxResetWork / work), isWeakNeeded ? maxWeakResets : maxCalls);
+    try {
+      for (const [at, { start, again }] of this.calls.slice(0, count).entries()) {
+        reset(at < maxWeakResets);
+        start?.();
+        again(why);
+      }
+    } catch (problem) {
+      if (changes.some(({ cell }) => !cell)) this.warn(names);
+      else if (problem instanceof NoFunction) throw problem;
+      else {
+        const details = problem instanceof Complaint ? problem.details : [];
+        const message = problem instanceof Error ? problem.message : String(problem);
+        throw new NoFunction(`${message}, where the same call has succeeded before`, [
+          ...details,
+          `why    ${dependsOn(names)}`,
+        ]);
+      }
+    }
+  }
+
+  /** A number that moves on each time the same calls are repeated gets arbitrarily far in a node that runs for long. */
+  private checkCounters(cells: readonly Cell[]): void {
+    const numbers = cells.filter((cell) => Number.isSafeInteger(cell.get()));
+    if (numbers.length === 0) return;
+    const stride = Math.ceil(this.calls.length / maxCounterCalls);
+    const calls = this.calls.filter((_, at) => at % stride === 0);
+    const drift = () => {
+      const before = numbers.map((cell) => cell.get() as number);
+      for (const { again } of calls) again(dependsOn(numbers.map(({ name }) => name)));
+      return numbers.map((cell, at) => (cell.get() as number) - before[at]!);
+    };
+    // The first round fills caches.
+    const [, second, third] = [drift(), drift(), drift()];
+    for (const [at, cell] of numbers.entries())
+      if (second[at] !== 0 && second[at] === third[at]) advance(cell, Math.sign(second[at]!), calls);
+  }
+
+  private numbersOf(first: Snapshot): readonly Cell[] {
+    const { object } = first;
+    const keys = [...first.retake().properties.keys()].filter((key) => !(Array.isArray(object) && key === "length"));
+    const name = this.reachable.objects.get(first)!;
+    return [
+      ...keys.map((key) => ({
+        name: `${name}.${String(key)}`,
+        get: () => Reflect.get(object, key),
+        set: (value: unknown) => void Reflect.set(object, key, value),
+      })),
+      ...(object instanceof Map ? [...object.keys()] : []).map((key) => ({
+        name,
+        get: () => (object as Map<unknown, unknown>).get(key),
+        set: (value: unknown) => void (object as Map<unknown, unknown>).set(key, value),
+      })),
+    ];
+  }
+
+  private warn(names: readonly string[]): void {
+    const message = `the code changes ${listed(names)} outside of its state, which could not be reset completely, and may depend on it`;
+    this.observer.warnings.set("hidden state", { message, call: names[0]! });
+  }
+}
+
+/** Only ever further, as the counter itself goes: code may rely on not seeing a value twice. */
+function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): void {
+  // For `++count` and for `count++`.
+  for (const round of roundNumbers)
+    for (const { again } of calls)
+      for (const short of [1, 0]) {
+        const value = sign * ((Math.floor((sign * (cell.get() as number) + 1) / round) + 1) * round - short);
+        cell.set(value);
+        try {
+          again(
+            `it depends on \`${cell.name}\`, a counter outside of its state; the second answer is that with ${value}`,
+          );
+        } catch (problem) {
+          if (problem instanceof NoFunction) throw problem;
+          // A test may count calls in order to end a search that runs away.
+          return;
+        }
+      }
+}
+
+/** An import can be read but not assigned; the module that exports it has it as a variable. */
+function isAssignable({ get, set }: Cell): boolean {
+  try {
+    set(get());
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function listed(names: readonly string[]): string {
+  const shown = [...new Set(names)].map((name) => `\`${name}\``);
+  return `${shown.slice(0, 4).join(", ")}${shown.length > 4 ? ", …" : ""}`;
+}
+
+const dependsOn = (names: readonly string[]): string => `it keeps ${listed(names)} outside of its state`;
+
+let pendingRestore: (() => void) | undefined;
+
+/** Also for a check that was terminated from outside, which skips `finally`. */
+export function restoreHiddenState(): void {
+  pendingRestore?.();
+  pendingRestore = undefined;
+}

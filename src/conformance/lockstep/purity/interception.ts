@@ -1,0 +1,245 @@
+/**
+ * Replaces clocks, random sources and timers with hooks that notice when user code calls them.
+ *
+ * Replacing them for each call would be slow, so the hooks are installed by the first call of user code and removed in the next
+ * microtask. Outside user code a hook only forwards to the original, so one that a module has captured stays harmless.
+ */
+import type { CodeWarning } from "../../protocol/definition/process.ts";
+import { isLateUse } from "../../protocol/definition/rules.ts";
+import { builtin } from "./builtins.ts";
+import { framesAbove, isOfRuntime, siteOf, userFrame } from "./call-site.ts";
+import { currentSources, type Readings, type Source } from "./sources.ts";
+
+export type AnyFunction = (...given: never[]) => unknown;
+
+/** What is intercepted for one definition, and what was found. */
+export class Observer {
+  /** By call site. */
+  readonly warnings = new Map<string, CodeWarning>();
+  /** Whether named imports of Node's modules must be hooked too, which is slow. */
+  hooksImports = false;
+  /** Properties of the user's objects that hold a source, as in `const clock = { now: Date.now }`. */
+  readonly captured: Source[] = [];
+  /** What a promise from the code was rejected with because it used a turn after its rule had returned. */
+  lateUse: Error | undefined;
+}
+
+/** The user code that is running. */
+let running: Observer | undefined;
+/** The probe that is running. */
+let readings: Readings | undefined;
+/** The clocks and random sources that the current call has read. */
+let reads: readonly CodeWarning[] = [];
+/** The promises that the current call has created. */
+const created: Promise<unknown>[] = [];
+let installed: { readonly observer: Observer; readonly undo: readonly (() => void)[] } | undefined;
+
+const hooks = new WeakMap<AnyFunction, AnyFunction>();
+/** The exports of the timer modules before any test has faked them. */
+const timerModules = [builtin("node:timers"), builtin("node:timers/promises")].map((owner) => ({
+  owner: (owner ?? {}) as Record<string, unknown>,
+  real: { ...owner } as Record<string, unknown>,
+}));
+
+/** Calls user code with the hooks in place. */
+export function observed<Result>(observer: Observer, call: () => Result): Result {
+  if (installed?.observer !== observer) {
+    install(observer);
+    void Promise.resolve().then(uninstall);
+  }
+  const outer = running;
+  running = observer;
+  try {
+    return call();
+  } finally {
+    running = outer;
+    if (!outer && created.length > 0) for (const promise of created.splice(0)) watchRejection(promise, observer);
+  }
+}
+
+/** The code has been warned of, and a rejection must not end the process. */
+function watchRejection(promise: Promise<unknown>, observer: Observer): void {
+  promise.catch((problem: unknown) => {
+    if (isLateUse(problem)) observer.lateUse ??= problem;
+  });
+}
+
+function onPromise(promise: Promise<unknown>): void {
+  if (running && record({ name: "Promise", kind: "promise" }, false, onPromise)) created.push(promise);
+}
+
+/** While `call` runs, sources return these values in place of real ones. */
+export function withReadings<Result>(values: Readings, call: () => Result): Result {
+  const outer = readings;
+  readings = values;
+  try {
+    return call();
+  } finally {
+    readings = outer;
+  }
+}
+
+export const isProbing = (): boolean => readings !== undefined;
+
+/** The result of `call`, and where it has read clocks and random sources. */
+export function sourceCalls<Result>(call: () => Result): { result: Result; calls: readonly CodeWarning[] } {
+  if (reads.length > 0) reads = [];
+  const result = call();
+  return { result, calls: reads };
+}
+
+/** Also for code that was terminated from outside, which skips `finally`. */
+export function removeHooks(): void {
+  running = undefined;
+  readings = undefined;
+  created.length = 0;
+  uninstall();
+}
+
+/** Loads a module with the hooks in place, so that `const now = Date.now` in it captures a hook. */
+export async function loadingWithHooks<Result>(load: () => Promise<Result>): Promise<Result> {
+  const undo = currentSources().flatMap(replace);
+  try {
+    return await load();
+  } finally {
+    for (const one of undo.toReversed()) one();
+    syncImports();
+  }
+}
+
+function install(observer: Observer): void {
+  uninstall();
+  const undo: (() => void)[] = [];
+  installed = { observer, undo };
+  for (const source of [...currentSources(), ...observer.captured]) undo.push(...replace(source));
+  const stop = builtin("node:v8")?.promiseHooks?.onInit(onPromise);
+  if (stop) undo.push(() => stop());
+  if (observer.hooksImports) syncImports();
+}
+
+function uninstall(): void {
+  if (!installed) return;
+  for (const undo of installed.undo.toReversed()) undo();
+  if (installed.observer.hooksImports) syncImports();
+  installed = undefined;
+}
+
+/** Returns how to undo it, unless there is nothing to undo. */
+function replace(source: Source): readonly (() => void)[] {
+  const { owner, key } = source;
+  const original: unknown = Reflect.get(owner, key);
+  if (typeof original !== "function") return [];
+  const hook = hookFor(source, original as AnyFunction);
+  const isOwn = Object.hasOwn(owner, key);
+  if (hook === original || !Reflect.set(owner, key, hook)) return [];
+  return [
+    () => {
+      // Fake timers that were installed in the meantime stay.
+      if (Reflect.get(owner, key) !== hook) return;
+      if (isOwn || key === "__proto__") Reflect.set(owner, key, original);
+      else Reflect.deleteProperty(owner, key);
+    },
+  ];
+}
+
+/** Updates named imports of Node's modules. Fake timers must not get into them, since nothing would take them out again. */
+function syncImports(): void {
+  const faked = timerModules.flatMap(({ owner, real }) =>
+    Object.entries(owner).flatMap(([key, fake]) =>
+      typeof fake === "function" && Object.hasOwn(fake, "clock") ? [{ owner, key, fake, real: real[key] }] : [],
+    ),
+  );
+  for (const { owner, key, real } of faked) owner[key] = real;
+  builtin("node:module")?.syncBuiltinESMExports();
+  for (const { owner, key, fake } of faked) owner[key] = fake;
+}
+
+export const isHook = (value: AnyFunction): boolean => hooks.get(value) === value;
+
+export function hookFor(source: Source, original: AnyFunction): AnyFunction {
+  const known = hooks.get(original);
+  if (known) return known;
+  const hook = new Proxy(original, source.name === "Date" ? dateTraps(source) : traps(source));
+  hooks.set(original, hook).set(hook, hook);
+  return hook;
+}
+
+function traps(source: Source): ProxyHandler<AnyFunction> {
+  function apply(original: AnyFunction, self: unknown, given: readonly unknown[]): unknown {
+    // With a callback, a random source calls it later, as a timer does.
+    const isTimer = source.kind === "timer" || typeof given.at(-1) === "function";
+    if (!running || !record(source, isTimer, apply)) return Reflect.apply(original, self, given);
+    if (source.kind === "timer") return unobserved(() => source.substitute(readings as Readings, given));
+    if (isTimer) return undefined;
+    return readings ? source.substitute(readings, given) : unobserved(() => Reflect.apply(original, self, given));
+  }
+  return { apply };
+}
+
+/** Only `Date()` and `new Date()` without arguments read the clock. */
+function dateTraps(source: Source): ProxyHandler<AnyFunction> {
+  function construct(original: AnyFunction, given: readonly unknown[], target: object): object {
+    const isRead = running && given.length === 0 && record({ ...source, name: "new Date" }, false, construct);
+    const time = isRead && readings ? [readings.time()] : given;
+    return unobserved(() => Reflect.construct(original, time, target as AnyFunction) as object);
+  }
+  function apply(original: AnyFunction): unknown {
+    const isRead = running && record(source, false, apply);
+    return isRead && readings ? String(Reflect.construct(original, [readings.time()])) : unobserved(original);
+  }
+  return { construct, apply };
+}
+
+/** The definition may come from another copy of this package, so the symbol is a global one. */
+const programCall = Symbol.for("lockstep.programCall");
+
+/** Marks a function that asks a child program. Its clocks and variables are Lockstep's own, and are not watched. */
+export const asProgramCall = <Fn extends AnyFunction>(fn: Fn): Fn =>
+  Object.assign(((...given) => unobserved(() => fn(...given))) as Fn, { [programCall]: true });
+
+export const isProgramCall = (fn: AnyFunction): boolean => programCall in fn;
+
+/** One source may be implemented with another. */
+function unobserved<Result>(call: () => Result): Result {
+  const outer = running;
+  running = undefined;
+  try {
+    return call();
+  } finally {
+    running = outer;
+  }
+}
+
+/** Notes the call, and returns whether it comes from user code. */
+function record(
+  { name, kind }: { readonly name: string; readonly kind: keyof typeof advices },
+  isTimer: boolean,
+  hook: AnyFunction,
+): boolean {
+  // The call sites are known from the run before the probes.
+  if (readings && !isTimer) return true;
+  const { warnings } = running!;
+  return unobserved(() => {
+    const frames = framesAbove(hook);
+    if (isOfRuntime(frames, isTimer)) return false;
+    const frame = userFrame(frames);
+    const key = `${name} ${frame?.getFileName()}:${frame?.getLineNumber()}`;
+    if (!warnings.has(key)) {
+      const site = siteOf(frame);
+      const where = site.file === undefined ? "the code" : `${site.file}:${site.line}`;
+      const advice = isTimer ? advices.timer : advices[kind];
+      const what = kind === "promise" ? "creates a promise" : `calls \`${name}()\``;
+      warnings.set(key, { message: `${where} ${what}, ${advice}`, call: name, ...site });
+    }
+    const warning = warnings.get(key)!;
+    if (!isTimer && kind !== "promise" && !reads.includes(warning)) reads = [...reads, warning];
+    return true;
+  });
+}
+
+const advices = {
+  clock: "a clock, and only some of its values are tried: pass the time in as part of an input",
+  "random source": "a random source, and only some of its values are tried: pass the value in as part of an input",
+  timer: "whose callback is not run or checked: return a timer with `later`",
+  promise: "and what happens after it settles is not checked: a step must do everything before it returns",
+} as const;

@@ -1,0 +1,177 @@
+/**
+ * A synchronous round: all nodes take their steps at once, each with what was sent to it in the round before, and the model runs
+ * the same round once for all of them. A node may fail in the middle of its part.
+ */
+import type { Envelope, State, Step } from "../../checker/interpreter/index.ts";
+import type { CodeNode, Input } from "./code/node.ts";
+import type { Explained } from "./model/adversary.ts";
+import type { Disagreement, ModelSide } from "./model-side.ts";
+import { complaintIn, leftOf, reachedBy, type Sides, type Successor, sharedIn } from "./outcome.ts";
+import type { Happening, Share, StatePair } from "./pairs.ts";
+
+export function* roundsOf(sides: Sides, pair: StatePair): Generator<Successor> {
+  const { model, nodes } = sides;
+  const [state] = pair.states;
+  const { ways, cut } = model.synchrony.ways(pair.states);
+  if (cut > 0) yield { kind: "cut", count: cut };
+  if (ways.length === 0) return;
+  const active = nodes.filter(
+    (node, at) => pair.nodes[at]!.up && !model.isPaused(state!, node) && !model.isByzantine(state!, node),
+  );
+  const names = active.flatMap(({ parts }) => parts.map(({ name }) => name));
+  for (const received of model.synchrony.inboxes(state!, names)) {
+    const possible = ways.filter((way) => model.synchrony.isReceived(way, received, names));
+    if (possible.length === 0) continue;
+    const taken: (readonly Share[])[] = [];
+    for (const node of active) {
+      const input = inputOf(sides, pair, node, received);
+      try {
+        const { whole, parts, breach } = sides.calls.take(
+          node,
+          pair.nodes[nodes.indexOf(node)]!,
+          input,
+          sharedIn(sides, pair),
+        );
+        if (breach) {
+          const happening: Happening = { kind: "code", node, input, opening: undefined, deed: whole };
+          yield { kind: "parting", parting: { pair, happening, breach } };
+          return;
+        }
+        const failed = (parts.length > 0 ? model.failuresOf(pair.states, node) : []).flatMap((failure) =>
+          parts.map((deed): Share => ({ node, input, deed, failure })),
+        );
+        taken.push([{ node, input, deed: whole }, ...failed]);
+      } catch (problem) {
+        const happening: Happening = { kind: "code", node, input, opening: undefined };
+        yield { kind: "parting", parting: { pair, happening, complaint: complaintIn(problem) } };
+        return;
+      }
+    }
+    for (const shares of combinations(taken))
+      yield* together(sides, pair, possible, { kind: "round", shares, received });
+  }
+}
+
+/** All nodes' shares in a round, beside each way in which the model runs it. */
+function* together(
+  { model, nodes, unbounded }: Sides,
+  pair: StatePair,
+  ways: readonly Explained[],
+  happening: RoundHappening,
+): Generator<Successor> {
+  const { shares } = happening;
+  const { found, unsent, isPossible } = follow(model, pair.states[0]!, ways, shares);
+  if (!isPossible) return;
+  if (found.length > 0) {
+    const after = pair.nodes.map((own, at) => shares.find(({ node }) => node === nodes[at])?.deed.after ?? own);
+    for (const group of model.sight.grouped(found)) yield reachedBy(model, pair, happening, group, after);
+    return;
+  }
+  const isBeyond = (side: ModelSide): boolean => {
+    const states = pair.states.map((state) => side.adopted(state, model.machine));
+    const further = follow(side, states[0]!, side.synchrony.ways(states).ways, shares);
+    return further.found.length > 0 || further.unsent;
+  };
+  const side = unsent ? undefined : unbounded();
+  yield leftOf(pair, happening, unsent ? "unsent" : side && isBeyond(side) ? "cut" : "parting");
+}
+
+/** Where the model is when all nodes have done their shares. `isPossible`: so many may fail at once. */
+function follow(model: ModelSide, before: State, ways: readonly Explained[], shares: readonly Share[]) {
+  const writes = new Map(shares.flatMap(({ deed }) => [...deed.writes]));
+  const found: Explained[] = [];
+  let [unsent, isPossible] = [false, false];
+  for (const way of ways) {
+    const failed = shares.reduce<readonly Explained[]>(
+      (all, { node, failure }) => (failure ? all.flatMap((one) => model.fail(failure, one, node)) : all),
+      [way],
+    );
+    isPossible ||= failed.length > 0;
+    if (!model.memory.differences(before, writes, way.state).next().done) continue;
+    const lost = lostIn(model, before, way, shares);
+    if (!lost) continue;
+    const agreeing = failed.filter((one) =>
+      shares.every(({ node, deed: { after }, failure }) =>
+        failure ? model.isRecoverable(failure, one, node, after) : model.agrees(one, node, { after }),
+      ),
+    );
+    const without = agreeing.flatMap((one) => model.lose(one, lost));
+    unsent ||= agreeing.length > 0 && without.length === 0;
+    found.push(...without);
+  }
+  return { found, unsent, isPossible };
+}
+
+/** What the model has sent for nodes that have failed before they did; undefined when the two differ in anything else. */
+function lostIn(
+  { mail, synchrony }: ModelSide,
+  before: State,
+  { state, steps }: Explained,
+  shares: readonly Share[],
+): readonly string[] | undefined {
+  const sentBy = (isMeant: (share: Share | undefined) => boolean) =>
+    steps
+      .flatMap(({ sent }) => sent)
+      .filter(({ dropped, envelope }) => !dropped && isMeant(shares.find(({ node }) => node.isCalled(envelope.from))))
+      .map(({ envelope }) => envelope);
+  const others = sentBy((share) => share === undefined);
+  const late = sentBy((share) => share?.failure !== undefined).map(mail.textOf);
+  const lost = [...mail.inFlight(state)];
+  for (const text of synchrony.after(before, [...others, ...shares.flatMap(({ deed }) => deed.sent)])) {
+    const at = lost.indexOf(text);
+    if (at < 0) return undefined;
+    lost.splice(at, 1);
+  }
+  return lost.every((text) => late.includes(text)) ? lost : undefined;
+}
+
+/** How the nodes differ from the model where it has run the round most like them. */
+export function nearestRound(
+  model: ModelSide,
+  { states: [state] }: StatePair,
+  { shares, received }: RoundHappening,
+): { readonly steps: readonly Step[]; readonly differences: readonly Disagreement[] } {
+  const liars = model.mail.byzantine(state!);
+  const { ways } = model.synchrony.ways([state!]);
+  const names = shares.flatMap(({ node }) => node.parts.map(({ name }) => name));
+  const [nearest] = ways
+    .filter((way) => model.synchrony.isReceived(way, received, names))
+    .map((way) => {
+      const sent = way.steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
+      const textOf = (node: CodeNode, list: readonly Envelope[]) =>
+        list
+          .filter(({ from, to }) => node.isCalled(from) && !liars.has(to))
+          .map(model.mail.textOf)
+          .sort()
+          .join(", ") || "none";
+      const differences = shares.flatMap(({ node, deed, failure }): readonly Disagreement[] => {
+        const ends = failure ? model.fail(failure, way, node) : [way];
+        const own = ends.slice(0, 1).flatMap((end) => [...model.differences(end, node, deed)]);
+        const [code, other] = [textOf(node, deed.sent), textOf(node, sent)];
+        return failure || code === other ? own : [...own, { what: `messages of ${node.name}`, code, model: other }];
+      });
+      return { steps: way.steps, differences };
+    })
+    .sort((a, b) => a.differences.length - b.differences.length);
+  return nearest ?? { steps: [], differences: [] };
+}
+
+type RoundHappening = Happening & { readonly kind: "round" };
+
+/** `{ type: "round", round: 1, inbox: { Hello: { n2: { value: 1 } } } }`. */
+function inputOf({ model, values }: Sides, pair: StatePair, node: CodeNode, received: readonly Envelope[]): Input {
+  const inbox: { [message: string]: { [from: string]: object } } = {};
+  for (const { message, from, to, fields } of received)
+    if (node.isCalled(to)) {
+      inbox[message.name] ??= {};
+      inbox[message.name]![from] = values.writeFields(message.fields, fields);
+    }
+  return { type: "round", from: node.name, round: model.synchrony.next(pair.states[0]!), inbox };
+}
+
+/** One of each list. */
+const combinations = <Item>(lists: readonly (readonly Item[])[]): readonly (readonly Item[])[] =>
+  lists.reduce<readonly (readonly Item[])[]>(
+    (rows, list) => rows.flatMap((row) => list.map((item) => [...row, item])),
+    [[]],
+  );

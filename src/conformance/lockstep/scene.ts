@@ -1,0 +1,71 @@
+/** Where code and model part, for programs that look for the cause: the model's places, and the calls of the code that led there. */
+import type { Span } from "../../base/source/index.ts";
+import { nearestTo, refusalsOf } from "./account.ts";
+import type { CodeNode } from "./code/node.ts";
+import type { ModelSide } from "./model-side.ts";
+import type { Parting } from "./pairs.ts";
+
+export interface PartingScene {
+  readonly places: readonly { readonly role: string; readonly span: Span }[];
+  /** Those that the model would have taken. */
+  readonly actions: readonly string[];
+  /** The last first. `code`: its name among the definition's `processes`. */
+  readonly calls: readonly {
+    readonly role: string;
+    readonly code: string;
+    readonly name: "step" | "recover";
+    readonly given: readonly unknown[];
+  }[];
+  /** Nothing is wrong but that a replayed way can't be taken. */
+  readonly isLost: boolean;
+}
+
+/** `codes`: in the order of `nodes`; `differing`: what the account calls the fields that differ. */
+export function sceneOfParting(
+  parting: Parting,
+  nodes: readonly CodeNode[],
+  codes: readonly string[],
+  differing: readonly string[],
+  model: ModelSide,
+): PartingScene {
+  const { pair, happening, complaint, breach, overdue, lost } = parting;
+  const step = happening?.kind === "code" && !complaint && !breach ? happening : undefined;
+  const actions = (step && nearestTo(step, pair, model)[0]?.steps.map(({ label }) => label.action)) ?? [];
+  const refusals = step ? refusalsOf(step, pair, model).refusals : [];
+  const words = differing.flatMap((what) => what.split(/[ .[]/));
+  const fields = model.machine.model.variables.filter(({ name }) => words.includes(name));
+  const handlers = model.machine.model.actions.filter(
+    ({ receives }) => receives && receives.message === step?.received?.message,
+  );
+  const meant = actions.length > 0 ? actions : overdue ? [overdue.action] : handlers;
+  return {
+    places: [
+      ...meant.map(({ span }) => ({ role: "the model's action", span })),
+      ...[...new Set(refusals.map(({ span }) => span))].map((span) => ({ role: "the model forbids it", span })),
+      ...fields.map(({ span }) => ({ role: "the model's field", span })),
+    ],
+    actions: meant.map(({ name }) => name),
+    calls: [...callsTo(parting, nodes, codes)],
+    isLost: lost !== undefined,
+  };
+}
+
+function* callsTo(
+  parting: Parting,
+  nodes: readonly CodeNode[],
+  codes: readonly string[],
+): Generator<PartingScene["calls"][number]> {
+  const recovery = (node: CodeNode, disk: object) =>
+    ({ role: "recovery", code: codes[nodes.indexOf(node)]!, name: "recover", given: [disk, node.me] }) as const;
+  for (let at: Pick<Parting, "pair" | "happening"> | undefined = parting; at; at = at.pair.from) {
+    const { pair, happening } = at;
+    const steps = happening?.kind === "round" ? happening.shares : happening?.kind === "code" ? [happening] : [];
+    for (const { node, input, deed } of steps) {
+      const index = nodes.indexOf(node);
+      const given = [pair.nodes[index]?.memory ?? pair.nodes[index]?.disk, input, node.me];
+      yield { role: `step ${pair.depth + 1}`, code: codes[index]!, name: "step", given };
+      if (deed) yield recovery(node, deed.after.disk);
+    }
+  }
+  for (const node of nodes) yield recovery(node, {});
+}

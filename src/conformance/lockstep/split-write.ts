@@ -1,0 +1,57 @@
+/** Recognizes a crash that falls between two writes of one step, and names the fields on both sides of it. */
+import { diskAfter, isSame, partsOfStep, type StepPart } from "../protocol/runtime/index.ts";
+import type { CodeNode, Deed, NodeState } from "./code/node.ts";
+import type { Happening, StatePair } from "./pairs.ts";
+
+export interface SplitWrite {
+  readonly node: CodeNode;
+  /** The fields of the disk that the last write before the crash changed. */
+  readonly written: readonly string[];
+  /** The fields that the later writes of the step would have changed. */
+  readonly pending: readonly string[];
+}
+
+/** The split write of `happening`, which starts in `pair`. `nodes` are in the order of the pair's nodes. */
+export function splitWriteIn(
+  happening: Happening | undefined,
+  pair: StatePair,
+  nodes: readonly CodeNode[],
+): SplitWrite | undefined {
+  const steps = happening?.kind === "round" ? happening.shares : happening?.kind === "code" ? [happening] : [];
+  return steps.flatMap(({ node, deed }) => splitWriteOf(node, deed, pair.nodes[nodes.indexOf(node)]) ?? [])[0];
+}
+
+function splitWriteOf(node: CodeNode, deed: Deed | undefined, before: NodeState | undefined): SplitWrite | undefined {
+  if (!deed?.interrupted || !before) return undefined;
+  const effects = deed.steps.flatMap((step) => partsOfStep(step, node.name));
+  const changes = changedFields(effects, before.disk);
+  const { performed } = deed.interrupted;
+  const written = changes[performed - 1] ?? [];
+  const pending = [...new Set(changes.slice(performed).flat())];
+  return written.length > 0 && pending.length > 0 ? { node, written, pending } : undefined;
+}
+
+/** One entry for each effect that `Deed.interrupted` counts: the fields of the disk that it changes. */
+function changedFields(effects: readonly StepPart[], first: NodeState["disk"]): readonly (readonly string[])[] {
+  let disk = first;
+  return effects.flatMap((effect): readonly (readonly string[])[] => {
+    if (effect.kind === "state" || effect.kind === "later") return [];
+    if (effect.kind === "share") return [[]];
+    if (effect.kind === "send") {
+      const { to } = effect.message;
+      return Array.isArray(to) && to.length > 1 ? to.map(() => []) : [[]];
+    }
+    const before = disk;
+    disk = diskAfter(before, effect);
+    return [Object.keys(disk).filter((field) => !isSame(before[field], disk[field]))];
+  });
+}
+
+/** "`total` and `seen` have to be one write". `differing`: the variables in which the code differs from the model. */
+export function oneWriteText({ written, pending }: SplitWrite, differing: readonly string[] = []): string {
+  // Of three writes, the last one may be unrelated.
+  const related = pending.filter((field) => differing.includes(field));
+  const fields = [...new Set([...written, ...(related.length > 0 ? related : pending)])].map((field) => `\`${field}\``);
+  if (fields.length === 1) return `${fields[0]} has to be written once`;
+  return `${fields.slice(0, -1).join(", ")} and ${fields.at(-1)} have to be one write`;
+}

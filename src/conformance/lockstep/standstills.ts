@@ -1,0 +1,144 @@
+/**
+ * Whether the code comes to its goal: from pairs that the search has reached, by its one continuation when nothing fails any more.
+ * What is known to get done is kept, so that continuations that meet others end there. One that comes back to where it was, or
+ * comes to rest before its goal, never gets done. One that takes more than `Goal.maxSteps` steps is given up, and decides nothing.
+ */
+
+import { cached } from "../../base/source/index.ts";
+import type { Envelope } from "../../checker/interpreter/index.ts";
+import type { Goal, Protocol } from "../protocol/definition/protocol.ts";
+import { Complaint } from "../protocol/runtime/index.ts";
+import { ArrivingInputs } from "./code/cargo.ts";
+import type { Input } from "./code/node.ts";
+import { timersOf } from "./code/timers.ts";
+import { Calm, type CalmStart, type CalmStep, type Standstill } from "./goal/calm.ts";
+import { CalmCalls, type Letter } from "./goal/calm-calls.ts";
+import { type Sides, sharedIn } from "./outcome.ts";
+import type { StatePair } from "./pairs.ts";
+import { RunningTimers } from "./running.ts";
+import { restartOf, type Successors, startOf } from "./successors.ts";
+
+const defaultMaxSteps = 3000;
+/** How often time passes before messages arrive again, where the network may lose any. */
+const silentTurns = 2;
+
+export class Standstills {
+  private readonly sides: Sides;
+  private readonly goal: Goal;
+  private readonly calls: CalmCalls;
+  private readonly running: RunningTimers;
+  private readonly silences: readonly number[];
+  private readonly arrivals: ArrivingInputs;
+  private readonly letters = new Map<Input, Letter>();
+  /** From where it is known to get done, and in how many steps. */
+  private readonly done = new Map<string, number>();
+  /** The most steps that it has taken to get done. */
+  longest = 0;
+
+  constructor(sides: Sides, successors: Successors, goal: Goal, waits: Protocol["waits"]) {
+    const { nodes, model, calls } = sides;
+    this.sides = sides;
+    this.goal = goal;
+    this.arrivals = new ArrivingInputs(model.mail);
+    this.calls = new CalmCalls(nodes, calls, waits);
+    const begun = nodes.map((node, at) =>
+      successors.isStarting(at) ? [] : timersOf(node, calls.take(node, node.first(), startOf(node)).whole.steps),
+    );
+    this.running = new RunningTimers(nodes, begun);
+    // What lies in a set was delivered, or is lost. A bag without losses gives everything to somebody.
+    const { networks, faults } = model.machine.model;
+    const isSet = networks.some(({ discipline }) => discipline === "set");
+    const isLossy = faults.some(({ kind, total }) => kind === "loss" && total === undefined);
+    this.silences = isSet ? [silentTurns] : isLossy ? [0, silentTurns] : [0];
+  }
+
+  /** Why the code does not get done from here; nothing when it does. */
+  from(pair: StatePair): Standstill | undefined {
+    for (const silence of this.silences) {
+      const stuck = this.follow(this.start(pair, silence));
+      if (stuck) return stuck;
+    }
+    return undefined;
+  }
+
+  private start(pair: StatePair, silence: number): CalmStart {
+    const { nodes, model } = this.sides;
+    const [state] = pair.states;
+    // What is in flight does not outlast a silence.
+    const envelopes = (silence > 0 ? [] : model.machine.model.networks).flatMap(({ id }) =>
+      state!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
+    );
+    return {
+      nodes: nodes.map((node, at) => this.calls.nodeOf(node, pair.nodes[at]!)),
+      timers: this.running.in(pair),
+      first: [
+        ...pair.waiting.map((at) => [at, startOf(nodes[at]!)] as const),
+        ...nodes.flatMap((node, at) => (pair.nodes[at]!.up ? [] : [[at, restartOf(node)] as const])),
+      ],
+      letters: envelopes.map((envelope) => this.letterOf(envelope, pair)),
+      silent: [...nodes.keys()].filter((at) => model.isByzantine(state!, nodes[at]!)),
+      shared: sharedIn(this.sides, pair),
+      silence,
+    };
+  }
+
+  private letterOf(envelope: Envelope, { cargo }: StatePair): Letter {
+    const { nodes } = this.sides;
+    const at = nodes.findIndex((node) => node.isCalled(envelope.to));
+    const input = this.arrivals.at(nodes[at]!, envelope, cargo);
+    return cached(this.letters, input, () => this.calls.letter(at, input));
+  }
+
+  private follow(start: CalmStart): Standstill | undefined {
+    const calm = new Calm(this.calls, this.goal, start);
+    /** The number of steps before each state of this run. */
+    const seen = new Map<string, number>();
+    let steps = 0;
+    const stuck = (ending: Standstill["ending"], more: Partial<Standstill> = {}): Standstill => ({
+      steps: this.stepsOf(new Calm(this.calls, this.goal, start), steps),
+      silence: start.silence,
+      missing: ending === "complaint" ? "" : (calm.missing() ?? ""),
+      ending,
+      ...more,
+    });
+    const { maxSteps = defaultMaxSteps } = this.goal;
+    let remaining: number | undefined;
+    try {
+      for (;;) {
+        const key = calm.key;
+        remaining = this.done.get(key);
+        if (remaining !== undefined) break;
+        if (seen.has(key)) return stuck("round");
+        seen.set(key, steps);
+        const step = calm.advance();
+        if (step) {
+          steps++;
+          if (step.call.breach) return stuck("breach", { breach: step.call.breach });
+          if (steps > maxSteps) return stuck("endless");
+          continue;
+        }
+        if (calm.missing() === undefined) break;
+        if (!calm.isWaiting) return stuck("rest");
+        calm.wait();
+      }
+    } catch (complaint) {
+      if (complaint instanceof Complaint) return stuck("complaint", { complaint });
+      throw complaint;
+    }
+    const total = steps + (remaining ?? 0);
+    for (const [key, before] of seen) this.done.set(key, total - before);
+    this.longest = Math.max(this.longest, total);
+    return undefined;
+  }
+
+  /** The same again, to be told. */
+  private stepsOf(calm: Calm, count: number): readonly CalmStep[] {
+    const steps: CalmStep[] = [];
+    while (steps.length < count) {
+      const step = calm.advance();
+      if (step) steps.push(step);
+      else calm.wait();
+    }
+    return steps;
+  }
+}

@@ -1,0 +1,149 @@
+/** What has happened, a row for each step: who did what, which actions of the model that was, what it has changed and sent. */
+
+import { arrow, differences, messageText, shower } from "../../checker/counterexample/index.ts";
+import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
+import { dataText } from "../protocol/runtime/index.ts";
+import { comparedFields } from "./code/compared-fields.ts";
+import type { CodeNode, Deed, NodeState } from "./code/node.ts";
+import type { Happening, StatePair } from "./pairs.ts";
+
+export interface StepRow {
+  /** From 1. */
+  readonly number: number;
+  /** The node, or the network. */
+  readonly who: string;
+  /** `receives Request from c1`, `crashes`. */
+  readonly what: string;
+  /** The model's. */
+  readonly actions: readonly string[];
+  readonly changes: readonly string[];
+  readonly sent: readonly string[];
+}
+
+export type CodeHappening = Happening & { readonly kind: "code" };
+
+/** All steps that led to a pair. */
+export function rowsTo(pair: StatePair, machine: Machine): readonly StepRow[] {
+  const rows: StepRow[] = [];
+  for (let at = pair; at.from; at = at.from.pair) {
+    const { from, states, depth } = at;
+    const changes = changesOfModel(machine, from.pair.states[0]!, states[0]!);
+    rows.unshift(rowOf(depth, from.happening, from.steps, changes, machine));
+  }
+  return rows;
+}
+
+export function rowOf(
+  number: number,
+  happening: Happening,
+  steps: readonly Step[],
+  changes: readonly string[],
+  machine: Machine,
+): StepRow {
+  const row = { number, actions: actionTexts(steps, machine), changes };
+  if (happening.kind === "round") {
+    const failed = happening.shares.filter(({ failure }) => failure).map(({ node }) => node.name);
+    const what = failed.length === 0 ? "take a round" : `take a round, and ${failed.join(", ")} crash in the middle`;
+    return { ...row, who: "all", what, sent: happening.shares.flatMap(({ deed }) => sentByCode(deed, machine)) };
+  }
+  if (happening.kind === "crash") return { ...row, who: happening.node.name, what: "crashes", sent: [] };
+  if (happening.kind === "code") {
+    const { node, deed } = happening;
+    return {
+      ...row,
+      who: node.name,
+      what: codeText(happening, steps, machine),
+      sent: deed ? sentByCode(deed, machine) : [],
+    };
+  }
+  const [step] = steps;
+  const { self, envelope, action } = step!.label;
+  const message = envelope && messageText(envelope, shower(machine));
+  const what =
+    action.kind === "handler"
+      ? `receives ${message} from ${envelope?.from}`
+      : ({ pause: "is paused", resume: "goes on" }[action.kind as string] ?? "by itself");
+  const isNetwork = self === undefined && envelope !== undefined;
+  return {
+    ...row,
+    who: self ?? (isNetwork ? "network" : "model"),
+    what: isNetwork ? `${action.name}s ${message} to ${envelope.to}` : what,
+    sent: sentByModel(steps, machine),
+  };
+}
+
+export const actionTexts = (steps: readonly Step[], machine: Machine): readonly string[] =>
+  steps.map(({ label }) => {
+    const values = label.parameters.map(({ value }) => machine.show(value)).join(", ");
+    return `${label.action.name}${values === "" ? "" : `(${values})`}`;
+  });
+
+function codeText(happening: CodeHappening, steps: readonly Step[], machine: Machine): string {
+  const part = happening.deed?.interrupted;
+  const end = part ? `, crashes after ${part.performed} of ${part.of} writes and messages` : "";
+  const { received, opening, input } = happening;
+  const forged = steps[0]?.label.forged === true ? "forged " : "";
+  if (received) return `receives ${forged}${messageText(received, shower(machine))} from ${received.from}${end}`;
+  return `${opening === "restart" ? "comes back" : inputText(input)}${end}`;
+}
+
+/** `input write { value: "v1" }`. */
+export function inputText({ type, from: _somebody, ...rest }: CodeHappening["input"]): string {
+  if (type === "start") return "starts";
+  return `input ${type}${Object.keys(rest).length === 0 ? "" : ` ${dataText(rest, type)}`}`;
+}
+
+const sentByCode = ({ sent, answers }: Deed, machine: Machine): readonly string[] => [
+  ...arrows(sent, machine),
+  ...answers,
+];
+
+export const sentByModel = (steps: readonly Step[], machine: Machine): readonly string[] =>
+  arrows(
+    steps.flatMap(({ sent }) => sent.map(({ envelope }) => envelope)),
+    machine,
+  );
+
+/** Receivers of the same message share an arrow. */
+export function arrows(sent: readonly Envelope[], machine: Machine): readonly string[] {
+  const groups = new Map<string, Envelope[]>();
+  for (const envelope of sent) {
+    const key = `${envelope.from} ${messageText(envelope, shower(machine))}`;
+    groups.set(key, [...(groups.get(key) ?? []), envelope]);
+  }
+  return [...groups.values()].map((group) =>
+    arrow(
+      group[0]!,
+      group.map(({ to }) => to),
+      shower(machine),
+    ),
+  );
+}
+
+/** What a step of the model, or one that it followed, has changed in all processes. */
+export function changesOfModel(machine: Machine, before: State, after: State): readonly string[] {
+  return machine.model.variables.flatMap((variable) => {
+    const { name, type, process, role, storage } = variable;
+    if (!process || storage === "ghost" || (role !== "field" && role !== "up")) return [];
+    return process.members.flatMap((member) => {
+      const [old, now] = [before.get(variable, member), after.get(variable, member)];
+      if (machine.show(old) === machine.show(now)) return [];
+      return role === "up" ? [now ? "comes up" : "goes down"] : differences(type, old, now, name, machine.show);
+    });
+  });
+}
+
+export function changesOfCode(
+  machine: Machine,
+  node: CodeNode,
+  before: NodeState,
+  { after, writes }: Deed,
+): readonly string[] {
+  const written = [...writes].map(([place, value]) => `${place} := ${machine.show(value)}`);
+  const changes = comparedFields(machine.model, node).flatMap(({ variable: { name, type } }, at) => {
+    const [old, now] = [before.shown[at], after.shown[at]];
+    if (old === undefined || now === undefined || machine.show(old) === machine.show(now)) return [];
+    return differences(type, old, now, name, machine.show);
+  });
+  return [...changes, ...written];
+}

@@ -1,0 +1,203 @@
+/**
+ * The names of a model in TypeScript, for code that is held against it: an interface for each kind of process, with its variables,
+ * the messages that it gets and sends, and its actions; and the model, which knows them all. Code that names what the model does
+ * not have does not compile.
+ */
+import type { Field, Model, ProcessKind, Type } from "../../language/ir/index.ts";
+import { comparedVariables } from "./code/compared-fields.ts";
+
+/** `path`: that of the model's file, from where it is looked for. */
+export function kindTypes(model: Model, path: string): string {
+  const taken = new Set([model.name, ...model.processes.map(({ name }) => name)]);
+  /** What is imported is called otherwise where the model has that name itself. */
+  const called = (name: string) => (taken.has(name) ? `${name}Of` : name);
+  const imported = (name: string) => (taken.has(name) ? `${name} as ${called(name)}` : name);
+  const some = called("Some");
+  const kinds = model.processes.map((kind) => new KindWriter(model, kind, some));
+  const texts = kinds.map((kind) => kind.text()).join("\n");
+  const names = texts.includes(` ${some}<`) ? ["Model", "Some"] : ["Model"];
+  const played = kinds.map((kind) => kind.played()).join("; ");
+  // A line break in the name of a file would end the comment.
+  const shown = path.replace(commanding, "·");
+  const file = quoted(path).replace(commanding, (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`);
+  return `// The names of the model ${model.name} (${shown}), for code. Written by \`check types\`: do not edit.
+import type { ${names.map(imported).join(", ")} } from "lockstep";
+
+${texts}
+/** For \`lockstep(${model.name}, { … })\`, and as the \`model\` of a protocol. */
+export const ${model.name}: ${called("Model")}<{ ${played} }> = { file: ${file} };
+`;
+}
+
+/** What a terminal or an editor would obey. */
+const commanding = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+
+class KindWriter {
+  private readonly model: Model;
+  private readonly kind: ProcessKind;
+  /** What the type `Some` is called. */
+  private readonly some: string;
+  /** Interchangeable types of the model that are mentioned: what their values are, the code says. */
+  private readonly open = new Set<string>();
+
+  constructor(model: Model, kind: ProcessKind, some: string) {
+    this.model = model;
+    this.kind = kind;
+    this.some = some;
+  }
+
+  text(): string {
+    const { kind, model } = this;
+    const { name, members, single } = kind;
+    const isThis = (other: ProcessKind) => other.name === name;
+    const variables = comparedVariables(model, name);
+    const durable = variables.filter(({ storage }) => storage === "durable").map((variable) => quoted(variable.name));
+    const own = model.actions.filter(({ process }) => process?.name === name);
+    const received = model.messages
+      .filter(({ to }) => to.kinds.some(isThis))
+      .map((one) => this.typed(one.name, `from: ${nameOf(one.from.kinds)}`, one.fields, false));
+    const asked = own
+      .filter((action) => action.kind === "action")
+      .map((one) =>
+        this.typed(
+          one.name,
+          "from: string",
+          one.parameters.map(({ local }) => local),
+          false,
+        ),
+      );
+    const timers = model.variables
+      .filter(({ role, process }) => role === "timer" && process?.name === name)
+      .map((one) => this.typed(one.name, "from: string", [], false));
+    const sent = model.messages
+      .filter(({ from }) => from.kinds.some(isThis))
+      .map((one) => this.typed(one.name, `to: ${this.some}<${nameOf(one.to.kinds)}>`, one.fields, true));
+    const actions = own.filter((action) => played.has(action.kind)).map((action) => quoted(action.name));
+    const nodes = model.processes.map((other) =>
+      property(other.name, other.single ? `readonly [${nameOf([other])}]` : `readonly ${nameOf([other])}[]`),
+    );
+    const first = members[0] ?? "";
+    const state = variables.length === 0 ? "object" : block(this.fields(variables, true));
+    const [parameters, itself] = this.generic();
+    const lines = [
+      property("name", single ? quoted(first) : `\`${first.replace(/\d+$/, "")}\${number}\``),
+      property("state", state),
+      property("disk", durable.length === 0 ? "object" : `Pick<${itself}["state"], ${union(durable)}>`),
+      property("inputs", choices(grouped([...received, ...asked, ...timers]))),
+      property("sends", choices(grouped(sent))),
+      property("actions", union(actions)),
+      property("nodes", `{ ${nodes.join("; ")} }`),
+    ];
+    return `export interface ${name}${parameters} {\n${lines.map((line) => `  ${line};\n`).join("")}}\n`;
+  }
+
+  /** As a part of the model: whatever the values of open types are, code for it fits. */
+  played(): string {
+    const { name } = this.kind;
+    const given = [...this.open].map(() => "never").join(", ");
+    return `${name}: ${name}${given === "" ? "" : `<${given}>`}`;
+  }
+
+  /** What follows its name where it is declared, and what it is called inside. */
+  private generic(): readonly [parameters: string, itself: string] {
+    const types = [...this.open];
+    if (types.length === 0) return ["", this.kind.name];
+    return [`<${types.map((type) => `${type} = unknown`).join(", ")}>`, `${this.kind.name}<${types.join(", ")}>`];
+  }
+
+  private typed(type: string, who: string, fields: readonly Field[], isWritten: boolean): Message {
+    return { type: quoted(type), rest: [`readonly ${who}`, ...this.fields(fields, isWritten)].join("; ") };
+  }
+
+  /** Where code writes a value, nothing may be left out. */
+  private fields(fields: readonly Field[], isWritten: boolean): readonly string[] {
+    return fields.map(({ name, type }) => property(name, this.typeOf(type), isWritten && type.kind === "option"));
+  }
+
+  /** As `Values` writes and reads them. */
+  private typeOf(type: Type): string {
+    switch (type.kind) {
+      case "bool":
+        return "boolean";
+      case "int":
+        return "number";
+      case "variant":
+        return union(
+          type.cases.map(({ name, fields }) => {
+            const given = fields.map((field) => this.typeOf(field.type)).join(", ");
+            return fields.length === 0 ? quoted(name) : `{ ${property(name, `readonly [${given}]`)} }`;
+          }),
+        );
+      case "record":
+        return type.fields.length === 0 ? "object" : `{ ${this.fields(type.fields, false).join("; ")} }`;
+      case "tuple":
+        return `readonly [${type.items.map((item) => this.typeOf(item)).join(", ")}]`;
+      case "option": {
+        const item = this.typeOf(type.item);
+        return type.item.kind === "option" ? `{ readonly Some: readonly [${item}] } | null` : `${item} | null`;
+      }
+      case "set":
+      case "seq":
+      case "bag": {
+        const item = this.typeOf(type.item);
+        return `readonly ${/ \| |^readonly /.test(item) ? `(${item})` : item}[]`;
+      }
+      case "map":
+        return this.map(type.key, type.value);
+      case "symmetric":
+        this.open.add(type.name);
+        return type.name;
+      case "process":
+        return nameOf(type.kinds);
+      case "never":
+        return "never";
+    }
+  }
+
+  /** An object where keys are names or numbers, and a list of pairs otherwise. */
+  private map(key: Type, value: Type): string {
+    const [from, to] = [this.typeOf(key), this.typeOf(value)];
+    const pairs = `{ readonly "#map"?: readonly (readonly [${from}, ${to}])[] }`;
+    switch (key.kind) {
+      case "bool":
+        return `{ readonly [key in "true" | "false"]?: ${to} }`;
+      case "int":
+      case "process":
+        return `{ readonly [key in ${from}]?: ${to} }`;
+      case "variant":
+        return key.cases.some(({ fields }) => fields.length > 0) ? pairs : `{ readonly [key in ${from}]?: ${to} }`;
+      case "symmetric":
+        return `{ readonly [name: string]: ${to} } | ${pairs}`;
+      default:
+        return pairs;
+    }
+  }
+}
+
+const played: ReadonlySet<Model["actions"][number]["kind"]> = new Set(["action", "step", "handler"]);
+
+/** A message or an input: its type, and its other fields. */
+interface Message {
+  readonly type: string;
+  readonly rest: string;
+}
+
+/** Those with the same fields are one. */
+function grouped(messages: readonly Message[]): readonly string[] {
+  const groups = new Map<string, string[]>();
+  for (const { type, rest } of messages) groups.set(rest, [...(groups.get(rest) ?? []), type]);
+  return [...groups].map(([rest, types]) => `{ readonly type: ${union(types)}; ${rest} }`);
+}
+
+const quoted = (text: string): string => JSON.stringify(text);
+const union = (texts: readonly string[]): string => [...new Set(texts)].join(" | ") || "never";
+const nameOf = (kinds: readonly ProcessKind[]): string => union(kinds.map(({ name }) => `${name}["name"]`));
+
+const block = (fields: readonly string[]): string => `{\n${fields.map((field) => `    ${field};\n`).join("")}  }`;
+const choices = (texts: readonly string[]): string =>
+  texts.length < 2 ? union(texts) : texts.map((text) => `\n    | ${text}`).join("");
+
+const property = (name: string, type: string, mayLack = false): string => {
+  const key = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(name) ? name : quoted(name);
+  return `readonly ${key}${mayLack ? "?" : ""}:${type.startsWith("\n") ? "" : " "}${type}`;
+};

@@ -1,0 +1,221 @@
+/**
+ * Trace validation: is what a running system has logged a behaviour of its model? In goes a model, a log and a mapping;
+ * out comes a verdict with its reasons. `rejected` only when every way to explain the log was tried; a budget that was
+ * reached makes it `unknown`.
+ */
+
+import type { Diagnostic } from "../../base/source/index.ts";
+import { type Endable, Ended } from "../../checker/explore/index.ts";
+import { InputError, showJson } from "../input/index.ts";
+import { Advisor } from "./advisor.ts";
+import { type ConformanceRequest, prepareSearch } from "./attempt.ts";
+import { withCheckpoints } from "./checkpoints.ts";
+import { Damage } from "./log/damage.ts";
+import { LogTooWide } from "./log/items.ts";
+import { survey as readSurvey, type Survey } from "./log/survey.ts";
+import { isAlwaysTold } from "./log/told.ts";
+import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
+import { withKeptMessages } from "./model/lean-model.ts";
+import { NoStart, OutOfBounds } from "./model/out-of-bounds.ts";
+import type { ConformanceOutcome } from "./outcome.ts";
+import { PathCheck } from "./path-check.ts";
+import { type FinishedPass, type Pass, Progress } from "./progress.ts";
+import { rejection } from "./rejection.ts";
+import { seekRemedies } from "./remedies.ts";
+import { TooFewMembers } from "./values.ts";
+
+export function conform(request: ConformanceRequest): ConformanceOutcome {
+  const progress = new Progress(new Damage(request.path));
+  const endable: Endable = request.endable ?? ((work) => work());
+  // The machines in the outcome are used for the report, which must not be ended.
+  let isRunning = true;
+  const checkpoint =
+    request.checkpoint &&
+    (() => {
+      if (isRunning) request.checkpoint?.();
+    });
+  try {
+    return endable(() => check({ ...request, checkpoint, open: withCheckpoints(request.open, checkpoint) }, progress));
+  } catch (problem) {
+    if (problem instanceof InputError) return { kind: "refused", diagnostics: [problem.diagnostic(request.path)] };
+    if (!(problem instanceof Ended)) throw problem;
+    return progress.stoppedBy(problem.limit);
+  } finally {
+    isRunning = false;
+  }
+}
+
+function check(request: ConformanceRequest, progress: Progress): ConformanceOutcome {
+  const { damage } = progress;
+  const survey = readSurvey(request.open, damage);
+  if (!survey) return { kind: "refused", diagnostics: damage.diagnostics };
+  progress.survey = survey;
+  progress.phase = "fitting";
+  const strange = otherModel(request, survey);
+  const fitter = new ModelFitter(request.program, request.unit, request.settings, survey);
+  fitter.startWith(request.mapping);
+  const diagnostics = [...strange, ...fitter.diagnostics];
+  if (diagnostics.length > 0) return { kind: "refused", diagnostics: [...damage.diagnostics, ...diagnostics] };
+
+  /** Messages of model errors, with how often the bounds were made larger because of them. */
+  const errors = new Map<string, number>();
+  /** By place in the model: what was wrong there before any bound was made larger. */
+  const first = new Map<number, string>();
+  for (;;) {
+    progress.phase = "fitting";
+    request.checkpoint?.();
+    const { value: fitted, diagnostics: wrong } = fitter.build();
+    if (!fitted) return { kind: "refused", diagnostics: [...damage.diagnostics, ...wrong] };
+    const nodes = unknownNodes(request, survey, fitted);
+    if (nodes.length > 0) return { kind: "refused", diagnostics: [...damage.diagnostics, ...nodes] };
+    const real = new Set([...errors].filter(([, count]) => count > 2).map(([message]) => message));
+    try {
+      return decide({ request, survey, fitted, real, progress });
+    } catch (problem) {
+      progress.retract();
+      if (problem instanceof TooFewMembers) {
+        if (fitter.grow(problem.members)) continue;
+        return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
+      }
+      if (problem instanceof NoStart)
+        return { kind: "refused", diagnostics: [noStart(survey, fitted, problem, first)] };
+      if (problem instanceof LogTooWide)
+        return { kind: "refused", diagnostics: [{ rule: "trace-order", message: problem.message }] };
+      if (!(problem instanceof OutOfBounds)) throw problem;
+      const { start } = problem.failure.span;
+      first.set(start, first.get(start) ?? problem.message);
+      const count = errors.get(problem.message) ?? 0;
+      const grown = count < 2 && fitter.grow(count === 0 ? problem.limit : undefined);
+      errors.set(problem.message, grown ? count + 1 : 3);
+    }
+  }
+}
+
+/** What one round of fitting works with. */
+interface Round {
+  readonly request: ConformanceRequest;
+  readonly survey: Survey;
+  readonly fitted: FittedModel;
+  /** Model errors that no bound is to blame for, by their messages. */
+  readonly real: ReadonlySet<string>;
+  readonly progress: Progress;
+}
+
+function decide(round: Round): ConformanceOutcome {
+  const { request, survey, fitted, progress } = round;
+  const finished = followWithCopies(round);
+  const { attempt } = finished;
+  progress.decided = finished;
+  if (attempt.result.verdict !== "accepted") {
+    progress.phase = "explanation";
+    request.checkpoint?.();
+    progress.rejection = rejection(attempt);
+    progress.phase = "remedies";
+    if (attempt.result.verdict === "rejected" && request.seekRemedies)
+      seekRemedies(request, { attempt, survey, fitted, rejection: progress.rejection }, progress.remedies);
+  }
+  return { kind: "held", conformance: progress.conformance(finished) };
+}
+
+/** A search in `searched`, and the invariants along the path that it finds. */
+function follow({ request, survey, fitted, real, progress }: Round, searched = fitted): FinishedPass {
+  const path = new PathCheck(fitted, request, survey.events, real);
+  const advisor = request.advise ? new Advisor(survey.header, fitted.lean) : undefined;
+  let first = true;
+  const search = prepareSearch(request, survey, searched, real, {}, (places, moves) => {
+    const start = places[0]?.before;
+    if (!start) return;
+    progress.phase = "invariants";
+    const remember = (shown: typeof places) => {
+      const { recent } = pass;
+      if (request.remembered)
+        pass.recent = [...(recent.length > 0 ? recent : [start]), ...shown].slice(-request.remembered - 1);
+    };
+    if (first) path.start(start.state);
+    first = false;
+    remember([]);
+    for (const place of places) {
+      if (!path.hasViolation) remember([place]);
+      path.follow(place);
+    }
+    advisor?.follow(places, moves);
+    progress.phase = "search";
+  });
+  const pass: Pass = { survey, fitted, search, path, advisor, recent: [] };
+  progress.begin(pass);
+  const attempt = search.run();
+  progress.phase = "invariants";
+  // No move is certain. Unless the log is empty, neither is the initial state, if there are several.
+  const start = first ? (attempt.result.last ?? search.onlyStart) : undefined;
+  if (start) path.start(start.state);
+  path.finish();
+  return { pass, attempt };
+}
+
+/**
+ * Where no line tells of copies that the network has made, there may be any number of them, and no search comes to an end that
+ * tries them one by one. Without any, it does; and when it fails also where every message may come again and again, copies are no
+ * excuse.
+ */
+function followWithCopies(round: Round): FinishedPass {
+  const { request, survey, fitted, real, progress } = round;
+  const lean = withKeptMessages(fitted.lean);
+  if (!fitted.budgets.has("duplication") || isAlwaysTold("duplication", survey) || !lean) return follow(round);
+  const budgets = new Map([...fitted.budgets].filter(([kind]) => kind !== "duplication"));
+  const without = follow(round, { ...fitted, budgets });
+  const { verdict, places } = without.attempt.result;
+  if (verdict === "accepted" || places > request.limits.places) return without;
+  progress.phase = "search";
+  const isHopeless =
+    verdict === "rejected" &&
+    prepareSearch(request, survey, { ...fitted, budgets, lean }, real, {}).run().result.verdict === verdict;
+  return isHopeless ? without : follow(round);
+}
+
+function noStart(
+  { header }: Survey,
+  { whole }: FittedModel,
+  { message, failure }: NoStart,
+  first: ReadonlyMap<number, string>,
+): Diagnostic {
+  const constants = Object.entries(header.constants).map(([name, value]) => `${name} = ${showJson(value)}`);
+  const given = constants.length === 0 ? "" : ` with the log's constants, ${constants.join(", ")}`;
+  return {
+    rule: "trace-header",
+    message: `${whole.name} has no initial state${given}: ${(failure && first.get(failure.span.start)) ?? message}`,
+    ...(failure ? { span: failure.span } : {}),
+  };
+}
+
+function otherModel({ unit }: ConformanceRequest, { header }: Survey): readonly Diagnostic[] {
+  if (header.model === unit.name.text) return [];
+  return [
+    {
+      rule: "trace-header",
+      message: `the log is about a model \`${header.model}\`, and this one is \`${unit.name.text}\``,
+    },
+  ];
+}
+
+function unknownNodes(
+  { mapping }: ConformanceRequest,
+  { header }: Survey,
+  { whole }: FittedModel,
+): readonly Diagnostic[] {
+  const known = whole.processes.flatMap(({ members }) => members);
+  const named = header.nodes.map((node) => mapping.nodes?.[node] ?? node);
+  const strange = named.filter((node) => !known.includes(node));
+  const silent = known.filter((node) => !named.includes(node));
+  const complain = (nodes: readonly string[], words: string): readonly Diagnostic[] =>
+    nodes.length === 0
+      ? []
+      : [
+          {
+            rule: "trace-header",
+            message: `${words} ${nodes.join(", ")}`,
+            expected: known.join(", "),
+            found: named.join(", "),
+          },
+        ];
+  return [...complain(strange, "the model has no"), ...complain(silent, "the log's nodes lack")];
+}

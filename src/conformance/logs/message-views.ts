@@ -1,0 +1,112 @@
+/**
+ * Messages as a log tells of them, next to those of the model: which ones a line can mean, how they are shown, and which
+ * message in flight comes nearest to one that is not there.
+ */
+
+import type { MessageView } from "../../base/log/index.ts";
+import { type Envelope, equal, List, type Machine, type State, type Value } from "../../checker/interpreter/index.ts";
+import type { Message } from "../../language/ir/index.ts";
+import { showJson } from "../input/index.ts";
+import type { Mapping } from "./model/mapping.ts";
+import { Misread } from "./model-value.ts";
+import type { ValueReader } from "./values.ts";
+
+/** What a line says of one message; fields that it leaves out may have any value. */
+export interface LoggedMessage {
+  readonly message: Message;
+  readonly from: string;
+  readonly fields: readonly (Value | undefined)[];
+  fits(envelope: Envelope): boolean;
+  /** How many of the parts that are told it has otherwise. */
+  distance(envelope: Envelope): number;
+  text(): string;
+}
+
+export class MessageViews {
+  private readonly machine: Machine;
+  private readonly mapping: Mapping;
+  private readonly values: ValueReader;
+  private readonly messages: ReadonlyMap<string, Message>;
+
+  constructor(machine: Machine, mapping: Mapping, values: ValueReader) {
+    this.machine = machine;
+    this.mapping = mapping;
+    this.values = values;
+    this.messages = new Map(machine.model.messages.map((message) => [message.name, message]));
+  }
+
+  private messageOf({ message }: MessageView): Message | undefined {
+    return this.messages.get(this.mapping.messages?.[message] ?? message);
+  }
+
+  private member(node: string): string {
+    return this.mapping.nodes?.[node] ?? node;
+  }
+
+  /** Whether every field is told. */
+  isWhole(view: MessageView): boolean {
+    return this.messageOf(view)?.fields.every(({ name }) => view.fields[name] !== undefined) ?? false;
+  }
+
+  pattern(view: MessageView): LoggedMessage {
+    const message = this.messageOf(view);
+    if (!message) throw new Misread(`\`${view.message}\` is no message of the model`);
+    const strange = Object.keys(view.fields).find((told) => !message.fields.some(({ name }) => name === told));
+    if (strange !== undefined) throw new Misread(`\`${strange}\` is no field of ${message.name}`);
+    const fields = message.fields.map(({ name, type }) => {
+      const told = view.fields[name];
+      return told === undefined ? undefined : this.values.read(type, told);
+    });
+    const [from, to] = [this.member(view.from), this.member(view.to)];
+    const differs = (envelope: Envelope) => (field: (typeof fields)[number], at: number) =>
+      field !== undefined && !equal(field, envelope.fields.get(at)!);
+    return {
+      message,
+      from,
+      fields,
+      fits: (envelope) =>
+        envelope.message === message && envelope.from === from && envelope.to === to && !fields.some(differs(envelope)),
+      distance: (envelope) =>
+        Number(envelope.from !== from) + Number(envelope.to !== to) + fields.filter(differs(envelope)).length,
+      text: () => this.showView(view),
+    };
+  }
+
+  /** Messages of that name on their way to `to` that have the fewest parts otherwise. */
+  nearest(pattern: LoggedMessage, to: string, state: State): readonly Envelope[] {
+    const { message } = pattern;
+    const there = state
+      .envelopes(message.network)
+      .map(({ envelope }) => envelope)
+      .filter((envelope) => envelope.message === message && envelope.to === to);
+    const least = Math.min(...there.map(pattern.distance));
+    return there.filter((envelope) => pattern.distance(envelope) === least);
+  }
+
+  /** A message of the log as one of the model, when it is told whole and the model has it. */
+  envelope(view: MessageView): Envelope | undefined {
+    const message = this.messageOf(view);
+    if (!message || !this.isWhole(view)) return undefined;
+    try {
+      const fields = message.fields.map(({ name, type }) => this.values.read(type, view.fields[name] ?? null));
+      return { message, from: this.member(view.from), to: this.member(view.to), fields: List(fields) };
+    } catch (problem) {
+      if (problem instanceof Misread) return undefined;
+      throw problem;
+    }
+  }
+
+  show({ message, from, to, fields }: Envelope): string {
+    const shown = message.fields.map(({ name }, at) => `${name}: ${this.machine.show(fields.get(at)!)}`).join(", ");
+    return `${message.name}${shown === "" ? "" : ` {${shown}}`} from ${from} to ${to}`;
+  }
+
+  private showView(view: MessageView): string {
+    const known = this.messageOf(view);
+    const shown = Object.entries(view.fields).map(([name, value]) => {
+      const type = known?.fields.find((field) => field.name === name)?.type;
+      return `${name}: ${type ? this.machine.show(this.values.read(type, value)) : showJson(value)}`;
+    });
+    return `${view.message}${shown.length === 0 ? "" : ` {${shown.join(", ")}}`} from ${view.from} to ${view.to}`;
+  }
+}

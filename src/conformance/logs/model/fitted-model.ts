@@ -1,0 +1,185 @@
+/**
+ * The model that a log is held against: its parameters are those of the log's header, its bounds as large as the log
+ * needs, its faults those that the log tells of. How large the bounds must be shows when a value does not fit: then they
+ * grow, and the search begins again.
+ */
+
+import type { Json } from "../../../base/log/index.ts";
+import { closest, type Diagnostic, type Phase } from "../../../base/source/index.ts";
+import {
+  isAboutHistory,
+  lower,
+  type Model,
+  type Program,
+  type Property,
+  settingName,
+  type TemporalProperty,
+} from "../../../language/ir/index.ts";
+import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
+import type { Survey } from "../log/survey.ts";
+import { isAlwaysTold } from "../log/told.ts";
+import { boundingParameters } from "./bounds.ts";
+import { leanModel, withoutBounds } from "./lean-model.ts";
+import type { Mapping } from "./mapping.ts";
+
+export interface FittedModel {
+  /** Its properties are the invariants and step invariants that are evaluated along the path. */
+  readonly whole: Model;
+  readonly lean: Model;
+  /** The model's other properties. */
+  readonly unevaluated: readonly {
+    readonly property: Pick<Property | TemporalProperty, "kind" | "name" | "span">;
+    readonly isAboutHistory: boolean;
+  }[];
+  /** The faults as the model and the command line declare them, before their budgets were lifted. */
+  readonly declaredFaults: Model["faults"];
+  /** Budgets of faults as the model and the command line have them, by kind; without a number there is none. */
+  readonly budgets: ReadonlyMap<string, number | undefined>;
+  /** Those that were made larger than the model has them. */
+  readonly lifted: readonly { readonly name: string; readonly from: number; readonly to: number }[];
+}
+
+/** Beyond this a bound is no bound any more. */
+const largestBound = 2 ** 20;
+
+export class ModelFitter {
+  private readonly program: Program;
+  private readonly unit: Unit;
+  private readonly fixed: readonly Setting[];
+  private readonly before = new Map<string, number>();
+  private readonly bounds = new Map<string, number>();
+  private readonly declaredFaults: Model["faults"];
+  /** What is wrong with the header, seen from the model. */
+  readonly diagnostics: readonly Diagnostic[];
+
+  constructor(program: Program, unit: Unit, given: readonly Setting[], survey: Survey) {
+    this.program = program;
+    this.unit = unit;
+    const { settings, diagnostics } = constants(unit, survey);
+    this.diagnostics = diagnostics;
+    this.fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
+    const set = new Set(this.fixed.map(settingName));
+    this.declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
+    const model = lower(program, unit, this.fixed, { largeSets: true }).value;
+    for (const name of boundingParameters(unit)) {
+      const shown = Number(model?.parameters.find((parameter) => parameter.name === name)?.shown);
+      if (set.has(name) || !Number.isSafeInteger(shown)) continue;
+      this.before.set(name, shown);
+      this.bounds.set(name, shown);
+    }
+  }
+
+  /** Takes the mapping's bounds for a start. */
+  startWith({ bounds = {} }: Mapping): void {
+    for (const [name, bound] of Object.entries(bounds)) {
+      if (!this.before.has(name)) this.before.set(name, bound);
+      this.bounds.set(name, bound);
+    }
+  }
+
+  build(): Phase<FittedModel> {
+    const lifted = [...this.bounds].map(([name, to]) => ({ name, from: this.before.get(name) ?? to, to }));
+    const settings = [...this.fixed, ...parsed(lifted.map(({ name, to }) => `${name} = ${to}`))];
+    const { value, diagnostics } = lower(this.program, this.unit, settings, { largeSets: true, looksAt: () => false });
+    if (!value) return { diagnostics };
+    const span = value.networks.find(({ handshake }) => handshake)?.span;
+    if (span) {
+      const message = "a handshake is a step of two nodes, and a log tells of one at a time";
+      return { diagnostics: [{ rule: "handshake", span, message, hint: "give the network a capacity of 1 or more" }] };
+    }
+    const grown = lifted.filter(({ from, to }) => from !== to);
+    // A monitor is for a few clients and values: the operations of a log are for `check history`.
+    const needsMonitor = (one: Property | TemporalProperty) =>
+      value.histories.some((history) => isAboutHistory(one, history, value));
+    // A refinement is a claim about the model; of a log, the bounds of what is refined would be in the way.
+    const properties = value.properties.filter(
+      (one) => (one.kind === "invariant" || one.kind === "step invariant") && !needsMonitor(one),
+    );
+    const unevaluated = [...value.properties, ...value.behaviours.properties]
+      .filter(({ name }) => !properties.some((one) => one.name === name))
+      .map((property) => ({ property, isAboutHistory: needsMonitor(property) }));
+    const whole = withoutBounds({ ...value, properties });
+    const { declaredFaults } = this;
+    const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
+    return {
+      value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, lifted: grown },
+      diagnostics,
+    };
+  }
+
+  /** Makes the bounds larger that `limit` may come from, or all; false when there is nothing to make larger. */
+  grow(limit: number | undefined): boolean {
+    const near = (distance: number) => [...this.bounds].filter(([, bound]) => bound === (limit ?? 0) + distance);
+    const candidates = [near(0), near(-1), near(1), [...this.bounds]].find((found) => found.length > 0) ?? [];
+    const growing = candidates.filter(([, bound]) => bound < largestBound);
+    for (const [name, bound] of growing) this.bounds.set(name, Math.max(4, 2 * bound));
+    return growing.length > 0;
+  }
+}
+
+const parsed = (settings: readonly string[]) => readSettings("the log's header", settings);
+
+/** The header's constants as settings. */
+function constants(unit: Unit, { header }: Survey) {
+  const names = unit.declarations.flatMap((node) => (node.kind === "param" ? [node.name.text] : []));
+  const diagnostics: Diagnostic[] = [];
+  const settings: string[] = [];
+  for (const [name, value] of Object.entries(header.constants)) {
+    const text = constantText(value);
+    if (!names.includes(name)) {
+      const near = closest(name, names);
+      diagnostics.push({
+        rule: "trace-header",
+        message: `the log's constant \`${name}\` is no parameter of the model`,
+        expected: names.join(", ") || "no constants: the model has no parameters",
+        ...(near === undefined ? {} : { hint: `did you mean \`${near}\`?` }),
+      });
+    } else if (text === undefined)
+      diagnostics.push({
+        rule: "trace-header",
+        message: `the log's constant \`${name}\` is no number, truth value or name`,
+      });
+    else settings.push(`${name} = ${text}`);
+  }
+  return { settings: parsed(settings), diagnostics };
+}
+
+function constantText(value: Json): string | undefined {
+  if (typeof value === "number" && Number.isSafeInteger(value)) return String(value);
+  if (typeof value === "boolean") return value ? "True" : "False";
+  return typeof value === "string" && /^\p{L}[\p{L}\p{N}_]*$/u.test(value) ? value : undefined;
+}
+
+/**
+ * Budgets of the faults that the model declares: as many as the log tells of, where it tells of all. Losses in a network
+ * without order need no step, because what is lost is as good as what never arrives. Pauses and partitions only hold
+ * things up, unless something is urgent: time does not wait for who is paused.
+ */
+function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): readonly Setting[] {
+  const { faults, nodes } = survey;
+  const declared = new Set(unit.declarations.flatMap((node) => (node.kind === "fault" ? [node.fault.text] : [])));
+  for (const setting of given) {
+    const [kind] = settingName(setting).split(".");
+    if (kind !== undefined && settingName(setting).includes(".")) declared.add(kind);
+  }
+  const count = (kind: Parameters<typeof faults.get>[0]) => faults.get(kind) ?? 0;
+  const settings: string[] = [];
+  const pauses = unit.declarations.flatMap(nodesIn).some(({ urgent }) => urgent) ? count("pause") : 0;
+  if (declared.has("partition")) settings.push("partition.total = 0");
+  if (declared.has("pause")) settings.push(`pause.total = ${pauses}`);
+  // What the log tells of has happened, whether it tells of all or not.
+  if (declared.has("crash") && (isAlwaysTold("crash", survey) || count("crash") > 0))
+    settings.push(`crash.total = ${count("crash")}`, `crash.atOnce = ${Math.max(1, nodes.size)}`);
+  if (declared.has("duplication") && count("duplication") > 0)
+    settings.push(`duplication.total = ${count("duplication")}`);
+  if (declared.has("restart") && isAlwaysTold("restart", survey))
+    settings.push(`restart.total = ${declared.has("crash") && count("crash") > 0 ? 0 : count("restart")}`);
+  if (declared.has("loss") && isAlwaysTold("loss", survey))
+    settings.push(`loss.total = ${inOrder(unit.declarations) ? count("loss") : 0}`);
+  if (declared.has("duplication") && count("duplication") === 0 && isAlwaysTold("duplication", survey))
+    settings.push("duplication.total = 0");
+  return parsed(settings);
+}
+
+const inOrder = (declarations: readonly Declaration[]): boolean =>
+  declarations.some((node) => node.kind === "network" && node.discipline === "fifo");

@@ -1,0 +1,252 @@
+/**
+ * Replays the path that explains a log in the whole model, which has the ghosts and assertions that the search leaves out, and
+ * evaluates every invariant and step invariant in every state. With a limit on the work, states are left out instead.
+ */
+
+import { assert } from "../../base/source/index.ts";
+import {
+  type Envelope,
+  equal,
+  type Failure,
+  IncrementalEvaluator,
+  type Machine,
+  type State,
+  type Step,
+  type Value,
+} from "../../checker/interpreter/index.ts";
+import type { Property } from "../../language/ir/index.ts";
+import type { ConformanceRequest, Limits } from "./attempt.ts";
+import { isSameEnvelope } from "./code-steps.ts";
+import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
+import { limitedMachine } from "./limited-machine.ts";
+import type { LogPosition } from "./log-position.ts";
+import type { FittedModel } from "./model/fitted-model.ts";
+import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
+
+/** Why an invariant is not evaluated in later states. */
+interface Ending {
+  /** `assumption ended`: it is about faults only, and the log has more of them than the model declares. */
+  readonly kind: "violated" | "assumption ended" | "given up";
+  /** After which move; undefined: at the start. */
+  readonly place: LogPosition | undefined;
+  /** Of a violation: the model error that its evaluation ran into. */
+  readonly failure?: Failure;
+  /** When it was given up: the work that it exceeded. */
+  readonly maxWork?: number;
+}
+
+export interface InvariantReport {
+  readonly property: Property;
+  /** The number of states in which it was evaluated. */
+  readonly states: number;
+  /** Evaluations that it has cost. */
+  readonly work: number;
+  readonly ending?: Ending;
+}
+
+export interface PathReport {
+  readonly states: number;
+  /** Whether the replay reached the last state that the search was certain of. */
+  readonly isComplete: boolean;
+  /** The number of gaps in the log that the path has passed. */
+  readonly gaps: number;
+  readonly invariants: readonly InvariantReport[];
+  /** The first violation. */
+  readonly broken?: Ending & { readonly property: Property };
+  /** An `assert` that fails on the way. The replay ends there. */
+  readonly failed?: { readonly place: LogPosition; readonly failure: Failure };
+  /** Evaluations that the properties have cost. */
+  readonly cost: number;
+  /** How often each action was taken, by its number: handlers of one message with different guards are several. */
+  readonly taken: ReadonlyMap<number, number>;
+}
+
+interface Watched {
+  readonly property: Property;
+  states: number;
+  ending?: Ending;
+  /** Evaluations that it has cost. */
+  work: number;
+  /** Whether it was evaluated in the present state. */
+  isCurrent: boolean;
+}
+
+/** Under a limit on the work, the start of the log gets the share of this many states at once. */
+const headStart = 50;
+/** Under any limit on the work, an evaluation that has begun may cost this much. */
+const minWorkPerState = 10_000_000;
+
+export class PathCheck {
+  /** The number of states replayed so far. */
+  states = 0;
+  /** The number of states up to and including that of the first violation. */
+  violatedIn: number | undefined;
+  private readonly fitted: FittedModel;
+  private readonly machine: Machine;
+  private readonly evaluator: IncrementalEvaluator;
+  private readonly budgets: FaultBudgets;
+  private readonly watched: readonly Watched[];
+  private readonly taken = new Map<number, number>();
+  private readonly limits: Limits;
+  private readonly expected: number;
+  private readonly real: ReadonlySet<string>;
+  private state: State | undefined;
+  /** The move that led to `state`. */
+  private place: LogPosition | undefined;
+  private isComplete = false;
+  private gaps = 0;
+  private broken: PathReport["broken"];
+  private failed: PathReport["failed"];
+
+  /** `expected`: about how many states the path will have. */
+  constructor(
+    fitted: FittedModel,
+    { limits, checkpoint }: Pick<ConformanceRequest, "limits" | "checkpoint">,
+    expected: number,
+    real: ReadonlySet<string>,
+  ) {
+    const { whole } = fitted;
+    this.fitted = fitted;
+    this.limits = limits;
+    this.expected = Math.max(1, expected);
+    this.real = real;
+    this.machine = limitedMachine(whole, checkpoint);
+    this.evaluator = new IncrementalEvaluator(whole, { checkpoint });
+    this.budgets = new FaultBudgets(whole, fitted.declaredFaults);
+    this.watched = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
+  }
+
+  get hasViolation(): boolean {
+    return this.violatedIn !== undefined;
+  }
+
+  /** `lean`: where the search starts. */
+  start(lean: State): void {
+    const state = initialStatesInBounds(this.machine, this.real).find((state) => this.same(lean, state));
+    if (state) this.enter(state, undefined);
+  }
+
+  follow(place: LogPosition): void {
+    if (place.via?.kind === "gap" && place.via.steps.length === 0) this.gaps += 1;
+    for (const step of place.via?.steps ?? []) this.take(step, place);
+  }
+
+  /** The last state is checked even when the work is used up. */
+  finish(): void {
+    if (!this.state) return;
+    const maxWork = Math.max(this.limits.work ?? 0, minWorkPerState);
+    for (const one of this.watched) if (!one.ending && !one.isCurrent) this.evaluateOrGiveUp(one, maxWork);
+    this.isComplete = true;
+  }
+
+  report(): PathReport {
+    const { states, isComplete, gaps, broken, taken, failed } = this;
+    return {
+      states,
+      isComplete,
+      gaps,
+      invariants: this.watched.map(({ property, states, work, ending }) => ({
+        property,
+        states,
+        work,
+        ...(ending && { ending }),
+      })),
+      cost: this.evaluator.work,
+      taken,
+      ...(broken ? { broken } : {}),
+      ...(failed ? { failed } : {}),
+    };
+  }
+
+  private same(lean: State, state: State): boolean {
+    return this.fitted.lean.variables.every((variable) =>
+      (variable.process?.members ?? [undefined]).every((owner) =>
+        equal(lean.get(variable, owner), state.get(variable, owner)),
+      ),
+    );
+  }
+
+  private take(step: Step, place: LogPosition): void {
+    const { action, self, parameters, picks, envelope } = step.label;
+    this.taken.set(action.id, (this.taken.get(action.id) ?? 0) + 1);
+    if (!this.state) return;
+    const own = this.fitted.whole.actions.find((one) => one.id === action.id);
+    assert(own, "the model with its ghosts has every action of the one without");
+    const attempt = this.machine.take(this.state, {
+      action: own,
+      ...(self === undefined ? {} : { self }),
+      parameters: new Map(parameters.map(({ name, value }) => [name, value])),
+      ...(envelope ? { envelope: (other: Envelope) => isSameEnvelope(other, envelope), forgeries: [envelope] } : {}),
+    });
+    const next = attempt.steps.find(({ label }) => samePicks(label.picks, picks));
+    if (next) {
+      this.budgets.follow(next);
+      this.enter(next.target, place);
+      return;
+    }
+    const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
+    assert(failure, "the model with its ghosts can't follow a step of the one without");
+    if ((failure.rule === "range" || failure.rule === "capacity") && !this.real.has(failure.message))
+      throw new OutOfBounds(failure);
+    this.failed = { place, failure };
+    this.violatedIn ??= this.states + 1;
+    this.state = undefined;
+  }
+
+  private enter(state: State, place: LogPosition | undefined): void {
+    this.state = state;
+    this.place = place;
+    this.states += 1;
+    this.evaluator.advance(state);
+    const { work, workPerState } = this.limits;
+    for (const one of this.watched) {
+      one.isCurrent = false;
+      if (one.ending) continue;
+      if (work === undefined) this.evaluateOrGiveUp(one, workPerState);
+      else this.evaluate(one, this.allowance(one, work));
+    }
+  }
+
+  /**
+   * Each invariant has its own share of `work`, spread over the path, so that an expensive one takes nothing from the others.
+   * With an allowance of 0, it still counts as evaluated in a state in which nothing that it reads has changed.
+   */
+  private allowance(one: Watched, work: number): number {
+    const { length } = this.watched;
+    const share = (work * Math.min(1, (this.states + headStart) / this.expected)) / length;
+    return one.work < share ? Math.max(work, minWorkPerState) / length : 0;
+  }
+
+  private evaluateOrGiveUp(one: Watched, maxWork: number): void {
+    this.evaluate(one, maxWork);
+    if (!one.isCurrent) one.ending = { kind: "given up", place: this.place, maxWork };
+  }
+
+  private evaluate(one: Watched, maxWork: number): void {
+    const { property } = one;
+    const { place } = this;
+    const began = this.evaluator.work;
+    const result = maxWork > 0 ? this.evaluator.evaluate(property, maxWork) : this.evaluator.cached(property);
+    one.work += this.evaluator.work - began;
+    if (!result) return;
+    if ("failure" in result) this.violate(one, { kind: "violated", place, failure: result.failure });
+    else if (!result.value && this.budgets.isExceeded && isAboutFaultsOnly(property))
+      one.ending = { kind: "assumption ended", place };
+    else if (!result.value) this.violate(one, { kind: "violated", place });
+    one.isCurrent = true;
+    one.states += 1;
+  }
+
+  private violate(one: Watched, ending: Ending): void {
+    one.ending = ending;
+    this.broken ??= { ...ending, property: one.property };
+    this.violatedIn ??= this.states;
+  }
+}
+
+const samePicks = (
+  one: readonly { readonly name: string; readonly value: Value }[],
+  other: readonly { readonly name: string; readonly value: Value }[],
+): boolean =>
+  one.length === other.length &&
+  one.every(({ name, value }, at) => name === other[at]?.name && equal(value, other[at].value));

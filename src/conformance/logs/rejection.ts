@@ -1,0 +1,142 @@
+/**
+ * Why a log was not accepted: how far it can be explained, which events can't be, what refuses them in the model, and what
+ * would make them acceptable. Each "if" that is told was tried.
+ */
+
+import type { Span } from "../../base/source/index.ts";
+import type { Refusal } from "../../checker/interpreter/index.ts";
+import type { LogSearch } from "./attempt.ts";
+import type { Item } from "./log/items.ts";
+import type { LogPosition } from "./log-position.ts";
+import type { Matches, Mismatch } from "./matcher.ts";
+import type { Moves } from "./moves.ts";
+
+export interface BlockedEvent {
+  readonly node: string;
+  readonly item: Item;
+  /** In the model: the action that the event names. */
+  readonly source?: Span;
+  /** Nothing can explain it: the model has no such action, a value is none of its type. */
+  readonly problem?: string;
+  readonly refusals: readonly Refusal[];
+  /** The message that the event received is not there; these come nearest, and can't be received either. */
+  readonly nearest?: Matches["nearest"];
+  /** Steps that the model can take, and in what they differ; the nearest first. */
+  readonly mismatches: readonly Mismatch[];
+}
+
+export interface Prefix {
+  /** Where the search got stuck. */
+  readonly from: LogPosition;
+  /** The first places to which other nodes come from there. */
+  readonly onward: readonly LogPosition[];
+  /** Events that are explained. */
+  readonly explained: number;
+  /** How far each node has come: the number of its last event. */
+  readonly reached: readonly { readonly node: string; readonly event: number }[];
+  readonly blocked: readonly BlockedEvent[];
+  /** Nodes that wait for one of the blocked. */
+  readonly held: readonly { readonly node: string; readonly by: string }[];
+}
+
+export interface Rejection {
+  /** The deepest first. */
+  readonly prefixes: readonly Prefix[];
+  /** What is wrong at the end of the log, when all of it was explained. */
+  readonly unfinished?: string;
+}
+
+const mostShown = 4;
+const mostOnward = 30;
+
+export function rejection({ moves, local, result }: LogSearch): Rejection {
+  const groups = new Map<string, Prefix[]>();
+  for (const place of result.stuck) {
+    const group = groups.get(place.positions.join()) ?? [];
+    group.push(prefix(moves, local, place));
+    groups.set(place.positions.join(), group);
+  }
+  const prefixes = [...groups.values()].flatMap((group) => group.sort(byReason).slice(0, 1));
+  return {
+    prefixes: prefixes.sort((one, other) => other.explained - one.explained),
+    ...(result.unfinished === undefined ? {} : { unfinished: result.unfinished }),
+  };
+}
+
+/** The event that comes nearest to a step of the model tells most. Silent steps that did not help lead away from it. */
+function byReason(one: Prefix, other: Prefix): number {
+  const distance = ({ blocked }: Prefix) => Math.min(...blocked.map(distanceOf));
+  return other.explained - one.explained || distance(one) - distance(other) || one.from.silent - other.from.silent;
+}
+
+const distanceOf = ({ mismatches }: BlockedEvent): number =>
+  Math.min(...mismatches.map(({ differences }) => differences.length), 1000);
+
+/** What can still be explained without the events that can't belongs to the prefix too. */
+function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
+  const { header } = moves.around;
+  const refused = new Set<number>();
+  let place = stuck;
+  const onward: LogPosition[] = [];
+  if (local)
+    for (let going = true; going; ) {
+      going = false;
+      for (const node of moves.ready(place)) {
+        if (refused.has(node)) continue;
+        const [next] = moves.explain(place, node);
+        if (next) {
+          place = { ...next };
+          place.before = undefined;
+          if (onward.length < mostOnward) onward.push(place);
+          going = true;
+          break;
+        }
+        refused.add(node);
+      }
+    }
+  const blocked: BlockedEvent[] = [];
+  const held: { node: string; by: string }[] = [];
+  for (const [node, name] of header.nodes.entries()) {
+    const item = moves.next(place, node);
+    if (!item) continue;
+    const by = moves.holding(place, node, item);
+    if (by !== undefined) held.push({ node: name, by });
+    else blocked.push(explainBlocked(moves, place, name, item));
+  }
+  const reached = header.nodes.map((node, at) => ({ node, event: place.reached[at] ?? 0 }));
+  // A message that is not there yet is a weaker reason than a step that is there and differs.
+  const weight = ({ mismatches, problem }: BlockedEvent) => (problem !== undefined || mismatches.length > 0 ? 0 : 1);
+  const sorted = blocked.sort((one, other) => weight(one) - weight(other) || one.item.line - other.item.line);
+  return { from: stuck, onward, explained: place.explained, reached, blocked: sorted, held };
+}
+
+function explainBlocked(moves: Moves, place: LogPosition, node: string, item: Item): BlockedEvent {
+  if (item.kind === "gap") return { node, item, refusals: [], mismatches: [], problem: "nothing can fill this gap" };
+  const { refusals, mismatches, problem, nearest: others } = moves.match(place, item, true);
+  const name = item.kind === "event" ? item.event.action : item.fault.fault;
+  const { model } = moves.around.matcher.machine;
+  const action =
+    refusals[0]?.label.action ??
+    mismatches[0]?.steps[0]?.label.action ??
+    model.actions.find((one) => one.name === name);
+  return {
+    node,
+    item,
+    ...(action ? { source: action.span } : {}),
+    ...(problem === undefined ? {} : { problem }),
+    ...(others ? { nearest: others } : {}),
+    ...worthShowing(refusals, mismatches),
+  };
+}
+
+/** Each reason once, and the steps that come nearest. */
+export function worthShowing(
+  refusals: readonly Refusal[],
+  mismatches: readonly Mismatch[],
+): Pick<BlockedEvent, "refusals" | "mismatches"> {
+  const unlike = refusals.filter((one, at) => refusals.findIndex((other) => other.reason === one.reason) === at);
+  const texts = mismatches.map(({ differences }) => JSON.stringify(differences));
+  const different = mismatches.filter((_, at) => texts.indexOf(texts[at] ?? "") === at);
+  const nearest = different.sort((one, other) => one.differences.length - other.differences.length);
+  return { refusals: unlike.slice(0, mostShown), mismatches: nearest.slice(0, mostShown) };
+}

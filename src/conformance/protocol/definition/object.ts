@@ -1,0 +1,91 @@
+/** What clients can do with the `object` of a protocol: its operations, with arguments that are drawn by their types. */
+
+import type { Json } from "../../../base/log/index.ts";
+import { cardinality, type Field, type Type } from "../../../language/ir/index.ts";
+import { isCalled, type Specification } from "../../index.ts";
+import { type ArgumentSource, type ClientObject, objectKindOf } from "../runtime/index.ts";
+import type { Protocol } from "./protocol.ts";
+
+/** `specification` is not needed for the objects that clients know by name. */
+export function clientObjectOf({ object: wanted }: Protocol, specification?: Specification): ClientObject | undefined {
+  const kind = objectKindOf(wanted);
+  if (kind || !specification) return kind;
+  const { object, open } = specification.first;
+  const indexes = object.fields.flatMap(({ type }) =>
+    type.kind === "map" ? [type.key] : type.kind === "set" ? [type.item] : [],
+  );
+  return object.operations.map(({ name, parameters }) => ({
+    name,
+    // A history knows who calls.
+    parameters: parameters
+      .filter((parameter) => !isCalled("Client", parameter))
+      .map(({ name, type }) => ({
+        // `kind` says which operation it is. A history gives `value` to the parameter that has no field.
+        name: name === "kind" ? "value" : name,
+        draw: (source) => drawn(type, { open, indexes, source }),
+      })),
+  }));
+}
+
+interface Drawing {
+  /** Types without a definition. */
+  readonly open: ReadonlySet<Type>;
+  /** Those by which the object looks something up: they get few values, so that clients meet. */
+  readonly indexes: readonly Type[];
+  readonly source: ArgumentSource;
+}
+
+/** Of a larger range, small numbers are drawn. */
+const mostIntegers = 1000;
+
+/** A value as a log writes it. */
+function drawn(type: Type, drawing: Drawing): Json {
+  const { random, fresh, answered } = drawing.source;
+  const below = (count: number) => Math.floor(random() * count);
+  const pick = <Item>(items: readonly Item[]) => items[below(items.length)]!;
+  const inner = (type: Type) => drawn(type, drawing);
+  const record = (fields: readonly Field[]) => Object.fromEntries(fields.map(({ name, type }) => [name, inner(type)]));
+  const again = random() < 0.5 ? answered : undefined;
+  switch (type.kind) {
+    case "bool":
+      return random() < 0.5;
+    case "int": {
+      const count = cardinality(type);
+      const wanted = again ?? (count <= mostIntegers ? type.low + below(count) : 1 + below(3));
+      return Math.max(type.low, Math.min(type.high, wanted));
+    }
+    case "symmetric":
+      if (!drawing.open.has(type)) return pick(type.members);
+      return drawing.indexes.includes(type) ? pick(["x", "y"]) : (again ?? fresh());
+    case "process":
+      return pick(type.kinds.flatMap(({ members }) => members));
+    case "option":
+      return random() < 0.2 ? null : inner(type.item);
+    case "variant": {
+      const { name, fields } = pick(type.cases);
+      return fields.length === 0 ? name : { kind: name, ...record(fields) };
+    }
+    case "record":
+      return record(type.fields);
+    case "tuple":
+      return type.items.map(inner);
+    case "seq":
+    case "bag":
+    case "set": {
+      const items = Array.from({ length: Math.min(1 + below(3), type.max ?? Infinity) }, () => inner(type.item));
+      return type.kind === "set" ? distinct(items) : items;
+    }
+    case "map": {
+      // It has every key: among so many draws, none is missing.
+      const length = 30 * Math.min(mostIntegers, cardinality(type.key));
+      const keys = Array.from({ length }, () => drawn(type.key, { ...drawing, indexes: [...drawing.open] }));
+      return distinct(keys).map((key) => [key, inner(type.value)]);
+    }
+    case "never":
+      return null;
+  }
+}
+
+const distinct = (items: readonly Json[]): Json[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+];

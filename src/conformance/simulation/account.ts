@@ -1,0 +1,145 @@
+/** What led to a violation, for people: the last happenings without which it would not have been. */
+import { dataText, isRecord, type Outgoing, type TypedData } from "../protocol/runtime/index.ts";
+import type { Chronicle, Occurrence } from "./chronicle.ts";
+import type { BrokenRule } from "./referee.ts";
+import type { Scene, SimulatedRun } from "./run.ts";
+import type { RunPlan } from "./run-plan.ts";
+
+export interface RunRow {
+  /** Virtual milliseconds. */
+  readonly at: number;
+  readonly who: string;
+  readonly what: string;
+  readonly changes: readonly string[];
+  readonly sent: readonly string[];
+}
+
+export interface RunAccount {
+  readonly violation: BrokenRule;
+  readonly rows: readonly RunRow[];
+  /** How many happenings were before these. */
+  readonly earlier: number;
+  /** What was needed for it: `1 crash, 2 clients`. */
+  readonly needed: readonly string[];
+  /** Why the answer does not fit, of a violated history. */
+  readonly reasons: readonly string[];
+  /** What the rows are made of, and more, for pictures. A function, so that it is no part of JSON. */
+  readonly course: () => { readonly chronicle: Chronicle; readonly scene: Scene };
+}
+
+const mostRows = 18;
+const longestValue = 60;
+
+export function accountOfRun({ violation, chronicle, history }: SimulatedRun, plan: RunPlan, scene: Scene): RunAccount {
+  const rows = chronicle.leadingTo(violation!.about, mostRows);
+  const anomaly = history?.result.partitions.find((partition) => partition.violation)?.violation;
+  const failing = anomaly?.unplaced.find(({ operation }) => operation === anomaly.operation);
+  return {
+    violation: violation!,
+    rows: rows.map(runRow),
+    earlier: (rows[0]?.number ?? 1) - 1,
+    needed: neededFor(plan),
+    reasons: failing?.reasons ?? [],
+    course: () => ({ chronicle, scene }),
+  };
+}
+
+function neededFor({ faults, loss, duplication, reordering, clients, liars = {}, drift }: RunPlan): readonly string[] {
+  const names = { crash: ["crash", "crashes"], partition: ["partition", "partitions"], pause: ["pause", "pauses"] };
+  const befallen = Object.entries(names).flatMap(([kind, [one, several]]) => {
+    const count = faults.filter((fault) => fault.kind === kind).length;
+    return count === 0 ? [] : [`${count} ${count === 1 ? one : several}`];
+  });
+  return [
+    ...Object.keys(liars).map((name) => `lies of ${name}`),
+    ...befallen,
+    ...(drift ? ["slow clocks"] : []),
+    ...(loss > 0 ? ["lost messages"] : []),
+    ...(duplication > 0 ? ["doubled messages"] : []),
+    ...(reordering ? ["reordered messages"] : []),
+    ...(clients > 1 ? [`${clients} clients`] : []),
+  ];
+}
+
+export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunRow {
+  const row = { at, who, sent: arrowsOf(sent), changes: [] };
+  if (what.kind === "fault")
+    return { ...row, what: { crash: "crashes", pause: "pauses", resume: "goes on" }[what.fault] };
+  if (what.kind === "client") {
+    const { operation, call, result } = what.line;
+    const texts = {
+      invoke: `begins ${call === undefined ? "" : callText(call)}`,
+      ok: `is answered ${short(result)}`,
+      fail: "is refused",
+      info: "gives up, and does not know",
+    };
+    return { ...row, what: texts[operation] };
+  }
+  const { input, before, after } = what.call;
+  const { type, from } = input;
+  const text = typedText(input);
+  const isOwn = from === who;
+  const told =
+    type === "start" && isOwn
+      ? "starts"
+      : type === "restart" && isOwn
+        ? "comes back"
+        : what.isMessage
+          ? `receives ${text} from ${from}`
+          : isOwn
+            ? `timer ${text}`
+            : from === undefined
+              ? text
+              : `${text} from ${from}`;
+  const changes = [...(type === "restart" && isOwn ? [`knows ${short(before)}`] : []), ...changesOf(before, after)];
+  return { ...row, what: isInterrupted ? `${told}, and crashes amidst` : told, changes };
+}
+
+/** `Vote { term: 1 }`. */
+export const typedText = ({ type, from: _sender, ...fields }: TypedData): string =>
+  `${type}${Object.keys(fields).length === 0 ? "" : ` ${short(fields)}`}`;
+
+/** `write x 1`, and with its answer `read x → 1`. */
+export const operationText = (call: unknown, result?: unknown): string =>
+  result === undefined ? callText(call) : `${callText(call)} → ${short(result)}`;
+
+/** What a node has in its memory, field by field. */
+export const memoryValues = (memory: unknown): readonly { readonly name: string; readonly value: string }[] =>
+  Object.entries(isRecord(memory) ? memory : { memory }).map(([name, value]) => ({
+    name,
+    value: short(value, 4 * longestValue),
+  }));
+
+function callText(call: unknown): string {
+  if (!isRecord(call)) return short(call);
+  const { kind, ...fields } = call;
+  return [String(kind), ...Object.values(fields).map((field) => short(field))].join(" ");
+}
+
+function changesOf(before: unknown, after: unknown): readonly string[] {
+  if (!isRecord(before) || !isRecord(after)) {
+    const [old, now] = [short(before), short(after)];
+    return old === now ? [] : [`${old} → ${now}`];
+  }
+  return Object.keys({ ...before, ...after }).flatMap((name) => {
+    if (before[name] === after[name]) return [];
+    const [old, now] = [short(before[name]), short(after[name])];
+    return old === now ? [] : [`${name}: ${old} → ${now}`];
+  });
+}
+
+/** Receivers of the same message share an arrow. */
+function arrowsOf(sent: readonly Outgoing[]): readonly string[] {
+  const receivers = new Map<string, string[]>();
+  for (const { to, message } of sent) {
+    const text = typedText(message);
+    receivers.set(text, [...(receivers.get(text) ?? []), to]);
+  }
+  return [...receivers].map(([text, names]) => `${text} → ${names.join(", ")}`);
+}
+
+/** Values as they are in the code, shortened in the middle. */
+function short(data: unknown, longest = longestValue): string {
+  const text = dataText(data, "a value").replace(/"([\w.-]+)"/g, "$1");
+  return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
+}

@@ -1,0 +1,105 @@
+/** The clients of a run: they do what the protocol's workload says until it gets calm, each under names of its own. */
+
+import type { OperationLine } from "../../base/log/index.ts";
+import type { Protocol } from "../lockstep/index.ts";
+import { type ClientMove, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
+import type { Agenda } from "./agenda.ts";
+import type { Random } from "./random.ts";
+import type { RunPlan } from "./run-plan.ts";
+
+interface Connection {
+  readonly agenda: Agenda;
+  readonly nodes: { readonly [kind: string]: readonly string[] };
+  /** Nodes that can be asked. */
+  readonly everybody: readonly string[];
+  ask(outgoing: Outgoing): void;
+  told(line: OperationLine): void;
+}
+
+export class Clients {
+  private readonly clients: readonly WorkloadClient[];
+  private readonly connection: Connection;
+  private readonly random: Random;
+  private readonly plan: RunPlan;
+  /** By client, the number of what it waits for: when it waits for something else, that patience is over. */
+  private readonly waiting = new Map<WorkloadClient, number>();
+  private waits = 0;
+  private readonly hasObject: boolean;
+  /** Clients that have heard something since their operation began. */
+  private readonly hearing = new Set<WorkloadClient>();
+  /** Whether a client has sent a request and waited for its answer. With an object, every request needs one. */
+  expectsAnswer = false;
+  /** Whether a waiting client has heard an answer. With an object, its operation must also have ended with a result. */
+  isAnswered = false;
+
+  constructor(
+    { workload }: Protocol,
+    object: ClientObject | undefined,
+    plan: RunPlan,
+    random: Random,
+    connection: Connection,
+  ) {
+    this.connection = connection;
+    this.random = random;
+    this.plan = plan;
+    this.hasObject = object !== undefined;
+    let written = 0;
+    const { nodes, everybody } = connection;
+    this.clients = Array.from({ length: workload ? plan.clients : 0 }, (_, at) => {
+      const own = random.fork();
+      return new WorkloadClient({
+        name: `client-${at + 1}`,
+        workload: workload as never,
+        object,
+        operations: plan.operations,
+        nodes,
+        everybody,
+        random: () => own.fraction(),
+        fresh: () => ++written,
+      });
+    });
+  }
+
+  begin(): void {
+    for (const client of this.clients) this.think(client);
+  }
+
+  /** Whether it was meant for one of them, perhaps under a name that it has given up. */
+  hear(outgoing: Outgoing): boolean {
+    const client = this.clients.find((one) => one.goesBy(outgoing.to));
+    const move = client?.hear(outgoing);
+    if (client && move) {
+      this.hearing.add(client);
+      this.isAnswered ||= !this.hasObject;
+      this.carryOut(client, move);
+    }
+    return client !== undefined;
+  }
+
+  /** Whether all of them have what they wanted, or have given up. */
+  get areDone(): boolean {
+    return this.clients.every((client) => !client.isBusy);
+  }
+
+  private think(client: WorkloadClient): void {
+    const { agenda } = this.connection;
+    agenda.after(this.random.between(1, this.plan.leisure), () => {
+      if (agenda.now <= this.plan.calm && !client.isDone) this.carryOut(client, client.begin());
+    });
+  }
+
+  private carryOut(client: WorkloadClient, { told, ask, within }: ClientMove): void {
+    for (const line of told) this.connection.told(line);
+    if (ask) this.connection.ask(ask);
+    this.expectsAnswer ||= ask !== undefined && (this.hasObject || within !== 0);
+    this.isAnswered ||= this.hearing.has(client) && told.some(({ operation }) => operation === "ok");
+    if (within === undefined) this.hearing.delete(client);
+    const wait = ++this.waits;
+    this.waiting.set(client, wait);
+    if (within === undefined) this.think(client);
+    else
+      this.connection.agenda.after(within, () => {
+        if (this.waiting.get(client) === wait) this.carryOut(client, client.giveUp());
+      });
+  }
+}

@@ -1,0 +1,443 @@
+/**
+ * One simulated run: all nodes and clients of a protocol in one process, in virtual time. Its seed and its plan determine all
+ * that happens, so that a run which shows a mistake can be had again. The first rule that is broken ends it.
+ */
+
+import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
+import type { Specification } from "../index.ts";
+import {
+  clientObjectOf,
+  corrupted,
+  type Me,
+  type Pausable,
+  type Protocol,
+  processesOf,
+  runToEnd,
+} from "../lockstep/index.ts";
+import {
+  Complaint,
+  isSame,
+  type Outgoing,
+  type StepCall,
+  type TypedData,
+  viewOf,
+  waitOf,
+} from "../protocol/runtime/index.ts";
+import { Agenda } from "./agenda.ts";
+import { Chronicle, type Occurrence } from "./chronicle.ts";
+import { Clients } from "./clients.ts";
+import { detectFailures } from "./failure-detectors.ts";
+import { GoalSeeker } from "./goal-seeker.ts";
+import type { Hazards } from "./hazards.ts";
+import { type HistoryFault, judgeOperations, type TimedOperation } from "./history.ts";
+import { scheduleFaults } from "./planned-faults.ts";
+import { createRandom, type Random } from "./random.ts";
+import { type BrokenRule, Referee } from "./referee.ts";
+import { paceOf, type RunPlan } from "./run-plan.ts";
+import { type InFlight, SimulatedNetwork } from "./simulated-network.ts";
+import { type NodePlan, type NodeWorld, SimulatedNode } from "./simulated-node.ts";
+import { ToldClients } from "./told-clients.ts";
+
+/** What is simulated, the same in every run. */
+export interface Scene {
+  readonly protocol: Protocol;
+  /** There is one where the protocol has an `object`. */
+  readonly specification?: Specification;
+  readonly parameters: Me["parameters"];
+  readonly nodes: readonly NodePlan[];
+  readonly hazards: Hazards;
+  /** Which nodes may be byzantine together, where the model has that fault. */
+  readonly conspiracies?: readonly (readonly string[])[] | undefined;
+  /** How slow the protocol is, in comparison with an election that takes 300 ms. */
+  readonly scale: number;
+  /** Of messages whose order the model's network keeps: its name. */
+  readonly queues: ReadonlyMap<string, string>;
+  /** What may come to a node at any moment, where no workload says what it is asked. */
+  readonly inputs: (node: string) => readonly TypedData[];
+  readonly header: HeaderLine;
+  /** Whether clients are processes of the model, and so belong into a trace. */
+  readonly tellsClients: boolean;
+  /** The pilot run, if a program stopped answering in it. That program is not asked again, so no other run is possible. */
+  readonly silentPilot?: { readonly seed: number; readonly run: SimulatedRun };
+}
+
+export interface RunSettings {
+  readonly seed: number;
+  readonly plan: RunPlan;
+  /** Takes the trace, line by line. */
+  readonly write?: ((line: string) => void) | undefined;
+}
+
+export interface SimulatedRun {
+  readonly violation?: BrokenRule;
+  /** With a violation of the history. */
+  readonly history?: HistoryFault;
+  readonly isUndecided?: boolean;
+  /** Whether it was given up at `maxRunSteps`. */
+  readonly isCutShort: boolean;
+  /** Whether an honest node has changed its state, written or sent anything. */
+  readonly isActive: boolean;
+  /** Whether a client of the workload waited for an answer, and whether one got an answer that it could use. */
+  readonly expectsAnswer: boolean;
+  readonly isAnswered: boolean;
+  readonly chronicle: Chronicle;
+  /** Calls of the code. */
+  readonly steps: number;
+  readonly operations: number;
+  /** Virtual milliseconds. */
+  readonly time: number;
+  /** Of the timers that were started, the longest. */
+  readonly longestWait: number;
+}
+
+/** So many milliseconds after the last fault, everything that was begun has to be done. */
+const enoughCalm = 7000;
+/** Steps at one moment: more of them never end. */
+const mostAtOnce = 2000;
+export const maxRunSteps = 200_000;
+const betweenInputs = [1, 400] as const;
+/** Between a client and a node. */
+const connectionTakes = [1, 12] as const;
+
+/** Yields after each event. */
+export const startRun = (scene: Scene, settings: RunSettings): Pausable<SimulatedRun> =>
+  new Simulation(scene, settings).run();
+
+export const runOnce = (scene: Scene, settings: RunSettings): SimulatedRun => runToEnd(startRun(scene, settings));
+
+const hasEffect = ({ before, after, steps }: StepCall): boolean =>
+  !isSame(before, after) ||
+  steps.some((step) => ["store", "append"].some((part) => (step as TypedData)[part] !== undefined));
+
+class Simulation implements NodeWorld {
+  log: TraceLog | undefined;
+  private toldClients: ToldClients | undefined;
+  private readonly scene: Scene;
+  private readonly plan: RunPlan;
+  private readonly agenda = new Agenda();
+  private readonly random: Random;
+  private readonly nodes: readonly SimulatedNode[];
+  /** By each of its names: a node may be several processes. */
+  private readonly called: ReadonlyMap<string, SimulatedNode>;
+  private readonly network: SimulatedNetwork;
+  private readonly clients: Clients;
+  private readonly goal: GoalSeeker;
+  private readonly referee: Referee;
+  private readonly chronicle = new Chronicle();
+  private readonly operations: TimedOperation[] = [];
+  /** The node that sent something last without being asked. */
+  private driver: string | undefined;
+  /** What has sent the answer that a client is hearing. */
+  private heard: number | undefined;
+  private readonly downFor = new Map<string, number>();
+  private steps = 0;
+  private atOnce = { time: -1, steps: 0 };
+  private longestWait = 0;
+  private isActive = false;
+
+  constructor(scene: Scene, { seed, plan, write }: RunSettings) {
+    const { protocol, hazards, scale, queues } = scene;
+    this.scene = scene;
+    this.plan = plan;
+    const random = createRandom(seed + plan.variant * 2 ** 40);
+    const [ofNetwork, ofClients, ofRest] = [random.fork(), random.fork(), random.fork()];
+    this.random = ofRest;
+    const { liars } = plan;
+    const byzantine = scene.nodes.flatMap(({ me }) => (this.lies(me.name) ? processesOf(me) : []));
+    const cast = scene.nodes.map((node) =>
+      this.lies(node.me.name) ? corrupted(node, protocol, liars![node.me.name]!) : node,
+    );
+    this.log = write && createTraceLog(liars ? { ...scene.header, byzantine } : scene.header, write);
+    this.referee = new Referee(protocol, scene.parameters, () => this.agenda.now);
+    const [first] = scene.nodes;
+    if (this.log && first && scene.tellsClients)
+      this.toldClients = new ToldClients(this.log, scene.header.nodes, first.names.messages);
+    const processes = this.toldClients?.names;
+    this.nodes = cast.map(
+      (node) => new SimulatedNode(processes ? { ...node, names: { ...node.names, processes } } : node, this),
+    );
+    this.called = new Map(
+      this.nodes.flatMap((node) => Object.values(node.plan.me.names).map((name) => [name, node] as const)),
+    );
+    this.network = new SimulatedNetwork({
+      agenda: this.agenda,
+      random: ofNetwork,
+      plan,
+      hazards,
+      stormy: () => this.isStormy,
+      condition: (name) => this.node(name).condition,
+      queueOf: (type) => queues.get(type),
+      deliver: (message) => this.deliver(message),
+      lost: (message) => this.lost(message),
+      chronicle: this.chronicle,
+      doubled: (message) =>
+        this.log?.fault({ fault: "duplication", msg: viewOf(message, this.scene.protocol.messages) }),
+    });
+    const connection = {
+      agenda: this.agenda,
+      nodes: scene.nodes[0]?.me.nodes ?? {},
+      everybody: this.nodes.map(({ name }) => name),
+      ask: (outgoing: Outgoing) => this.ask(outgoing),
+      told: (line: OperationLine) => this.told(line),
+    };
+    this.clients = new Clients(protocol, clientObjectOf(protocol, scene.specification), plan, ofClients, connection);
+    const pace = paceOf(scale, protocol.longestDelay);
+    this.goal = new GoalSeeker(protocol.goal, pace, { ...connection, everybody: scene.nodes.map(({ me }) => me) });
+  }
+
+  *run(): Pausable<SimulatedRun> {
+    const { plan, agenda, scene, referee } = this;
+    let isCutShort = false;
+    try {
+      for (const node of this.nodes) this.begin(node, "start");
+      this.arrangeFaults();
+      detectFailures(this.nodes, { agenda, random: this.random, network: this.network, hazards: scene.hazards });
+      this.clients.begin();
+      if (!scene.protocol.workload) for (const node of this.nodes) this.arrangeInputs(node);
+      // Who asks until the goal is reached does not wait for answers, as the model's clients may do.
+      if (this.toldClients) agenda.after(plan.calm, () => this.endTrace());
+      agenda.after(plan.calm, () => this.goal.begin());
+      const end = plan.calm + enoughCalm * scene.scale;
+      while (!referee.violation && !this.isDone && !isCutShort && agenda.proceed(end)) {
+        isCutShort = this.steps > maxRunSteps;
+        yield;
+      }
+      const missing = referee.violation || isCutShort ? undefined : this.goal.missing(referee.states);
+      if (missing !== undefined) referee.broken("goal", "goal", missing, []);
+    } catch (problem) {
+      if (!(problem instanceof Complaint)) throw problem;
+      referee.broken("code", problem.message, problem.details.join("\n"), [this.chronicle.last]);
+    }
+    this.endTrace();
+    const history = this.judgeHistory();
+    const { violation } = referee;
+    // These are about all nodes.
+    const isOfAll = violation?.kind === "goal" || violation?.kind === "property";
+    const last = isOfAll ? this.nodes.flatMap(({ name }) => this.chronicle.lastOf(name) ?? []) : [];
+    return {
+      ...(violation ? { violation: { ...violation, about: [...violation.about, ...last] } } : {}),
+      ...history,
+      isCutShort,
+      isActive: this.isActive,
+      expectsAnswer: this.clients.expectsAnswer,
+      isAnswered: this.clients.isAnswered,
+      chronicle: this.chronicle,
+      steps: this.steps,
+      operations: this.operations.filter(({ line }) => line.operation === "invoke").length,
+      time: agenda.now,
+      longestWait: this.longestWait,
+    };
+  }
+
+  private endTrace(): void {
+    this.log?.end();
+    this.log = undefined;
+    this.toldClients = undefined;
+  }
+
+  /** Nothing that is still to come could show anything. */
+  private get isDone(): boolean {
+    return !this.isStormy && this.clients.areDone && this.goal.isReached(this.referee.states);
+  }
+
+  private judgeHistory(): Pick<SimulatedRun, "history" | "isUndecided"> {
+    const { protocol, specification, parameters } = this.scene;
+    if (this.referee.violation || !specification || protocol.linearizable?.(parameters) === false) return {};
+    const fault = judgeOperations(specification, this.operations);
+    if (typeof fault === "string") return { isUndecided: fault === "unknown" };
+    this.referee.broken("history", specification.name, fault.why, fault.about, fault.at);
+    return { history: fault };
+  }
+
+  // ------------------------------------------------------------------------------------------------------- nodes
+
+  happens(node: SimulatedNode, what: Occurrence["what"], cause?: number): Occurrence {
+    const { now } = this.agenda;
+    if (this.atOnce.time !== now) this.atOnce = { time: now, steps: this.steps };
+    if (++this.steps - this.atOnce.steps > mostAtOnce)
+      throw new Complaint(
+        `${node.name} takes ${mostAtOnce} steps at once, and no end: a timer runs for 0 ms again and again`,
+      );
+    return this.chronicle.tell(now, node.name, what, cause);
+  }
+
+  stepped(node: SimulatedNode, occurrence: Occurrence): void {
+    const { what, sent, number } = occurrence;
+    if (what.kind !== "step" || this.lies(node.name)) return;
+    if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.driver = node.name;
+    this.isActive ||= sent.length > 0 || hasEffect(what.call);
+    this.referee.stepped(what.call, number);
+  }
+
+  crashed(node: SimulatedNode): void {
+    node.isPaused = false;
+    this.referee.down(node.name);
+    this.chronicle.tell(this.agenda.now, node.name, { kind: "fault", fault: "crash" });
+    if (this.scene.hazards.restart.has(node.name))
+      this.agenda.after(this.downFor.get(node.name) ?? 0, () => {
+        if (node.condition === "down") this.begin(node, "restart");
+      });
+  }
+
+  send(outgoing: Outgoing, { number: cause, who }: Occurrence): void {
+    if (this.called.has(outgoing.to)) {
+      this.network.send({ clock: this.log?.clockOf(who), cause, to: outgoing.to, message: outgoing.message });
+      return;
+    }
+    const clock = this.log?.clockOf(who) ?? {};
+    this.connect(outgoing, () => {
+      this.toldClients?.hears(outgoing, clock, this.agenda.now);
+      this.heard = cause;
+      if (!this.clients.hear(outgoing) && !this.lies(who)) this.goal.hear(outgoing);
+      this.heard = undefined;
+    });
+  }
+
+  private deliver(flight: InFlight): void {
+    const node = this.node(flight.to);
+    const isSeveral = node.plan.names.parts.length > 1;
+    node.take(isSeveral ? Object.assign({}, flight.message, { to: flight.to }) : flight.message, flight);
+  }
+
+  startTimer(node: string, after: unknown, runOut: () => boolean): void {
+    const [from, to] = waitOf(after, this.scene.protocol.waits);
+    this.longestWait = Math.max(this.longestWait, to);
+    const ring = () => {
+      if (runOut()) this.agenda.after(20, ring);
+    };
+    const wait = this.random.between(from, to);
+    this.agenda.after(wait + Math.floor(wait * (this.plan.drift?.[node] ?? 0)), ring);
+  }
+
+  now = (): number => this.agenda.now;
+
+  lost(message: Outgoing): void {
+    if (this.called.has(message.to))
+      this.log?.fault({ fault: "loss", msg: viewOf(message, this.scene.protocol.messages) });
+    else this.toldClients?.befall("loss", message);
+  }
+
+  private begin(node: SimulatedNode, type: "start" | "restart"): void {
+    const memory = node.recover();
+    if (!this.lies(node.name)) this.referee.recovered(node.plan.me, memory, this.chronicle.last);
+    node.take({ type, from: node.name });
+  }
+
+  /** Then no rule holds of it, and as in the model no other fault befalls it. */
+  private lies = (name: string): boolean => this.plan.liars?.[name] !== undefined;
+
+  private node(name: string): SimulatedNode {
+    const node = this.called.get(name);
+    if (!node) throw new Complaint(`there is no node ${name}`);
+    return node;
+  }
+
+  // ----------------------------------------------------------------------------------------------------- clients
+
+  private ask(outgoing: Outgoing): void {
+    const cause = this.chronicle.lastOf(outgoing.message.from);
+    const clock = this.toldClients?.sends(outgoing, this.agenda.now);
+    const flight = clock && { ...outgoing, clock, cause: cause ?? 0 };
+    const arrive = () => {
+      const node = this.node(outgoing.to);
+      const isLost =
+        node.condition === "down" && this.scene.hazards.loses(outgoing.message.type) && this.random.chance(0.5);
+      if (node.condition === "up") node.take(outgoing.message, flight, cause);
+      else if (!isLost) this.agenda.after(20, arrive);
+      else this.toldClients?.befall("loss", outgoing);
+    };
+    this.connect(outgoing, arrive);
+  }
+
+  /** Between a client and a node: the faults of a message, but for partitions. */
+  private connect(outgoing: Outgoing, arrive: () => void): void {
+    const { type } = outgoing.message;
+    const { hazards } = this.scene;
+    const { loss, duplication, lateness } = this.plan;
+    const [from, to] = connectionTakes;
+    if (this.isStormy && this.random.chance(loss) && hazards.loses(type)) {
+      this.toldClients?.befall("loss", outgoing);
+      return;
+    }
+    this.agenda.after(this.random.between(from, to), arrive);
+    if (this.isStormy && this.random.chance(duplication) && hazards.doubles(type)) {
+      this.toldClients?.befall("duplication", outgoing);
+      this.agenda.after(this.random.between(from, Math.max(to, lateness)), arrive);
+    }
+  }
+
+  private told(line: OperationLine): void {
+    const { now } = this.agenda;
+    const occurrence = this.chronicle.tell(now, line.client, { kind: "client", line }, this.heard);
+    this.operations.push({ line, at: now, occurrence: occurrence.number });
+    this.log?.operation({ ...line, ts: [now, now] });
+  }
+
+  /** Inputs that may come at any moment do, unless the code has timers for them. */
+  private arrangeInputs(node: SimulatedNode): void {
+    const [from, to] = betweenInputs;
+    this.agenda.after(this.random.between(from, to * this.scene.scale), () => {
+      if (!this.isStormy) return;
+      const inputs = this.scene.inputs(node.name).filter(({ type }) => !node.timed.has(type));
+      if (node.condition === "up" && inputs.length > 0) node.take(this.random.pick(inputs));
+      this.arrangeInputs(node);
+    });
+  }
+
+  // ------------------------------------------------------------------------------------------------------ faults
+
+  private get isStormy(): boolean {
+    return this.agenda.now < this.plan.calm;
+  }
+
+  /** Who is to crash in its next step counts as well. */
+  private mayCrash(name: string): boolean {
+    const { crash, atOnce } = this.scene.hazards;
+    const down = this.nodes.filter((node) => node.condition === "down" || node.crashAfter !== undefined);
+    return crash.has(name) && !this.lies(name) && down.length < atOnce;
+  }
+
+  private arrangeFaults(): void {
+    const { agenda, plan, log, network } = this;
+    const tell = (node: SimulatedNode, fault: "pause" | "resume") => {
+      node.isPaused = fault === "pause";
+      node.befall(fault);
+      this.chronicle.tell(agenda.now, node.name, { kind: "fault", fault });
+    };
+    scheduleFaults(plan.faults, agenda, {
+      names: this.nodes.map(({ name }) => name),
+      driver: () => this.driver,
+      crash: (name, downFor) => {
+        const node = this.node(name);
+        if (node.condition === "down" || !this.mayCrash(name)) return;
+        this.downFor.set(name, downFor);
+        node.crash();
+        node.befall("crash");
+        this.crashed(node);
+      },
+      crashAmidst: (name, after, downFor) => {
+        if (!this.mayCrash(name)) return;
+        this.downFor.set(name, downFor);
+        this.node(name).crashAfter = after;
+      },
+      pause: (name) => {
+        if (this.node(name).condition === "up" && !this.lies(name)) tell(this.node(name), "pause");
+      },
+      resume: (name) => {
+        if (this.node(name).isPaused) tell(this.node(name), "resume");
+      },
+      partition: (names) => {
+        const side = names.flatMap((name) => this.node(name).processes);
+        network.split(side);
+        log?.fault({ fault: "partition", side });
+      },
+      heal: () => {
+        network.split([]);
+        log?.fault({ fault: "heal" });
+      },
+    });
+    agenda.after(plan.calm, () => {
+      for (const node of this.nodes) node.crashAfter = undefined;
+    });
+  }
+}

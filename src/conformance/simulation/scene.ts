@@ -1,0 +1,186 @@
+/** Everything that simulated runs of a protocol have in common, read off its definition and its model. */
+
+import type { HeaderLine } from "../../base/log/index.ts";
+import { createMachine } from "../../checker/interpreter/index.ts";
+import type { Model, ProcessKind } from "../../language/ir/index.ts";
+import { type Specification, withoutBounds, withoutGhosts } from "../index.ts";
+import {
+  actionInputs,
+  askersOf,
+  CodeNode,
+  conspiraciesOf,
+  hasSilentProgram,
+  type Membership,
+  ModelSide,
+  modelNamesOf,
+  nodesOf,
+  type Protocol,
+  parametersOf,
+  processesOf,
+  sendersOf,
+  traceHeaderOf,
+  Values,
+} from "../lockstep/index.ts";
+import type { Code, TypedData } from "../protocol/runtime/index.ts";
+import { hazardsOf } from "./hazards.ts";
+import { createRandom } from "./random.ts";
+import { runOnce, type Scene } from "./run.ts";
+import { drawPlan, paceOf, type RunPlan } from "./run-plan.ts";
+import { type Play, playOf } from "./walk.ts";
+
+/** The timers of an election run for 300 ms: a protocol with longer ones gets so much more time for everything. */
+const usualWait = 300;
+const mostScale = 30;
+const pilotSeed = 1;
+
+/** The models that a protocol is simulated with. */
+export interface Models {
+  readonly model: Model;
+  /** What its `object` means. */
+  readonly specification?: Specification;
+  /** The same where parameters that only bound its exploration are at least so large. */
+  larger(least: number): Model;
+  /** The same with so many processes of these kinds; nothing when the model can't have them. */
+  sized(counts: ReadonlyMap<string, number>): Model | undefined;
+  /** Those parameters. */
+  readonly bounding: ReadonlySet<string>;
+  /** Whether somebody wants the trace of a run, which can be held against the model afterwards. */
+  readonly isTraced?: boolean;
+}
+
+/** More than a walk needs, as a rule; and more than it can need. */
+const [ampleBounds, hugeBounds] = [12, 1000];
+
+/** Whether the definition says what runs have to keep. */
+export const hasRules = ({ contract, goal, object, properties, timing }: Protocol): boolean =>
+  [contract, goal, object, properties, timing].some((rules) => rules !== undefined);
+
+/**
+ * Whether the model runs beside the code: it plays who has no code, unless a workload says what clients do; it is what shared
+ * memory is made of, and traitors without `liars`; and without it, runs that have no rules to keep would show nothing.
+ */
+export function isPlayed(protocol: Protocol, { model, isTraced }: Models): boolean {
+  const { workload, processes } = protocol;
+  const played = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
+  const isShared = model.variables.some(({ storage }) => storage === "shared");
+  return (
+    isShared ||
+    (model.byzantine !== undefined && !protocol.liars) ||
+    (!workload && model.processes.some(({ name }) => !played.has(name))) ||
+    (!workload && !isTraced && !hasRules(protocol))
+  );
+}
+
+/** Code beside its model. */
+export function playWith(protocol: Protocol, { model, larger }: Models): Play {
+  const values = new Values(protocol.values, protocol.messages);
+  const nodes = nodesOf(model, protocol.processes).map(
+    (one) => new CodeNode(protocol.processes[one.code]!, one, model, values),
+  );
+  for (const node of nodes) node.keepExactStates();
+  let huge: ModelSide | undefined;
+  const sideOf = (least: number) => new ModelSide(createMachine(withoutGhosts(withoutBounds(larger(least)))), nodes);
+  const unbounded = () => {
+    huge ??= sideOf(hugeBounds);
+    return huge;
+  };
+  return playOf(protocol, { nodes, model: sideOf(ampleBounds), unbounded, values });
+}
+
+export function sceneOf(protocol: Protocol, { model, bounding, specification }: Models): Scene {
+  const nodes = nodesOf(model, protocol.processes).map(({ code, me }) => ({
+    me,
+    code: protocol.processes[code] as unknown as Code,
+    names: modelNamesOf(model, me, protocol.messages),
+    senders: sendersOf(model, me),
+  }));
+  const queues = model.messages.flatMap(({ name, network }) =>
+    model.networks[network]?.discipline === "fifo" ? [[name, `queue ${network}`] as const] : [],
+  );
+  const header = headerOf(protocol, model, bounding);
+  const clients = clientsOf(protocol, model).flatMap(({ members }) => members);
+  const scene: Scene = {
+    protocol,
+    specification,
+    nodes,
+    hazards: hazardsOf(model),
+    conspiracies: model.byzantine && conspiraciesOf(model, protocol),
+    scale: 1,
+    queues: new Map(queues),
+    inputs: inputsOf(protocol, model),
+    parameters: parametersOf(model),
+    header: { ...header, nodes: header.nodes.filter((node) => !clients.includes(node)) },
+    // What clients send is in no order, and says nothing of a process that its node is.
+    tellsClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),
+  };
+  const run = runOnce(scene, { seed: pilotSeed, plan: drawnPlan(scene, pilotSeed) });
+  if (run.violation && hasSilentProgram(codeOf(protocol))) return { ...scene, silentPilot: { seed: pilotSeed, run } };
+  return { ...scene, scale: Math.min(mostScale, Math.max(1, run.longestWait / usualWait)) };
+}
+
+/** All processes of a protocol, the byzantine ones included. */
+export const codeOf = ({ processes, liars = {} }: Protocol): readonly (object | undefined)[] => [
+  ...Object.values(processes),
+  ...Object.values(liars),
+];
+
+/** Processes that the clients of a workload are: they ask nodes, and have no code. */
+function clientsOf({ processes, workload }: Protocol, model: Model): readonly ProcessKind[] {
+  const played = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
+  return workload ? askersOf(model, ({ name }) => played.has(name)) : [];
+}
+
+/** How the trace of a run begins. What clients have in mind, it does not tell. */
+export function headerOf(protocol: Protocol, model: Model, bounding: Models["bounding"]): HeaderLine {
+  const header = traceHeaderOf(model, bounding, {
+    order: ["vc", "ts", "lines"],
+    faults: true,
+    source: "a simulated run",
+  });
+  const clients = clientsOf(protocol, model).flatMap(({ members }) => members);
+  const variables = Object.entries(header.logged.variables).filter(([node]) => !clients.includes(node));
+  return { ...header, logged: { ...header.logged, variables: Object.fromEntries(variables) } };
+}
+
+/** What a seed has in store for a run. */
+export function drawnPlan({ protocol, nodes, hazards, scale, conspiracies }: Scene, seed: number): RunPlan {
+  const random = createRandom(seed);
+  const names = nodes.map(({ me }) => me.name);
+  const { longestDelay, clockDrift = 0 } = protocol;
+  const drawn = drawPlan(random.fork(), names, hazards, paceOf(scale, longestDelay));
+  const mayDrift = nodes.filter(
+    ({ me }) => clockDrift > 0 && processesOf(me).some((one) => hazards.drift.includes(one)),
+  );
+  // Often as slow as it may be: that is what a margin has to bear.
+  const slow = mayDrift
+    .filter(() => random.chance(0.5))
+    .map(({ me }) => [me.name, clockDrift * random.pick([1, random.fraction()])]);
+  const plan = slow.length > 0 ? { ...drawn, drift: Object.fromEntries(slow) } : drawn;
+  if (!conspiracies) return plan;
+  const liars = random.pick(conspiracies).map((name) => [name, random.between(0, 2 ** 31 - 1)]);
+  return { ...plan, liars: Object.fromEntries(liars) };
+}
+
+/** What the code says may come at any moment, or the actions of the model. */
+function inputsOf(protocol: Protocol, model: Model): Scene["inputs"] {
+  const values = new Values(protocol.values, protocol.messages);
+  const known = new Map<string, readonly TypedData[]>();
+  const find = ({ code, me }: Membership): readonly TypedData[] => {
+    const own = protocol.processes[code]?.inputs;
+    if (own) return own(me) as readonly TypedData[];
+    const machine = createMachine(model);
+    const [state] = machine.initialStates().states;
+    const actionsOf = ({ name: process }: { readonly name: string }, wanted: string) =>
+      model.actions.filter((action) => action.process?.name === process && action.kind === wanted);
+    const parts = Object.entries(me.names).map(([kind, name]) => ({
+      name: name as string,
+      kind: model.processes.find((process) => process.name === kind)!,
+    }));
+    return state ? actionInputs({ machine, actionsOf }, state, { parts }, values) : [];
+  };
+  return (name) => {
+    const inputs = known.get(name) ?? find(nodesOf(model, protocol.processes).find(({ me }) => me.name === name)!);
+    known.set(name, inputs);
+    return inputs;
+  };
+}

@@ -1,0 +1,244 @@
+/**
+ * One run of code beside its model, which plays the processes without code: a random way through the steps that lock-step looks
+ * at, in virtual time, as long as the model can follow. Its bounds are larger than those of a search, and faults are rare.
+ */
+
+import { messageText, shower } from "../../checker/counterexample/index.ts";
+import {
+  type Call,
+  Calls,
+  type CodeNode,
+  effectsOf,
+  isActiveStep,
+  type Parting,
+  type Pausable,
+  type Protocol,
+  parametersOf,
+  type Share,
+  type Sides,
+  type StatePair,
+  type Successor,
+  Successors,
+} from "../lockstep/index.ts";
+import { Complaint, dataText, waitOf } from "../protocol/runtime/index.ts";
+import { drawOdds, type Odds, oddsOf, withoutFaults } from "./odds.ts";
+import { createRandom, type Random } from "./random.ts";
+import { type BrokenRule, Referee } from "./referee.ts";
+
+export interface Play {
+  readonly protocol: Protocol;
+  readonly sides: Omit<Sides, "calls">;
+  readonly successors: Successors;
+  /** Where runs begin, or what is wrong already. */
+  readonly first: ReturnType<Successors["first"]>;
+}
+
+export function playOf(protocol: Protocol, sides: Omit<Sides, "calls">): Play {
+  const successors = new Successors({ ...sides, calls: new Calls(protocol.contract) });
+  // Each walk makes its rules anew. If that fails, it does so here, before the first one.
+  new Referee(protocol, parametersOf(sides.model.machine.model), () => 0);
+  return { protocol, sides, successors, first: successors.first() };
+}
+
+export interface WalkOutcome {
+  readonly violation?: BrokenRule;
+  /** Of a violation: where it is. */
+  readonly parting?: Parting;
+  /** Steps of the code. */
+  readonly steps: number;
+  /** Whether the code has done anything but start, restart and set timers. */
+  readonly isActive: boolean;
+  /** What happened, as texts by which it can be found again. */
+  readonly way: readonly string[];
+}
+
+type Reached = Successor & { readonly kind: "pair" };
+/** What happens next; nothing, when the run is over. */
+type Choice = (candidates: readonly Reached[]) => Reached | undefined;
+
+const stormy = 3000;
+const mostTime = 10_000;
+const mostSteps = 400;
+
+export class ModelWalk {
+  private readonly play: Play;
+  private readonly show: ReturnType<typeof shower>;
+  private readonly referee: Referee;
+  /** When timers that the model does not know will have run out, by node and timer. */
+  private readonly due = new Map<string, number>();
+  private readonly way: string[] = [];
+  private now = 0;
+  private steps = 0;
+  private isActive = false;
+
+  constructor(play: Play) {
+    const { protocol, sides } = play;
+    this.play = play;
+    this.show = shower(sides.model.machine);
+    // The contract is looked at in all steps that are possible, and not only in those that are taken.
+    this.referee = new Referee({ ...protocol, contract: {} }, parametersOf(sides.model.machine.model), () => this.now);
+  }
+
+  /** A random way. */
+  wander(seed: number): Pausable<WalkOutcome> {
+    const random = createRandom(seed);
+    const odds = drawOdds(random);
+    const calm = withoutFaults(odds);
+    return this.go(random, (candidates) => this.earliest(candidates, this.now < stormy ? odds : calm, random));
+  }
+
+  /** The same way once more, without what can't happen any more. */
+  retrace(way: readonly string[], seed: number): Pausable<WalkOutcome> {
+    let at = 0;
+    return this.go(createRandom(seed), (candidates) => {
+      while (at < way.length) {
+        const text = way[at++];
+        const found = candidates.find((one) => this.textOf(one) === text);
+        if (found) return found;
+      }
+      return undefined;
+    });
+  }
+
+  private *go(random: Random, choose: Choice): Pausable<WalkOutcome> {
+    const { first, successors } = this.play;
+    if ("pair" in first) return this.ended(first);
+    let pair = random.pick(first);
+    try {
+      for (const [at, node] of this.play.sides.nodes.entries())
+        this.referee.recovered(node.me, pair.nodes[at]!.memory, 0);
+      while (this.way.length < mostSteps && this.now < mostTime) {
+        yield;
+        const candidates: Reached[] = [];
+        for (const successor of successors.of(pair)) {
+          if (successor.kind === "parting") return this.ended(successor.parting);
+          if (successor.kind === "pair") candidates.push(successor);
+        }
+        const next = choose(candidates);
+        if (!next) break;
+        this.way.push(this.textOf(next));
+        this.isActive ||= isActiveStep(next, this.play.sides.nodes);
+        this.judgeStep(pair, next, random);
+        const { violation } = this.referee;
+        if (violation) {
+          const { rule, why } = violation;
+          return this.ended({ pair, happening: next.happening, breach: { rule, why } });
+        }
+        pair = next.pair;
+      }
+    } catch (complaint) {
+      if (complaint instanceof Complaint) return this.ended({ pair, complaint });
+      throw complaint;
+    }
+    return { steps: this.steps, isActive: this.isActive, way: this.way };
+  }
+
+  private ended(parting: Parting): WalkOutcome {
+    const { breach, complaint } = parting;
+    if (breach) this.referee.broken("contract", breach.rule, breach.why, []);
+    else if (complaint) this.referee.broken("code", complaint.message, complaint.details.join("\n"), []);
+    else this.referee.broken("model", "model", "the code does what the model can't", []);
+    return { violation: this.referee.violation!, parting, steps: this.steps, isActive: this.isActive, way: this.way };
+  }
+
+  // ----------------------------------------------------------------------------------------------------------- time
+
+  /** Each draws a time, the earliest is next. Values of one action's parameters are alternatives, and no more likely together. */
+  private earliest(candidates: readonly Reached[], odds: Odds, random: Random): Reached | undefined {
+    const groups = new Map<string, Reached[]>();
+    for (const candidate of candidates) {
+      const name = this.groupOf(candidate);
+      const group = groups.get(name) ?? [];
+      groups.set(name, group);
+      group.push(candidate);
+    }
+    let best: { readonly at: number; readonly one: Reached } | undefined;
+    for (const group of groups.values()) {
+      const one = random.pick(group);
+      const mean = this.meanOf(one, odds);
+      if (mean === undefined) continue;
+      const at = this.dueOf(one) ?? this.now - mean * Math.log(1 - random.fraction());
+      if (!best || at < best.at) best = { at, one };
+    }
+    if (best) this.now = Math.max(this.now, best.at);
+    return best?.one;
+  }
+
+  private meanOf({ happening, ways }: Reached, odds: Odds): number | undefined {
+    if (happening.kind === "model") return oddsOf(ways[0]!.steps[0]!.label.action.kind, odds);
+    if (happening.kind === "crash") return odds.crash;
+    if (happening.kind === "round")
+      return happening.shares.some(({ failure }) => failure) ? odds.interruption : odds.delivery;
+    const { opening, deed, input, node } = happening;
+    if (deed?.interrupted) return odds.interruption;
+    if (opening === "restart") return odds.recovery;
+    return opening || input.from === node.name ? odds.delivery : odds.action;
+  }
+
+  private dueOf({ happening }: Reached): number | undefined {
+    if (happening.kind !== "code" || happening.opening) return undefined;
+    const { from, ...timer } = happening.input;
+    return from === happening.node.name ? this.due.get(timerKey(happening.node, timer)) : undefined;
+  }
+
+  private startTimers(node: CodeNode, call: Pick<Call, "steps">, random: Random): void {
+    const { protocol, sides } = this.play;
+    for (const { after, ...timer } of effectsOf(call).timers) {
+      const isOfModel = sides.model.machine.model.variables.some(
+        ({ role, name }) => role === "timer" && name === timer.type,
+      );
+      // One of the model's runs as fast as the model has it.
+      if (isOfModel || after === null) this.due.delete(timerKey(node, timer));
+      else this.due.set(timerKey(node, timer), this.now + random.between(...waitOf(after, protocol.waits)));
+    }
+  }
+
+  // ---------------------------------------------------------------------------------------------------------- steps
+
+  private judgeStep(pair: StatePair, { happening }: Reached, random: Random): void {
+    if (happening.kind === "crash") this.goDown(happening.node);
+    if (happening.kind === "code") this.judgeCall(pair, { ...happening, deed: happening.deed! }, random);
+    if (happening.kind === "round") for (const share of happening.shares) this.judgeCall(pair, share, random);
+  }
+
+  private judgeCall(pair: StatePair, { node, input, deed }: Share, random: Random): void {
+    this.steps++;
+    const state = pair.nodes[this.play.sides.nodes.indexOf(node)]!;
+    const before = state.up ? state : node.recovered(state);
+    if (!state.up) this.referee.recovered(node.me, before.memory, 0);
+    if (deed.interrupted) {
+      this.goDown(node);
+      return;
+    }
+    const { steps, after } = deed;
+    const call = { me: node.me, before: before.memory, input, steps, after: after.memory };
+    this.referee.stepped(call, 0);
+    this.startTimers(node, call, random);
+  }
+
+  private goDown(node: CodeNode): void {
+    this.referee.down(node.name);
+    for (const key of this.due.keys()) if (key.startsWith(`${node.name} `)) this.due.delete(key);
+  }
+
+  /** Equal for those that are alternatives of each other. */
+  private groupOf(candidate: Reached): string {
+    const { happening } = candidate;
+    if (happening.kind === "code" && !happening.opening && !happening.deed?.interrupted)
+      return `${happening.node.name} ${happening.input.type} ${happening.input.from}`;
+    return this.textOf(candidate);
+  }
+
+  private textOf({ happening, ways }: Reached): string {
+    if (happening.kind === "crash") return `${happening.node.name} crashes`;
+    const shareText = ({ node, input, deed }: Pick<Share, "node" | "input"> & Partial<Share>) =>
+      `${node.name} ${dataText(input, "an input")} ${deed?.interrupted?.performed ?? ""}`;
+    if (happening.kind === "code") return shareText(happening);
+    if (happening.kind === "round") return happening.shares.map(shareText).join("\n");
+    const { action, self, envelope, parameters } = ways[0]!.steps[0]!.label;
+    const message = envelope && `${envelope.from} ${envelope.to} ${messageText(envelope, this.show)}`;
+    return [self, action.name, ...parameters.map(({ value, type }) => this.show(value, type)), message].join(" ");
+  }
+}
+
+const timerKey = (node: CodeNode, timer: object): string => `${node.name} ${dataText(timer, "a timer")}`;

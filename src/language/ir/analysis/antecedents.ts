@@ -1,0 +1,134 @@
+/**
+ * What the implications of a formula are about: from `∀ p: A(p) ∧ B → C(p)` to `∃ p: A(p) ∧ B`, a formula of its own, which
+ * has to be true somewhere, or the implication says nothing. What stands before an implication stands before what is made
+ * of it too, so that nothing is evaluated where it has no value.
+ */
+import type { Span } from "../../../base/source/index.ts";
+import { canFail } from "../model/failing.ts";
+import { isFixed, readsState } from "../model/mentions.ts";
+import type { Connective, Expr, MatchArm } from "../model/model.ts";
+import { bool } from "../model/types.ts";
+
+export interface ImpliedBy {
+  /** Of what stands left of the implication. */
+  readonly span: Span;
+  readonly formula: Expr;
+  /** Conditions over parameters alone that it stands behind: with one of them false, it is not meant. */
+  readonly fixed: readonly Expr[];
+}
+
+interface Found extends ImpliedBy {
+  /** It depends on the state, not on the parameters of the model alone. */
+  readonly varies: boolean;
+}
+
+/** Of each implication in a formula that claims something. */
+export function antecedentsOf(formula: Expr): readonly ImpliedBy[] {
+  return found(formula, true).filter(({ varies }) => varies);
+}
+
+/** `isClaimed`: where the whole formula holds, this part does, whatever names around it stand for. */
+function found(expr: Expr, isClaimed: boolean): readonly Found[] {
+  const rebuilt = (part: Expr, reads: boolean, build: (formula: Expr) => Expr): readonly Found[] =>
+    found(part, isClaimed && !(expr.kind === "quantifier" && expr.quantifier === "exists")).map((item) => ({
+      ...item,
+      formula: build(item.formula),
+      varies: item.varies || reads,
+    }));
+  switch (expr.kind) {
+    case "logic":
+      return inLogic(expr, isClaimed);
+    case "quantifier": {
+      const { binders, span } = expr;
+      const reads = binders.some(({ domain }) => readsState(domain));
+      return rebuilt(expr.body, reads, (body) => ({
+        kind: "quantifier",
+        quantifier: "exists",
+        binders,
+        body,
+        type: bool,
+        span,
+      }));
+    }
+    case "if": {
+      const { condition, then, otherwise } = expr;
+      const reads = readsState(condition);
+      return [
+        ...found(condition, false),
+        ...behind(
+          condition,
+          rebuilt(then, reads, (part) => both(condition, part)),
+        ),
+        ...behind(
+          negation(condition),
+          rebuilt(otherwise, reads, (part) => both(negation(condition), part)),
+        ),
+      ];
+    }
+    case "match":
+      return expr.arms.flatMap((arm, at) =>
+        rebuilt(arm.body, true, (body) => {
+          const only = (other: MatchArm<Expr>, position: number): MatchArm<Expr> => ({
+            ...other,
+            body: position === at ? body : falsehood(other.body.span),
+          });
+          return { ...expr, arms: expr.arms.map(only) };
+        }),
+      );
+    case "apply": {
+      const reads = expr.arguments.some(readsState) || (expr.self !== undefined && readsState(expr.self));
+      return rebuilt(expr.define.body, reads, (body) => ({ ...expr, define: { ...expr.define, body } }));
+    }
+    case "old":
+      return rebuilt(expr.operand, false, (operand) => ({ ...expr, operand }));
+    case "not":
+      return [];
+    default:
+      // What is no truth made of truths claims nothing with its parts.
+      expr satisfies Exclude<Expr, Connective>;
+      return [];
+  }
+}
+
+function inLogic(expr: Extract<Expr, { kind: "logic" }>, isClaimed: boolean): readonly Found[] {
+  const { operands, operator } = expr;
+  switch (operator) {
+    case "iff":
+      return operands.flatMap((operand) => found(operand, false));
+    case "implies": {
+      const [left, right] = operands as readonly [Expr, Expr];
+      const own: Found = { span: left.span, formula: left, fixed: [], varies: readsState(left) };
+      const inside = found(right, isClaimed).map((item) => ({ ...item, formula: both(left, item.formula) }));
+      return [own, ...behind(left, inside)];
+    }
+    case "and":
+    case "or":
+      return operands.flatMap((operand, at) => {
+        const inside = found(operand, isClaimed);
+        // Most parts imply nothing, and nobody asks what stands before them.
+        if (inside.length === 0) return [];
+        // Where a conjunction holds, so does each part before, and needs no mention unless it keeps the formula from failing.
+        if (isClaimed && operator === "and" && !inside.some(({ formula }) => canFail(formula))) return inside;
+        const before = operands.slice(0, at).map((item) => (operator === "or" ? negation(item) : item));
+        const own: readonly Found[] = inside.map((item) => ({
+          ...item,
+          formula: before.reduceRight((rest, one) => both(one, rest), item.formula),
+        }));
+        return before.reduce((all, item) => behind(item, all), own);
+      });
+  }
+}
+
+const behind = (condition: Expr, all: readonly Found[]): readonly Found[] =>
+  isFixed(condition) ? all.map((item) => ({ ...item, fixed: [...item.fixed, condition] })) : all;
+
+const both = (left: Expr, right: Expr): Expr => ({
+  kind: "logic",
+  operator: "and",
+  operands: [left, right],
+  type: bool,
+  span: left.span,
+});
+
+const negation = (operand: Expr): Expr => ({ kind: "not", operand, type: bool, span: operand.span });
+const falsehood = (span: Span): Expr => ({ kind: "literal", value: false, type: bool, span });

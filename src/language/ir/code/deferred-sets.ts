@@ -1,0 +1,72 @@
+/**
+ * `let all = subsets(S)` for a set that is too large to build. The `let` stores only the variables that the set reads, and
+ * each use of the name becomes the set's expression over those copies, so that `x ∈ all` is tested by structure.
+ */
+import type { Span } from "../../../base/source/index.ts";
+import { localOf } from "../model/builders.ts";
+import { isTooLargeToBuild } from "../model/membership.ts";
+import { readsState } from "../model/mentions.ts";
+import type { Expr, Stmt } from "../model/model.ts";
+import { partsOf } from "../model/parts.ts";
+import { bool, never } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import { findLocal, type Scope } from "../names/scope.ts";
+
+interface DeferredSet {
+  readonly statements: readonly Stmt[];
+  /** Reads no state. */
+  readonly value: Expr;
+}
+
+/** Undefined where the set is built as usual: it is small, or it reads the state in a way that cannot be copied. */
+export function deferSet(context: Context, scope: Scope, set: Expr, span: Span): DeferredSet | undefined {
+  if (!isTooLargeToBuild(set)) return undefined;
+  const statements: Stmt[] = [];
+  const withCopies = (expr: Expr): Expr => {
+    if (!readsState(expr) || expr.kind === "old") return expr;
+    const isOwn = (owner?: Expr) => owner === undefined || owner.kind === "self";
+    if (expr.kind === "apply" && expr.arguments.length === 0 && isOwn(expr.self)) return withCopies(expr.define.body);
+    if (expr.kind !== "read" || !isFixedOwner(expr.owner, scope)) return mapParts(expr, withCopies);
+    const local = context.local(expr.variable.name, expr.type);
+    statements.push({ kind: "let", local, value: expr, span });
+    return localOf(local, expr.span);
+  };
+  const value = withCopies(set);
+  if (readsState(value)) return undefined;
+  // `{} ⊆ set` evaluates the set's operands, so that a model error in one of them is reported at the `let`.
+  const empty: Expr = { kind: "set", items: [], type: { kind: "set", item: never }, span: set.span };
+  const probe: Expr = {
+    kind: "setOperation",
+    operator: "subset",
+    left: empty,
+    right: value,
+    type: bool,
+    span: set.span,
+  };
+  statements.push({ kind: "let", local: context.local("_", bool), value: probe, span });
+  return { statements, value };
+}
+
+/** Whether the owner of a field is known at the `let`, and not bound inside the set. */
+const isFixedOwner = (owner: Expr | undefined, scope: Scope): boolean =>
+  owner === undefined ||
+  owner.kind === "self" ||
+  owner.kind === "member" ||
+  (owner.kind === "local" && findLocal(scope, owner.local.name) === owner.local);
+
+/** Properties of an expression that refer to declarations or source text, and hold none of its parts. */
+const references = new Set(["type", "of", "span", "local", "binds", "variable", "define", "message"]);
+
+/** A copy of the expression with `change` applied to each of its direct parts. */
+function mapParts(expr: Expr, change: (part: Expr) => Expr): Expr {
+  const parts = new Set<unknown>(partsOf(expr));
+  const copy = (node: unknown): unknown => {
+    if (parts.has(node)) return change(node as Expr);
+    if (Array.isArray(node)) return node.map(copy);
+    if (typeof node !== "object" || node === null) return node;
+    return Object.fromEntries(
+      Object.entries(node).map(([key, item]) => [key, references.has(key) ? item : copy(item)]),
+    );
+  };
+  return copy(expr) as Expr;
+}

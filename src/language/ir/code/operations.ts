@@ -1,0 +1,107 @@
+/** `invoke ops.write(x) by c` and `respond ops with v by c` as ordinary statements. A client has one operation at a time. */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { Expression, Statement } from "../../syntax/tree.ts";
+import { argument } from "../expressions/defines.ts";
+import { expression, typed } from "../expressions/expected.ts";
+import { assignFor, literalOf, negation, readFor, self } from "../model/builders.ts";
+import type { ClientEvent, Stmt } from "../model/model.ts";
+import { compatible, showType } from "../model/relations.ts";
+import type { Context } from "../names/context.ts";
+import type { HistoryEntry } from "../names/names.ts";
+import type { Scope } from "../names/scope.ts";
+
+export function operation(
+  context: Context,
+  scope: Scope,
+  node: Extract<Statement, { kind: "invoke" | "respond" }>,
+): Stmt[] {
+  const { kind, span } = node;
+  const name = node.history.text;
+  if (!scope.names.histories.has(name))
+    context.report("unknown-name", node.history.span, `there is no history \`${name}\``);
+  const entry = scope.names.histories.get(name);
+  if (!entry) return [];
+  const { by, pending, monitor, history } = entry;
+  const client = node.by
+    ? argument(context, scope, node.by, context.local("by", by))
+    : scope.self && self(scope.self, span);
+  if (!client || !compatible(by, client.type)) {
+    context.report("type-mismatch", span, `operations of \`${name}\` belong to ${showType(by)}`, {
+      hint: "say whose operation it is: `by c`",
+    });
+    return [];
+  }
+  // Only ghosts hear of calls and answers.
+  const ghostly: Scope = { ...scope, reads: "everything", ghosts: true };
+  const values =
+    node.kind === "invoke" ? callOf(context, ghostly, node, entry) : answersOf(context, ghostly, node.value, entry);
+  if (!values) return [];
+  const event = { kind, client, values };
+  const isOpen = readFor(pending, client, span);
+  const expected =
+    kind === "invoke"
+      ? {
+          condition: negation(isOpen, span),
+          why: `one operation at a time: an operation of \`${name}\` is pending already`,
+        }
+      : { condition: isOpen, why: `nothing to respond to: no operation of \`${name}\` is pending` };
+  const last = assignFor(pending, client, literalOf(kind === "invoke", span), span);
+  history.events.set(last, event);
+  return [{ kind: "assert", ...expected, span }, ...(monitor?.[kind](event, span) ?? []), last];
+}
+
+function callOf(
+  context: Context,
+  scope: Scope,
+  node: Extract<Statement, { kind: "invoke" }>,
+  { history: { object }, call, offered }: HistoryEntry,
+): ClientEvent["values"] | undefined {
+  const { text } = node.operation;
+  const caseIndex = object.operations.findIndex(({ name }) => name === text);
+  const found = object.operations[caseIndex];
+  if (!found) {
+    context.report("unknown-name", node.operation.span, `${object.name} has no operation \`${text}\``, {
+      expected: offered.join(", "),
+    });
+    return undefined;
+  }
+  const { parameters } = found;
+  if (parameters.length !== node.arguments.length) {
+    context.report(
+      "argument-count",
+      node.span,
+      `\`${text}\` takes ${parameters.length} arguments, not ${node.arguments.length}`,
+    );
+    return undefined;
+  }
+  const given = node.arguments.map((value, at) => argument(context, scope, value, parameters[at]));
+  return [{ operation: found, value: { kind: "construct", caseIndex, arguments: given, type: call, span: node.span } }];
+}
+
+/** The text does not say which operation is answered: the value is read as a result of each one that it can be a result of. */
+function answersOf(
+  context: Context,
+  scope: Scope,
+  node: Expression | undefined,
+  { history }: HistoryEntry,
+): ClientEvent["values"] {
+  if (!node) return [];
+  const { operations } = history.object;
+  const mistakes: Diagnostic[][] = [];
+  const answers = operations.flatMap((one) => {
+    if (!one.result) return [];
+    const before = context.diagnostics.length;
+    const value = typed(context, scope, node, one.result.type, "the answer");
+    if (context.diagnostics.length === before) return [{ operation: one, value }];
+    mistakes.push(context.diagnostics.slice(before));
+    context.takeBack(before);
+    return [];
+  });
+  // A define is typed when it is first used: its mistakes are told now or never.
+  const isElsewhere = ({ span }: Diagnostic) =>
+    span?.source !== node.span.source || span.start < node.span.start || span.end > node.span.end;
+  context.diagnostics.push(...(answers.length > 0 ? mistakes.flat().filter(isElsewhere) : (mistakes[0] ?? [])));
+  if (answers.length + mistakes.length === 0) expression(context, scope, node);
+  return answers;
+}

@@ -1,0 +1,51 @@
+/**
+ * Procedures: elaborated once, when first called; they call each other but never themselves. This file and `statements.ts`
+ * import each other: a procedure is made of statements, and a statement may be the first call of a procedure.
+ */
+import type { Span } from "../../../base/source/index.ts";
+import type { Local, Procedure } from "../model/model.ts";
+import { widen } from "../model/relations.ts";
+import type { Context } from "../names/context.ts";
+import type { Names, ProcedureEntry } from "../names/names.ts";
+import { codeScope, declareLocal } from "../names/scope.ts";
+import { resolveType } from "../names/type-nodes.ts";
+import { block, type CodeKind } from "./statements.ts";
+
+export function elaborateProcedure(
+  context: Context,
+  names: Names,
+  entry: ProcedureEntry,
+  code: CodeKind,
+  span: Span,
+): Procedure | undefined {
+  const { node } = entry;
+  if (entry.state === "busy") {
+    context.report("recursion", span, `\`${node.name.text}\` calls itself`, {
+      hint: "procedures do not recurse: use `for`",
+    });
+    return undefined;
+  }
+  if (entry.state === "done") return entry.procedure;
+  entry.state = "busy";
+  let scope = codeScope(names, entry.process);
+  const parameters: Local[] = [];
+  for (const parameter of node.parameters) {
+    const local = context.local(
+      parameter.name.text,
+      widen(resolveType(context, names, parameter.type, parameter.name.text)),
+    );
+    parameters.push(local);
+    scope = declareLocal(context, scope, parameter.name, local);
+  }
+  const body = block(context, { sends: code.sends }, scope, node.body);
+  entry.procedure = {
+    id: context.number(),
+    name: node.name.text,
+    process: entry.process,
+    parameters,
+    body,
+    span: node.span,
+  };
+  entry.state = "done";
+  return entry.procedure;
+}

@@ -1,0 +1,317 @@
+/**
+ * Statements: the code of actions, handlers, steps and procedures. A block becomes a list of typed statements; names that
+ * `let` and a `pick` without a body introduce stay in scope to its end.
+ */
+
+import { unreachable } from "../../../base/source/index.ts";
+import type { Block, Expression, Statement } from "../../syntax/tree.ts";
+import { bindAll } from "../expressions/binders.ts";
+import { argument } from "../expressions/defines.ts";
+import { coerce, condition, expression, typed, typeSkipped } from "../expressions/expected.ts";
+import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
+import { lowerMatch } from "../expressions/patterns.ts";
+import { assignment } from "../model/builders.ts";
+import type { Expr, Message, Stmt, Variable } from "../model/model.ts";
+import { compatible, includes } from "../model/relations.ts";
+import { hasInterchangeable } from "../model/type-facts.ts";
+import type { Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import { declareLocal, type Scope } from "../names/scope.ts";
+import { resolveType } from "../names/type-nodes.ts";
+import { assign, changeCollection, resetTimer } from "./assignments.ts";
+import { deferSet } from "./deferred-sets.ts";
+import { operation } from "./operations.ts";
+import { elaborateProcedure } from "./procedures.ts";
+
+/** What a piece of code may do besides computing. */
+export interface CodeKind {
+  /** The control of the task whose step this is: `goto` names one of its steps. */
+  readonly control?: Variable;
+  /** Where `return` puts its value: in an object's operation. */
+  readonly result?: Variable;
+  /** Called with every message that is sent, to see that somebody receives it. */
+  readonly sends?: (message: Message) => void;
+}
+
+export function block(context: Context, code: CodeKind, scope: Scope, node: Block): Stmt[] {
+  return list(context, code, scope, node.statements, 0);
+}
+
+function list(context: Context, code: CodeKind, scope: Scope, nodes: readonly Statement[], from: number): Stmt[] {
+  const result: Stmt[] = [];
+  let inner = scope;
+  for (let at = from; at < nodes.length; at++) {
+    const node = nodes[at];
+    if (!node) break;
+    if (node.kind === "let") {
+      const made = declaration(context, inner, node);
+      result.push(...made.statements);
+      inner = made.scope;
+    } else if (node.kind === "pick" && !node.body) {
+      const { binders, inner: picked } = bindAll(context, inner, node.binders);
+      const where = node.where && condition(context, picked, node.where);
+      result.push({ kind: "pick", binders, where, body: list(context, code, picked, nodes, at + 1), span: node.span });
+      return result;
+    } else {
+      const lowered = statement(context, code, inner, node);
+      if (lowered.length === 0) typeSkipped(context, inner, operandsOf(node));
+      result.push(...lowered);
+    }
+  }
+  return result;
+}
+
+function operandsOf(node: Statement): readonly Expression[] {
+  if (node.kind === "call") return node.call.kind === "call" ? node.call.arguments : [];
+  if (node.kind === "invoke") return node.arguments;
+  if ("message" in node) return node.message.fields.flatMap(({ value }) => value ?? []);
+  return "value" in node && node.value ? [node.value] : [];
+}
+
+function declaration(
+  context: Context,
+  scope: Scope,
+  node: Extract<Statement, { kind: "let" }>,
+): { statements: readonly Stmt[]; scope: Scope } {
+  const declared = node.type && resolveType(context, scope.names, node.type, node.name.text);
+  const raw = declared
+    ? typed(context, scope, node.value, declared, `\`${node.name.text}\``)
+    : expression(context, scope, node.value);
+  const value = declared ? coerce(context, raw, declared, `\`${node.name.text}\``, includes(declared, raw.type)) : raw;
+  const local = context.local(node.name.text, declared ?? value.type);
+  const deferred = deferSet(context, scope, value, node.span);
+  return {
+    statements: deferred?.statements ?? [{ kind: "let", local, value, span: node.span }],
+    scope: declareLocal(context, scope, node.name, deferred ? { ...local, standsFor: deferred.value } : local),
+  };
+}
+
+function statement(context: Context, code: CodeKind, scope: Scope, node: Statement): Stmt[] {
+  const { span } = node;
+  switch (node.kind) {
+    case "assign":
+      return assign(context, scope, node);
+    case "insert":
+    case "remove":
+    case "append":
+      return changeCollection(context, scope, node);
+    case "call":
+      return call(context, code, scope, node);
+    case "if": {
+      const test = condition(context, scope, node.condition);
+      const then = block(context, code, scope, node.then);
+      return [
+        {
+          kind: "if",
+          condition: test,
+          then,
+          otherwise: node.otherwise ? block(context, code, scope, node.otherwise) : [],
+          span,
+        },
+      ];
+    }
+    case "match":
+      return lowerMatch(context, scope, node, {
+        body: ({ body }, inner) => block(context, code, inner, body),
+        match: (subject, arms): Stmt[] => [{ kind: "match", subject, arms, span }],
+      });
+    case "for": {
+      const { binders, inner } = bindAll(context, scope, node.binders);
+      const where = node.where && condition(context, inner, node.where);
+      const unordered = binders.some(
+        (binder) => binder.domain.type.kind !== "seq" && hasInterchangeable(binder.local.type),
+      );
+      return [{ kind: "for", binders, where, body: block(context, code, inner, node.body), unordered, span }];
+    }
+    case "pick": {
+      const { binders, inner } = bindAll(context, scope, node.binders);
+      const where = node.where && condition(context, inner, node.where);
+      return [{ kind: "pick", binders, where, body: node.body ? block(context, code, inner, node.body) : [], span }];
+    }
+    case "send": {
+      const message = findMessage(context, scope, node.message);
+      if (!message) return [];
+      return send(context, code, scope, node, message, receivers(context, scope, message, node.to));
+    }
+    case "broadcast":
+      return broadcast(context, code, scope, node);
+    case "reply":
+      return reply(context, code, scope, node);
+    case "invoke":
+    case "respond":
+      return operation(context, scope, node);
+    case "start":
+    case "stop":
+      return resetTimer(context, scope, node);
+    case "goto":
+      return goto(context, code, scope, node);
+    case "require":
+      return [{ kind: "require", condition: condition(context, scope, node.condition), span }];
+    case "assert":
+      return [{ kind: "assert", condition: condition(context, scope, node.condition), why: node.why.value, span }];
+    case "return":
+      return leave(context, code, scope, node);
+    case "let":
+      return [...declaration(context, scope, node).statements];
+    default:
+      return unreachable(node);
+  }
+}
+
+function call(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "call" }>): Stmt[] {
+  const { call: target, span } = node;
+  if (target.kind !== "call" || target.callee.kind !== "name") {
+    context.report("statement-expected", span, "this is an expression, not a statement", {
+      expected: "`x := e`, `send`, a procedure's call, …",
+      ...(target.kind === "call" && {
+        hint: "there are no methods: write `insert x into s`, `remove x from s` or `append x to q`",
+      }),
+    });
+    return [];
+  }
+  const { name } = target.callee;
+  const entry = scope.names.procedureOf(scope.self, name);
+  if (!entry) {
+    context.report("unknown-name", target.callee.span, `there is no procedure \`${name}\``, {
+      hint: scope.names.defineOf(scope.self, name)
+        ? "a define has a value but no effect"
+        : "declare it with `procedure`",
+    });
+    return [];
+  }
+  const procedure = elaborateProcedure(context, scope.names, entry, code, span);
+  if (!procedure) return [];
+  if (procedure.parameters.length !== target.arguments.length) {
+    context.report(
+      "argument-count",
+      span,
+      `\`${name}\` takes ${procedure.parameters.length} arguments, not ${target.arguments.length}`,
+    );
+    return [];
+  }
+  const values = target.arguments.map((value, i) => argument(context, scope, value, procedure.parameters[i]));
+  return [{ kind: "call", procedure, arguments: values, span }];
+}
+
+type Sending = Extract<Statement, { kind: "send" | "broadcast" | "reply" }>;
+
+function send(context: Context, code: CodeKind, scope: Scope, node: Sending, message: Message, to: Expr): Stmt[] {
+  const { span } = node;
+  const { self } = scope;
+  if (!self) {
+    context.report("no-self", span, "only processes send messages", { hint: "move the action into a process" });
+    return [];
+  }
+  if (!message.from.kinds.includes(self)) {
+    context.report("type-mismatch", span, `${message.name} is not sent by ${self.name}`, {
+      expected: message.from.kinds.map((kind) => kind.name).join(" or "),
+    });
+  }
+  code.sends?.(message);
+  const from: Expr = { kind: "self", type: { kind: "process", kinds: [self] }, span };
+  return [{ kind: "send", message, fields: completeFields(context, scope, message, node.message), from, to, span }];
+}
+
+/** To all receivers but the sender itself, or to those that are named. */
+function broadcast(
+  context: Context,
+  code: CodeKind,
+  scope: Scope,
+  node: Extract<Statement, { kind: "broadcast" }>,
+): Stmt[] {
+  const message = findMessage(context, scope, node.message);
+  if (!message) return [];
+  if (node.to) return send(context, code, scope, node, message, receivers(context, scope, message, node.to));
+  const { span } = node;
+  const type: Type = { kind: "set", item: message.to };
+  const everyone: Expr = { kind: "domain", of: message.to, type, span };
+  const { self } = scope;
+  if (!self || !message.to.kinds.includes(self)) return send(context, code, scope, node, message, everyone);
+  const own: Type = { kind: "process", kinds: [self] };
+  const me: Expr = { kind: "set", items: [{ kind: "self", type: own, span }], type: { kind: "set", item: own }, span };
+  return send(context, code, scope, node, message, {
+    kind: "setOperation",
+    operator: "minus",
+    left: everyone,
+    right: me,
+    type,
+    span,
+  });
+}
+
+function reply(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "reply" }>): Stmt[] {
+  const message = findMessage(context, scope, node.message);
+  if (!message) return [];
+  const { sender } = scope;
+  if (!sender) {
+    context.report("reply-outside-handler", node.span, "`reply` answers a message: it stands in `on` handlers only", {
+      hint: "use `send … to …`",
+    });
+    return [];
+  }
+  if (!compatible(message.to, sender.type)) {
+    context.report("type-mismatch", node.span, `${message.name} is not received by the sender`, {
+      expected: message.to.kinds.map((kind) => kind.name).join(" or "),
+    });
+  }
+  return send(context, code, scope, node, message, {
+    kind: "local",
+    local: sender,
+    type: sender.type,
+    span: node.span,
+  });
+}
+
+function goto(
+  context: Context,
+  code: CodeKind,
+  scope: Scope,
+  node: Extract<Statement, { kind: "stop" | "goto" }>,
+): Stmt[] {
+  const { control } = code;
+  if (control?.type.kind !== "variant") {
+    context.report("goto-outside-task", node.span, "`goto` stands in the steps of a task only");
+    return [];
+  }
+  const steps = control.type.cases.map((one) => one.name);
+  const caseIndex = steps.indexOf(node.name.text);
+  if (caseIndex < 0) {
+    context.report("unknown-name", node.name.span, `the task has no step \`${node.name.text}\``, {
+      expected: steps.join(", "),
+    });
+    return [];
+  }
+  return [moveControl(control, caseIndex, scope, node.span), { kind: "leave", span: node.span }];
+}
+
+/** The control of self's task goes to another step. */
+export function moveControl(control: Variable, caseIndex: number, scope: Scope, span: Stmt["span"]): Stmt {
+  const kinds = scope.self ? [scope.self] : [];
+  const owner: Expr = { kind: "self", type: { kind: "process", kinds }, span };
+  const value: Expr = { kind: "construct", caseIndex, arguments: [], type: control.type, span };
+  return {
+    kind: "assign",
+    place: { root: { variable: control, owner }, path: [], type: control.type, span },
+    value,
+    span,
+  };
+}
+
+function leave(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "return" }>): Stmt[] {
+  const { result } = code;
+  if (node.value && result) {
+    const value = expression(context, scope, node.value, result.type);
+    const stored = coerce(context, value, result.type, "what is returned", includes(result.type, value.type));
+    return [assignment(result, undefined, stored, node.span), { kind: "leave", span: node.span }];
+  }
+  if (result) {
+    context.report("return-value", node.span, "this operation has a result", { expected: "`return …`" });
+  } else if (node.value) {
+    context.report("return-value", node.span, "nothing can be returned here", {
+      hint: "a `define` has a value; procedures have effects",
+    });
+  } else if (code.control) {
+    context.report("return-value", node.span, "a step of a task ends with `goto` or at its end, not with `return`");
+  }
+  return [{ kind: "leave", span: node.span }];
+}

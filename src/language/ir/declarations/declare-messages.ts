@@ -1,0 +1,157 @@
+/** Messages and networks: what travels, between whom, and how. */
+import { closest, didYouMean } from "../../../base/source/index.ts";
+import type { MessageDeclaration, Name, NetworkDeclaration, Unit } from "../../syntax/tree.ts";
+import type { Message, Network } from "../model/model.ts";
+import type { ProcessType } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
+import { constantSize, resolveFields } from "../names/type-nodes.ts";
+import { declaredTwice } from "../program/reporter.ts";
+
+/** Envelopes in flight on a network that says nothing about it. */
+const standardCapacity = 8;
+
+/** The networks of `unit` and its messages, each on the network that carries it. */
+export function declareMessages(context: Context, unit: Unit, names: Names): void {
+  const nodes = unit.declarations.filter((node): node is MessageDeclaration => node.kind === "message");
+  const declared = unit.declarations.filter((node): node is NetworkDeclaration => node.kind === "network");
+  const [first] = nodes;
+  if (declared.length === 0 && first) {
+    names.networks.push({
+      id: 0,
+      discipline: "unordered",
+      capacity: standardCapacity,
+      each: false,
+      overflow: "error",
+      slack: 0,
+      span: first.span,
+    });
+  }
+  for (const node of declared) names.networks.push(network(context, names, node));
+  const rest = declared.findIndex((node) => node.carries.length === 0);
+  for (const [at, node] of declared.entries()) {
+    if (node.carries.length === 0 && at !== rest)
+      context.report("network-carries", node.span, "two networks carry all messages", {
+        hint: "say which messages each one `carries`",
+      });
+    for (const name of node.carries) {
+      if (!nodes.some((message) => message.name.text === name.text)) {
+        const near = closest(
+          name.text,
+          nodes.map((message) => message.name.text),
+        );
+        context.report("unknown-name", name.span, `there is no message \`${name.text}\``, didYouMean(near, name.span));
+      }
+    }
+  }
+  const handlers = handlersIn(unit);
+  for (const node of nodes) {
+    const carriers = declared.flatMap((candidate, at) =>
+      candidate.carries.some((name) => name.text === node.name.text) ? [at] : [],
+    );
+    if (carriers.length > 1) context.report("network-carries", node.span, `two networks carry \`${node.name.text}\``);
+    const at = carriers[0] ?? (declared.length === 0 ? 0 : rest);
+    if (at < 0)
+      context.report("network-carries", node.span, `no network carries \`${node.name.text}\``, {
+        hint: "add it to a `carries`, or declare a network without one",
+      });
+    if (names.messages.has(node.name.text)) declaredTwice(context, node.name, names.messages.get(node.name.text)?.span);
+    names.messages.set(
+      node.name.text,
+      message(context, handlers.get(node.name.text) ?? new Set(), names, node, Math.max(0, at)),
+    );
+  }
+}
+
+function network(context: Context, names: Names, node: NetworkDeclaration): Network {
+  const capacity = node.capacity && constantSize(context, names, node.capacity, "a network's capacity");
+  const rounds = node.rounds && constantSize(context, names, node.rounds, "the number of rounds");
+  if (capacity !== undefined && capacity < 0)
+    context.report("empty-type", node.capacity?.span ?? node.span, `a network can't hold ${capacity} messages`);
+  const unlimited = node.discipline === "set" || node.discipline === "synchronous";
+  if (capacity === 0) {
+    const { span } = node;
+    if (unlimited)
+      context.report(
+        "handshake",
+        span,
+        `a \`network ${node.discipline}\` keeps messages: it can't have \`capacity 0\``,
+        { hint: "for handshakes, write `network unordered capacity 0`" },
+      );
+    else if (node.overflow === "drop" || node.overflow === "bound")
+      context.report("handshake", span, "with `capacity 0` nothing overflows: the sender waits for the receiver", {
+        hint: `leave out \`overflow ${node.overflow}\``,
+      });
+    else
+      return {
+        id: names.networks.length,
+        discipline: "unordered",
+        handshake: true,
+        capacity: 1,
+        each: false,
+        overflow: "error",
+        slack: 0,
+        span,
+      };
+  }
+  return {
+    id: names.networks.length,
+    discipline: node.discipline,
+    capacity: capacity ?? (unlimited ? undefined : standardCapacity),
+    each: node.each,
+    overflow: node.overflow ?? "error",
+    slack: 0,
+    rounds,
+    span: node.span,
+  };
+}
+
+/** The processes that handle each message, by names. */
+function handlersIn({ declarations }: Unit): ReadonlyMap<string, ReadonlySet<string>> {
+  const handlers = new Map<string, Set<string>>();
+  for (const process of declarations) {
+    if (process.kind !== "process") continue;
+    for (const code of process.body) {
+      if (code.kind !== "handler" || code.event.kind !== "message") continue;
+      const message = code.event.message.text;
+      handlers.set(message, (handlers.get(message) ?? new Set()).add(process.name.text));
+    }
+  }
+  return handlers;
+}
+
+function message(
+  context: Context,
+  handlers: ReadonlySet<string>,
+  names: Names,
+  node: MessageDeclaration,
+  at: number,
+): Message {
+  const everyone = names.everyone();
+  const handled: ProcessType = {
+    kind: "process",
+    kinds: everyone.kinds.filter((kind) => handlers.has(kind.name)),
+  };
+  const ends = (given: readonly Name[], standard: ProcessType): ProcessType => {
+    if (given.length === 0) return standard;
+    const kinds = given.flatMap((name) => {
+      const kind = names.kinds.get(name.text);
+      if (kind) return [kind];
+      const near = closest(name.text, names.kinds.keys());
+      context.report("unknown-name", name.span, `there is no process \`${name.text}\``, didYouMean(near, name.span));
+      return [];
+    });
+    return { kind: "process", kinds: everyone.kinds.filter((kind) => kinds.includes(kind)) };
+  };
+  const to = ends(node.to, handled.kinds.length > 0 ? handled : everyone);
+  return {
+    id: names.messages.size,
+    name: node.name.text,
+    fields: resolveFields(context, names, node.fields),
+    from: ends(node.from, everyone),
+    to,
+    // All handshakes share one place, so that a second one in a step finds it taken.
+    network: names.networks[at]?.handshake ? names.networks.findIndex(({ handshake }) => handshake) : at,
+    span: node.span,
+  };
+}

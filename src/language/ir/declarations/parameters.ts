@@ -1,0 +1,135 @@
+/** Parameters: the values that they have under some settings, as constants or as expressions, and what is assumed of them. */
+import { type Span, spanText } from "../../../base/source/index.ts";
+import type { ParamDeclaration, Unit } from "../../syntax/tree.ts";
+import { coerce, expression, typed } from "../expressions/expected.ts";
+import type { Parameter } from "../model/model.ts";
+import { compatible, includes, showType } from "../model/relations.ts";
+import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
+import { propertyScope, type Scope } from "../names/scope.ts";
+import { resolveType } from "../names/type-nodes.ts";
+import { noUsage } from "../names/usage.ts";
+import { evaluateConstant } from "../program/constants.ts";
+import { declaredTwice } from "../program/reporter.ts";
+import type { Settings } from "../program/settings.ts";
+import { orderParameters } from "./parameter-order.ts";
+
+/** Constants enter `names`; what comes out are the parameters whose values are none. */
+export function declareParameters(context: Context, unit: Unit, settings: Settings, names: Names): ParamDeclaration[] {
+  const structured: ParamDeclaration[] = [];
+  const seen = new Map<string, Span>();
+  const declared = unit.declarations.filter((node) => node.kind === "param");
+  for (const { name } of declared) {
+    if (seen.has(name.text)) declaredTwice(context, name, seen.get(name.text));
+    seen.set(name.text, name.span);
+  }
+  const ordered = orderParameters(context, declared, (name) => settings.parameters.get(name));
+  for (const node of ordered.nodes) {
+    const { text } = node.name;
+    if (ordered.circular.has(node)) {
+      // Any value will do: the mistake is told, and what uses the parameter shall not look wrong too.
+      names.constants.set(text, 1);
+      continue;
+    }
+    const standard = evaluateConstant(node.value, names);
+    const override = settings.parameters.get(text);
+    const value = override ? evaluateConstant(override, names) : standard;
+    if (value !== undefined) {
+      names.constants.set(text, value);
+      context.listener?.constant(node.name, value);
+    }
+    if (value === undefined || standard === undefined) structured.push(override ? { ...node, value: override } : node);
+    if (override && standard !== undefined && typeof value !== typeof standard) {
+      context.report(
+        "parameter-range",
+        override.span,
+        `the parameter \`${text}\` needs ${typeof standard === "number" ? "an integer" : "True or False"}`,
+        {
+          expected: `a value like its default, ${shownConstant(standard)}`,
+        },
+      );
+      names.constants.set(text, standard);
+    }
+  }
+  return structured.filter((node) => !names.constants.has(node.name.text));
+}
+
+const shownConstant = (value: number | boolean): string =>
+  typeof value === "boolean" ? (value ? "True" : "False") : String(value);
+
+/** A declared type bounds a parameter, whoever sets it. */
+export function checkParameterTypes(context: Context, unit: Unit, names: Names): void {
+  for (const node of unit.declarations) {
+    if (node.kind !== "param" || !node.type) continue;
+    const value = names.constants.get(node.name.text);
+    if (value === undefined) continue;
+    const type = resolveType(context, names, node.type, node.name.text);
+    const fits =
+      type.kind === "never" ||
+      (type.kind === "bool" && typeof value === "boolean") ||
+      (type.kind === "int" && typeof value === "number" && type.low <= value && value <= type.high);
+    if (!fits) {
+      context.report(
+        "parameter-range",
+        node.span,
+        `the parameter \`${node.name.text}\` can't be ${shownConstant(value)}`,
+        { expected: showType(type) },
+      );
+    }
+  }
+}
+
+/** Records, maps and cases as parameters: expressions that depend on no state. */
+export function lowerStructured(context: Context, names: Names, structured: readonly ParamDeclaration[]): void {
+  for (const node of structured) {
+    const usage = noUsage();
+    const scope: Scope = { ...propertyScope(names, "state"), inFlight: false, usage };
+    const type = node.type && resolveType(context, names, node.type, node.name.text);
+    const value = type
+      ? typed(context, scope, node.value, type, `the parameter \`${node.name.text}\``)
+      : expression(context, scope, node.value);
+    if (usage.variables.size > 0)
+      context.report("constant-expected", node.value.span, "a parameter's value can't depend on the state");
+    names.structured.set(
+      node.name.text,
+      type && compatible(type, value.type)
+        ? coerce(context, value, type, "the parameter", includes(type, value.type))
+        : value,
+    );
+  }
+}
+
+/** Each with the value that it has here, as people write it. */
+export function shownParameters(unit: Unit, names: Names, settings: Settings): Parameter[] {
+  return unit.declarations.flatMap((node) => {
+    if (node.kind !== "param") return [];
+    const name = node.name.text;
+    const constant = names.constants.get(name);
+    const shown =
+      constant === undefined
+        ? spanText((settings.parameters.get(name) ?? node.value).span).replace(/\s+/g, " ")
+        : shownConstant(constant);
+    return [{ name, shown, span: node.span }];
+  });
+}
+
+export function checkAssumptions(context: Context, unit: Unit, names: Names): void {
+  for (const node of unit.declarations) {
+    if (node.kind !== "assume") continue;
+    const value = evaluateConstant(node.condition, names);
+    if (value === false) {
+      context.report(
+        "assumption",
+        node.span,
+        `the assumption \`${spanText(node.condition.span)}\` is false for these parameters`,
+        {
+          found: [...names.constants].map(([name, constant]) => `${name} = ${shownConstant(constant)}`).join(", "),
+        },
+      );
+    } else if (value !== true) {
+      context.report("constant-expected", node.condition.span, "an assumption is about parameters only", {
+        expected: "comparisons and logic over parameters",
+      });
+    }
+  }
+}

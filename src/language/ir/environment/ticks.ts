@@ -1,0 +1,158 @@
+/** Time: `tick` counts every running timer down, and `drift` is a tick that some processes miss. */
+import type { Span } from "../../../base/source/index.ts";
+import { timerIs } from "../expressions/environment-reads.ts";
+import {
+  type ActionDraft,
+  assignment,
+  type Condition,
+  comparison,
+  countOf,
+  domainOf,
+  draft,
+  isIn,
+  literalOf,
+  localOf,
+  negation,
+  plus,
+  readOf,
+  setType,
+} from "../model/builders.ts";
+import type { Binder, Expr, Stmt, Variable } from "../model/model.ts";
+import { bool, integer, type ProcessType } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { FaultPlan } from "./environment.ts";
+
+interface TimedParts {
+  readonly variables: readonly Variable[];
+  readonly plans: readonly FaultPlan[];
+  readonly hasUrgent: boolean;
+}
+
+/** `tick` counts every running timer down; under `drift`, some processes may miss it. */
+export function ticks(context: Context, parts: TimedParts): ActionDraft[] | undefined {
+  const timers = parts.variables.filter((variable) => variable.role === "timer");
+  const [first] = timers;
+  if (!first) return undefined;
+  const { span } = first;
+  const waits: Condition[] = parts.hasUrgent
+    ? [{ condition: negation({ kind: "urgent", type: bool, span }, span), blocked: "an urgent action comes first" }]
+    : [];
+  const some = anyRuns(context, timers, undefined, span);
+  const tick = draft("tick", "tick", span, {
+    conditions: [{ condition: some, blocked: "no timer runs" }, ...waits],
+    body: countDown(context, timers, undefined, span),
+  });
+  const plan = parts.plans.find((candidate) => candidate.kind === "drift");
+  return plan ? [tick, drift(context, timers, plan, waits)] : [tick];
+}
+
+/** ∃ p: some timer of p runs; only for p in `among` when it is given. */
+function anyRuns(context: Context, timers: readonly Variable[], among: Expr | undefined, span: Span): Expr {
+  const operands = timers.flatMap((timer): Expr[] => {
+    if (!timer.process) return [];
+    const of: ProcessType = { kind: "process", kinds: [timer.process] };
+    const local = context.local("p", of);
+    const runs = timerIs(readOf(timer, localOf(local, span), span), "running", span);
+    const inside = among && isIn(localOf(local, span), among, span);
+    const body: Expr = inside ? { kind: "logic", operator: "and", operands: [inside, runs], type: bool, span } : runs;
+    return [
+      {
+        kind: "quantifier",
+        quantifier: "exists",
+        binders: [{ local, domain: domainOf(of, span) }],
+        body,
+        type: bool,
+        span,
+      },
+    ];
+  });
+  return { kind: "logic", operator: "or", operands, type: bool, span };
+}
+
+function countDown(context: Context, timers: readonly Variable[], except: Expr | undefined, span: Span): Stmt[] {
+  return timers.flatMap((timer): Stmt[] => {
+    if (!timer.process) return [];
+    const of: ProcessType = { kind: "process", kinds: [timer.process] };
+    const local = context.local("p", of);
+    const owner = localOf(local, span);
+    const read = readOf(timer, owner, span);
+    const item = timer.type.kind === "option" ? timer.type.item : integer(0, 0);
+    const left: Expr = { kind: "valueOf", option: read, type: item, span };
+    const less: Expr = { kind: "arithmetic", operator: "-", left, right: literalOf(1, span), type: item, span };
+    const next: Expr = { kind: "construct", caseIndex: 1, arguments: [less], type: timer.type, span };
+    const where: Expr | undefined = except && {
+      kind: "setOperation",
+      operator: "notin",
+      left: owner,
+      right: except,
+      type: bool,
+      span,
+    };
+    const body: Stmt[] = [
+      {
+        kind: "if",
+        condition: timerIs(read, "running", span),
+        then: [assignment(timer, owner, next, span)],
+        otherwise: [],
+        span,
+      },
+    ];
+    return [{ kind: "for", binders: [{ local, domain: domainOf(of, span) }], where, body, unordered: false, span }];
+  });
+}
+
+/** Time passes, but not for the processes in `who`, each of which has a running timer: their clocks fall behind. */
+function drift(
+  context: Context,
+  timers: readonly Variable[],
+  plan: FaultPlan,
+  waits: readonly Condition[],
+): ActionDraft {
+  const { span, used, total } = plan;
+  const type = setType(plan.of);
+  const candidate = context.local("who", type);
+  const chosen = localOf(candidate, span);
+  const subsets: Expr = {
+    kind: "builtin",
+    name: "subsets",
+    arguments: [domainOf(plan.of, span)],
+    type: { kind: "set", item: type },
+    span,
+  };
+  const least = comparison(">=", countOf(chosen, span), literalOf(1, span), span);
+  const limits: Expr[] = [least];
+  if (plan.atOnce !== undefined)
+    limits.push(comparison("<=", countOf(chosen, span), literalOf(plan.atOnce, span), span));
+  if (used && total !== undefined)
+    limits.push(
+      comparison("<=", plus(readOf(used, undefined, span), countOf(chosen, span), span), literalOf(total, span), span),
+    );
+  const member = context.local("p", plan.of);
+  const one: Expr = { kind: "set", items: [localOf(member, span)], type, span };
+  limits.push({
+    kind: "quantifier",
+    quantifier: "forall",
+    binders: [{ local: member, domain: chosen }],
+    body: anyRuns(context, timers, one, span),
+    type: bool,
+    span,
+  });
+  const possible: Expr = {
+    kind: "setOf",
+    value: chosen,
+    binders: [{ local: candidate, domain: subsets }],
+    where: { kind: "logic", operator: "and", operands: limits, type: bool, span },
+    type: { kind: "set", item: type },
+    span,
+  };
+  const who: Binder = { local: context.local("who", type), domain: possible };
+  const late = localOf(who.local, span);
+  const uses = used
+    ? [assignment(used, undefined, plus(readOf(used, undefined, span), countOf(late, span), span), span)]
+    : [];
+  return draft("drift", "drift", span, {
+    parameters: [who],
+    conditions: waits,
+    body: [...uses, ...countDown(context, timers, late, span)],
+  });
+}

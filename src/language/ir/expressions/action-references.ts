@@ -1,0 +1,72 @@
+/** Actions named in formulas: `enabled(timeout)`, `taken(Server.on Vote)`, `enabled(s.timeout)` for some process s. */
+
+import type { Span } from "../../../base/source/index.ts";
+import type { Expression } from "../../syntax/tree.ts";
+import { takersOf } from "../model/handshakes.ts";
+import type { Action, Expr } from "../model/model.ts";
+import { reachableFrom } from "../model/nodes.ts";
+import type { ProcessKind } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import { checkIsDelivered } from "../names/handshake-rules.ts";
+import type { Names } from "../names/names.ts";
+import { findLocal, type Scope } from "../names/scope.ts";
+import { expression } from "./expected.ts";
+
+/** The actions meant, once all are lowered, and the member that they are asked of. */
+export function actionReference(
+  context: Context,
+  scope: Scope,
+  node: Expression,
+): { actions: () => readonly Action[]; process?: Expr } {
+  const { names } = scope;
+  let kind: ProcessKind | undefined = scope.self;
+  let process: Expr | undefined = scope.self && {
+    kind: "self",
+    type: { kind: "process", kinds: [scope.self] },
+    span: node.span,
+  };
+  let name: string | undefined;
+  if (node.kind === "name") name = node.name;
+  else if (node.kind === "field") {
+    name = node.on ? `on ${node.field.text}` : node.field.text;
+    const owner =
+      node.object.kind === "name" && !findLocal(scope, node.object.name)
+        ? names.kinds.get(node.object.name)
+        : undefined;
+    if (owner) {
+      kind = owner;
+      process = undefined;
+    } else {
+      process = expression(context, scope, node.object);
+      kind = process.type.kind === "process" ? process.type.kinds[0] : undefined;
+    }
+  }
+  const wanted = name;
+  const actions = () =>
+    names.actionsNamed(wanted ?? "").filter(({ process }) => process === undefined || process === kind);
+  context.later(() => {
+    checkIsDelivered(context, names, actions()[0]?.receives?.message, node.span);
+    if (wanted === undefined || actions().length === 0) {
+      context.report("unknown-action", node.span, "there is no such action", {
+        expected: "`action`, `P.action` or `P.on Message`",
+      });
+    }
+  });
+  return { actions, process };
+}
+
+/** Reports an `enabled(a)` that is asked again while `a` is tried: by its code, or by a handler that takes its handshake. */
+export function refuseCircle(context: Context, names: Names, asked: () => readonly Action[], span: Span): void {
+  const tried = new Set(asked());
+  for (const action of tried) {
+    for (const { handlers } of takersOf(names, action)) for (const handler of handlers) tried.add(handler);
+    for (const { kind, actions } of reachableFrom(action)) {
+      if (kind !== "enabled") continue;
+      if (actions === asked)
+        context.report("recursion", span, "whether this is enabled depends on whether it is", {
+          hint: "give the condition that is meant a name with `define`, and ask that",
+        });
+      for (const other of (actions as typeof asked)()) tried.add(other);
+    }
+  }
+}

@@ -1,0 +1,347 @@
+/** Calls: constructors with arguments, defines, and the built-in functions. */
+
+import { closest, didYouMean, habitAdvice, type Span } from "../../../base/source/index.ts";
+import type { Expression } from "../../syntax/tree.ts";
+import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
+import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
+import type { Builtin, Expr } from "../model/model.ts";
+import { includes } from "../model/relations.ts";
+import { isOrderedType, sizeOf } from "../model/type-facts.ts";
+import { bool, integer, never, type Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { HistoryEntry } from "../names/names.ts";
+import { findLocal, type Scope } from "../names/scope.ts";
+import { actionReference, refuseCircle } from "./action-references.ts";
+import { defineExpression } from "./defines.ts";
+import { correct, membership, partitioned, timerState } from "./environment-reads.ts";
+import { coerce, condition, expression, meet, mismatchKind, pair, typed, wrongCount } from "./expected.ts";
+import { inboxExpression, inFlightCall } from "./messages.ts";
+import { findCase } from "./name-expressions.ts";
+
+type Call = Extract<Expression, { kind: "call" }>;
+
+export function callExpression(context: Context, scope: Scope, node: Call, expected?: Type): Expr {
+  const { callee, span } = node;
+  if (callee.kind === "field") return memberCall(context, scope, node, callee);
+  if (callee.kind !== "name") {
+    context.report("not-callable", callee.span, "only names can be called", { expected: "f(x)" });
+    return context.poison(span);
+  }
+  const { name } = callee;
+  const define = findLocal(scope, name) ? undefined : scope.names.defineOf(scope.self, name);
+  if (define) return defineExpression(context, scope, define, undefined, node.arguments, span);
+  const builtin = builtins[name];
+  if (builtin) return builtin(context, scope, node);
+  if (name === "Some") {
+    const hint = expected?.kind === "option" ? expected.item : undefined;
+    const [only] = node.arguments;
+    if (!only || node.arguments.length > 1) return wrongCount(context, node, "Some(x)");
+    const value = expression(context, scope, only, hint);
+    return { kind: "construct", caseIndex: 1, arguments: [value], type: { kind: "option", item: value.type }, span };
+  }
+  const found = findCase(context, scope, name, callee.span, expected);
+  if (found === "ambiguous") return context.poison(span);
+  if (found) {
+    const fields = found.type.cases[found.index]?.fields ?? [];
+    if (fields.length !== node.arguments.length)
+      return wrongCount(context, node, `${name}(${fields.map((field) => field.name).join(", ")})`);
+    const values = node.arguments.map((argument, i) => {
+      const type = fields[i]?.type ?? never;
+      const value = typed(context, scope, argument, type, `\`${fields[i]?.name}\``);
+      return coerce(context, value, type, `\`${fields[i]?.name}\``, includes(type, value.type));
+    });
+    return { kind: "construct", caseIndex: found.index, arguments: values, type: found.type, span };
+  }
+  // Not among `builtins`, whose names are reserved: a model's own `inFlight` takes precedence.
+  if (name === "inFlight") return inFlightCall(context, scope, node);
+  const known = [...scope.names.defines.keys(), ...Object.keys(builtins), "inFlight", ...scope.names.cases.keys()];
+  const near = closest(name, known);
+  const advice = didYouMean(near, callee.span) ?? habitAdvice(callee.span, "value");
+  context.report("unknown-name", callee.span, `there is no function \`${name}\``, advice);
+  for (const argument of node.arguments) expression(context, scope, argument);
+  return context.poison(span);
+}
+
+/** `p.define(arguments)`. */
+function memberCall(context: Context, scope: Scope, node: Call, callee: Extract<Expression, { kind: "field" }>): Expr {
+  const owner = expression(context, scope, callee.object);
+  const kind = owner.type.kind === "process" && owner.type.kinds.length === 1 ? owner.type.kinds[0] : undefined;
+  const define = kind && scope.names.processDefines.get(kind)?.get(callee.field.text);
+  if (define) return defineExpression(context, scope, define, owner, node.arguments, node.span);
+  if (owner.type.kind !== "never")
+    context.report("not-callable", callee.span, `\`${callee.field.text}\` can't be called`, {
+      expected: "a define of the process",
+    });
+  return context.poison(node.span);
+}
+
+type BuiltIn = (context: Context, scope: Scope, node: Call) => Expr;
+
+/** A function of one argument, whose result type follows from the argument's. */
+function one(name: Builtin, accepts: (type: Type) => boolean, wanted: string, result: (type: Type) => Type): BuiltIn {
+  return (context, scope, node) => {
+    const [only] = node.arguments;
+    if (!only || node.arguments.length > 1) return wrongCount(context, node, `one: ${wanted}`);
+    const value = expression(context, scope, only);
+    if (value.type.kind === "never") return context.poison(node.span);
+    if (!accepts(value.type)) {
+      mismatchKind(context, value, wanted);
+      return context.poison(node.span);
+    }
+    return { kind: "builtin", name, arguments: [value], type: result(value.type), span: node.span };
+  };
+}
+
+const isCollection = (type: Type) =>
+  type.kind === "set" || type.kind === "seq" || type.kind === "bag" || type.kind === "map";
+const isSequence = (type: Type) => type.kind === "seq";
+const itemOf = (type: Type) => (type.kind === "seq" || type.kind === "set" || type.kind === "bag" ? type.item : never);
+
+const tail = (type: Type): Type => (type.kind === "seq" ? { ...type, max: Math.max(0, type.max - 1) } : type);
+
+function absolute(type: Type): Type {
+  if (type.kind !== "int") return type;
+  const most = Math.max(Math.abs(type.low), Math.abs(type.high));
+  return integer(type.low <= 0 && type.high >= 0 ? 0 : Math.min(Math.abs(type.low), Math.abs(type.high)), most);
+}
+
+/** `min` and `max`: of two integers or more, or of a set of integers. */
+function extreme(name: "min" | "max"): BuiltIn {
+  return (context, scope, node) => {
+    const [first, ...rest] = node.arguments;
+    if (!first) return wrongCount(context, node, `${name}(a, b) or ${name}(set)`);
+    if (rest.length === 0) {
+      const value = expression(context, scope, first);
+      if (value.type.kind === "never") return context.poison(node.span);
+      if (value.type.kind !== "set" || (value.type.item.kind !== "int" && value.type.item.kind !== "never")) {
+        mismatchKind(context, value, "two integers or more, or a set of integers");
+        return context.poison(node.span);
+      }
+      return { kind: "builtin", name, arguments: [value], type: value.type.item, span: node.span };
+    }
+    const values = node.arguments.map((argument) =>
+      typed(context, scope, argument, integer(0, 0), `an argument of \`${name}\``),
+    );
+    const bounds = values.map((value) => (value.type.kind === "int" ? value.type : integer(0, 0)));
+    const pick = name === "min" ? Math.min : Math.max;
+    const type = integer(pick(...bounds.map((bound) => bound.low)), pick(...bounds.map((bound) => bound.high)));
+    return { kind: "builtin", name, arguments: values, type, span: node.span };
+  };
+}
+
+const isQuorum: BuiltIn = (context, scope, node) => {
+  const [first, second] = node.arguments;
+  if (!first || node.arguments.length > 2) return wrongCount(context, node, "isQuorum(set) or isQuorum(set, of)");
+  const [set, given] = second ? pair(context, scope, first, second) : [expression(context, scope, first), undefined];
+  if (set.type.kind !== "set") {
+    mismatchKind(context, set, "a set");
+    return context.poison(node.span);
+  }
+  if (given && !meet(context, set, given, "the two sets of `isQuorum`", node.span)) return context.poison(node.span);
+  const all: Expr = given ?? { kind: "domain", of: set.type.item, type: set.type, span: node.span };
+  return { kind: "builtin", name: "isQuorum", arguments: [set, all], type: bool, span: node.span };
+};
+
+const index: BuiltIn = (context, scope, node) => {
+  const [only] = node.arguments;
+  if (!only || node.arguments.length > 1) return wrongCount(context, node, "index(p)");
+  const member = expression(context, scope, only);
+  const { type } = member;
+  if (type.kind === "never") return context.poison(node.span);
+  if (!isOrderedType(type)) {
+    context.report("unordered", member.span, "the members of this type have no numbers", {
+      expected: "a member of a type declared `ordered`",
+    });
+    return context.poison(node.span);
+  }
+  const range = indexRange(type);
+  return { kind: "builtin", name: "index", arguments: [member], type: range, span: node.span };
+};
+
+function indexRange(type: Type): Type {
+  if (type.kind === "process") {
+    const [kind] = type.kinds;
+    return kind ? integer(kind.firstIndex, kind.firstIndex + kind.members.length - 1) : never;
+  }
+  if (type.kind !== "symmetric") return never;
+  const numbers = type.members.map((member) => Number(/\d+$/.exec(member)?.[0] ?? "0"));
+  return integer(Math.min(...numbers), Math.max(...numbers));
+}
+
+const indexOf: BuiltIn = (context, scope, node) => {
+  const [first, second] = node.arguments;
+  if (!first || !second || node.arguments.length > 2) return wrongCount(context, node, "indexOf(sequence, item)");
+  const sequence = expression(context, scope, first);
+  if (sequence.type.kind !== "seq") {
+    mismatchKind(context, sequence, "a sequence");
+    return context.poison(node.span);
+  }
+  const item = typed(context, scope, second, sequence.type.item, "the item");
+  const type = integer(1, Math.max(1, sequence.type.max));
+  return { kind: "builtin", name: "indexOf", arguments: [sequence, item], type, span: node.span };
+};
+
+function bits(name: BitFunction): BuiltIn {
+  return (context, scope, node) => {
+    if (node.arguments.length !== 2) return wrongCount(context, node, `${name}(a, b)`);
+    const [a, b] = node.arguments.map((one) => typed(context, scope, one, integer(0, 0), `an argument of \`${name}\``));
+    if (a?.type.kind !== "int" || b?.type.kind !== "int") return context.poison(node.span);
+    return { kind: "builtin", name, arguments: [a, b], type: bitwiseBounds(name, a.type, b.type), span: node.span };
+  };
+}
+
+const old: BuiltIn = (context, scope, node) => {
+  const [only] = node.arguments;
+  if (!only || node.arguments.length > 1) return wrongCount(context, node, "old(e)");
+  if (scope.usage) scope.usage.old = true;
+  if (!scope.old) {
+    context.report("old-outside-step", node.span, "`old` has a meaning only where there is a step", {
+      hint: "use it in actions, step invariants and step axioms",
+    });
+  }
+  const operand = expression(context, scope, only);
+  return { kind: "old", operand, type: operand.type, span: node.span };
+};
+
+/** Functions of one process that the environment answers: also of a whole type, as the set of those for which it holds. */
+function about(answer: (context: Context, scope: Scope, process: Expr, span: Span) => Expr): BuiltIn {
+  return (context, scope, node) => {
+    const [only] = node.arguments;
+    if (!only || node.arguments.length > 1) return wrongCount(context, node, "one process");
+    const process = expression(context, scope, only);
+    const { type } = process;
+    if (type.kind === "set" && type.item.kind === "process") {
+      const local = context.local("p", type.item);
+      const value: Expr = { kind: "local", local, type: type.item, span: node.span };
+      const where = answer(context, scope, value, node.span);
+      return { kind: "setOf", value, binders: [{ local, domain: process }], where, type, span: node.span };
+    }
+    if (type.kind !== "process") {
+      mismatchKind(context, process, "a process");
+      return context.poison(node.span);
+    }
+    return answer(context, scope, process, node.span);
+  };
+}
+
+/** The history that a call names first; undefined after a mistake, here or in its declaration. */
+function historyIn(context: Context, { names }: Scope, node: Call): HistoryEntry | undefined {
+  const [first = node] = node.arguments;
+  if (first.kind === "name" && names.histories.has(first.name)) return names.histories.get(first.name);
+  context.report("unknown-name", first.span, "this is no history", {
+    expected: [...names.histories.keys()].join(", ") || "a declared `history`",
+  });
+  return undefined;
+}
+
+/** Some way explains it. Without its monitor it is false, so that nothing can hold by an oversight. */
+const linearizable: BuiltIn = (context, scope, node) => {
+  const { span } = node;
+  if (node.arguments.length !== 1) return wrongCount(context, node, "a history");
+  const entry = historyIn(context, scope, node);
+  if (!entry) return context.poison(span);
+  if (!scope.ghosts)
+    context.report("ghost-read", span, "only properties and ghosts know whether a history is linearizable");
+  if (scope.usage) scope.usage.ghosts = true;
+  const { monitor, history } = entry;
+  const domain: Expr = monitor
+    ? readOf(monitor.ways, undefined, span)
+    : { kind: "domain", of: bool, type: { kind: "set", item: bool }, span };
+  const body = literalOf(monitor !== undefined, span);
+  return {
+    kind: "quantifier",
+    quantifier: "exists",
+    binders: [{ local: history.witness, domain }],
+    body,
+    type: bool,
+    span,
+  };
+};
+
+const idle: BuiltIn = (context, scope, node) => {
+  const [, client, more] = node.arguments;
+  if (!client || more) return wrongCount(context, node, "a history and a client");
+  const entry = historyIn(context, scope, node);
+  if (!entry) return context.poison(node.span);
+  const owner = typed(context, scope, client, entry.by, "the client");
+  return negation(readFor(entry.pending, owner, node.span), node.span);
+};
+
+const taken: BuiltIn = (context, scope, node) => {
+  if (node.arguments.length === 0) return wrongCount(context, node, "taken(action)");
+  if (!scope.temporal)
+    context.report("temporal", node.span, "`taken` speaks about behaviours, not about one state", {
+      hint: "write it in a `property` or an `axiom`",
+    });
+  if (scope.usage) scope.usage.temporal = true;
+  const references = node.arguments.map((argument) => actionReference(context, scope, argument));
+  return { kind: "taken", references, type: bool, span: node.span };
+};
+
+const enabled: BuiltIn = (context, scope, node) => {
+  const [only] = node.arguments;
+  if (!only || node.arguments.length > 1) return wrongCount(context, node, "enabled(action)");
+  const { actions, process } = actionReference(context, scope, only);
+  context.later(() => refuseCircle(context, scope.names, actions, node.span));
+  return { kind: "enabled", actions, process, type: bool, span: node.span };
+};
+
+const canReach: BuiltIn = (context, scope, node) => {
+  const [goal] = node.arguments;
+  if (!goal || node.arguments.length > 1) return wrongCount(context, node, "canReach(P)");
+  if (!scope.reaching)
+    context.report("temporal", node.span, "`canReach` speaks about what comes after a state", {
+      hint: "write it in an `invariant`, a `property` or an axiom",
+    });
+  if (scope.usage) scope.usage.reaching = true;
+  // Whether P is so can be seen in one state.
+  const operands = [condition(context, { ...scope, temporal: false, reaching: true, old: false }, goal)];
+  return { kind: "temporal", operator: "canReach", operands, type: bool, span: node.span };
+};
+
+const toSet = one(
+  "toSet",
+  (type) => isSequence(type) || type.kind === "bag",
+  "a sequence or a bag",
+  (type) => ({ kind: "set", item: itemOf(type) }),
+);
+
+const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(null) as Record<string, BuiltIn>, {
+  len: one("len", isCollection, "a set, sequence, map or bag", (type) => integer(0, sizeOf(type))),
+  min: extreme("min"),
+  max: extreme("max"),
+  abs: one("abs", (type) => type.kind === "int", "an integer", absolute),
+  subsets: one(
+    "subsets",
+    (type) => type.kind === "set",
+    "a set",
+    (type) => ({ kind: "set", item: type }),
+  ),
+  isQuorum,
+  index,
+  head: one("head", isSequence, "a sequence", itemOf),
+  last: one("last", isSequence, "a sequence", itemOf),
+  tail: one("tail", isSequence, "a sequence", tail),
+  toSet,
+  indexOf,
+  bitAnd: bits("bitAnd"),
+  bitOr: bits("bitOr"),
+  bitXor: bits("bitXor"),
+  old,
+  up: about((context, scope, process, span) => membership(context, scope, "up", process, span)),
+  paused: about((context, scope, process, span) => membership(context, scope, "paused", process, span)),
+  byzantine: about((context, scope, process, span) => membership(context, scope, "byzantine", process, span)),
+  correct: about(correct),
+  partitioned,
+  running: timerState("running"),
+  expired: timerState("expired"),
+  inbox: inboxExpression,
+  idle,
+  linearizable,
+  taken,
+  enabled,
+  canReach,
+} satisfies Record<string, BuiltIn>);
+
+/** The names of all built-in functions; declarations can't take them. */
+export const builtinNames: ReadonlySet<string> = new Set(Object.keys(builtins));

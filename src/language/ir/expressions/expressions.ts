@@ -1,0 +1,187 @@
+/**
+ * Expressions: a syntax tree in a scope becomes a typed expression. Types flow both ways: what is expected by the context
+ * decides between constructors of the same name and gives `{}`, `[]` and `None` their item type; everything else is
+ * inferred from below. A mistake is reported once and leaves a `never` expression behind, which fits everywhere.
+ */
+import { unreachable } from "../../../base/source/index.ts";
+import type { Expression } from "../../syntax/tree.ts";
+import { literalOf } from "../model/builders.ts";
+import type { Expr } from "../model/model.ts";
+import { join } from "../model/relations.ts";
+import { bool, fieldNamed, never, type Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { Scope } from "../names/scope.ts";
+import { fieldExpression, indexExpression, withExpression } from "./access.ts";
+import { bindAll } from "./binders.ts";
+import { callExpression } from "./calls.ts";
+import { aggregateExpression, comprehensionExpression } from "./comprehensions.ts";
+import { condition, expression, itemList, meet, mismatch, mismatchKind, pair } from "./expected.ts";
+import { mapLiteral } from "./map-literals.ts";
+import { sentExpression } from "./messages.ts";
+import { nameExpression } from "./name-expressions.ts";
+import { binaryExpression, unaryExpression } from "./operators.ts";
+import { caseOf, lowerMatch } from "./patterns.ts";
+
+/** The typed form of `node`; what forms have it made of, they lower through the context, which brings this function. */
+export function lowerExpression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
+  const { span } = node;
+  switch (node.kind) {
+    case "paren":
+      return expression(context, scope, node.inner, expected);
+    case "integer":
+      return literalOf(node.value, span);
+    case "boolean":
+      return literalOf(node.value, span);
+    case "name":
+      return nameExpression(context, scope, node.name, span, expected);
+    case "unary":
+      return unaryExpression(context, scope, node);
+    case "binary":
+      return binaryExpression(context, scope, node, expected);
+    case "junction": {
+      const operands = node.items.map((item) => condition(context, scope, item));
+      return operands.length === 1 && operands[0]
+        ? operands[0]
+        : { kind: "logic", operator: node.operator, operands, type: bool, span };
+    }
+    case "is":
+      return isExpression(context, scope, node);
+    case "at":
+      return atExpression(context, scope, node);
+    case "quantifier": {
+      const { binders, inner } = bindAll(context, scope, node.binders);
+      const body = condition(context, inner, node.body);
+      return { kind: "quantifier", quantifier: node.quantifier, binders, body, type: bool, span };
+    }
+    case "choose": {
+      const { binders, inner } = bindAll(context, scope, [node.binder], expected);
+      const [binder] = binders;
+      if (!binder) return context.poison(span);
+      const where = node.where && condition(context, inner, node.where);
+      return { kind: "choose", binder, where, type: binder.local.type, span };
+    }
+    case "if": {
+      const test = condition(context, scope, node.condition);
+      const [then, otherwise] = pair(context, scope, node.then, node.otherwise, expected);
+      if (!meet(context, then, otherwise, "the two branches of `if`", span)) return context.poison(span);
+      return { kind: "if", condition: test, then, otherwise, type: join(then.type, otherwise.type), span };
+    }
+    case "match":
+      return matchExpression(context, scope, node, expected);
+    case "sent":
+      return sentExpression(context, scope, node);
+    case "aggregate":
+      return aggregateExpression(context, scope, node);
+    case "tuple": {
+      const hints = expected?.kind === "tuple" ? expected.items : [];
+      const items = node.items.map((item, i) => expression(context, scope, item, hints[i]));
+      return { kind: "tuple", items, type: { kind: "tuple", items: items.map((item) => item.type) }, span };
+    }
+    case "set": {
+      const hint = expected?.kind === "set" || expected?.kind === "bag" ? expected.item : undefined;
+      const { items, type } = itemList(context, scope, node.items, hint, "the items of a set");
+      // `{a, a, b}` is a bag where one is expected, and a set everywhere else.
+      if (expected?.kind === "bag")
+        return { kind: "set", items, type: { kind: "bag", item: type, max: items.length }, span };
+      return { kind: "set", items, type: { kind: "set", item: type }, span };
+    }
+    case "sequence": {
+      const hint = expected?.kind === "seq" ? expected.item : undefined;
+      const { items, type } = itemList(context, scope, node.items, hint, "the items of a sequence");
+      return { kind: "sequence", items, type: { kind: "seq", item: type, max: items.length }, span };
+    }
+    case "record": {
+      const hints = expected?.kind === "record" ? expected.fields : [];
+      const seen = new Set<string>();
+      const fields = node.fields.map((field, at) => {
+        const { text } = field.name;
+        if (seen.has(text)) context.report("duplicate-name", field.name.span, `the field \`${text}\` is given twice`);
+        seen.add(text);
+        const hint = fieldNamed(hints, text, at)?.type;
+        return { name: text, value: expression(context, scope, field.value, hint) };
+      });
+      return {
+        kind: "record",
+        fields,
+        type: {
+          kind: "record",
+          fields: fields.map(({ name, value }, at) =>
+            context.placed({ name, type: value.type }, node.fields[at]!.name.span),
+          ),
+        },
+        span,
+      };
+    }
+    case "map":
+      return mapLiteral(context, scope, node, expected);
+    case "setOf":
+    case "mapOf":
+    case "sequenceOf":
+      return comprehensionExpression(context, scope, node, expected);
+    case "field":
+      return fieldExpression(context, scope, node);
+    case "index":
+      return indexExpression(context, scope, node);
+    case "call":
+      return callExpression(context, scope, node, expected);
+    case "with":
+      return withExpression(context, scope, node, expected);
+    default:
+      return unreachable(node);
+  }
+}
+
+function matchExpression(
+  context: Context,
+  scope: Scope,
+  node: Extract<Expression, { kind: "match" }>,
+  expected?: Type,
+): Expr {
+  let type: Type = never;
+  return lowerMatch(context, scope, node, {
+    body: ({ value }, inner) => {
+      const body = expression(context, inner, value, expected ?? (type.kind === "never" ? undefined : type));
+      if (context.fits(type, body.type)) type = join(type, body.type);
+      else mismatch(context, body, type, "the arms of a `match`");
+      return body;
+    },
+    match: (subject, arms): Expr => ({ kind: "match", subject, arms, type, span: node.span }),
+  });
+}
+
+function isExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "is" }>): Expr {
+  const operand = expression(context, scope, node.operand);
+  const caseIndex = caseOf(context, operand, node.case);
+  return { kind: "is", operand, caseIndex: caseIndex ?? 0, type: bool, span: node.span };
+}
+
+/** `p at b`: the control of the task of p's kind that has a step b stands there. All tasks have `done`. */
+function atExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "at" }>): Expr {
+  const owner = expression(context, scope, node.operand);
+  const kind = owner.type.kind === "process" && owner.type.kinds.length === 1 ? owner.type.kinds[0] : undefined;
+  if (!kind) {
+    mismatchKind(context, owner, "a process of one kind");
+    return context.poison(node.span);
+  }
+  const stands: Expr[] = [];
+  for (const variable of scope.names.hidden.controls.get(kind) ?? []) {
+    if (variable.type.kind !== "variant") continue;
+    const caseIndex = variable.type.cases.findIndex((one) => one.name === node.label.text);
+    if (caseIndex < 0) continue;
+    scope.usage?.variables.add(variable);
+    if (!variable.sharedTask) {
+      const own = owner.kind === "self";
+      if (scope.usage) scope.usage[own ? "ownPrivate" : "otherPrivate"] ??= variable;
+      if (!own && scope.reads === "own")
+        context.report("private-field", node.span, "code can't see where another process stands", {
+          hint: `declare it \`shared task ${variable.name}\``,
+        });
+    }
+    const read: Expr = { kind: "read", variable, owner, type: variable.type, span: node.span };
+    stands.push({ kind: "is", operand: read, caseIndex, type: bool, span: node.span });
+  }
+  if (stands.length > 1) return { kind: "logic", operator: "and", operands: stands, type: bool, span: node.span };
+  if (stands[0]) return stands[0];
+  context.report("unknown-name", node.label.span, `${kind.name} has no step \`${node.label.text}\` in its tasks`);
+  return context.poison(node.span);
+}

@@ -1,0 +1,86 @@
+/**
+ * `{ [Red]: 3, [Green]: 5 }` becomes a comprehension over its pairs. It must have as many entries as there are keys: then a
+ * key that comes twice leaves another one out, which a comprehension notices when it runs.
+ */
+import { type Span, spanText } from "../../../base/source/index.ts";
+import type { Expression } from "../../syntax/tree.ts";
+import { localOf } from "../model/builders.ts";
+import type { Expr } from "../model/model.ts";
+import { includes, showType } from "../model/relations.ts";
+import { cardinality } from "../model/type-facts.ts";
+import { constantText, isConstant, valuesOf } from "../model/type-values.ts";
+import type { Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import type { Scope } from "../names/scope.ts";
+import { coerce, itemList } from "./expected.ts";
+
+export function mapLiteral(
+  context: Context,
+  scope: Scope,
+  { entries, span }: Extract<Expression, { kind: "map" }>,
+  expected?: Type,
+): Expr {
+  const hint = expected?.kind === "map" ? expected : undefined;
+  const column = (side: "key" | "value") =>
+    itemList(
+      context,
+      scope,
+      entries.map((entry) => entry[side]),
+      hint?.[side],
+      `a ${side} of a map`,
+    );
+  const mistakes = context.diagnostics.length;
+  const [keys, values] = [column("key"), column("value")];
+  const key = hint?.key ?? keys.type;
+  const pair: Type = { kind: "tuple", items: [key, values.type] };
+  const items = keys.items.map((item, at): Expr => {
+    const fitting = coerce(context, item, key, "a key of a map", includes(key, item.type));
+    return { kind: "tuple", items: [fitting, values.items[at]!], type: pair, span };
+  });
+  if (context.diagnostics.length === mistakes) checkKeys(context, keys.items, key, span);
+  const local = context.local("entry", pair);
+  const part = (name: string, type: Type): Expr => ({ kind: "field", record: localOf(local, span), name, type, span });
+  const domain: Expr = { kind: "sequence", items, type: { kind: "seq", item: pair, max: items.length }, span };
+  const type: Type = { kind: "map", key, value: values.type };
+  return {
+    kind: "mapOf",
+    key: part("0", key),
+    value: part("1", values.type),
+    binders: [{ local, domain }],
+    type,
+    span,
+  };
+}
+
+/** The key as people read it, if it is the same in all states. */
+function constantKey(key: Expr): string | undefined {
+  if (key.type.kind === "int" && key.type.low === key.type.high) return String(key.type.low);
+  return isConstant(key)
+    ? constantText(key)
+        .replace(/\btrue\b/g, "True")
+        .replace(/\bfalse\b/g, "False")
+    : undefined;
+}
+
+function checkKeys(context: Context, keys: readonly Expr[], type: Type, span: Span): void {
+  const report = (at: Span, message: string) =>
+    context.report("partial-map", at, message, { expected: `each value of ${showType(type)} once` });
+  const given = new Set<string | undefined>();
+  for (const key of keys) {
+    const text = constantKey(key);
+    if (text === undefined) continue;
+    if (given.has(text) || !includes(type, key.type)) {
+      report(
+        key.span,
+        given.has(text) ? `the key ${text} comes twice` : `\`${spanText(key.span)}\` is no key of this map`,
+      );
+      return;
+    }
+    given.add(text);
+  }
+  const lack = cardinality(type) - keys.length;
+  if (lack === 0) return;
+  const lacking = (valuesOf(type, span) ?? []).map(constantKey).filter((text) => !given.has(text));
+  if (lacking.length !== lack) report(span, `the map has too ${lack > 0 ? "few" : "many"} keys`);
+  else report(span, `the map has no value for ${lacking.slice(0, 5).join(", ")}${lack > 5 ? ", …" : ""}`);
+}

@@ -1,0 +1,212 @@
+/**
+ * Patterns of `match`, in expressions and statements. Nested ones become a decision tree: matches in matches, each of which
+ * asks for the case of one part of the subject. What the tree leaves open is missing; an arm that it never takes is needless.
+ */
+import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
+import type { Expression, Name, Pattern } from "../../syntax/tree.ts";
+import { localOf } from "../model/builders.ts";
+import type { Expr, Local, MatchArm } from "../model/model.ts";
+import { showType } from "../model/relations.ts";
+import { placesOfCases } from "../model/type-facts.ts";
+import { never, type Type } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import { bindHidden, declareLocal, type Scope } from "../names/scope.ts";
+import { capitalizedName, isUnnested, redundantArm, type Arm as WrittenArm } from "../program/legacy.ts";
+import { expression, mismatchKind } from "./expected.ts";
+
+/** The subject, or an argument of a case of a part. It has one local for all arms, whatever they call it. */
+interface Part {
+  readonly value: Expr;
+  /** By case and position: the arguments that some pattern speaks of. */
+  readonly arguments: (Argument | undefined)[][];
+}
+
+interface Argument extends Part {
+  readonly local: Local;
+}
+
+/** Which case each of some parts is; outer parts come first. */
+type Cases = ReadonlyMap<Part, number>;
+
+interface Row<Body> {
+  readonly wanted: Cases;
+  readonly body: Body;
+  readonly span: Span;
+}
+
+/** How expressions, or statements, are made. `match` is called when all bodies are there. */
+interface Builder<Arm, Body> {
+  readonly body: (arm: Arm, scope: Scope) => Body;
+  readonly match: (subject: Expr, arms: readonly MatchArm<Body>[]) => Body;
+}
+
+export function lowerMatch<Arm extends WrittenArm, Body>(
+  context: Context,
+  scope: Scope,
+  node: { readonly subject: Expression; readonly arms: readonly Arm[]; readonly span: Span },
+  build: Builder<Arm, Body>,
+): Body {
+  const subject: Part = { value: expression(context, scope, node.subject), arguments: [] };
+  const mayBeLegacy = isUnnested(node.arms);
+  const rows = node.arms.map((arm) => {
+    const { inner, ...read } = readPattern(context, scope, subject, arm, mayBeLegacy);
+    return { ...read, body: build.body(arm, inner), span: arm.pattern.span };
+  });
+  const first = rows[0]!;
+  const undecided = () => build.match(subject.value, [{ binds: [], body: first.body }]);
+  if (rows.some(({ isWrong }) => isWrong)) return undecided();
+  const { tree, taken, open } = decisionTree(rows, build.match);
+  if (open.length > 0) {
+    const missing = open
+      .slice(0, 6)
+      .map((known) => `\`${patternText(subject, known)}\``)
+      .join(", ");
+    context.report("match-cases", node.span, `missing: ${missing}${open.length > 6 ? ", …" : ""}`, {
+      hint: "a `match` needs an arm for each value, or `_` for the rest",
+    });
+  }
+  for (const [at, row] of rows.entries()) {
+    if (taken.has(row)) continue;
+    if (mayBeLegacy && rows.every(({ wanted }) => wanted.size <= 1)) context.deprecate(redundantArm(node.arms, at));
+    else
+      context.report("match-cases", row.span, "nothing is left for this arm", {
+        hint: "the first pattern that fits counts: remove this one, or move it up",
+      });
+  }
+  // Also where nothing is asked of the subject, it is evaluated.
+  return first.wanted.size === 0 ? undecided() : tree;
+}
+
+/** What a pattern asks of the subject, and the scope with its names. */
+function readPattern(context: Context, scope: Scope, subject: Part, arm: WrittenArm, mayBeLegacy: boolean) {
+  const wanted = new Map<Part, number>();
+  let inner = scope;
+  let isWrong = false;
+  const readCase = (part: Part, { name, arguments: given, span }: Pattern): void => {
+    const caseIndex = caseOf(context, part.value, name);
+    const types = argumentTypes(part.value.type, caseIndex);
+    const isMiscounted = caseIndex !== undefined && given !== undefined && given.length !== types.length;
+    if (isMiscounted)
+      context.report(
+        "argument-count",
+        span,
+        `\`${name.text}\` has ${types.length} arguments, the pattern has ${given.length}`,
+      );
+    isWrong ||= caseIndex === undefined || isMiscounted;
+    const known = caseIndex === undefined ? [] : (part.arguments[caseIndex] ?? types.map(() => undefined));
+    if (caseIndex !== undefined) {
+      part.arguments[caseIndex] = known;
+      wanted.set(part, caseIndex);
+    }
+    for (const [at, pattern] of (given ?? []).entries()) {
+      if (isWildcard(pattern)) continue;
+      const local = known[at]?.local ?? context.local("_", types[at] ?? never);
+      known[at] ??= { local, value: localOf(local, pattern.span), arguments: [] };
+      readArgument(known[at], pattern);
+    }
+  };
+  const readArgument = (part: Argument, pattern: Pattern): void => {
+    const { name } = pattern;
+    const { type } = part.local;
+    context.listener?.case(name.span, type);
+    const cases = placesOfCases(type);
+    const isNew = !pattern.arguments && !cases?.has(name.text);
+    const isCapitalized = /^\p{Lu}/u.test(name.text);
+    const legacy = isNew && isCapitalized && mayBeLegacy && capitalizedName(name, arm, cases?.keys() ?? []);
+    if (legacy) context.deprecate(legacy);
+    if (isNew && (!isCapitalized || legacy)) {
+      inner = declareLocal(context, inner, name, { ...part.local, name: name.text });
+      return;
+    }
+    if (cases?.has(name.text)) {
+      readCase(part, pattern);
+      return;
+    }
+    if (!isWrong) unknownCase(context, type, name, "a new name in a pattern begins with a small letter");
+    // Whatever was meant, the arm may use these names without more messages.
+    if (!pattern.arguments) inner = bindHidden(inner, name.text, context.local(name.text, never));
+    readCase({ value: context.poison(name.span), arguments: [] }, pattern);
+  };
+  if (!isWildcard(arm.pattern)) readCase(subject, arm.pattern);
+  return { wanted, inner, isWrong };
+}
+
+const isWildcard = (pattern: Pattern): boolean => pattern.name.text === "_" && !pattern.arguments;
+
+function decisionTree<Body>(all: readonly Row<Body>[], match: Builder<never, Body>["match"]) {
+  const taken = new Set<Row<Body>>();
+  const open: Cases[] = [];
+  const decide = (rows: readonly Row<Body>[], known: Cases): Body => {
+    const [first] = rows;
+    if (!first) {
+      open.push(known);
+      return all[0]!.body;
+    }
+    const part = [...first.wanted.keys()].find((one) => !known.has(one));
+    if (!part) {
+      taken.add(first);
+      return first.body;
+    }
+    const below = (caseIndex: number) =>
+      decide(
+        rows.filter(({ wanted }) => (wanted.get(part) ?? caseIndex) === caseIndex),
+        new Map(known).set(part, caseIndex),
+      );
+    const named = new Set(rows.flatMap(({ wanted }) => wanted.get(part) ?? []));
+    const arms = [...named].map(
+      (caseIndex): MatchArm<Body> => ({
+        caseIndex,
+        binds: (part.arguments[caseIndex] ?? []).map((one) => one?.local),
+        body: below(caseIndex),
+      }),
+    );
+    const rest = caseNames(part).flatMap((_name, at) => (named.has(at) ? [] : [at]));
+    // The other cases are alike to all rows; only where they are missing is each of them told.
+    const [body] = (rows.every(({ wanted }) => wanted.has(part)) ? rest : rest.slice(0, 1)).map(below);
+    return match(part.value, body === undefined ? arms : [...arms, { binds: [], body }]);
+  };
+  return { tree: decide(all, new Map()), taken, open };
+}
+
+const caseNames = ({ value }: Part): readonly string[] => [...(placesOfCases(value.type)?.keys() ?? [])];
+
+/** `Some(Inside(_))`. */
+function patternText(part: Part | undefined, known: Cases): string {
+  const caseIndex = part && known.get(part);
+  if (!part || caseIndex === undefined) return "_";
+  const inner = argumentTypes(part.value.type, caseIndex).map((_type, at) =>
+    patternText(part.arguments[caseIndex]?.[at], known),
+  );
+  return `${caseNames(part)[caseIndex]}${inner.length > 0 ? `(${inner.join(", ")})` : ""}`;
+}
+
+function argumentTypes(type: Type, caseIndex: number | undefined): readonly Type[] {
+  if (caseIndex === undefined) return [];
+  if (type.kind === "option") return caseIndex === 1 ? [type.item] : [];
+  if (type.kind === "variant") return type.cases[caseIndex]?.fields.map((field) => field.type) ?? [];
+  return [];
+}
+
+/** The index of a case by name in the operand's type; reported when there is none. */
+export function caseOf(context: Context, operand: Expr, name: Name): number | undefined {
+  const { type } = operand;
+  context.listener?.case(name.span, type);
+  const places = placesOfCases(type);
+  if (!places) {
+    if (type.kind !== "never") mismatchKind(context, operand, "a variant or an option");
+    return undefined;
+  }
+  const index = places.get(name.text);
+  if (index === undefined) unknownCase(context, type, name);
+  return index;
+}
+
+function unknownCase(context: Context, type: Type, { text, span }: Name, otherwise?: string): void {
+  const cases = [...(placesOfCases(type)?.keys() ?? [])];
+  const near = closest(text, cases);
+  context.report("unknown-case", span, `${showType(type)} has no case \`${text}\``, {
+    expected: cases.join(", ") || undefined,
+    hint: otherwise,
+    ...didYouMean(near, span),
+  });
+}

@@ -1,0 +1,115 @@
+/** An `object` gets its types. It is closed and deterministic: what an operation does depends on its fields and arguments alone. */
+import type { Span } from "../../../base/source/index.ts";
+import { type Expression, nodesIn, type ObjectDeclaration } from "../../syntax/tree.ts";
+import { block } from "../code/statements.ts";
+import { declareField } from "../declarations/declare.ts";
+import { coerce, typed } from "../expressions/expected.ts";
+import type { Stmt, TypedObject, TypedOperation, Variable } from "../model/model.ts";
+import { reachableFrom } from "../model/nodes.ts";
+import { blocksOf } from "../model/parts.ts";
+import { includes } from "../model/relations.ts";
+import type { Context } from "../names/context.ts";
+import type { Names } from "../names/names.ts";
+import { codeScope, declareLocal, type Scope } from "../names/scope.ts";
+import { resolveType } from "../names/type-nodes.ts";
+import { declaredTwice } from "../program/reporter.ts";
+
+/** What fields hold at first instead, as a model says it. */
+type InitialValues = ReadonlyMap<string, { readonly value: Expression; readonly names: Names }>;
+
+const scopeIn = (names: Names): Scope => ({ ...codeScope(names, undefined), old: false });
+
+/** `names`: those of the unit in which it stands. */
+export function typeObject(
+  context: Context,
+  names: Names,
+  node: ObjectDeclaration,
+  instead?: InitialValues,
+): TypedObject {
+  const inner = names.inObject();
+  if (node.fields.length === 0 || node.operations.length === 0)
+    context.report("object", node.name.span, "an object has at least one `state` and one `op`");
+  const fields = node.fields.map((field, id) => {
+    const variable = declareField(context, inner, field, undefined, id);
+    const { name, type } = variable;
+    const first = instead?.get(name) ?? (field.initial?.mode === "=" && { value: field.initial.value, names });
+    if (!first) {
+      context.report("missing-initial", field.span, `\`${name}\` needs one initial value`, { expected: "`= e`" });
+      return variable;
+    }
+    const what = `the initial value of \`${name}\``;
+    const value = typed(context, scopeIn(first.names), first.value, type, what);
+    variable.initial = { mode: "value", value: coerce(context, value, type, what, includes(type, value.type)) };
+    return variable;
+  });
+  const operations = node.operations.map((operation) => {
+    const first = node.operations.find(({ name }) => name.text === operation.name.text);
+    if (first !== operation) declaredTwice(context, operation.name, first?.name.span);
+    return typeOperation(context, inner, operation, fields.length);
+  });
+  const object = { name: node.name.text, fields, operations, span: node.span };
+  refuseOutside(context, object);
+  return object;
+}
+
+/** Statements that choose, or have effects beyond the fields. */
+const refused = new Set(["pick", "assert", "send", "broadcast", "reply", "invoke", "respond", "start", "stop"]);
+
+function typeOperation(
+  context: Context,
+  names: Names,
+  node: ObjectDeclaration["operations"][number],
+  id: number,
+): TypedOperation {
+  const { span } = node;
+  const name = node.name.text;
+  let scope = scopeIn(names);
+  const parameters = node.parameters.map((parameter) => {
+    const local = context.local(parameter.name.text, resolveType(context, names, parameter.type, parameter.name.text));
+    scope = declareLocal(context, scope, parameter.name, local);
+    return local;
+  });
+  const result: Variable | undefined = node.result && {
+    id,
+    name: "the result",
+    type: resolveType(context, names, node.result, name),
+    storage: "state",
+    role: "field",
+    initial: { mode: "value", value: context.poison(span) },
+    span,
+  };
+  const foreign = nodesIn(node.body).find((part) => refused.has(part.kind) || "call" in part);
+  if (foreign) {
+    context.report("object", foreign.span as Span, "an operation of an object can't do this", {
+      expected: "changes of its fields, `let`, `if`, `match`, `for`, `require`, `return`",
+    });
+    return { name, parameters, result, body: [], span };
+  }
+  const body = block(context, { result }, scope, node.body);
+  if (result && !returns(body))
+    context.report("return-value", node.name.span, `\`${name}\` may end without a result`, {
+      hint: "end it with `return …`",
+    });
+  return { name, parameters, result, body, span };
+}
+
+const returns = (statements: readonly Stmt[]): boolean =>
+  statements.some(
+    (one) => one.kind === "leave" || ((one.kind === "if" || one.kind === "match") && blocksOf(one).every(returns)),
+  );
+
+/** What the object would depend on beside its fields: the model's state, or the names of members. */
+function refuseOutside(context: Context, object: TypedObject): void {
+  const own = new Set<unknown>([...object.fields, ...object.operations.map(({ result }) => result)]);
+  for (const part of reachableFrom(object)) {
+    const span = (part.span as Span | undefined) ?? object.span;
+    if ((part.variable && !own.has(part.variable)) || part.kind === "sent" || part.kind === "enabled")
+      context.report("object", span, `${object.name} can't look at the model: it has its own fields only`, {
+        hint: "pass the value as an argument",
+      });
+    if (part.kind === "for" && part.unordered)
+      context.report("object", span, "a loop of an object needs an order, and these members have none", {
+        hint: "assign a comprehension, or go through a sequence",
+      });
+  }
+}

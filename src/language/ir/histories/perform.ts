@@ -1,0 +1,208 @@
+/**
+ * The operations of an object as one function from what it holds and a call to what it holds afterwards and the effect. Each
+ * assignment becomes a new name, and what follows a branch is repeated in its arms.
+ */
+import { InternalError } from "../../../base/source/index.ts";
+import { comparison, countOf, isIn, literalOf, localOf } from "../model/builders.ts";
+import type { Define, Expr, Local, Stmt, TypedObject, TypedOperation, Variable } from "../model/model.ts";
+import { blocksOf } from "../model/parts.ts";
+import { includes } from "../model/relations.ts";
+import { sizeOf } from "../model/type-facts.ts";
+import type { Case, Type, VariantType } from "../model/types.ts";
+import type { Terms } from "./terms.ts";
+
+/** The types of `ModelHistory.perform`. */
+export interface Signature {
+  readonly holds: Type;
+  readonly call: VariantType;
+  readonly effect: VariantType;
+  /** By operation: the case of its effect. */
+  readonly effects: readonly number[];
+}
+
+export function signatureOf({ name, fields, operations }: TypedObject): Signature {
+  const named = (items: readonly (Local | Variable)[]) => items.map(({ name, type }) => ({ name, type }));
+  const cases: Case[] = [{ name: "NotYet", fields: [] }];
+  // Operations with the same results share a case: the fewer effects there are, the smaller is a set of ways.
+  const effects = operations.map(({ result }) => {
+    const isSame = ({ fields: [other] }: Case) =>
+      result && other ? includes(result.type, other.type) && includes(other.type, result.type) : !result && !other;
+    const known = cases.findLastIndex(isSame);
+    if (known > 0) return known;
+    return (
+      cases.push({ name: `Done${cases.length}`, fields: result ? [{ name: "result", type: result.type }] : [] }) - 1
+    );
+  });
+  const calls = operations.map((one) => ({ name: one.name, fields: named(one.parameters) }));
+  return {
+    holds: { kind: "record", fields: named(fields) },
+    call: { kind: "variant", name: `a call of ${name}`, cases: calls },
+    effect: { kind: "variant", name: `an effect of ${name}`, cases },
+    effects,
+  };
+}
+
+/** What stands for each field, and for each name by its id, at a place in an operation. */
+type Values = ReadonlyMap<Variable | number, Expr>;
+type Rest = (values: Values) => Expr;
+
+export function performOf(terms: Terms, object: TypedObject, signature: Signature): Define {
+  const fields = [
+    { name: "holds", type: signature.holds },
+    { name: "effect", type: signature.effect },
+  ];
+  const outcome: Type = { kind: "record", fields };
+  const impossible = terms.case({ kind: "option", item: outcome }, 0);
+  const bodyOf = ({ name, result, body, span }: TypedOperation, at: number, before: Expr): Expr => {
+    if (pathsOf(body) > mostPaths) {
+      terms.context.report("object", span, `there are more than ${mostPaths} paths through \`${name}\``, {
+        hint: "shorter loops, or `if … then … else` and comprehensions in place of statements",
+      });
+      return impossible;
+    }
+    const done: Rest = (values) => {
+      const holds = terms.record(Object.fromEntries(object.fields.map((one) => [one.name, values.get(one)!])));
+      const effect = terms.case(signature.effect, signature.effects[at]!, ...(result ? [values.get(result)!] : []));
+      return terms.some(terms.as(outcome, terms.record({ holds, effect })));
+    };
+    const first = new Map(object.fields.map((one) => [one, terms.field(before, one.name)]));
+    return new Translation(terms, done, impossible).block(body, first, done);
+  };
+  return terms.define("perform", [signature.holds, signature.call], (holds, call) =>
+    terms.match(
+      call,
+      object.operations.map((one, at) => ({ caseIndex: at, binds: one.parameters, body: bodyOf(one, at, holds) })),
+    ),
+  );
+}
+
+const mostPaths = 256;
+type Loop = Extract<Stmt, { kind: "for" }>;
+const turnsOf = ({ binders }: Loop): number => binders.reduce((all, { domain }) => all * sizeOf(domain.type), 1);
+
+/** `after`: how many paths follow these statements. */
+function pathsOf(statements: readonly Stmt[], after = 1): number {
+  return statements.reduceRight((rest, statement) => {
+    if (statement.kind === "leave") return 1;
+    if (statement.kind !== "for") return blocksOf(statement).reduce((sum, one) => sum + pathsOf(one, rest), 0) || rest;
+    let paths = rest;
+    for (let turn = turnsOf(statement); turn > 0 && paths <= mostPaths; turn--)
+      paths = rest + pathsOf(statement.body, paths);
+    return paths;
+  }, after);
+}
+
+class Translation {
+  constructor(
+    private readonly terms: Terms,
+    private readonly done: Rest,
+    private readonly impossible: Expr,
+  ) {}
+
+  block([statement, ...others]: readonly Stmt[], values: Values, after: Rest): Expr {
+    if (!statement) return after(values);
+    const { terms } = this;
+    const rest: Rest = (changed) => this.block(others, changed, after);
+    const named = (name: Variable | number, value: Expr) =>
+      terms.let(value, (known) => rest(new Map(values).set(name, known)));
+    switch (statement.kind) {
+      case "let":
+        return this.fitting(substitute(statement.value, values), (value) => named(statement.local.id, value));
+      case "assign": {
+        const { root, path, span } = statement.place;
+        const { type } = root.variable;
+        return this.fitting(substitute(statement.value, values), (value) => {
+          if (path.length === 0) return named(root.variable, terms.as(type, value));
+          const changes = [{ path: substitute(path, values), value }];
+          return named(root.variable, { kind: "with", base: values.get(root.variable)!, changes, type, span });
+        });
+      }
+      case "require":
+        return terms.if(substitute(statement.condition, values), rest(values), this.impossible);
+      case "if": {
+        const { condition, then, otherwise } = statement;
+        return terms.if(
+          substitute(condition, values),
+          this.block(then, values, rest),
+          this.block(otherwise, values, rest),
+        );
+      }
+      case "match": {
+        const arms = statement.arms.map(({ caseIndex, binds, body }) => {
+          const inner = new Map(values);
+          // In a loop, an arm comes to stand inside of itself.
+          const fresh = binds.map((local) => {
+            if (!local) return undefined;
+            const name = terms.name(local.name, local.type);
+            inner.set(local.id, name);
+            return name.local;
+          });
+          return { caseIndex, binds: fresh, body: this.block(body, inner, rest) };
+        });
+        return terms.match(substitute(statement.subject, values), arms);
+      }
+      case "for":
+        return this.unrolled(statement, values, rest);
+      case "leave":
+        return this.done(values);
+      default:
+        throw new InternalError(`an object has no \`${statement.kind}\``);
+    }
+  }
+
+  /** A value that leaves its range or capacity is no error here: this order of operations explains nothing. */
+  private fitting(value: Expr, rest: (value: Expr) => Expr): Expr {
+    if (value.kind !== "checked") return rest(value);
+    const { terms } = this;
+    return terms.let(value.operand, (raw) =>
+      terms.if(isIn(raw, terms.all(value.type), value.span), rest(terms.as(value.type, raw)), this.impossible),
+    );
+  }
+
+  private unrolled(loop: Loop, values: Values, rest: Rest): Expr {
+    const { terms } = this;
+    const { binders, where, span } = loop;
+    const max = turnsOf(loop);
+    const row = terms.record(Object.fromEntries(binders.map(({ local }) => [local.name, localOf(local, span)])));
+    const all: Expr = {
+      kind: "sequenceOf",
+      value: row,
+      binders,
+      where,
+      type: { kind: "seq", item: row.type, max },
+      span,
+    };
+    const outer = new Map(values);
+    for (const { local } of binders) outer.delete(local.id);
+    return terms.let(substitute(all, outer), (rows) => {
+      const from = (turn: number, before: Values): Expr => {
+        if (turn > max) return rest(before);
+        const index = literalOf(turn, span);
+        const item: Expr = { kind: "index", collection: rows, index, type: row.type, span };
+        const inner = new Map(before);
+        for (const { local } of binders) inner.set(local.id, terms.field(item, local.name));
+        const more = this.block(loop.body, inner, (changed) => from(turn + 1, changed));
+        return terms.if(comparison("<=", index, countOf(rows, span), span), more, rest(before));
+      };
+      return from(1, values);
+    });
+  }
+}
+
+/** What an expression refers to, and is not made of. */
+const references = new Set(["type", "of", "span", "define", "local", "binds"]);
+
+function substitute<Part>(part: Part, values: Values): Part {
+  if (typeof part !== "object" || part === null) return part;
+  if (Array.isArray(part)) return part.map((item) => substitute(item, values)) as Part;
+  const expr = part as unknown as Expr;
+  if (expr.kind === "read" || expr.kind === "local") {
+    const value = values.get(expr.kind === "read" ? expr.variable : expr.local.id);
+    return value ? ({ ...value, span: expr.span } as Part) : part;
+  }
+  const entries = Object.entries(part).map(([key, inner]) => [
+    key,
+    references.has(key) ? inner : substitute(inner, values),
+  ]);
+  return Object.fromEntries(entries) as Part;
+}

@@ -1,0 +1,284 @@
+/**
+ * From a unit of a program and settings to the typed model: declare all names, then give every expression its type and
+ * every piece of code its action. The passes are listed in `lowerUnit`, in the order in which they depend on each other.
+ */
+
+import { closest, type Diagnostic, didYouMean, type Phase, spanText, wordsOfText } from "../../base/source/index.ts";
+import type { Setting, Unit } from "../syntax/tree.ts";
+import { codeActions, roundAction } from "./code/actions.ts";
+import { elaborateProcedure } from "./code/procedures.ts";
+import { checkBounded } from "./declarations/bounded.ts";
+import { type Declared, declare, type Given } from "./declarations/declare.ts";
+import { initializers } from "./declarations/initial-values.ts";
+import { checkAssumptions, lowerStructured, shownParameters } from "./declarations/parameters.ts";
+import { declareEnvironment, type Environment } from "./environment/environment.ts";
+import { environmentActions } from "./environment/fault-actions.ts";
+import { refuseNamesOfEnvironment } from "./environment/step-names.ts";
+import { elaborateDefine } from "./expressions/defines.ts";
+import { condition } from "./expressions/expected.ts";
+import { lowerExpression } from "./expressions/expressions.ts";
+import { declareHistories } from "./histories/declare-histories.ts";
+import { unreadHistories } from "./histories/unread.ts";
+import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
+import { Context } from "./names/context.ts";
+import { checkOffers } from "./names/handshake-rules.ts";
+import type { LoweringListener } from "./names/listener.ts";
+import { propertyScope } from "./names/scope.ts";
+import { checkFamilyNames } from "./program/configurations.ts";
+import { evaluateConstant } from "./program/constants.ts";
+import type { Program } from "./program/program.ts";
+import { type Adjustable, adjustable, applySettings } from "./program/settings.ts";
+import { blameChanges } from "./program/variant-blame.ts";
+import { removals } from "./program/variant-parts.ts";
+import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
+import { type Claims, citations } from "./properties/properties.ts";
+import { lowerRun } from "./properties/scenarios.ts";
+import { Collection } from "./properties/temporal.ts";
+import { lowerQuery } from "./query.ts";
+
+interface Options {
+  /** Sets of any size are fine, because nothing will pack the states (the interpreter does not). */
+  readonly largeSets?: boolean;
+  /** The model is what another one refines, and these are that one's types. */
+  readonly given?: Given;
+  /** Whether a property will be looked at. In the others, `linearizable` may have lost its monitor, and be false. */
+  readonly looksAt?: (property: string) => boolean;
+  readonly listener?: LoweringListener;
+}
+
+/** The typed model of `unit` under `settings`. With any diagnostic there is no value: a model is whole or not at all. */
+export function lower(program: Program, unit: Unit, settings: readonly Setting[], options: Options = {}): Phase<Model> {
+  const whole = lowerUnit(program, unit, settings, options, []);
+  const unread = whole.value ? unreadHistories(whole.value, options.looksAt ?? (() => true)) : [];
+  return unread.length === 0 ? whole : lowerUnit(program, unit, settings, options, unread);
+}
+
+function lowerUnit(
+  program: Program,
+  unit: Unit,
+  settings: readonly Setting[],
+  { largeSets = false, given, listener }: Options,
+  unmonitored: readonly string[],
+): Phase<Model> {
+  const context = new Context(lowerExpression, largeSets, listener);
+  for (const warning of program.deprecations) context.deprecate(warning);
+  const mayChange = adjustable(context, unit.declarations);
+  const chosen = applySettings(context, mayChange, settings);
+  const declared = declare(context, unit, chosen, given);
+  lowerStructured(context, declared.names, declared.structured);
+  if (unit.kind === "model") {
+    const stored = declared.variables.map(({ variable }) => variable);
+    checkBounded(context, stored, declared.names.messages.values());
+  }
+  checkAssumptions(context, unit, declared.names);
+  const environment = declareEnvironment(context, declared, chosen, declared.variables.length);
+  const firstId = declared.variables.length + environment.hidden.length;
+  const hidden = [
+    ...environment.hidden,
+    ...declareHistories(context, program, unit, declared.names, firstId, unmonitored),
+  ];
+  const order = initializers(context, unit.kind === "theory", declared, hidden);
+  const variables = [...declared.variables.map(({ variable }) => variable), ...hidden];
+  const actions = lowerActions(context, unit, declared, environment, order);
+  const claims: Claims = { properties: [], temporal: new Collection(context), fairness: [] };
+  const exceptions: Exception[] = [];
+  // What another model refines is asked for its steps and for what is fair, not for its own claims.
+  if (given) claims.fairness.push(...lowerFairnessOf(context, unit, declared.names));
+  else {
+    lowerClaims(context, program, unit, declared, claims, exceptions, (abstract, own, types) => {
+      const lowered = lower(program, abstract, own, { largeSets, given: types, listener });
+      for (const warning of lowered.value?.deprecations ?? []) context.deprecate(warning);
+      return lowered;
+    });
+  }
+  const variant = program.variants.get(unit.name.text);
+  const ofBase = () => lower(program, program.models.get(variant?.base ?? "") ?? unit, []).diagnostics;
+  const state = propertyScope(declared.names, "state");
+  const conditions = (kind: "terminal" | "constraint" | "initially") =>
+    unit.declarations.flatMap((node) => (node.kind === kind ? [condition(context, state, node.condition)] : []));
+  const constraints = conditions("constraint");
+  const model: Model = {
+    name: unit.name.text,
+    path: program.path,
+    doc: unit.doc,
+    cites: citations(unit.cites),
+    parameters: shownParameters(unit, declared.names, chosen),
+    processes: [...declared.names.kinds.values()],
+    messages: [...declared.names.messages.values()],
+    networks: networks(declared, environment),
+    variables,
+    initializationOrder: order,
+    actions,
+    byzantine: byzantine(declared, environment),
+    faults: environment.faults,
+    properties: claims.properties,
+    behaviours: claims.temporal.behaviours(claims.fairness, actions, constraints),
+    terminal: conditions("terminal"),
+    constraints,
+    initially: conditions("initially"),
+    exceptions,
+    removed: removals(variant?.passages ?? []),
+    histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
+    runs: given ? [] : lowerRuns(context, program, unit, declared, settings),
+    deprecations: context.deprecations,
+    query: (node) => lowerQuery(context, declared.names, node),
+  };
+  elaborateUnused(context, declared);
+  if (!given) checkConfigurations(context, unit, claims, mayChange);
+  context.runPostponed();
+  return context.diagnostics.length > 0
+    ? { diagnostics: blameChanges(tellable(context, program), unit, variant, ofBase) }
+    : { value: model, diagnostics: [] };
+}
+
+/** Rules that say that something is not there. */
+const ofAbsence =
+  /^(?:unknown-|missing-|unhandled-|abstract-type|not-callable|match-cases|network-carries|constant-expected)/;
+
+/** What is said: nothing about the lack of what may stand in a part that the parser had to leave out. */
+function tellable({ diagnostics }: Context, { unread }: Program): readonly Diagnostic[] {
+  if (unread.size === 0) return diagnostics;
+  return diagnostics.filter(({ rule, span, message }) => {
+    const words = wordsOfText(`${message} ${span ? spanText(span) : ""}`);
+    return !ofAbsence.test(rule) || !words.some((word) => unread.has(word));
+  });
+}
+
+/**
+ * Scenarios are written for the file's own parameters. Under other settings one may not fit (it names a member or a fault
+ * that is not there): then it is left out, unless it is wrong under its own parameters too.
+ */
+function lowerRuns(
+  context: Context,
+  program: Program,
+  unit: Unit,
+  { names }: Declared,
+  settings: readonly Setting[],
+): readonly Run[] {
+  let asWritten: readonly Diagnostic[] | undefined;
+  return unit.declarations.flatMap((node) => {
+    if (node.kind !== "run") return [];
+    const before = context.diagnostics.length;
+    const run = lowerRun(context, names, node);
+    if (settings.length === 0 || context.diagnostics.length === before) return [run];
+    context.takeBack(before);
+    const within = ({ span }: Diagnostic) => span && span.start >= node.span.start && span.end <= node.span.end;
+    asWritten ??= lower(program, unit, []).diagnostics;
+    context.diagnostics.push(...asWritten.filter(within));
+    return [];
+  });
+}
+
+// ------------------------------------------------------------------------------------------------------------ actions
+
+function lowerActions(
+  context: Context,
+  unit: Unit,
+  declared: Declared,
+  environment: Environment,
+  order: readonly Variable[],
+): readonly Action[] {
+  const { names } = declared;
+  const code = codeActions(context, declared);
+  const fair = new Set(
+    unit.declarations.flatMap((node) => {
+      if (node.kind !== "fair" || (node.when && evaluateConstant(node.when, names) === false)) return [];
+      return node.targets.flatMap((target) =>
+        target.atoms.flatMap((atom) => (atom.kind === "name" ? [atom.name.text] : [])),
+      );
+    }),
+  );
+  const round = roundAction(names, code.rounds);
+  const hasUrgent = code.actions.some((action) => action.urgent);
+  const drafts = [
+    ...code.actions,
+    ...(round ? [round] : []),
+    ...environmentActions(context, {
+      names,
+      variables: order,
+      plans: environment.plans,
+      restarts: code.restarts,
+      fair,
+      hasUrgent,
+    }),
+  ];
+  names.actions.push(...drafts.map((draft, id) => ({ ...draft, id })));
+  refuseNamesOfEnvironment(context, unit, names);
+  checkReceivers(context, names.actions, code.sent, names.networks);
+  checkOffers(context, names);
+  return names.actions;
+}
+
+/** A message that nobody has a handler for would lie in the network for ever: surely a mistake. */
+function checkReceivers(
+  context: Context,
+  actions: readonly Action[],
+  sent: ReadonlySet<Message>,
+  all: readonly Network[],
+): void {
+  for (const message of sent) {
+    const discipline = all[message.network]?.discipline;
+    if (discipline === "set" || discipline === "synchronous") continue;
+    for (const kind of message.to.kinds) {
+      if (actions.some((action) => action.receives?.message === message && action.process === kind)) continue;
+      context.report(
+        "unhandled-message",
+        message.span,
+        `${message.name} is sent to ${kind.name}, which has no handler for it`,
+        { hint: `add \`on ${message.name} { … }\` to ${kind.name}` },
+      );
+    }
+  }
+}
+
+function networks({ names }: Declared, environment: Environment): Network[] {
+  const duplication = environment.plans.find((plan) => plan.kind === "duplication");
+  return names.networks.map((network) => {
+    const doubled = !network.handshake && duplication?.messages.some((message) => message.network === network.id);
+    return { ...network, slack: doubled ? (duplication?.total ?? 0) : 0 };
+  });
+}
+
+function byzantine({ names }: Declared, environment: Environment): Model["byzantine"] {
+  const variable = names.hidden.byzantine;
+  const plan = environment.plans.find((candidate) => candidate.kind === "byzantine");
+  return variable && plan ? { variable, forges: plan.messages } : undefined;
+}
+
+// ------------------------------------------------------------------------------------------------------------- checks
+
+/** Mistakes in defines and procedures that nothing uses are mistakes all the same. */
+function elaborateUnused(context: Context, { names }: Declared): void {
+  const tables = [names.defines, ...names.processDefines.values()];
+  for (const table of tables)
+    for (const entry of table.values()) elaborateDefine(context, names, entry, entry.node.name.span);
+  for (const table of names.procedures.values()) {
+    for (const entry of table.values()) elaborateProcedure(context, names, entry, {}, entry.node.name.span);
+  }
+}
+
+function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayChange: Adjustable): void {
+  // `deadlock` can be listed among the properties that a configuration checks.
+  const known = new Set([
+    "deadlock",
+    ...[...claims.properties, ...claims.temporal.properties].map((claim) => claim.name),
+  ]);
+  const seen = new Set<string>();
+  for (const node of unit.declarations) {
+    if (node.kind !== "check") continue;
+    if (seen.has(node.name.text))
+      context.report("duplicate-name", node.name.span, `the check \`${node.name.text}\` is declared twice`);
+    seen.add(node.name.text);
+    const named = [
+      ...(node.checks ?? []),
+      ...node.outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
+    ];
+    for (const name of named) {
+      if (known.has(name.text)) continue;
+      const near = closest(name.text, known);
+      context.report("unknown-name", name.span, `there is no property \`${name.text}\``, didYouMean(near, name.span));
+    }
+    applySettings(context, mayChange, node.settings);
+    checkFamilyNames(context, unit, node, mayChange);
+  }
+}

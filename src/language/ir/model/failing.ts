@@ -1,0 +1,113 @@
+/** Whether evaluating an expression may be a model error, as far as its text and types tell. */
+import { unreachable } from "../../../base/source/index.ts";
+import { isBitFunction } from "./bits.ts";
+import type { ArithmeticOperator, Expr } from "./model.ts";
+import { partsOf } from "./parts.ts";
+import { includes } from "./relations.ts";
+import { cardinality } from "./type-facts.ts";
+import { fieldNamed, type Type } from "./types.ts";
+
+/** Items that evaluators go through one by one; more are a model error. */
+const mostItems = 2 ** 20;
+
+const isAlwaysInteger = (type: Type): boolean =>
+  type.kind === "int" && type.low >= -Number.MAX_SAFE_INTEGER && type.high <= Number.MAX_SAFE_INTEGER;
+
+/** Has no value for some integers. */
+const isPartial: Readonly<Record<ArithmeticOperator, boolean>> = {
+  "+": false,
+  "-": false,
+  "*": false,
+  div: true,
+  mod: true,
+};
+
+export function canFail(expr: Expr): boolean {
+  switch (expr.kind) {
+    case "checked":
+    case "choose":
+    case "valueOf":
+    case "slice":
+    case "mapOf":
+    case "sent":
+    case "with":
+    case "enabled":
+    case "urgent":
+      return true;
+    case "caseField": {
+      const { type } = expr.operand;
+      if (type.kind !== "variant" || type.cases.some(({ fields }) => !fieldNamed(fields, expr.name, 0))) return true;
+      break;
+    }
+    case "index":
+      if (expr.collection.type.kind !== "map" || !includes(expr.collection.type.key, expr.index.type)) return true;
+      break;
+    case "arithmetic":
+      if ((isPartial[expr.operator] && !constantOf(expr.right)) || !isAlwaysInteger(expr.type)) return true;
+      break;
+    case "aggregate":
+      if (!isAlwaysInteger(expr.type)) return true;
+      break;
+    case "range":
+    case "domain":
+      if (expr.type.kind !== "set" || cardinality(expr.type.item) > mostItems) return true;
+      break;
+    case "builtin":
+      if (!isTotal(expr)) return true;
+      break;
+    case "apply":
+      if (canFail(expr.define.body)) return true;
+      break;
+    case "literal":
+    case "member":
+    case "self":
+    case "local":
+    case "read":
+    case "inbox":
+    case "construct":
+    case "record":
+    case "tuple":
+    case "set":
+    case "sequence":
+    case "setOf":
+    case "sequenceOf":
+    case "quantifier":
+    case "if":
+    case "match":
+    case "is":
+    case "field":
+    case "not":
+    case "negate":
+    case "logic":
+    case "compare":
+    case "setOperation":
+    case "old":
+    case "temporal":
+    case "taken":
+      break;
+    default:
+      unreachable(expr);
+  }
+  return partsOf(expr).some(canFail);
+}
+
+/** Whether the function has a value for all arguments of these types. */
+function isTotal(call: Extract<Expr, { kind: "builtin" }>): boolean {
+  if (isBitFunction(call.name)) return call.arguments.every(({ type }) => type.kind === "int" && type.low >= 0);
+  return ["len", "isQuorum", "index", "concat"].includes(call.name) || isMember(call);
+}
+
+/** The value of an integer that is the same always: written down, or how many values a type has. */
+function constantOf(expr: Expr): number | undefined {
+  if (expr.kind === "literal" && typeof expr.value === "number") return expr.value;
+  const [of] = expr.kind === "builtin" && expr.name === "len" ? expr.arguments : [];
+  return of?.kind === "domain" && of.of.kind !== "never" ? cardinality(of.of) : undefined;
+}
+
+/** `Replica[n mod len(Replica)]` is there whatever n is, if replicas are numbered from 0. */
+function isMember({ name, arguments: [index], type }: Extract<Expr, { kind: "builtin" }>): boolean {
+  if (name !== "memberAt" || index?.kind !== "arithmetic" || index.operator !== "mod") return false;
+  const [kind, ...others] = type.kind === "process" ? type.kinds : [];
+  const count = constantOf(index.right) ?? 0;
+  return kind?.firstIndex === 0 && others.length === 0 && count > 0 && count <= kind.members.length;
+}

@@ -1,0 +1,162 @@
+/**
+ * Which sets are tested for membership by their structure, without being built: `s ∈ subsets(S)` tests each item of s against S,
+ * and `(a, b) ∈ { (x, y) for x in A, y in B }` tests a against A and b against B. Both evaluators follow what is decided here.
+ */
+import { cached } from "../../../base/source/index.ts";
+import { comparison, conjunctionOf, literalOf, localOf } from "./builders.ts";
+import { canFail } from "./failing.ts";
+import { mentions } from "./mentions.ts";
+import type { Expr, Local } from "./model.ts";
+import { cardinality, sizeOf } from "./type-facts.ts";
+import { bool, integer } from "./types.ts";
+
+export type SetComprehension = Extract<Expr, { kind: "setOf" }>;
+
+/** Building a set of up to this many items is about as fast as a test by structure. */
+const maxCheapItems = 64;
+/** A comprehension that can fail is built up to this many items, so that a model error for any item is reported. */
+const maxCheckedItems = 1024;
+
+/** Upper bound on the number of items that building the set goes through. */
+function maxItems(set: Expr): number {
+  if (isSubsets(set)) return 2 ** maxItems(set.arguments[0]!);
+  if (set.kind === "set") return set.items.length;
+  if (set.kind === "setOf") return set.binders.reduce((product, { domain }) => product * maxItems(domain), 1);
+  if (set.kind === "domain") return cardinality(set.of);
+  const operands = operandSets(set);
+  return operands.length > 0 ? operands.reduce((sum, operand) => sum + maxItems(operand), 0) : sizeOf(set.type);
+}
+
+const isSubsets = (set: Expr): set is Extract<Expr, { kind: "builtin" }> & { name: "subsets" } =>
+  set.kind === "builtin" && set.name === "subsets";
+
+/** The sets that a set is combined from, or stands for. */
+function operandSets(set: Expr): readonly Expr[] {
+  switch (set.kind) {
+    case "setOperation":
+      return [set.left, set.right];
+    case "if":
+      return [set.then, set.otherwise];
+    case "match":
+      return set.arms.map(({ body }) => body);
+    case "old":
+      return [set.operand];
+    case "apply":
+      return [set.define.body];
+    default:
+      return [];
+  }
+}
+
+const decisions = new WeakMap<Expr, boolean>();
+
+/** Whether `∈`, `∉` and `⊆` take this expression apart instead of evaluating it. */
+export function isTestedByStructure(set: Expr): boolean {
+  if (set.type.kind !== "set") return false;
+  return cached(decisions, set, () => {
+    if (isSubsets(set)) return true;
+    if (set.kind === "range" || set.kind === "domain") return maxItems(set) > maxCheapItems;
+    if (set.kind !== "setOf") return operandSets(set).some(isTestedByStructure);
+    return maxItems(set) > (canFail(set) ? maxCheckedItems : maxCheapItems) && inverseOf(set).parts.size > 0;
+  });
+}
+
+/** Whether building the set may take long, while a membership test does not. */
+export const isTooLargeToBuild = (set: Expr): boolean => isTestedByStructure(set) && maxItems(set) > maxCheckedItems;
+
+/** The operands of `left ⊆ right`, simplified: `subsets(A) ⊆ subsets(B)` is `A ⊆ B`. */
+export const subsetOperands = (left: Expr, right: Expr): readonly [Expr, Expr] =>
+  isSubsets(left) && isSubsets(right) ? subsetOperands(left.arguments[0]!, right.arguments[0]!) : [left, right];
+
+/** How to recover a comprehension's bound names from a candidate item. The expressions read the candidate from `candidate`. */
+export interface Inverse {
+  readonly candidate: Local;
+  /** The candidate has the cases and lengths that the comprehension's value spells out; `parts` has a value only then. */
+  readonly hasShape: Expr;
+  /** By the id of a bound name, the part of the candidate that it must equal. The other names are enumerated. */
+  readonly parts: ReadonlyMap<number, Expr>;
+  /** Where this holds, the set has so few items in the current state that it is built after all. */
+  readonly isSmall: Expr | undefined;
+}
+
+const inverses = new WeakMap<SetComprehension, Inverse>();
+
+export function inverseOf(set: SetComprehension): Inverse {
+  return cached(inverses, set, () => {
+    const { span } = set;
+    // The model's own names have no negative ids.
+    const candidate: Local = { id: -1, name: "candidate", type: set.value.type };
+    const bound = new Set(set.binders.map(({ local }) => local.id));
+    const guards: Expr[] = [literalOf(true, span)];
+    const parts = new Map<number, Expr>();
+    const visit = (pattern: Expr, part: Expr): void => {
+      const field = (item: Expr, name: string) =>
+        visit(item, { kind: "field", record: part, name, type: item.type, span });
+      if (pattern.kind === "local" && bound.has(pattern.local.id)) parts.set(pattern.local.id, part);
+      else if (pattern.kind === "checked") visit(pattern.operand, part);
+      else if (pattern.kind === "record") for (const { name, value } of pattern.fields) field(value, name);
+      else if (pattern.kind === "tuple") for (const [at, item] of pattern.items.entries()) field(item, String(at));
+      else if (pattern.kind === "sequence") {
+        guards.push(comparison("=", lengthOf(part), literalOf(pattern.items.length, span), span));
+        for (const [at, item] of pattern.items.entries())
+          visit(item, { kind: "index", collection: part, index: literalOf(at + 1, span), type: item.type, span });
+      } else if (pattern.kind === "construct") {
+        const { caseIndex } = pattern;
+        guards.push({ kind: "is", operand: part, caseIndex, type: bool, span });
+        for (const [at, item] of pattern.arguments.entries()) {
+          const argument: Local = { id: -2, name: "argument", type: item.type };
+          const binds = pattern.arguments.map((_item, position) => (position === at ? argument : undefined));
+          const arms = [{ caseIndex, binds, body: localOf(argument, span) }];
+          visit(item, { kind: "match", subject: part, arms, type: item.type, span });
+        }
+      }
+    };
+    visit(set.value, localOf(candidate, span));
+    const isSmall = canFail(set) ? hasAtMost(set, maxCheckedItems) : undefined;
+    return { candidate, hasShape: conjunctionOf(guards, span), parts, isSmall };
+  });
+}
+
+const lengthOf = (collection: Expr): Expr => ({
+  kind: "builtin",
+  name: "len",
+  arguments: [collection],
+  type: integer(0, sizeOf(collection.type)),
+  span: collection.span,
+});
+
+/** A cheap condition under which building the set goes through at most `limit` items; undefined where there is none. */
+function hasAtMost(set: Expr, limit: number): Expr | undefined {
+  const { span } = set;
+  const isWithinLimit = (size: Expr, max: number) => comparison("<=", size, literalOf(max, span), span);
+  if (maxItems(set) <= limit) return literalOf(true, span);
+  if (isSubsets(set)) return hasAtMost(set.arguments[0]!, Math.floor(Math.log2(limit)));
+  if (set.kind === "domain") return undefined;
+  if (set.kind === "range") {
+    const { low, high } = set;
+    if (low.type.kind !== "int" || high.type.kind !== "int" || high.type.low - low.type.high >= limit) return undefined;
+    const type = integer(high.type.low - low.type.high, high.type.high - low.type.low);
+    return isWithinLimit({ kind: "arithmetic", operator: "-", left: high, right: low, type, span }, limit - 1);
+  }
+  if (set.kind !== "setOf") return isTooLargeToBuild(set) ? undefined : isWithinLimit(lengthOf(set), limit);
+  const bound = new Set(set.binders.map(({ local }) => local.id));
+  const share = Math.floor(limit ** (1 / set.binders.length));
+  const conditions: Expr[] = [];
+  for (const { domain } of set.binders) {
+    const condition = hasAtMost(domain, share);
+    // A later domain is evaluated only for items of the earlier ones: the condition must not fail in its place.
+    if (!condition || mentions(condition, bound) || (conditions.length > 0 && canFail(condition))) return undefined;
+    conditions.push(condition);
+  }
+  return conjunctionOf(conditions, span);
+}
+
+/** The types used as sets that a membership test in `set` never enumerates. */
+export function testedTypes(set: Expr): readonly Expr[] {
+  if (set.kind === "domain") return [set];
+  if (!isTestedByStructure(set)) return [];
+  if (isSubsets(set)) return testedTypes(set.arguments[0]!);
+  if (set.kind !== "setOf") return operandSets(set).flatMap(testedTypes);
+  const { parts, isSmall } = inverseOf(set);
+  return isSmall ? [] : set.binders.flatMap(({ local, domain }) => (parts.has(local.id) ? testedTypes(domain) : []));
+}

@@ -1,0 +1,59 @@
+/** The `check` declarations of a model. */
+import { closest, didYouMean } from "../../../base/source/index.ts";
+import type { CheckDeclaration, Unit } from "../../syntax/tree.ts";
+import type { Configuration } from "./program.ts";
+import type { Reporter } from "./reporter.ts";
+import { type Adjustable, settingName } from "./settings.ts";
+
+/** In declaration order; a model that has none, or families only, has one named `default`, without settings. */
+export function configurations(unit: Unit): readonly Configuration[] {
+  const declared = unit.declarations.flatMap((node): Configuration[] => {
+    if (node.kind !== "check") return [];
+    const { name, family, settings, checks, outcomes, span } = node;
+    return [{ name: name.text, family, settings, checks: checks?.map(({ text }) => text), outcomes, span }];
+  });
+  if (declared.some(({ family }) => !family)) return declared;
+  return [{ name: "default", settings: [], outcomes: [], span: unit.name.span }, ...declared];
+}
+
+/** Of a model's configurations, the one that is meant when none is named. */
+export function standardOf(all: readonly Configuration[]): Configuration {
+  const single = all.filter(({ family }) => !family);
+  return single.find(({ name }) => name === "default") ?? single[0]!;
+}
+
+/** The properties behind `expect violates`, with `deadlock` if that is expected too; undefined without `violates`. */
+export function violationsOf({ outcomes }: Configuration): readonly string[] | undefined {
+  const names = outcomes.flatMap((one) => (one.kind === "violates" ? one.properties.map(({ text }) => text) : []));
+  if (names.length === 0) return undefined;
+  return outcomes.some(({ kind }) => kind === "deadlocks") ? [...names, "deadlock"] : names;
+}
+
+/** The names behind `for` are parameters, and get their values there only. */
+export function checkFamilyNames(
+  reporter: Reporter,
+  unit: Unit,
+  { name: check, family, settings }: CheckDeclaration,
+  { parameterNames }: Adjustable,
+): void {
+  if (!family) return;
+  if (check.text === "default")
+    reporter.report("family", check.span, "`default` is a single configuration", {
+      hint: "give the family another name",
+    });
+  const taken = new Set(settings.map(settingName));
+  for (const binder of family.binders) {
+    const { text, span } = binder.name;
+    if (!parameterNames.has(text)) {
+      const near = closest(text, parameterNames);
+      reporter.report("unknown-parameter", span, `\`${text}\` is no parameter of ${unit.name.text}`, {
+        hint: `declare it: \`param ${text} = …\``,
+        ...didYouMean(near, span),
+      });
+    } else if (taken.has(text))
+      reporter.report("family", span, `this check sets \`${text}\` twice`, { hint: "leave out one of them" });
+    else if (!binder.domain && binder === family.binders.at(-1))
+      reporter.report("syntax", span, `\`${text}\` ranges over nothing`, { expected: "`in` and a set" });
+    taken.add(text);
+  }
+}

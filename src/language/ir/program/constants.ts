@@ -1,0 +1,173 @@
+/**
+ * Constant expressions over parameters: sizes of types, ranges of processes, capacities, budgets and assumptions. They
+ * are evaluated on the syntax tree, because types need them before any expression can have a type.
+ */
+import { unreachable } from "../../../base/source/index.ts";
+import type { BinaryOperator, Expression, UnaryOperator } from "../../syntax/tree.ts";
+import { bitwise, isBitFunction } from "../model/bits.ts";
+
+export type Constant = number | boolean;
+
+/** What a name stands for: a constant, an expression still to evaluate (a define without parameters), or the size of a named set. */
+export interface ConstantNames {
+  constant(name: string): Constant | Expression | undefined;
+  size(name: string): number | undefined;
+}
+
+/** Euclidean: the remainder is never negative. */
+export function euclidean(a: number, b: number): { readonly quotient: number; readonly remainder: number } {
+  const rest = a % b;
+  // What is subtracted from a large number is small, or the quotient would not be exact.
+  const quotient = (a - rest) / b;
+  if (rest >= 0) return { quotient: quotient + 0, remainder: rest + 0 };
+  return { quotient: b > 0 ? quotient - 1 : quotient + 1, remainder: rest + Math.abs(b) };
+}
+
+const deepest = 200;
+
+/** The value of `node`, or undefined when it is no constant expression (or divides by zero). */
+export function evaluateConstant(node: Expression, names: ConstantNames, depth = 0): Constant | undefined {
+  if (depth > deepest) return undefined;
+  const value = (inner: Expression) => evaluateConstant(inner, names, depth + 1);
+  const number = (inner: Expression) => {
+    const result = value(inner);
+    return typeof result === "number" ? result : undefined;
+  };
+  switch (node.kind) {
+    case "integer":
+    case "boolean":
+      return node.value;
+    case "paren":
+      return value(node.inner);
+    case "name": {
+      const found = names.constant(node.name);
+      return typeof found === "object" ? value(found) : found;
+    }
+    case "unary":
+      return unary(node.operator, value(node.operand));
+    case "junction": {
+      const items = node.items.map(value);
+      if (items.some((item) => typeof item !== "boolean")) return undefined;
+      return node.operator === "and" ? items.every(Boolean) : items.some(Boolean);
+    }
+    case "if": {
+      const condition = value(node.condition);
+      return typeof condition === "boolean" ? value(condition ? node.then : node.otherwise) : undefined;
+    }
+    case "call":
+      return call(node.callee, node.arguments, names, number);
+    case "binary":
+      return binary(node.operator, value(node.left), value(node.right));
+    case "is":
+    case "at":
+    case "quantifier":
+    case "choose":
+    case "match":
+    case "sent":
+    case "aggregate":
+    case "tuple":
+    case "set":
+    case "setOf":
+    case "record":
+    case "map":
+    case "mapOf":
+    case "sequence":
+    case "sequenceOf":
+    case "field":
+    case "index":
+    case "with":
+      return undefined;
+    default:
+      return unreachable(node);
+  }
+}
+
+function call(
+  callee: Expression,
+  parameters: readonly Expression[],
+  names: ConstantNames,
+  number: (node: Expression) => number | undefined,
+): Constant | undefined {
+  if (callee.kind !== "name") return undefined;
+  const [first] = parameters;
+  if (callee.name === "len" && parameters.length === 1 && first?.kind === "name") return names.size(first.name);
+  if (isBitFunction(callee.name) && parameters.length === 2) {
+    const [a, b] = parameters.map(number);
+    return a === undefined || b === undefined ? undefined : bitwise(callee.name, a, b);
+  }
+  if (callee.name !== "min" && callee.name !== "max") return undefined;
+  const values = parameters.map(number);
+  if (values.length === 0 || values.some((item) => item === undefined)) return undefined;
+  const numbers = values.filter((item) => item !== undefined);
+  return callee.name === "min" ? Math.min(...numbers) : Math.max(...numbers);
+}
+
+function unary(operator: UnaryOperator, operand: Constant | undefined): Constant | undefined {
+  switch (operator) {
+    case "negate":
+      return typeof operand === "number" ? -operand : undefined;
+    case "not":
+      return typeof operand === "boolean" ? !operand : undefined;
+    case "always":
+    case "eventually":
+      return undefined;
+    default:
+      return unreachable(operator);
+  }
+}
+
+function binary(
+  operator: BinaryOperator,
+  left: Constant | undefined,
+  right: Constant | undefined,
+): Constant | undefined {
+  if (left === undefined || right === undefined) return undefined;
+  const ofTruths = (apply: (a: boolean, b: boolean) => boolean) =>
+    typeof left === "boolean" && typeof right === "boolean" ? apply(left, right) : undefined;
+  const ofNumbers = (apply: (a: number, b: number) => Constant) =>
+    typeof left === "number" && typeof right === "number" ? apply(left, right) : undefined;
+  const exact = (apply: (a: number, b: number) => number) => {
+    const result = ofNumbers(apply);
+    return Number.isSafeInteger(result) ? result : undefined;
+  };
+  switch (operator) {
+    case "=":
+      return left === right;
+    case "!=":
+      return left !== right;
+    case "implies":
+      return ofTruths((a, b) => !a || b);
+    case "iff":
+      return ofTruths((a, b) => a === b);
+    case "+":
+      return exact((a, b) => a + b);
+    case "-":
+      return exact((a, b) => a - b);
+    case "*":
+      return exact((a, b) => a * b);
+    case "div":
+      return right === 0 ? undefined : ofNumbers((a, b) => euclidean(a, b).quotient);
+    case "mod":
+      return right === 0 ? undefined : ofNumbers((a, b) => euclidean(a, b).remainder);
+    case "<":
+      return ofNumbers((a, b) => a < b);
+    case "<=":
+      return ofNumbers((a, b) => a <= b);
+    case ">":
+      return ofNumbers((a, b) => a > b);
+    case ">=":
+      return ofNumbers((a, b) => a >= b);
+    case "leadsto":
+    case "until":
+    case "in":
+    case "notin":
+    case "subset":
+    case "union":
+    case "intersect":
+    case "minus":
+    case "..":
+      return undefined;
+    default:
+      return unreachable(operator);
+  }
+}

@@ -1,0 +1,174 @@
+/**
+ * Variants: `model B from A` is A's text after B's edits, and nothing else. A function from tree to tree at the end of
+ * linking: what comes out is an ordinary unit, and the passes behind need not know that there are variants. Every part
+ * keeps its place in the file in which it was written.
+ */
+import type { Diagnostic } from "../../../base/source/index.ts";
+import type { Cites, Declaration, Edit, OpenedProcess, OpenedTask, Unit } from "../../syntax/tree.ts";
+import type { Reporter } from "./reporter.ts";
+import { type Found, findNamed, VariantMistakes } from "./variant-mistakes.ts";
+import {
+  type Derivation,
+  kindOf,
+  type ModelPart,
+  type Passage,
+  partName,
+  partsIn,
+  passageOf,
+  saysTheSame,
+} from "./variant-parts.ts";
+
+/** Puts ordinary units in place of the variants among `models`, and says how each came about. */
+export function deriveVariants(
+  reporter: Reporter,
+  models: Map<string, Unit>,
+  theories: ReadonlyMap<string, Unit>,
+  unread: ReadonlySet<string>,
+): ReadonlyMap<string, Derivation> {
+  const derived = new Map<string, Derivation>();
+  const mistakes = new VariantMistakes(reporter, unread);
+  const derive = ({ variant, ...unit }: Unit, below: readonly string[]): void => {
+    if (!variant) return;
+    const chain = [...below, unit.name.text];
+    // Whatever is wrong with its base, a variant is looked at once.
+    models.set(unit.name.text, unit);
+    const base = models.get(variant.base.text);
+    if (chain.includes(variant.base.text)) mistakes.circle(variant.base, chain);
+    else if (!base) mistakes.unknownBase(variant.base, models, theories);
+    else {
+      derive(base, chain);
+      const from = models.get(variant.base.text) ?? base;
+      const editor = new Editor(mistakes, from.name.text);
+      const inherited = inheritedPassages(from, derived.get(from.name.text));
+      const passages = editor.change(inherited, variant.edits, unit.declarations, from.name.text);
+      derived.set(unit.name.text, { base: from.name.text, passages, warnings: editor.warnings });
+      const cites = unit.cites.length > 0 ? unit.cites : from.cites;
+      // Steps stand in tasks only: the grammar lets none in here.
+      models.set(unit.name.text, { ...unit, cites, declarations: partsIn(passages) as readonly Declaration[] });
+    }
+  };
+  for (const name of [...models.keys()]) derive(models.get(name)!, []);
+  return derived;
+}
+
+/** What is inherited: not checks and runs, which speak of the base's own numbers. Properties keep their sources. */
+function inheritedPassages({ declarations, cites }: Unit, derivation: Derivation | undefined): readonly Passage[] {
+  return (derivation?.passages ?? declarations.map(passageOf)).flatMap((passage) => {
+    const now = passage.now.filter((part) => !isOwn(part)).map((part) => cited(part, cites));
+    return now.length === 0 && passage.before.length === 0 ? [] : [{ ...passage, now }];
+  });
+}
+
+const isOwn = (part: ModelPart): boolean => kindOf(part) === "check" || kindOf(part) === "run";
+
+const cited = (part: ModelPart, cites: readonly Cites[]): ModelPart =>
+  "kind" in part && part.kind === "property" && part.cites.length === 0 ? { ...part, cites } : part;
+
+type Opened = OpenedProcess | OpenedTask;
+type AnyEdit = Edit<ModelPart> | Opened;
+
+/** Edits of one name, and what they are about. */
+interface Change {
+  readonly edits: [Edit<ModelPart>, ...Edit<ModelPart>[]];
+  readonly found: readonly Found[];
+}
+
+class Editor {
+  readonly warnings: Diagnostic[] = [];
+
+  constructor(
+    private readonly mistakes: VariantMistakes,
+    /** The base's name. */
+    private readonly model: string,
+  ) {}
+
+  /** `passages` after `edits`, with what is new behind them; `owner` is whose they are: `Raft`, `Raft's Server`. */
+  change(
+    passages: readonly Passage[],
+    edits: readonly AnyEdit[],
+    added: readonly ModelPart[],
+    owner: string,
+  ): readonly Passage[] {
+    const result = [...passages];
+    for (const change of this.changes(passages, edits, owner)) this.replace(result, change);
+    for (const edit of edits) {
+      if (edit.kind === "open process") this.open(result, "process", edit, edit.body, owner);
+      if (edit.kind === "open task") this.open(result, "task", edit, edit.steps, owner);
+    }
+    for (const part of added) this.add(result, part, owner);
+    return result;
+  }
+
+  /** Handlers of one message are replaced as one, by as many as there are; everything else is changed once. */
+  private changes(passages: readonly Passage[], edits: readonly AnyEdit[], owner: string): Iterable<Change> {
+    const changes = new Map<number, Change>();
+    for (const edit of edits) {
+      if (edit.kind !== "replace" && edit.kind !== "remove") continue;
+      const found = this.mistakes.find(edit, passages, owner);
+      const [first] = found;
+      if (!first) continue;
+      const known = changes.get(first.at);
+      if (!known) changes.set(first.at, { edits: [edit], found });
+      else if (known.edits.every((one) => one.kind === edit.kind) && kindOf(first.part) === "handler")
+        known.edits.push(edit);
+      else this.mistakes.twice(edit, known.edits[0]);
+    }
+    return changes.values();
+  }
+
+  private replace(passages: Passage[], { edits, found }: Change): void {
+    const [edit] = edits;
+    const by = edits.flatMap((one) => (one.kind === "replace" ? [one.by] : []));
+    const because = edit.kind === "remove" ? { because: edit.because.value } : {};
+    for (const at of new Set(found.map((one) => one.at))) {
+      const { now, before } = passages[at]!;
+      const former = { parts: now, model: this.model, span: edit.span, ...because };
+      passages[at] = { now: at === found[0]?.at ? by : [], before: [...before, former] };
+    }
+    const old = found.map(({ part }) => part);
+    if (!saysTheSame(old, by)) return;
+    const message = `this is what ${this.model} says too; nothing is changed`;
+    this.warnings.push({ rule: "unchanged", span: edit.span, message });
+  }
+
+  private open(
+    passages: Passage[],
+    word: "process" | "task",
+    { name, edits }: Opened,
+    added: readonly ModelPart[],
+    owner: string,
+  ): void {
+    const found = findNamed(passages, name.text, word).find(({ part }) => kindOf(part) === word);
+    if (!found) {
+      this.mistakes.closed(word, name, passages, owner);
+      return;
+    }
+    const { at, part } = found;
+    const passage = passages[at]!;
+    const inner = `${owner}${owner.includes("'") ? "." : "'s "}${name.text}`;
+    const within = this.change(passage.within ?? innerParts(part).map(passageOf), edits, added, inner);
+    passages[at] = { ...passage, now: [withInnerParts(part, partsIn(within))], within };
+  }
+
+  private add(passages: Passage[], part: ModelPart, owner: string): void {
+    const name = partName(part);
+    const known = name === undefined ? undefined : findNamed(passages, name, kindOf(part))[0];
+    if (!known) passages.push(passageOf(part));
+    // A task is written as always, whether it is new or has new steps only. To make one `shared` is to replace it.
+    else if ("kind" in part && part.kind === "task" && !part.shared && kindOf(known.part) === "task")
+      this.open(passages, "task", { ...part, kind: "open task", edits: [] }, part.steps, owner);
+    else this.mistakes.taken(part, known.part, owner);
+  }
+}
+
+function innerParts(part: ModelPart): readonly ModelPart[] {
+  if (!("kind" in part)) return [];
+  return part.kind === "process" ? part.body : part.kind === "task" ? part.steps : [];
+}
+
+/** `part` with others in it. They are of the kinds that may stand there: the grammar saw to it. */
+function withInnerParts(part: ModelPart, inner: readonly ModelPart[]): ModelPart {
+  if (!("kind" in part)) return part;
+  if (part.kind === "process") return { ...part, body: inner as typeof part.body };
+  return part.kind === "task" ? { ...part, steps: inner as typeof part.steps } : part;
+}

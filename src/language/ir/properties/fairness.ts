@@ -1,0 +1,206 @@
+/**
+ * What is fair: each `fair` declaration becomes conditions on steps, one for every process whose action it names and, with
+ * `for each`, for every value. Time is weakly fair without being asked.
+ */
+
+import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
+import type { FairAtom, FairDeclaration, FairTarget, Name } from "../../syntax/tree.ts";
+import { ownKinds } from "../environment/step-names.ts";
+import type { Fairness, StepPattern } from "../model/behaviours.ts";
+import type { Action, Expr, Local } from "../model/model.ts";
+import { compatible, join } from "../model/relations.ts";
+import { constantText, valuesOf } from "../model/type-values.ts";
+import type { ProcessKind } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import { checkIsDelivered } from "../names/handshake-rules.ts";
+import type { Names } from "../names/names.ts";
+import { evaluateConstant } from "../program/constants.ts";
+
+const environmentKinds: Readonly<Record<string, Action["kind"]>> = {
+  tick: "tick",
+  restart: "restart",
+  heal: "heal",
+  resume: "resume",
+  round: "round",
+};
+/** What nobody owes. */
+const misfortunes = new Set<Action["kind"]>(["crash", "loss", "duplication", "partition", "pause", "drift"]);
+/** A restart is owed after a crash. Where it is a fault of its own, the crash is a part of it: that is no mistake, for crashes may be left out. */
+const isOwed = ({ kind, repairs }: Action): boolean =>
+  !misfortunes.has(kind) && (kind !== "restart" || repairs === true);
+
+export function lowerFairness(context: Context, names: Names, node: FairDeclaration): readonly Fairness[] {
+  const conditions = node.targets.flatMap((target) => conditionsOf(context, names, node, target));
+  if (node.when && evaluateConstant(node.when, names) === false) return [];
+  for (const atom of node.targets.flatMap(({ atoms }) => atoms))
+    if (atom.kind !== "name")
+      checkIsDelivered(context, names, names.messages.get(atom.message.text), atom.message.span);
+  return conditions;
+}
+
+/** Time goes on by itself, unless something is said about it. */
+export function fairTime(names: Names, declared: readonly Fairness[]): readonly Fairness[] {
+  const ticks = names.actions.filter(({ kind }) => kind === "tick");
+  const isSaid = declared.some(
+    ({ patterns, ofModel }) => !ofModel && patterns.some(({ action }) => action.kind === "tick"),
+  );
+  const [first] = ticks;
+  if (!first || isSaid) return [];
+  return [
+    { name: "tick", strength: "weak", patterns: ticks.map((action) => ({ action, where: [] })), span: first.span },
+  ];
+}
+
+/** `model` is the whole model, unless a process or an action has that (deprecated) name. */
+const isModel = (names: Names, atom: FairAtom): boolean =>
+  atom.kind === "name" &&
+  !atom.process &&
+  atom.name.text === "model" &&
+  !names.kinds.has("model") &&
+  names.actionsNamed("model").length === 0;
+
+function conditionsOf(context: Context, names: Names, node: FairDeclaration, target: FairTarget): readonly Fairness[] {
+  const atoms = target.atoms.map((atom) => ({ atom, actions: actionsOf(context, names, atom) }));
+  const actions = atoms.flatMap((item) => item.actions);
+  if (actions.length === 0) return [];
+  const isDelivery = atoms.some(({ atom }) => atom.kind === "deliver");
+  const name = target.as?.text ?? spanText(target.span).replace(/\s+/g, " ");
+  if (target.atoms.some((atom) => isModel(names, atom)))
+    return instancesOf(context, node, target.span, actions, undefined, name).map((one) => ({ ...one, ofModel: true }));
+  const kinds = [...new Set(actions.map(({ process }) => process))];
+  // A group of steps of one kind of process is a condition for each of its members; of several kinds, one for all.
+  const groups =
+    kinds.length === 1 || target.grouped || isDelivery
+      ? [actions]
+      : kinds.map((kind) => actions.filter(({ process }) => process === kind));
+  return groups.flatMap((group) => {
+    const [kind] = [...new Set(group.map(({ process }) => process))];
+    const isOneKind = group.every(({ process }) => process === kind);
+    const own = kind && isOneKind && !isDelivery ? kind : undefined;
+    return instancesOf(context, node, target.span, group, own, name);
+  });
+}
+
+/** A way to choose: which member, which values. */
+interface Choice {
+  readonly shown: string;
+  readonly patterns: readonly StepPattern[];
+}
+
+function instancesOf(
+  context: Context,
+  node: FairDeclaration,
+  span: Span,
+  actions: readonly Action[],
+  kind: ProcessKind | undefined,
+  name: string,
+): readonly Fairness[] {
+  let choices: readonly Choice[] = [
+    { shown: "", patterns: actions.map((action) => ({ action, honest: true, where: [] })) },
+  ];
+  if (kind)
+    choices = kind.members.map((self) => ({
+      shown: "",
+      patterns: actions.map((action) => ({ action, self, honest: true, where: [] })),
+    }));
+  for (const each of node.forEach) {
+    const further = choices.map((choice) => valuesFor(context, each, choice));
+    if (further.some((list) => list === undefined)) return [];
+    choices = further.flatMap((list) => list ?? []);
+  }
+  return choices.map(({ shown, patterns }) => {
+    const self = kind ? patterns[0]?.self : undefined;
+    const base = self === undefined ? name : kind?.single ? name : `${self}: ${name}`;
+    return { name: shown === "" ? base : `${base} (${shown})`, strength: node.strength, patterns, span };
+  });
+}
+
+/** One choice for every value of the parameter `each`. */
+function valuesFor(context: Context, each: Name, choice: Choice): readonly Choice[] | undefined {
+  const [first] = choice.patterns;
+  if (!first) return [];
+  const shownWith = (value: string) => `${choice.shown === "" ? "" : `${choice.shown}, `}${each.text} = ${value}`;
+  if (each.text === "to" && choice.patterns.every(({ action }) => action.receives)) {
+    const members = [...new Set(choice.patterns.flatMap(({ action }) => action.process?.members ?? []))];
+    return members.map((self) => ({
+      shown: shownWith(self),
+      patterns: choice.patterns
+        .filter((pattern) => pattern.action.process?.members.includes(self) && (pattern.self ?? self) === self)
+        .map((pattern) => ({ ...pattern, self })),
+    }));
+  }
+  const locals = choice.patterns.map(({ action }) => parameterOf(action, each.text));
+  const [local] = locals;
+  if (!local || locals.some((item) => item === undefined)) {
+    const known = first.action.parameters.map((parameter) => parameter.local.name);
+    context.report("unknown-name", each.span, `\`${first.action.name}\` has no parameter \`${each.text}\``, {
+      expected: [...known, ...(first.action.receives ? ["from", "to"] : [])].join(", ") || "an action with parameters",
+    });
+    return undefined;
+  }
+  // In a group, the parameter may have other values in each action.
+  const types = (locals as readonly Local[]).map(({ type }) => type);
+  if (
+    !types.every((type) => compatible(type, local.type) || (type.kind === "process" && local.type.kind === "process"))
+  ) {
+    context.report("type-mismatch", each.span, `\`${each.text}\` has different types in these actions`, {
+      hint: "be fair to each action by itself",
+    });
+    return undefined;
+  }
+  const values = valuesOf(types.reduce(join), each.span);
+  if (!values) {
+    context.report("temporal-size", each.span, `\`${each.text}\` has too many values to be fair to each`);
+    return undefined;
+  }
+  return values.map((value: Expr) => ({
+    shown: shownWith(constantText(value)),
+    patterns: choice.patterns.map((pattern, at) => ({
+      ...pattern,
+      where: [...pattern.where, { local: locals[at] as Local, value }],
+    })),
+  }));
+}
+
+function parameterOf(action: Action, name: string): Local | undefined {
+  if (name === "from" && action.receives) return action.receives.sender;
+  return action.parameters.find(({ local }) => local.name === name)?.local;
+}
+
+function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Action[] {
+  const name = atom.kind === "name" ? atom.name : atom.message;
+  const wanted = atom.kind === "on" ? `on ${name.text}` : name.text;
+  if (atom.kind === "deliver" && names.messages.has(name.text))
+    return names.actions.filter(({ receives }) => receives?.message.name === name.text);
+  if (atom.kind === "name" && !atom.process) {
+    const kind = names.kinds.get(name.text);
+    const action = names.actionsNamed(name.text).find((candidate) => ownKinds.has(candidate.kind));
+    if (isModel(names, atom))
+      return names.actions.filter((one) => ownKinds.has(one.kind) || one.kind === "tick" || one.kind === "round");
+    if (kind) return names.actions.filter((candidate) => candidate.process === kind && ownKinds.has(candidate.kind));
+    // Where the environment has such steps, no action has their name.
+    const environment = action || !Object.hasOwn(environmentKinds, name.text) ? undefined : environmentKinds[name.text];
+    if (environment) return names.actions.filter((candidate) => candidate.kind === environment && isOwed(candidate));
+  }
+  const found =
+    atom.kind === "deliver"
+      ? []
+      : names.actionsNamed(wanted).filter((action) => !atom.process || action.process?.name === atom.process.text);
+  if (found.length === 0) {
+    const near = closest(name.text, [
+      ...names.actions.map((candidate) => candidate.name),
+      ...names.kinds.keys(),
+      ...Object.keys(environmentKinds),
+      "model",
+    ]);
+    const advice = didYouMean(near, name.span);
+    context.report("unknown-action", name.span, `there is no action \`${wanted}\` to be fair to`, advice);
+  }
+  if (found.some(({ kind }) => misfortunes.has(kind))) {
+    context.report("unfair", name.span, `\`${wanted}\` is a fault: nothing says that it must happen`, {
+      expected: "an action, a process, `tick`, `restart`, `heal`, `resume` or `deliver M`",
+    });
+    return [];
+  }
+  return found.filter(isOwed);
+}

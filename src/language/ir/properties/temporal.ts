@@ -1,0 +1,352 @@
+/**
+ * Formulas about behaviours, taken apart: from typed expressions to `Formula`. What is inside of no temporal operator
+ * becomes an atom, a closed predicate of one state. Quantifiers over temporal formulas are written out for every value of
+ * the bound names; a name keeps its value for ever, as in mathematics, whatever happens to the state that it came from.
+ */
+import type { Span } from "../../../base/source/index.ts";
+import { isOfSystem, timeIsBlocked } from "../environment/timelock.ts";
+import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } from "../model/behaviours.ts";
+import { isIn, localOf } from "../model/builders.ts";
+import { isFixed, isTemporal, readsState } from "../model/mentions.ts";
+import type { Action, ActionReference, Binder, Connective, Expr, Local, TemporalFormula } from "../model/model.ts";
+import { valuesOf } from "../model/type-values.ts";
+import { bool } from "../model/types.ts";
+import type { Context } from "../names/context.ts";
+import { Atoms, type Substitution } from "./atoms.ts";
+
+/**
+ * Where a formula stands: `taken` may be said where one step more or less that changes nothing makes no difference. That
+ * is directly under ◇ or right of `until` where it makes the formula true, and under □ or left of `until` where it makes it false.
+ */
+interface Position {
+  readonly under: "nothing" | "eventually" | "always";
+  readonly positive: boolean;
+}
+
+const bare: Substitution = { locals: new Map(), bound: [] };
+
+/** Collects what the formulas of one model share. */
+export class Collection {
+  readonly properties: TemporalProperty[] = [];
+  readonly events: (readonly StepPattern[])[] = [];
+  readonly #goals: Formula[] = [];
+  /** Of the formula that is being lowered, by place. */
+  #antecedents = new Map<
+    string,
+    { readonly formulas: Formula[]; readonly fixed: readonly Expr[]; readonly span: Span }
+  >();
+  /** Conditions over parameters that stand before what is being lowered. */
+  #fixed: readonly Expr[] = [];
+  readonly #context: Context;
+  readonly #atoms: Atoms;
+  readonly #eventNumbers = new Map<string, number>();
+
+  constructor(context: Context) {
+    this.#context = context;
+    this.#atoms = new Atoms(() => context.number());
+  }
+
+  behaviours(fairness: Behaviours["fairness"], actions: readonly Action[], constraints: readonly Expr[]): Behaviours {
+    const timelock = this.#timelock(actions, constraints);
+    return {
+      properties: this.properties,
+      atoms: this.#atoms.all,
+      events: this.events,
+      goals: this.#goals,
+      fairness,
+      ...timelock,
+    };
+  }
+
+  #timelock(actions: readonly Action[], constraints: readonly Expr[]): Pick<Behaviours, "timelock"> {
+    const blocked = timeIsBlocked(actions, constraints);
+    if (!blocked) return {};
+    const atom = this.#atoms.formula(blocked, bare);
+    const others = actions.filter((action) => !isOfSystem(action));
+    const event = this.#event(others.map((action) => ({ action, where: [] })));
+    if (atom.kind !== "state" || event.kind !== "taken") return {};
+    return { timelock: { blocked: atom.atom, except: event.event } };
+  }
+
+  /** The formula that a typed expression means, and what its implications are about. */
+  formula(expr: Expr): { readonly formula: Formula; readonly antecedents: readonly Antecedent[] } {
+    this.#antecedents = new Map();
+    const formula = this.#lower(expr, bare, { under: "nothing", positive: true });
+    return { formula, antecedents: [...this.#antecedents.values()] };
+  }
+
+  #lower(expr: Expr, names: Substitution, position: Position): Formula {
+    if (!isTemporal(expr)) return this.#atoms.formula(expr, names);
+    const lower = (operand: Expr) => this.#lower(operand, names, position);
+    const negated = (operand: Expr) => negation(this.#lower(operand, names, flipped(position)));
+    switch (expr.kind) {
+      case "not":
+        return negated(expr.operand);
+      case "logic":
+        return this.#logic(expr, lower, negated);
+      case "if":
+        return disjunction([
+          conjunction([lower(expr.condition), lower(expr.then)]),
+          conjunction([negated(expr.condition), lower(expr.otherwise)]),
+        ]);
+      case "quantifier":
+        return this.#quantifier(expr.quantifier, expr.binders, names, position, (inner, place) =>
+          this.#lower(expr.body, inner, place),
+        );
+      case "apply":
+        return this.#apply(expr, names, position);
+      case "temporal":
+        return this.#temporal(expr, names);
+      case "taken":
+        return this.#taken(expr.references, names, position, expr.span);
+      case "match":
+      case "old":
+        return this.#misplaced(expr.span);
+      default:
+        return this.#misplaced((expr satisfies Exclude<Expr, Connective | TemporalFormula>).span);
+    }
+  }
+
+  #misplaced(span: Span): Formula {
+    this.#context.report("temporal", span, "a temporal formula can't stand inside of this", {
+      expected: "temporal operators under logic, quantifiers, `if` and definitions",
+    });
+    return constant(true);
+  }
+
+  #logic(
+    { operator, operands }: Extract<Expr, { kind: "logic" }>,
+    lower: (operand: Expr) => Formula,
+    negated: (operand: Expr) => Formula,
+  ): Formula {
+    const [left, right] = operands as readonly [Expr, Expr];
+    switch (operator) {
+      case "and":
+        return conjunction(operands.map(lower));
+      case "or":
+        return disjunction(operands.map(lower));
+      case "implies":
+        return this.#implication(left, negated(left), () => lower(right));
+      case "iff":
+        return disjunction([conjunction([lower(left), lower(right)]), conjunction([negated(left), negated(right)])]);
+    }
+  }
+
+  #temporal(expr: Extract<Expr, { kind: "temporal" }>, names: Substitution): Formula {
+    const [left, right] = expr.operands;
+    const under = (part: Expr | undefined, place: "eventually" | "always", positive = true) =>
+      part ? this.#lower(part, names, { under: place, positive }) : constant(true);
+    switch (expr.operator) {
+      case "always":
+        return { kind: "always", operand: under(left, "always") };
+      case "eventually":
+        return { kind: "eventually", operand: under(left, "eventually") };
+      case "until": {
+        const [before, at] = [under(left, "always"), under(right, "eventually")];
+        const paused = atPause(at);
+        // φ until (φ ∧ taken(a)): the behaviour may pause before the step, and then φ has to be true where it is taken.
+        const then = paused === at ? at : disjunction([paused, conjunction([before, at])]);
+        return { kind: "until", left: before, right: then };
+      }
+      case "leadsto": {
+        if (!left) return constant(true);
+        const unasked = negation(under(left, "always", false));
+        const later = (): Formula => ({ kind: "eventually", operand: under(right, "eventually") });
+        return { kind: "always", operand: this.#implication(left, unasked, later) };
+      }
+      case "canReach":
+        return left ? this.#reach(this.#lower(left, names, { under: "nothing", positive: true })) : constant(true);
+    }
+  }
+
+  /** `negated`: of what stands left. Remembers what an implication is about. */
+  #implication(left: Expr, negated: Formula, right: () => Formula): Formula {
+    const { span } = left;
+    if (isTemporal(left) || readsState(left)) {
+      const place = `${span.source.path}:${span.start}-${span.end}`;
+      const known = this.#antecedents.get(place) ?? { formulas: [], fixed: this.#fixed, span };
+      known.formulas.push(negation(negated));
+      this.#antecedents.set(place, known);
+    }
+    const outer = this.#fixed;
+    if (isFixed(left)) this.#fixed = [...outer, left];
+    const implied = right();
+    this.#fixed = outer;
+    return disjunction([negated, implied]);
+  }
+
+  #reach(goal: Formula): Formula {
+    if (goal.kind === "constant") return goal;
+    const text = JSON.stringify(goal);
+    const known = this.#goals.findIndex((other) => JSON.stringify(other) === text);
+    return { kind: "canReach", goal: known < 0 ? this.#goals.push(goal) - 1 : known };
+  }
+
+  /** ∀ x ∈ S: φ is ⋀ (x ∈ S → φ) over all values that x can have. */
+  #quantifier(
+    quantifier: "forall" | "exists",
+    binders: readonly Binder[],
+    names: Substitution,
+    position: Position,
+    body: (names: Substitution, position: Position) => Formula,
+  ): Formula {
+    const [binder, ...rest] = binders;
+    if (!binder) return body(names, position);
+    const { local, domain } = binder;
+    const values = valuesOf(local.type, domain.span);
+    if (!values) {
+      this.#context.report("temporal-size", domain.span, `\`${local.name}\` has too many values to say this of each`, {
+        expected: "members, a small range, or a variant",
+      });
+      return constant(true);
+    }
+    const all = quantifier === "forall";
+    const parts = values.map((value): Formula => {
+      const inner = bind(names, local, value);
+      const formula = this.#quantifier(quantifier, rest, inner, position, body);
+      if (domain.kind === "domain") return formula;
+      const inside = this.#atoms.formula(isIn(localOf(local, domain.span), domain, domain.span), inner);
+      return all ? disjunction([negation(inside), formula]) : conjunction([inside, formula]);
+    });
+    return all ? conjunction(parts) : disjunction(parts);
+  }
+
+  /** A define that is about behaviours is put in place; its arguments are values of this moment. */
+  #apply(expr: Extract<Expr, { kind: "apply" }>, names: Substitution, position: Position): Formula {
+    const { define } = expr;
+    let inner: Substitution = { locals: names.locals, bound: names.bound, self: names.self };
+    const guards: { readonly local: Local; readonly argument: Expr }[] = [];
+    for (const [at, local] of define.parameters.entries()) {
+      const argument = expr.arguments[at];
+      if (!argument) continue;
+      const known = this.#constant(argument, names);
+      if (known) inner = bind(inner, local, known);
+      else guards.push({ local, argument });
+    }
+    const owner = expr.self && (this.#constant(expr.self, names) ?? expr.self);
+    const isKnown = owner === undefined || owner.kind === "member";
+    if (isKnown && owner) inner = { ...inner, self: owner };
+    const body = (scope: Substitution) => this.#lower(define.body, scope, position);
+    const withSelf = (scope: Substitution): Formula => {
+      if (isKnown || !owner) return body(scope);
+      const members = valuesOf(owner.type, expr.span) ?? [];
+      return disjunction(
+        members.map((self) => conjunction([this.#same(owner, self, names), body({ ...scope, self })])),
+      );
+    };
+    const over = (at: number, scope: Substitution): Formula => {
+      const guard = guards[at];
+      if (!guard) return withSelf(scope);
+      const values = valuesOf(guard.local.type, guard.argument.span);
+      if (!values) {
+        this.#context.report("temporal-size", guard.argument.span, `\`${guard.local.name}\` has too many values`);
+        return constant(true);
+      }
+      return disjunction(
+        values.map((value) =>
+          conjunction([this.#same(guard.argument, value, names), over(at + 1, bind(scope, guard.local, value))]),
+        ),
+      );
+    };
+    return over(0, inner);
+  }
+
+  #same(left: Expr, right: Expr, names: Substitution): Formula {
+    return this.#atoms.formula({ kind: "compare", operator: "=", left, right, type: bool, span: left.span }, names);
+  }
+
+  /** A constant, or a name for one. */
+  #constant(expr: Expr, names: Substitution): Expr | undefined {
+    if (expr.kind === "literal" || expr.kind === "member") return expr;
+    if (expr.kind === "checked") return this.#constant(expr.operand, names);
+    if (expr.kind === "local") return names.locals.get(expr.local.id);
+    return expr.kind === "self" ? names.self : undefined;
+  }
+
+  #taken(references: readonly ActionReference[], names: Substitution, position: Position, span: Span): Formula {
+    const isPlaced = position.under === "nothing" ? false : (position.under === "eventually") === position.positive;
+    if (!isPlaced) {
+      this.#context.report(
+        "taken-position",
+        span,
+        "`taken` can't be said here: a step that changes nothing would make a difference",
+        {
+          expected: "`◇ (taken(a) ∧ …)`, `□ (taken(a) → …)`, or the right side of `until`",
+        },
+      );
+      return constant(true);
+    }
+    return disjunction(
+      references.map(({ actions, process }) => {
+        if (!process) return this.#event(actions().map((action) => ({ action, where: [] })));
+        const known = this.#constant(process, names);
+        const stepsOf = (member: Expr): Formula => {
+          const self = member.kind === "member" ? member.name : "";
+          return this.#event(
+            actions().map((action) => (action.process ? { action, self, where: [] } : { action, where: [] })),
+          );
+        };
+        if (known) return stepsOf(known);
+        const members = valuesOf(process.type, span) ?? [];
+        return disjunction(members.map((member) => conjunction([this.#same(process, member, names), stepsOf(member)])));
+      }),
+    );
+  }
+
+  #event(patterns: readonly StepPattern[]): Formula {
+    const name = patterns.map(({ action, self = "" }) => `${action.id} ${self}`).join(";");
+    let event = this.#eventNumbers.get(name);
+    if (event === undefined) {
+      event = this.events.push(patterns) - 1;
+      this.#eventNumbers.set(name, event);
+    }
+    return { kind: "taken", event };
+  }
+}
+
+const bind = (names: Substitution, local: Local, value: Expr): Substitution => ({
+  ...names,
+  locals: new Map([...names.locals, [local.id, value]]),
+  bound: [...names.bound.filter(({ id }) => id !== local.id), local],
+});
+
+const flipped = ({ under, positive }: Position): Position => ({ under, positive: !positive });
+const constant = (value: boolean): Formula => ({ kind: "constant", value });
+
+function negation(operand: Formula): Formula {
+  if (operand.kind === "constant") return constant(!operand.value);
+  return operand.kind === "not" ? operand.operand : { kind: "not", operand };
+}
+
+function joined(kind: "and" | "or", operands: readonly Formula[]): Formula {
+  const neutral = kind === "and";
+  const flat = operands.flatMap((item) => (item.kind === kind ? item.operands : [item]));
+  const rest = flat.filter((item) => item.kind !== "constant");
+  if (flat.some((item) => item.kind === "constant" && item.value !== neutral)) return constant(!neutral);
+  const [only] = rest;
+  if (!only) return constant(neutral);
+  return rest.length === 1 ? only : { kind, operands: rest };
+}
+
+const conjunction = (operands: readonly Formula[]): Formula => joined("and", operands);
+const disjunction = (operands: readonly Formula[]): Formula => joined("or", operands);
+
+/** The formula where the step from here changes nothing and is of nobody; the same object where that makes no difference. */
+function atPause(formula: Formula): Formula {
+  switch (formula.kind) {
+    case "taken":
+      return constant(false);
+    case "not": {
+      const operand = atPause(formula.operand);
+      return operand === formula.operand ? formula : negation(operand);
+    }
+    case "and":
+    case "or": {
+      const operands = formula.operands.map(atPause);
+      if (operands.every((operand, at) => operand === formula.operands[at])) return formula;
+      return formula.kind === "and" ? conjunction(operands) : disjunction(operands);
+    }
+    default:
+      return formula;
+  }
+}

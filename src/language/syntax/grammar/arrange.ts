@@ -1,0 +1,269 @@
+/**
+ * Operator precedence. The grammar reads an expression as a flat line of operands and operators (one rule instead of one
+ * per level, which keeps the call stack short); this file makes the tree of it, following the levels of `lexer/operators.ts`:
+ *
+ *     expression = disj [("=>"|"<=>"|"leadsto"|"until") disj]     disj = conj {"or" conj}     conj = test {"and" test}
+ *     test  = ("not"|"always"|"eventually") test | range [relation range | ("is"|"at") Name]
+ *     range = sum [".." sum]     sum = product {("+"|…) product}     product = ["-"] operand {("*"|…) operand}
+ *
+ * A connective chains to the right if the table says so: `=>` does. An operator that begins a line must not seem to continue more than it does.
+ * What does not fit is reported through `complain` and arranged as well as can be.
+ */
+import { assert, cover, type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
+import { type Columns, compareColumns, startsLine } from "../lexer/columns.ts";
+import { level, type Operator } from "../lexer/operators.ts";
+import type { BinaryOperator, Expression, Name, UnaryOperator } from "../tree/index.ts";
+
+export type InfixPart =
+  | { readonly kind: "operand"; readonly operand: Expression }
+  | { readonly kind: "operator"; readonly operator: Operator; readonly symbol: string; readonly span: Span }
+  /** `is Case`, `at label`. */
+  | { readonly kind: "test"; readonly test: "is" | "at"; readonly name: Name };
+
+type OperatorItem = Extract<InfixPart, { kind: "operator" }>;
+
+/** The tree of a flat line of operands and operators, which has at least one operand and ends with one or with a test. */
+export class Arrangement {
+  protected at = 0;
+
+  constructor(
+    protected readonly items: readonly InfixPart[],
+    /** Where a reader sees the expression start: at the quantifier, for its body. */
+    private readonly head: number,
+    private readonly columns: Columns,
+    private readonly complain: (diagnostic: Diagnostic) => void,
+  ) {}
+
+  whole(): Expression {
+    let expression = this.connected();
+    while (this.at < this.items.length) {
+      const item = this.items[this.at];
+      if (item?.kind === "operator") this.reject(item);
+      this.at++;
+      if (this.items[this.at]) expression = this.connected();
+    }
+    return expression;
+  }
+
+  /** The operator at hand, if it is one of `wanted` level; it is then behind us. */
+  protected take(wanted: number): OperatorItem | undefined {
+    const item = this.items[this.at];
+    if (item?.kind !== "operator" || item.operator.level !== wanted) return undefined;
+    this.at++;
+    return item;
+  }
+
+  protected binary(operator: OperatorItem, left: Expression, right: Expression): Expression {
+    this.checkLine(operator, left);
+    return {
+      kind: "binary",
+      operator: operator.operator.name as BinaryOperator,
+      symbol: operator.symbol,
+      left,
+      right,
+      span: cover(left.span, right.span),
+    };
+  }
+
+  /**
+   * `next [op next]`; a second operator of the level is reported, because `a = b = c` can mean several things. A chain of
+   * comparisons is read as mathematicians mean it, so that nothing else is said about it.
+   */
+  private single(wanted: number, next: () => Expression): Expression {
+    let left = next.call(this);
+    let last = left;
+    let operator = this.take(wanted);
+    for (let count = 1; operator; count++) {
+      if (count === 2) this.rejectChain(operator);
+      const right = next.call(this);
+      if (count >= 2 && wanted === level.relation) {
+        const items = [left, this.binary(operator, last, right)];
+        const span = cover(left.span, right.span);
+        left = { kind: "junction", operator: "and", symbol: "and", leading: false, items, span };
+      } else left = this.binary(operator, left, right);
+      last = right;
+      operator = this.take(wanted);
+    }
+    return left;
+  }
+
+  protected connected(): Expression {
+    const parts = [this.disjunction()];
+    const signs: OperatorItem[] = [];
+    for (let sign = this.take(level.connective); sign; sign = this.take(level.connective)) {
+      const before = signs.at(-1);
+      signs.push(sign);
+      parts.push(this.disjunction());
+      if (before && before.operator !== sign.operator) this.rejectMixture(before, sign, parts.slice(-3));
+      else if (before && !sign.operator.chains) this.rejectChain(sign);
+    }
+    return parts.reduceRight((right, left, index) => {
+      const sign = signs[index];
+      return sign ? this.binary(sign, left, right) : right;
+    });
+  }
+
+  protected disjunction(): Expression {
+    return this.junction("or", level.or, this.conjunction);
+  }
+
+  private conjunction(): Expression {
+    return this.junction("and", level.and, this.test);
+  }
+
+  protected junction(operator: "and" | "or", wanted: number, next: () => Expression): Expression {
+    const first = next.call(this);
+    const items = [first];
+    let symbol: string | undefined;
+    for (let sign = this.take(wanted); sign; sign = this.take(wanted)) {
+      symbol ??= sign.symbol;
+      this.checkLine(sign, first);
+      items.push(next.call(this));
+    }
+    if (symbol === undefined) return first;
+    const span = cover(first.span, items.at(-1)?.span ?? first.span);
+    return { kind: "junction", operator, symbol, leading: false, items, span };
+  }
+
+  private test(): Expression {
+    const item = this.items[this.at];
+    if (item?.kind === "operator" && item.operator.level === undefined) {
+      this.at++;
+      const operand = this.test();
+      const operator = item.operator.name as UnaryOperator;
+      return { kind: "unary", operator, symbol: item.symbol, operand, span: cover(item.span, operand.span) };
+    }
+    const start = this.at;
+    let left = this.single(level.relation, this.range);
+    let relations = this.items.slice(start, this.at).some(isRelation) ? 1 : 0;
+    for (let tested = this.items[this.at]; tested?.kind === "test"; tested = this.items[this.at]) {
+      this.at++;
+      if (++relations === 2) this.rejectTest(tested);
+      const span = cover(left.span, tested.name.span);
+      left =
+        tested.test === "is"
+          ? { kind: "is", operand: left, case: tested.name, span }
+          : { kind: "at", operand: left, label: tested.name, span };
+    }
+    return left;
+  }
+
+  private range(): Expression {
+    return this.single(level.range, this.sum);
+  }
+
+  private sum(): Expression {
+    return this.chain(level.sum, this.product);
+  }
+
+  private product(): Expression {
+    return this.chain(level.product, this.operand);
+  }
+
+  private chain(wanted: number, next: () => Expression): Expression {
+    let left = next.call(this);
+    for (let operator = this.take(wanted); operator; operator = this.take(wanted)) {
+      left = this.binary(operator, left, next.call(this));
+    }
+    return left;
+  }
+
+  private operand(): Expression {
+    const item = this.items[this.at];
+    assert(item, "an operator is followed by an operand");
+    if (item.kind === "operand") {
+      this.at++;
+      return item.operand;
+    }
+    if (item.kind === "operator" && item.operator.name === "-") {
+      this.at++;
+      const operand = this.operand();
+      const span = cover(item.span, operand.span);
+      return { kind: "unary", operator: "negate", symbol: item.symbol, operand, span };
+    }
+    // Something like `x + not y`: the sign can stand before an operand, but not here.
+    if (item.kind === "operator") this.reject(item);
+    this.at++;
+    return item.kind === "operator" && item.operator.level === undefined ? this.test() : this.operand();
+  }
+
+  /**
+   * An operator that begins a line seems to continue all that stands above and right of it. So its left operand is not
+   * allowed to start there in the middle of a line, unless the whole expression does; and `∨` does not stand right of an
+   * `∧` that it continues.
+   */
+  protected checkLine({ operator, span, symbol }: OperatorItem, left: Expression): void {
+    const { source, start } = span;
+    const from = left.span.start;
+    if (!startsLine(source, start)) return;
+    const stands = (offset: number) => compareColumns(this.columns.at(offset), this.columns.at(start)) ?? 1;
+    const further = (item: InfixPart) =>
+      item.kind === "operator" &&
+      item.operator.name === "and" &&
+      item.span.start > from &&
+      item.span.start < start &&
+      startsLine(source, item.span.start) &&
+      stands(item.span.start) < 0;
+    const report = (message: string, hint: string) =>
+      this.complain({ rule: "misleading-layout", span, message: `\`${symbol}\` begins a line, but ${message}`, hint });
+    if (from !== this.head && !startsLine(source, from) && stands(from) > 0) {
+      report(
+        `continues only \`${shorten(left)}\``,
+        "put parentheses around what belongs together, or start that part on a line of its own",
+      );
+    } else if (operator.name === "or" && this.items.some(further)) {
+      report("continues more than the line above", "put parentheses around what belongs together");
+    }
+  }
+
+  private reject(item: OperatorItem): void {
+    const found = `\`${item.symbol}\``;
+    this.complain({
+      rule: "operator-order",
+      span: item.span,
+      message: `${found} can't stand here without parentheses`,
+      found,
+      hint: "put the part that belongs together in parentheses",
+    });
+  }
+
+  private rejectTest({ test, name }: Extract<InfixPart, { kind: "test" }>): void {
+    this.complain({
+      rule: "operator-chain",
+      span: name.span,
+      message: `\`${test}\` can't follow a comparison`,
+      found: `\`${test} ${name.text}\``,
+      hint: `say with parentheses what \`${test}\` asks about`,
+    });
+  }
+
+  private rejectMixture(first: OperatorItem, second: OperatorItem, parts: readonly Expression[]): void {
+    const [a, b, c] = parts.map(shorten);
+    const [one, two] = [first.symbol, second.symbol];
+    this.complain({
+      rule: "operator-chain",
+      span: second.span,
+      message: `\`${one}\` and \`${two}\` side by side need parentheses: languages differ in which comes first`,
+      hint: `write \`(${a} ${one} ${b}) ${two} ${c}\` or \`${a} ${one} (${b} ${two} ${c})\``,
+    });
+  }
+
+  private rejectChain(item: OperatorItem): void {
+    const found = `\`${item.symbol}\``;
+    const hint =
+      item.operator.level === level.relation
+        ? `write both comparisons: \`a ${item.symbol} b and b ${item.symbol} c\``
+        : "say with parentheses which part belongs together";
+    this.complain({ rule: "operator-chain", span: item.span, message: `${found} can't be chained`, found, hint });
+  }
+}
+
+/** The text of `e`, if it is short and on one line; for messages. */
+function shorten(e: Expression): string {
+  const text = spanText(e.span);
+  return text.length > 30 || text.includes("\n") ? "…" : text;
+}
+
+function isRelation(item: InfixPart): boolean {
+  return item.kind === "operator" && item.operator.level === level.relation;
+}

@@ -1,0 +1,119 @@
+/**
+ * The part of the parser that accepts deprecated syntax. None of it is in the recorded grammar, so completion never offers it
+ * and its words stay ordinary names. The tree gets today's nodes; `../legacy/` rewrites what needs more than that.
+ */
+import type { IToken } from "chevrotain";
+import { isRecognitionException } from "chevrotain";
+import { cover, type Diagnostic, type Span } from "../../../base/source/index.ts";
+import { Assign, Colon, Equal, keywords, NameToken, retype, tokenSpan } from "../lexer/tokens.ts";
+import type { Expression } from "../tree/index.ts";
+import { Cursor } from "./cursor.ts";
+
+/** A deprecated form. `owner` is the offset at which the declaration or statement that has it starts. */
+export type LegacyForm =
+  | { readonly kind: "liveness" | "var"; readonly span: Span; readonly owner: number }
+  | { readonly kind: "overflow error" | "bounded"; readonly span: Span }
+  | { readonly kind: "assuming" | "at most"; readonly span: Span; readonly owner: number; readonly value: Expression }
+  | { readonly kind: "layout"; readonly span: Span; readonly problem?: string; readonly value: Expression };
+
+export class LegacyCursor extends Cursor {
+  readonly legacyForms: LegacyForm[] = [];
+  /** Set while an expression is read by the earlier rules: by precedence alone, whatever its layout. */
+  protected ignoresLayout = false;
+  private isInExpression = false;
+
+  override load(...input: Parameters<Cursor["load"]>): void {
+    super.load(...input);
+    this.legacyForms.length = 0;
+  }
+
+  private seesWord(distance: number, word: string): boolean {
+    return !this.RECORDING_PHASE && this.LA(distance).image === word;
+  }
+
+  private spanOfNext(count: number): Span {
+    return cover(tokenSpan(this.source, this.LA(1)), tokenSpan(this.source, this.LA(count)));
+  }
+
+  /** Before a declaration: `liveness axiom` becomes one `axiom` token. */
+  protected acceptLivenessAxiom(): void {
+    if (!this.seesWord(1, "liveness") || !this.sees(2, keywords.axiom)) return;
+    this.legacyForms.push({ kind: "liveness", span: this.spanOfNext(2), owner: this.LA(1).startOffset });
+    retype(this.LA(1), keywords.axiom);
+  }
+
+  /** After the first token of a property. */
+  protected finishLivenessAxiom(first: IToken): void {
+    if (!this.RECORDING_PHASE && first.image === "liveness") this.SKIP_TOKEN();
+  }
+
+  /** Before a statement: `var` is read as `let`. */
+  protected acceptVar(): void {
+    if (!this.seesWord(1, "var") || !this.sees(2, NameToken) || !this.sees(3, Equal, Colon, Assign)) return;
+    this.legacyForms.push({ kind: "var", span: this.spanOfNext(1), owner: this.LA(1).startOffset });
+    retype(this.LA(1), keywords.let);
+  }
+
+  /** Before an expected outcome: `bounded` is read as `holds`. */
+  protected acceptBounded(): void {
+    if (!this.seesWord(1, "bounded") || this.sees(1, keywords.holds)) return;
+    this.legacyForms.push({ kind: "bounded", span: this.spanOfNext(1) });
+    retype(this.LA(1), keywords.holds);
+  }
+
+  /** After `overflow`: whether `error` followed. */
+  protected acceptOverflowError(overflow: IToken): boolean {
+    if (!this.seesWord(1, "error")) return false;
+    this.SKIP_TOKEN();
+    this.legacyForms.push({ kind: "overflow error", span: this.spanFrom(overflow) });
+    return true;
+  }
+
+  /** Any number of `assuming φ` in the mapping that starts with `first`, or `at most N` in such a history. */
+  protected acceptClauses(kind: "assuming" | "at most", first: IToken, expression: () => Expression): void {
+    const words = kind.split(" ");
+    while (words.every((word, index) => this.seesWord(index + 1, word))) {
+      const span = this.spanOfNext(words.length);
+      for (const _word of words) this.SKIP_TOKEN();
+      this.legacyForms.push({ kind, span, owner: first.startOffset, value: expression() });
+      if (kind === "at most") return;
+    }
+  }
+
+  /**
+   * Reads a whole expression by today's rules. Only if they refuse it, and the earlier rules accept it, do those apply: so
+   * no expression that is valid today changes its meaning.
+   */
+  protected withLegacyLayout(read: () => Expression): Expression {
+    if (this.RECORDING_PHASE || this.isInExpression) return read();
+    const rewind = this.checkpoint();
+    const known = this.complaints.length;
+    const attempt = (): Expression | undefined => {
+      try {
+        return read();
+      } catch (error) {
+        if (error instanceof Error && isRecognitionException(error)) return undefined;
+        throw error;
+      }
+    };
+    this.isInExpression = true;
+    try {
+      const current = attempt();
+      const problem: Diagnostic | undefined = this.complaints[known];
+      if (current && !problem) return current;
+      rewind();
+      this.ignoresLayout = true;
+      const value = attempt();
+      this.ignoresLayout = false;
+      if (value && this.complaints.length === known) {
+        this.legacyForms.push({ kind: "layout", span: problem?.span ?? value.span, problem: problem?.message, value });
+        return value;
+      }
+      rewind();
+      return read();
+    } finally {
+      this.isInExpression = false;
+      this.ignoresLayout = false;
+    }
+  }
+}

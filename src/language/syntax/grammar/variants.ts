@@ -1,0 +1,219 @@
+/**
+ * The grammar of variants: `model B from A`, and what it replaces, removes and opens again. An edit reads what it puts in
+ * place with the rules for declarations, so that everything can be replaced that can be declared.
+ */
+import type { ParserMethod } from "chevrotain";
+import type { Span } from "../../../base/source/index.ts";
+import { keywords, LeftBrace, NameToken, RightBrace, TextToken } from "../lexer/tokens.ts";
+import type {
+  CodeDeclaration,
+  Declaration,
+  Edit,
+  FieldDeclaration,
+  Name,
+  OpenedProcess,
+  OpenedTask,
+  ProcessEdit,
+  Removal,
+  RemovalTarget,
+  Replacement,
+  TaskStep,
+  Unit,
+  VariantEdit,
+  VariantEdits,
+} from "../tree/index.ts";
+import { RunGrammar } from "./runs.ts";
+
+const editKinds: readonly string[] = ["replace", "remove", "open process", "open task"];
+
+/** Whether something that stands among declarations changes the base; the rest is new. */
+export const isEdit = <T extends { readonly kind: string }>(
+  item: T | VariantEdit,
+): item is Extract<T | VariantEdit, VariantEdit> => editKinds.includes(item.kind);
+
+export abstract class VariantGrammar extends RunGrammar {
+  /** Whether the unit at hand is `from` another one. */
+  protected isVariant = false;
+  protected abstract readonly declaration: ParserMethod<[], Declaration>;
+
+  /** `from A`, behind the name; `edits` are read with the declarations. */
+  protected readonly variant = this.RULE(
+    "variant",
+    (kind: Unit["kind"], edits: readonly VariantEdit[]): VariantEdits | undefined => {
+      let base: Name | undefined;
+      this.OPTION(() => {
+        const first = this.CONSUME(keywords.from);
+        base = this.SUBRULE(this.name);
+        if (kind === "theory") {
+          const hint = "a theory is satisfied as it is: `only { … }` and `except … because` leave axioms out";
+          this.complain({ rule: "variant", span: this.spanFrom(first), message: "only models have variants", hint });
+        }
+      });
+      this.isVariant = base !== undefined;
+      return base && { base, edits };
+    },
+  );
+
+  /** What stands in a unit: a declaration, or a change of the base. */
+  protected readonly unitEntry = this.RULE("unitEntry", (): Declaration | VariantEdit => {
+    // Without `as`, and with nothing else before its brace, a process is the base's.
+    const isOpened = () => this.isVariant && this.sees(3, LeftBrace);
+    return this.OR<Declaration | VariantEdit>({
+      ERR_MSG: "a declaration",
+      DEF: [
+        { ALT: () => this.SUBRULE(this.replacedDeclaration) },
+        { ALT: () => this.SUBRULE(this.removal) },
+        { GATE: isOpened, ALT: () => this.SUBRULE(this.openedProcess) },
+        { GATE: () => this.isVariant, ALT: () => this.SUBRULE(this.openedTask) as OpenedTask | CodeDeclaration },
+        { ALT: () => this.SUBRULE(this.declaration) },
+      ],
+    });
+  });
+
+  private readonly replacedDeclaration = this.RULE("replacedDeclaration", (): Replacement<Declaration> => {
+    const doc = this.docHere();
+    const first = this.CONSUME(keywords.replace);
+    const by = this.SUBRULE(this.declaration);
+    return this.replacement({ ...by, doc }, this.spanFrom(first));
+  });
+
+  private readonly replacedPart = this.RULE("replacedPart", (): Replacement<FieldDeclaration | CodeDeclaration> => {
+    const doc = this.docHere();
+    const first = this.CONSUME(keywords.replace);
+    const by = this.OR<FieldDeclaration | CodeDeclaration>({
+      ERR_MSG: "a field, an action or a handler",
+      DEF: [
+        { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
+        { ALT: () => this.SUBRULE(this.code) },
+      ],
+    });
+    return this.replacement({ ...by, doc }, this.spanFrom(first));
+  });
+
+  private readonly replacedStep = this.RULE("replacedStep", (): Replacement<TaskStep> => {
+    const doc = this.docHere();
+    const first = this.CONSUME(keywords.replace);
+    const by = this.SUBRULE(this.step);
+    return this.replacement({ ...by, doc }, this.spanFrom(first));
+  });
+
+  private replacement<Item>(by: Item, span: Span): Replacement<Item> {
+    this.needsBase("replace", span);
+    return { kind: "replace", by, span };
+  }
+
+  private needsBase(word: string, span: Span): void {
+    if (this.isVariant || this.RECORDING_PHASE) return;
+    this.complain({
+      rule: "variant",
+      span: { ...span, end: span.start + word.length },
+      message: `there is nothing to ${word}: this is no variant of another model`,
+      hint: "`model B from A` has all that A has, and may replace and remove some of it",
+    });
+  }
+
+  private readonly removal = this.RULE("removal", (): Removal => {
+    const doc = this.docHere();
+    const first = this.CONSUME(keywords.remove);
+    const target = this.SUBRULE(this.removalTarget);
+    this.CONSUME(keywords.because);
+    const because = this.SUBRULE(this.text);
+    const span = this.spanFrom(first);
+    this.needsBase("remove", span);
+    return { kind: "remove", target, because, doc, span };
+  });
+
+  private readonly removalTarget = this.RULE("removalTarget", (): RemovalTarget => {
+    // These words may be names, too.
+    const isKind = () => !(this.sees(2, keywords.because) && this.sees(3, TextToken));
+    return this.OR<RemovalTarget>([
+      {
+        GATE: isKind,
+        ALT: () => {
+          this.CONSUME(keywords.on);
+          return { kind: "handler", event: this.SUBRULE(this.event) };
+        },
+      },
+      {
+        GATE: isKind,
+        ALT: () => {
+          this.CONSUME(keywords.fault);
+          return { kind: "fault", fault: this.SUBRULE(this.name) };
+        },
+      },
+      {
+        GATE: isKind,
+        ALT: () => {
+          this.CONSUME(keywords.satisfies);
+          return { kind: "satisfies", target: this.SUBRULE2(this.name) };
+        },
+      },
+      {
+        GATE: isKind,
+        ALT: () => {
+          this.CONSUME(keywords.refines);
+          return { kind: "refines", target: this.SUBRULE3(this.name) };
+        },
+      },
+      { ALT: () => ({ kind: "name", name: this.SUBRULE4(this.name) }) },
+    ]);
+  });
+
+  private readonly openedProcess = this.RULE("openedProcess", (): OpenedProcess => {
+    const doc = this.docHere();
+    const body: (FieldDeclaration | CodeDeclaration)[] = [];
+    const edits: ProcessEdit[] = [];
+    const first = this.CONSUME(keywords.process);
+    const name = this.SUBRULE(this.name);
+    this.CONSUME(LeftBrace);
+    this.repeatUntil(RightBrace, () => {
+      const item = this.recover(
+        () =>
+          this.OR<FieldDeclaration | CodeDeclaration | ProcessEdit>({
+            ERR_MSG: "a field, an action or a handler",
+            DEF: [
+              { ALT: () => this.SUBRULE(this.replacedPart) },
+              { ALT: () => this.SUBRULE(this.removal) },
+              { ALT: () => this.SUBRULE(this.openedTask) },
+              { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
+              { ALT: () => this.SUBRULE(this.code) },
+            ],
+          }),
+        () => this.declarationStarts(),
+      );
+      if (item && isEdit(item)) edits.push(item as ProcessEdit);
+      else if (item) body.push(item as FieldDeclaration | CodeDeclaration);
+    });
+    this.CONSUME(RightBrace);
+    return { kind: "open process", name, body, edits, doc, span: this.spanFrom(first) };
+  });
+
+  /** A task in a variant: the base's, opened again, if something in it is changed. */
+  private readonly openedTask = this.RULE("openedTask", (): OpenedTask | CodeDeclaration => {
+    const doc = this.docHere();
+    const steps: TaskStep[] = [];
+    const edits: Edit<TaskStep>[] = [];
+    const first = this.CONSUME(keywords.task);
+    const name = this.SUBRULE(this.name);
+    this.CONSUME(LeftBrace);
+    this.repeatUntil(RightBrace, () =>
+      this.recover(
+        () =>
+          this.OR({
+            ERR_MSG: "`step`",
+            DEF: [
+              { ALT: () => edits.push(this.SUBRULE(this.replacedStep)) },
+              { ALT: () => edits.push(this.SUBRULE(this.removal)) },
+              { ALT: () => steps.push(this.SUBRULE(this.step)) },
+            ],
+          }),
+        () => this.sees(1, keywords.step, keywords.replace, keywords.remove) && this.sees(2, NameToken),
+      ),
+    );
+    this.CONSUME(RightBrace);
+    const span = this.spanFrom(first);
+    return edits.length === 0
+      ? { kind: "task", shared: false, name, steps, doc, span }
+      : { kind: "open task", name, steps, edits, doc, span };
+  });
+}

@@ -1,0 +1,160 @@
+/**
+ * Rewrites a tree with deprecated syntax to one without, with a warning for each form. The checker, editors and the
+ * formatter all see the result, so `fmt` writes exactly what is checked. docs/deprecated.md lists the forms.
+ */
+import { behind, type Diagnostic, deprecation, replace, unreachable } from "../../../base/source/index.ts";
+import type { LegacyForm } from "../grammar/legacy.ts";
+import { ExpressionPrinter } from "../printer/expressions.ts";
+import { render } from "../printer/layout.ts";
+import type { Declaration, Expression, MappingDeclaration, TypeNode, Unit } from "../tree/index.ts";
+import { nodesIn } from "../tree/walk.ts";
+import { withHistoryLimit } from "./history-limit.ts";
+import { withoutMutableLocals } from "./mutable-locals.ts";
+import { freshNames, mapTree, Nodes } from "./nodes.ts";
+
+interface Modernized {
+  readonly units: readonly Unit[];
+  readonly deprecations: readonly Diagnostic[];
+  /** Deprecated forms that can't be rewritten. */
+  readonly errors: readonly Diagnostic[];
+}
+
+export function modernize(given: readonly Unit[], forms: readonly LegacyForm[]): Modernized {
+  const deprecations = forms.map(warningFor);
+  const errors: Diagnostic[] = [];
+  let units = given.map((unit) => withoutPending(unit, deprecations));
+  const source = forms[0]?.span.source;
+  if (source) {
+    const fresh = freshNames(source);
+    const starts = new Set(forms.flatMap((form) => (form.kind === "var" ? form.owner : [])));
+    units = units.map((unit) => withoutClauses(unit, forms, fresh));
+    if (starts.size > 0) units = units.map((unit) => withoutMutableLocals(unit, { starts, fresh, errors }));
+  }
+  return { units, deprecations: deprecations.sort((a, b) => a.span!.start - b.span!.start), errors };
+}
+
+function warningFor(form: LegacyForm): Diagnostic {
+  const { span } = form;
+  switch (form.kind) {
+    case "liveness":
+      return deprecation(
+        span,
+        "`liveness axiom` is deprecated",
+        "write `axiom`: its formula shows that it is temporal",
+      );
+    case "var":
+      return deprecation(
+        span,
+        "`var` is deprecated",
+        "use `let`, with `if … then … else`, `count`, `sum` or a comprehension",
+      );
+    case "overflow error":
+      return {
+        ...deprecation(span, "`overflow error` is deprecated", "remove it: it is the default"),
+        fix: replace(span, ""),
+      };
+    case "bounded":
+      return deprecation(span, "`expect bounded` is deprecated", "write `holds`: every verdict names its bounds");
+    case "assuming":
+      return deprecation(span, "`assuming` is deprecated", "put the condition into the mapping, or into `for (…)`");
+    case "at most":
+      return deprecation(
+        span,
+        "`at most` is deprecated",
+        "a history needs no limit; `bound` limits the actions that invoke",
+      );
+    case "layout": {
+      const reading = render(new ExpressionPrinter(undefined).expression(form.value), Number.POSITIVE_INFINITY);
+      const shown = reading.replace(/\s+/g, " ");
+      return deprecation(
+        span,
+        `deprecated grouping: ${form.problem ?? "this list is not laid out in columns"}`,
+        `it is read by precedence, regardless of layout${shown.length > 300 ? "" : `, as \`${shown}\``}`,
+      );
+    }
+    default:
+      return unreachable(form);
+  }
+}
+
+/** `liveness`, `assuming`, `at most`, and `holds` twice because of `bounded`. */
+function withoutClauses(unit: Unit, forms: readonly LegacyForm[], fresh: (wanted: string) => string): Unit {
+  const owned = new Map<number, LegacyForm[]>();
+  for (const form of forms) if ("owner" in form) owned.set(form.owner, [...(owned.get(form.owner) ?? []), form]);
+  const valuesOf = ({ span }: Declaration) =>
+    (owned.get(span.start) ?? []).flatMap((form) => ("value" in form ? form.value : []));
+  const hasBounded = forms.some(({ kind }) => kind === "bounded");
+  let result = mapTree(unit, (node: Declaration): Declaration => {
+    if (node.kind === "property" && owned.has(node.span.start) && !isTemporal(node.formula, unit)) {
+      // It was about the first state only, where a plain axiom is an invariant.
+      const make = new Nodes(node.formula.span);
+      return { ...node, formula: make.binary(make.boolean(false), "until", make.operand(node.formula)) };
+    }
+    if (node.kind === "satisfies" && "mapping" in node && valuesOf(node).length > 0)
+      return assuming(node, valuesOf(node), fresh("assumed"));
+    if (node.kind !== "check" || !hasBounded) return node;
+    const first = node.outcomes.findIndex(({ kind }) => kind === "holds");
+    return { ...node, outcomes: node.outcomes.filter(({ kind }, at) => kind !== "holds" || at === first) };
+  });
+  for (const node of unit.declarations) {
+    const [limit] = node.kind === "history" ? valuesOf(node) : [];
+    if (limit && node.kind === "history")
+      result = withHistoryLimit(result, node, limit, fresh(`${node.name.text}_operations`));
+  }
+  return result;
+}
+
+/** Each axiom is required for each member of a set that is empty where the assumptions are false. */
+function assuming(node: MappingDeclaration, assumptions: readonly Expression[], text: string): MappingDeclaration {
+  const make = new Nodes(behind(node.binders.at(-1)?.domain?.span ?? node.only?.at(-1)?.span ?? node.target.span));
+  const domain = make.operand(make.if(make.and(...assumptions), make.set(make.boolean(true)), make.set()));
+  return {
+    ...node,
+    binders: [...node.binders, { name: { text, span: make.span }, symbol: make.symbol("in"), domain }],
+  };
+}
+
+function isTemporal(formula: Expression, unit: Unit, seen = new Set<Declaration>()): boolean {
+  return (nodesIn(formula) as readonly Expression[]).some((node) => {
+    if (node.kind === "unary" || node.kind === "binary")
+      return /^(?:always|eventually|leadsto|until)$/.test(node.operator);
+    if (node.kind === "call" && node.callee.kind === "name" && node.callee.name === "taken") return true;
+    const define = unit.declarations.find(
+      (one) => one.kind === "define" && node.kind === "name" && one.name.text === node.name,
+    );
+    return define?.kind === "define" && !seen.has(define) && isTemporal(define.value, unit, seen.add(define));
+  });
+}
+
+/** `pending(ops, c)` becomes `¬idle(ops, c)`, unless the unit has a `pending` of its own. */
+function withoutPending(unit: Unit, deprecations: Diagnostic[]): Unit {
+  const histories = unit.declarations.flatMap((node) => (node.kind === "history" ? node.name.text : []));
+  if (histories.length === 0 || !unit.span.source.text.includes("pending")) return unit;
+  const isDeclared = (nodesIn(unit) as readonly (Declaration | TypeNode)[]).some((node) =>
+    node.kind === "variantType"
+      ? node.cases.some(({ name }) => name.text === "pending")
+      : node.kind === "define" && node.name.text === "pending",
+  );
+  if (isDeclared) return unit;
+  const negations = new Set<Expression>();
+  return mapTree(unit, (node: Expression): Expression => {
+    if (
+      node.kind === "unary" &&
+      node.operator === "not" &&
+      node.operand.kind === "unary" &&
+      negations.has(node.operand)
+    )
+      return node.operand.operand;
+    if (node.kind === "binary" && /^(?:!?=|in|notin)$/.test(node.operator)) {
+      const operand = (part: Expression) => (negations.has(part) ? new Nodes(part.span).operand(part) : part);
+      return { ...node, left: operand(node.left), right: operand(node.right) };
+    }
+    if (node.kind !== "call" || node.callee?.kind !== "name" || node.callee.name !== "pending") return node;
+    const [history] = node.arguments;
+    if (history?.kind !== "name" || !histories.includes(history.name)) return node;
+    deprecations.push(deprecation(node.callee.span, "`pending` is deprecated", `write \`¬idle(${history.name}, …)\``));
+    const negation = new Nodes(node.span).not({ ...node, callee: { ...node.callee, name: "idle" } });
+    negations.add(negation);
+    return negation;
+  });
+}

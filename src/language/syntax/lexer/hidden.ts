@@ -1,0 +1,46 @@
+/**
+ * Characters that make a text look different from what it says: those that turn the direction of writing (CVE-2021-42574),
+ * and line ends that only some editors show. They are refused wherever they stand, in comments and strings too.
+ */
+import { codePoint, type Diagnostic, type Source } from "../../../base/source/index.ts";
+
+const names: Readonly<Record<string, string>> = {
+  "\v": "vertical tab",
+  "\f": "form feed",
+  "\r": "a carriage return without a line feed",
+  "\u0085": "next line",
+  "\u061c": "Arabic letter mark",
+  "\u200e": "left-to-right mark",
+  "\u200f": "right-to-left mark",
+  "\u2028": "line separator",
+  "\u2029": "paragraph separator",
+  "\u202a": "left-to-right embedding",
+  "\u202b": "right-to-left embedding",
+  "\u202c": "pop directional formatting",
+  "\u202d": "left-to-right override",
+  "\u202e": "right-to-left override",
+  "\u2066": "left-to-right isolate",
+  "\u2067": "right-to-left isolate",
+  "\u2068": "first strong isolate",
+  "\u2069": "pop directional isolate",
+  "\ufeff": "zero-width no-break space",
+};
+
+// A byte-order mark may begin the file.
+const hidden = /[\v\f\u0085\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]|\r(?!\n)|(?<!^)\ufeff/g;
+
+export function hiddenCharacters(source: Source, most: number): readonly Diagnostic[] {
+  const found: Diagnostic[] = [];
+  for (const { index, 0: character } of source.text.matchAll(hidden)) {
+    if (found.length >= most) break;
+    const span = { source, start: index, end: index + 1 };
+    found.push({
+      rule: "hidden-character",
+      span,
+      message: `here stands ${codePoint(character)} (${names[character]}): the text looks different from what it says`,
+      hint: "remove it",
+      fix: { title: `remove ${codePoint(character)}`, edits: [{ span, text: "" }] },
+    });
+  }
+  return found;
+}

@@ -1,0 +1,174 @@
+/**
+ * The world outside: files, terminal, clock, signals. Only this file and cli.ts touch them; everything else gets a `Host`,
+ * so that tests run the whole program in-process with a host of their own.
+ */
+
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Done, World } from "../checker/checker/index.ts";
+import { makeFolder } from "../conformance/cluster/disk/make-folder.ts";
+import type { Output } from "../output/report/index.ts";
+import { commandAsStarted } from "./command-name.ts";
+import { withDeadline } from "./deadline.ts";
+import { endable } from "./endable.ts";
+import { freeMemory } from "./free-memory.ts";
+import type { Snapshot } from "./spool.ts";
+import { createWorkerStarter } from "./workers.ts";
+
+/** The checker's world, and what else a command line needs. */
+
+export interface Host extends Omit<World, "showProgress"> {
+  /** The command with which the user started this program, for hints: `npx lockstep`, `check`, `node dist/cli.js`. */
+  readonly command: string;
+  readonly version: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly output: Output;
+  readonly errors: Output;
+  /** The folder whose `spec/` holds the theories that come with the package. */
+  readonly packageFolder: string;
+  /** What there is at `path`. */
+  kind(path: string): "file" | "folder" | undefined;
+  /** Bytes of a file; the reason in words when it cannot be read. */
+  read(path: string): Uint8Array | { readonly failure: string };
+  /**
+   * A log or history, read once from a file, a pipe or `-`, and decompressed. Rejects with `InputError` or `ReadingStopped`.
+   * Absent where all files are small and plain.
+   */
+  snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
+  /** Waits for asynchronous work, and gives it up after `milliseconds`. Absent where the clock is not the real one. */
+  withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<Done<T>>;
+  /** Names in a folder, sorted. */
+  list(path: string): readonly string[];
+  /** Writes a file and the folders above it; the reason in words when it cannot. */
+  write(path: string, text: string): { readonly failure?: string };
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  ENOENT: "there is no such file",
+  EACCES: "access is denied",
+  EPERM: "access is denied",
+  EISDIR: "it is a folder",
+  ENOTDIR: "a part of the path is not a folder",
+  ENOSPC: "the disk is full",
+  EROFS: "the disk is read-only",
+  ENAMETOOLONG: "the name is too long",
+  ELOOP: "its symbolic links form a circle",
+  EEXIST: "a part of the path is a file",
+};
+
+function reason(error: unknown): string {
+  const code = error instanceof Error && "code" in error ? String(error.code) : "";
+  return reasons[code] ?? (code === "" ? "it cannot be read" : code);
+}
+
+/** A pipe whose reader has gone is no error of ours: what could not be written is dropped. */
+function output(stream: NodeJS.WriteStream): Output {
+  let open = true;
+  stream.on("error", (error: NodeJS.ErrnoException) => {
+    open = false;
+    if (error.code !== "EPIPE") process.exitCode = 70;
+  });
+  return {
+    write: (text) => {
+      if (open) stream.write(text);
+    },
+    isTerminal: stream.isTTY === true,
+    get columns() {
+      const told = Number(process.env.COLUMNS);
+      return stream.columns ?? (Number.isInteger(told) && told > 0 ? told : 80);
+    },
+  };
+}
+
+/** The files of this computer. */
+export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> = {
+  kind(path) {
+    try {
+      return statSync(path).isDirectory() ? "folder" : "file";
+    } catch {
+      return undefined; // nothing there, or nothing that can be reached: reading it says why
+    }
+  },
+  read(path) {
+    try {
+      return readFileSync(path);
+    } catch (error) {
+      return { failure: reason(error) };
+    }
+  },
+  async snapshot(path, stop) {
+    const { takeSnapshot } = await import("./snapshot.ts");
+    try {
+      return await takeSnapshot(path, stop);
+    } catch (error) {
+      if (error instanceof Error && "syscall" in error) return { failure: reason(error) };
+      throw error;
+    }
+  },
+  list(path) {
+    try {
+      return readdirSync(path).sort();
+    } catch {
+      return [];
+    }
+  },
+  write(path, text) {
+    try {
+      makeFolder(dirname(path));
+      writeFileSync(path, text);
+      return {};
+    } catch (error) {
+      return { failure: reason(error).replace("read", "written") };
+    }
+  },
+};
+
+/** The real world. `entry` is the URL of the program's file, `dist/cli.js`. */
+export function createHost(entry: string): Host {
+  const packageFolder = dirname(dirname(fileURLToPath(entry)));
+  const isClone = existsSync(join(packageFolder, "src/cli.ts"));
+  const script = process.argv[1] ?? fileURLToPath(entry);
+  return {
+    command: commandAsStarted({
+      script,
+      workingFolder: process.cwd(),
+      packageFolder,
+      isClone,
+      environment: process.env,
+    }),
+    version: packageVersion(packageFolder),
+    environment: process.env,
+    output: output(process.stdout),
+    errors: output(process.stderr),
+    packageFolder,
+    ...disk,
+    now: () => performance.now(),
+    onInterrupt(handler) {
+      process.on("SIGINT", handler);
+      return () => process.off("SIGINT", handler);
+    },
+    breathe: () => new Promise((resolve) => setImmediate(resolve)),
+    endable,
+    withDeadline,
+    computer: createComputer(new URL("./worker.js", entry)),
+  };
+}
+
+/** What this computer has for a search; `worker` is the program of its threads. */
+export const createComputer = (worker: URL): NonNullable<World["computer"]> => ({
+  cores: availableParallelism(),
+  freeMemory,
+  cpuSeconds: () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
+  peakMemory: () => process.resourceUsage().maxRSS * 1024,
+  sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
+  startWorker: createWorkerStarter(worker),
+});
+
+function packageVersion(folder: string): string {
+  const path = join(folder, "package.json");
+  if (!existsSync(path)) return "unknown";
+  const described = JSON.parse(readFileSync(path, "utf8")) as { version?: string };
+  return described.version ?? "unknown";
+}

@@ -1,0 +1,202 @@
+/**
+ * The verdict type of all commands and library functions. A run ends with a list of `Checked` items, one for each thing that it
+ * was asked to decide. `conclusion.ts` derives the overall verdict and the exit code from that list.
+ */
+import { type Diagnostic, positionAt, type Rule, type RuleId, rules, type Span } from "../../../base/source/index.ts";
+import { type ExitCode, exitCodes } from "./exit-codes.ts";
+
+/** What an item is about. */
+export interface CheckSubject {
+  /** The group that the item belongs to: `Raft (crashes)`, `run.jsonl`. */
+  readonly suite: string;
+  /** The claim to decide: `invariant Agreement`, `conforms to Raft`. */
+  readonly name: string;
+  /** The file that the claim is about, as the user wrote its path. */
+  readonly file: string;
+  readonly place?: Location;
+  readonly seconds?: number;
+  /** The full report without colours. It is a function because only JUnit and SARIF need it, and formatting takes time. */
+  readonly details?: () => string;
+}
+
+type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;
+
+/** What was decided about an item. Every `reason` is one sentence. */
+export type CheckOutcome =
+  | { readonly verdict: "holds" }
+  /** `exit` defaults to the code of the rule. */
+  | { readonly verdict: "violated"; readonly rule: CheckRule; readonly reason: string; readonly exit?: FailureCode }
+  /** Never a success. `cause` is absent for a limit; `violation` means that the run stopped at another item's violation. */
+  | {
+      readonly verdict: "undecided";
+      readonly reason: string;
+      readonly cause?: "interrupt" | "violation";
+      readonly rule?: CheckRule;
+    }
+  /** The user left it out, with an option or in the file. It does not affect the exit code. */
+  | { readonly verdict: "not requested"; readonly reason: string }
+  /** The input or the command line is wrong, or an output could not be written. */
+  | { readonly verdict: "error"; readonly rule: CheckRule; readonly reason: string; readonly exit: FailureCode };
+
+export type Checked = CheckSubject & CheckOutcome;
+
+/** A span of a source, or a position in a file that is not held in memory. Lines and columns count from 1. */
+export type Location =
+  | Span
+  | {
+      readonly file: string;
+      readonly line: number;
+      readonly column?: number;
+      readonly endLine?: number;
+      readonly endColumn?: number;
+    };
+
+export const fileOf = (place: Location): string => ("source" in place ? place.source.path : place.file);
+
+export const lineOf = (place: Location): number =>
+  "source" in place ? positionAt(place.source, place.start).line : place.line;
+
+/** The ways in which a check can fail, in addition to the rules of diagnostics. */
+const verdictRules = {
+  safety: {
+    exit: exitCodes.safety,
+    title: "A safety property is violated",
+    explanation:
+      "An invariant, a step invariant or a refinement is false in a reachable state or step. The counterexample shows the steps that lead there. Fix the first step that the real system would not take, or correct the property.",
+  },
+  unreached: {
+    exit: exitCodes.safety,
+    title: "A state that should be reachable is not",
+    explanation:
+      "No state satisfies a `reachable` claim. Look for a guard that is too strict, a missing statement, or a bound that is too low.",
+  },
+  liveness: {
+    exit: exitCodes.liveness,
+    title: "A liveness property is violated",
+    explanation:
+      "A fair behaviour violates a temporal property. If a step is enabled but never taken, declare it `fair`; otherwise fix what blocks progress.",
+  },
+  deadlock: {
+    exit: exitCodes.deadlock,
+    title: "No step is possible, and the state is not terminal",
+    explanation:
+      "The counterexample lists what blocks each action. Fix that, or add `terminal when …` if the model may stop there.",
+  },
+  assertion: {
+    exit: exitCodes.assertion,
+    title: "An assertion fails",
+    explanation: "The condition of an `assert` is false in the last step of the counterexample.",
+  },
+  "model-error": {
+    exit: exitCodes.modelError,
+    title: "A value leaves its range, a capacity is exceeded, or a missing value is read",
+    explanation:
+      "The last step of the counterexample cannot be carried out. Guard the statement, widen the type or capacity, or cut the step off with `bound`.",
+  },
+  inconclusive: {
+    exit: exitCodes.inconclusive,
+    title: "A check was not decided",
+    explanation:
+      "The run ended before this check was decided, so it proves nothing. Raise the limit that the message names, or check smaller sizes.",
+  },
+  expectation: {
+    exit: exitCodes.missed,
+    title: "A verdict is not the one that the file expects",
+    explanation:
+      "The result of a `check` differs from its `expect` clause. Fix the model, or update the clause if it is out of date.",
+  },
+  stale: {
+    exit: exitCodes.missed,
+    title: "A saved counterexample no longer is one",
+    explanation:
+      "The model has changed: the saved steps are no longer possible, or no longer end in the violation. Save a new counterexample with `--trace-out`, or delete the file if the bug is fixed.",
+  },
+  "rejected-trace": {
+    exit: exitCodes.safety,
+    title: "A log does not conform to the model",
+    explanation:
+      "No behaviour of the model explains this line of the log. Fix the code that wrote the line, or the model if the code is right.",
+  },
+  "rejected-code": {
+    exit: exitCodes.safety,
+    title: "The code does not conform to the model",
+    explanation: "The code takes a step that the model does not allow. The counterexample shows how the two differ.",
+  },
+  "neglected-duty": {
+    exit: exitCodes.safety,
+    title: "A step of the code violates its contract",
+    explanation: "A postcondition in the protocol's `contract` fails after the last step of the counterexample.",
+  },
+  standstill: {
+    exit: exitCodes.liveness,
+    title: "The code does not reach its goal after faults have stopped",
+    explanation:
+      "From a reachable state, a run without further faults never reaches the protocol's `goal`. Look for a missing retry or timer.",
+  },
+  "broken-rule": {
+    exit: exitCodes.safety,
+    title: "A simulated run breaks a rule of its protocol",
+    explanation:
+      "A run in virtual time violates a property, the contract, linearizability or the goal. Its seed reproduces it.",
+  },
+  "rejected-history": {
+    exit: exitCodes.safety,
+    title: "A history is not linearizable",
+    explanation:
+      "No order of the operations respects both real time and the sequential object. The message names the first operation that cannot be placed.",
+  },
+} as const;
+
+type VerdictRule = keyof typeof verdictRules;
+
+export type CheckRule = RuleId | VerdictRule;
+
+const isVerdictRule = (rule: CheckRule): rule is VerdictRule => Object.hasOwn(verdictRules, rule);
+
+/** The title and the explanation of a rule of either kind. */
+export const describedRule = (rule: CheckRule): Rule => (isVerdictRule(rule) ? verdictRules[rule] : rules[rule]);
+
+/** The exit code of a run that has this item only. */
+export function exitCodeOf(check: CheckOutcome): ExitCode {
+  switch (check.verdict) {
+    case "holds":
+    case "not requested":
+      return exitCodes.holds;
+    case "undecided":
+      return check.cause === "interrupt" ? exitCodes.interrupted : exitCodes.inconclusive;
+    case "violated":
+      return check.exit ?? (isVerdictRule(check.rule) ? verdictRules[check.rule].exit : exitCodes.safety);
+    case "error":
+      return check.exit;
+  }
+}
+
+/** A diagnostic that ends a run with `exit`: an error in the input, or a limit that was reached before the check began. */
+export function checkedDiagnostic(diagnostic: Diagnostic, exit: ExitCode): Checked {
+  const { rule, span, message: reason, expected, found, hint } = diagnostic;
+  const more = Object.entries({ expected, found, hint }).flatMap(([name, text]) => (text ? [`${name}: ${text}`] : []));
+  const subject = {
+    suite: "input",
+    name: rule,
+    file: span?.source.path ?? "",
+    ...(more.length > 0 ? { details: () => more.join("\n") } : {}),
+    ...(span ? { place: span } : {}),
+  };
+  if (exit === exitCodes.inconclusive) return { ...subject, verdict: "undecided", rule, reason };
+  if (exit === exitCodes.interrupted) return { ...subject, verdict: "undecided", rule, reason, cause: "interrupt" };
+  return { ...subject, verdict: "error", rule, reason, exit: exit === exitCodes.holds ? exitCodes.input : exit };
+}
+
+/** With `--strict`, a warning is a violated item. */
+export const checkedWarning = (
+  { rule, message, span }: Diagnostic,
+  about: Pick<Checked, "suite" | "file">,
+): Checked => ({
+  ...about,
+  name: `warning ${message}`,
+  place: span,
+  verdict: "violated",
+  rule,
+  reason: message,
+  exit: exitCodes.warning,
+});

@@ -1,0 +1,88 @@
+/** What came of a history, for programs: one result with its keys, and the violation in full. */
+
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { jsonOf, type Operation, type PartitionResult } from "../../../conformance/index.ts";
+import { type Conclusion, checkItems } from "../checks/conclusion.ts";
+import { jsonText } from "../text/foreign.ts";
+import { jsonDiagnostic } from "../verdict/json.ts";
+import { type HistoryAccount, historyVerdict } from "./history-outcome.ts";
+import { skippedLinesJson } from "./skipped-lines.ts";
+
+const historySchema = "lockstep/history/1";
+
+export function historyJson(
+  account: HistoryAccount | undefined,
+  diagnostics: readonly Diagnostic[],
+  conclusion: Conclusion,
+): string {
+  const results = account ? [resultOf(account)] : [];
+  const document = {
+    schema: historySchema,
+    exit: conclusion.exit,
+    results,
+    diagnostics: diagnostics.map(jsonDiagnostic),
+    checks: checkItems(conclusion.checks),
+  };
+  return `${jsonText(document, 2)}\n`;
+}
+
+function resultOf(account: HistoryAccount) {
+  const { path, object, events, result, seconds, limit, cutAt, firstValue, input, notes = [] } = account;
+  return {
+    file: path,
+    object,
+    verdict: historyVerdict(account),
+    ...(limit === undefined ? {} : { limit }),
+    ...(cutAt === undefined ? {} : { cutAtLine: cutAt }),
+    ...(firstValue ? { firstValue: { ...firstValue, value: jsonOf(firstValue.value) } } : {}),
+    ...(input ? { input: skippedLinesJson(input) } : {}),
+    ...(notes.length > 0 ? { notes } : {}),
+    events,
+    operations: result.partitions.reduce((sum, item) => sum + item.operations, 0),
+    pending: result.partitions.reduce((sum, item) => sum + item.pending, 0),
+    configurations: result.configurations,
+    seconds: Math.round(seconds * 1000) / 1000,
+    partitions: result.partitions.map(partitionOf),
+  };
+}
+
+const verdicts = { explained: "linearizable", unexplainable: "violated", unfinished: "unknown" } as const;
+
+function partitionOf(partition: PartitionResult) {
+  const { key, outcome, operations, pending, configurations, reached, ends, violation } = partition;
+  return {
+    ...(key === undefined ? {} : { key: jsonOf(key) }),
+    verdict: verdicts[outcome],
+    operations,
+    pending,
+    configurations,
+    explained: reached,
+    answers: ends,
+    ...(violation
+      ? {
+          violation: {
+            ...operationOf(violation.operation, violation.text),
+            exact: violation.exact,
+            prefix: violation.order.map((item) => ({
+              ...operationOf(item.operation, item.text),
+              afterwards: item.state,
+            })),
+            states: violation.states,
+            open: violation.unplaced.map((item) => ({
+              ...operationOf(item.operation, item.text),
+              reasons: item.reasons,
+            })),
+          },
+        }
+      : {}),
+  };
+}
+
+function operationOf({ client, firstLine, lastLine, outcome }: Operation, text: string) {
+  return {
+    client,
+    operation: text,
+    firstLine,
+    ...(outcome === "pending" || lastLine === undefined ? {} : { lastLine }),
+  };
+}

@@ -1,0 +1,208 @@
+/**
+ * What came of a history, for people: one line when an order explains it; otherwise the longest prefix that has an
+ * explanation, its last operations in their order, and why nothing goes on from there.
+ */
+import {
+  type Anomaly,
+  canonical,
+  type FirstValue,
+  isNilRead,
+  type Operation,
+  type PartitionResult,
+  shown,
+} from "../../../conformance/index.ts";
+import { count, duration, plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { type Line, labelled, table } from "../text/table.ts";
+import { displayWidth, wrap } from "../text/width.ts";
+import { type HistoryAccount, historyOutcome, historyVerdict } from "./history-outcome.ts";
+import { skippedLinesText } from "./skipped-lines.ts";
+
+const lastShown = 12;
+const mostStates = 4;
+
+/** Of the package's objects whose names do not go behind "a". */
+const titles = new Map([
+  ["kv", "key–value store"],
+  ["store", "key–value store"],
+  ["registers", "set of registers"],
+  ["lists", "set of lists"],
+  ["leased-lock", "lock with leases"],
+]);
+
+export const objectTitle = (object: string): string => titles.get(object) ?? object;
+
+/** What it says, before that is laid out. `remarks` are about the input. */
+export function historyWords(account: HistoryAccount) {
+  const { path, cutAt, result, limit, input, notes = [] } = account;
+  const claim = `linearizable as a ${objectTitle(account.object)}`;
+  const outcome = historyOutcome(account);
+  const skipped = input && skippedLinesText(input);
+  const common = { size: figures(account), remarks: [...(skipped ? [skipped] : []), ...notes], hint: hintOf(account) };
+  if (outcome.verdict === "holds") return { ...common, verdict: `${path} is ${claim}`, notes: [] };
+  if (outcome.verdict === "violated") {
+    const isExplained = result.partitions.some(({ violation }) => violation);
+    return {
+      ...common,
+      verdict: `${cutAt === undefined ? path : `${path} before line ${cutAt}`} is not ${claim}`,
+      notes: isExplained ? [] : [`the violation was not located: ${limit}`],
+    };
+  }
+  const open = result.partitions.filter((item) => item.outcome === "unfinished");
+  return {
+    ...common,
+    verdict: `${path} is undecided as a ${objectTitle(account.object)}: ${outcome.reason}`,
+    notes: [
+      ...open.slice(0, lastShown).map((item) => `${keyText(item)}${standing(item)}`),
+      ...(open.length > lastShown ? [`… and ${plural(open.length - lastShown, "more key")}`] : []),
+    ],
+  };
+}
+
+export function historyText(account: HistoryAccount, paint: Paint, width: number): string {
+  const { verdict, size, notes, remarks, hint } = historyWords(account);
+  const [mark, color] = {
+    linearizable: ["✓", paint.good] as const,
+    violated: ["✗", paint.bad] as const,
+    unknown: ["?", paint.warning] as const,
+  }[historyVerdict(account)];
+  const indented = (text: string) => wrap(text, width - 2, "  ").map((line) => `  ${line}`);
+  const partition = account.result.partitions.find((item) => item.violation);
+  return [
+    ...spread(`${mark} ${verdict}`, color, size, paint, width),
+    ...remarks.flatMap(indented).map((line) => paint.faint(line)),
+    ...notes.flatMap(indented),
+    ...(partition?.violation ? violationLines(partition, partition.violation, paint, width) : []),
+    ...(hint ? labelled("hint", hint, width, paint.strong) : []),
+  ].join("\n");
+}
+
+function hintOf({ firstValue, result, object }: HistoryAccount): string | undefined {
+  if (firstValue) return beginning(firstValue);
+  const operation = result.partitions.find((item) => item.violation)?.violation?.operation;
+  if (object === "lock" && operation && ["release", "unlock"].includes(operation.call.name))
+    return "only its holder releases a lock. If any client may, as in Knossos, give --object mutex";
+  if (!operation?.isJepsen || !isNilRead(operation)) return undefined;
+  return "a read of nil found no value. If nil means that the value is not known, as in Knossos, give --ignore-nil-reads";
+}
+
+/** What to try when every first read saw what nobody wrote. */
+function beginning({ value, explains }: FirstValue): string {
+  const text = canonical(value);
+  const option = `--initial '${text.replaceAll("'", "'\\''")}'`;
+  const outcome = {
+    true: "the history is linearizable",
+    false: "something else is wrong",
+    undefined: "it may be linearizable",
+  }[`${explains}`];
+  return `every first read sees ${text}, which nobody wrote. With ${option}, ${outcome}`;
+}
+
+const keyText = ({ key }: PartitionResult): string => (key === undefined ? "" : `key ${shown(key)}: `);
+
+const standing = ({ reached, ends }: PartitionResult): string =>
+  `${count(reached)} of ${plural(ends, "answer")} can be explained so far`;
+
+/** The title and what stands behind it, on one line where there is room. */
+function spread(
+  title: string,
+  color: (text: string) => string,
+  text: string,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  if (displayWidth(title) + 2 + displayWidth(text) <= width) return [`${color(title)}  ${paint.faint(text)}`];
+  return [
+    ...wrap(title, width, "  ").map((line) => color(line)),
+    ...wrap(text, width - 2).map((line) => `  ${paint.faint(line)}`),
+  ];
+}
+
+function figures({ events, result, seconds }: HistoryAccount): string {
+  const operations = result.partitions.reduce((sum, item) => sum + item.operations, 0);
+  const pending = result.partitions.reduce((sum, item) => sum + item.pending, 0);
+  const keys = result.partitions.filter((item) => item.key !== undefined).length;
+  return [
+    plural(events, "event"),
+    `${plural(operations, "operation")}${pending > 0 ? `, ${count(pending)} pending` : ""}`,
+    ...(keys > 0 ? [plural(keys, "key")] : []),
+    plural(result.configurations, "configuration"),
+    duration(seconds),
+  ].join(" · ");
+}
+
+/** `9–14`; an operation that never ended: `9–`. */
+export const linesText = ({ firstLine, lastLine, outcome }: Operation): string =>
+  `${firstLine}–${outcome === "pending" || lastLine === undefined ? "" : lastLine}`;
+
+/** What an operation did, in short. */
+function deedText(text: string): string {
+  const longest = 44;
+  return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
+}
+
+export function anomalyWords(partition: PartitionResult, { operation, text, order, states, unplaced, exact }: Anomaly) {
+  const key = partition.key === undefined ? "" : ` of key ${shown(partition.key)}`;
+  const before =
+    order.length === 0
+      ? " nothing has to have happened"
+      : `, ${plural(order.length, "operation")} can be explained, in this order:`;
+  return {
+    fails: `${deedText(text)} by client ${operation.client}${key}, lines ${linesText(operation)}: no order explains it`,
+    prefix: `before its answer in line ${operation.lastLine}${before}`,
+    note: exact
+      ? undefined
+      : "the whole history has no explanation; whether a longer prefix has one was too hard to say",
+    or:
+      states.length > 1
+        ? `another order ends with another state: ${states.slice(1, mostStates).join("; ")}`
+        : undefined,
+    open: "then none of these goes on:",
+    hindered: unplaced.slice(0, lastShown).map(({ reasons, ...item }) => ({
+      ...item,
+      reasons: reasons.length > 0 ? reasons.slice(0, mostStates) : ["it fits, and what follows does not"],
+    })),
+  };
+}
+
+function violationLines(
+  partition: PartitionResult,
+  violation: Anomaly,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const { operation, order, unplaced } = violation;
+  const label = (name: string, words?: string) => (words ? labelled(name, words, width, paint.strong) : []);
+  const { fails, prefix, note, or, open, hindered } = anomalyWords(partition, violation);
+  const lines = [...label("fails", fails), ...label("prefix", prefix)];
+  const faint = (cell: string) => ({ pieces: [cell], paint: paint.faint });
+  if (order.length > 0) {
+    const hidden = Math.max(0, order.length - lastShown);
+    const rows: Line[] = [[faint("#"), faint("client"), faint("operation"), faint("lines"), faint("afterwards")]];
+    for (const [at, placed] of order.slice(hidden).entries()) {
+      rows.push([
+        faint(String(hidden + at + 1)),
+        { pieces: [placed.operation.client] },
+        { pieces: [deedText(placed.text)], paint: paint.strong },
+        faint(linesText(placed.operation)),
+        { pieces: [placed.state] },
+      ]);
+    }
+    lines.push(...table(rows, width, "    "));
+    if (hidden > 0) lines.push(`    ${paint.faint(`(${plural(hidden, "operation")} before these)`)}`);
+  }
+  lines.push(...label("note", note), ...label("or", or), ...label("open", open));
+  const rows = hindered.map(
+    (item): Line => [
+      { pieces: [item.operation.client] },
+      { pieces: [deedText(item.text)], paint: item.operation === operation ? paint.bad : paint.strong },
+      faint(linesText(item.operation)),
+      { pieces: item.reasons, stacked: true },
+    ],
+  );
+  const header = [faint("client"), faint("operation"), faint("lines"), faint("why not")];
+  lines.push(...table([header, ...rows], width, "    "));
+  const more = unplaced.length - lastShown;
+  if (more > 0) lines.push(`    ${paint.faint(`and ${plural(more, "more operation")}`)}`);
+  return lines;
+}

@@ -1,0 +1,91 @@
+/** Where code and a model part, as a card: the steps that led there, why, how the two differ, and which of them to change. */
+import type { PartingAccount } from "../../../conformance/lockstep/index.ts";
+import { plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { type Line, labelled, table } from "../text/table.ts";
+import { wrap } from "../text/width.ts";
+
+type Row = PartingAccount["rows"][number];
+
+/** How it was found. */
+interface Finding {
+  /** The command that shows it once more. */
+  readonly again?: string | undefined;
+  /** Unless it is the shortest way. */
+  readonly way?: string;
+  /** The steps show a run that was given up, and no violation. */
+  readonly isUndecided?: boolean;
+}
+
+export const partingExtent = ({ rows, calm }: PartingAccount, way = "shortest"): string =>
+  calm ? `from where ${plural(rows.length, "step")} led` : `${plural(rows.length, "step")}, ${way}`;
+
+/** By their labels. */
+export const repairWords = ({ repairs }: PartingAccount): Readonly<Record<string, string>> =>
+  repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
+
+export function partingCard(
+  account: PartingAccount,
+  { again, way, isUndecided }: Finding,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const { title, rows, calm, notes, details = [], differences } = account;
+  const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
+  return [
+    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${partingExtent(account, way)}`, width, "  ").map(
+      isUndecided ? paint.warning : paint.bad,
+    ),
+    ...(rows.length === 0 ? [`  ${paint.faint("at the start")}`] : stepTable(rows, !calm, paint, width)),
+    ...(calm
+      ? [
+          ...note("then", calm.start),
+          ...(calm.rows.length === 0 ? [] : stepTable(calm.rows, false, paint, width)),
+          ...note("end", calm.end),
+        ]
+      : []),
+    ...notes.flatMap(({ label, text }) => note(label, text)),
+    ...details.map((line) => `  ${line}`),
+    ...differenceLines(differences, paint, width),
+    ...Object.entries(repairWords(account)).flatMap(([label, text]) => note(label, text)),
+    ...(again === undefined ? [] : labelled("again", again, width, paint.faint)),
+  ];
+}
+
+export function stepTable(rows: readonly Row[], isLastBad: boolean, paint: Paint, width: number): readonly string[] {
+  const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
+  const header: Line = [
+    faint("#"),
+    faint("who"),
+    faint("what happens"),
+    faint("model"),
+    faint("what changed, messages"),
+  ];
+  const lines = rows.map((row, at): Line => {
+    const isBad = isLastBad && at === rows.length - 1;
+    return [
+      { pieces: [String(row.number)], paint: paint.faint },
+      { pieces: [row.who] },
+      { pieces: [row.what], paint: paint.strong, most: width < 110 ? 26 : 60 },
+      { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined },
+      { pieces: [...row.changes, ...row.sent], stacked: true },
+    ];
+  });
+  return table([header, ...lines], width, "  ");
+}
+
+export function differenceLines(
+  differences: PartingAccount["differences"],
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  if (differences.length === 0) return [];
+  const rows = differences.map(
+    ({ what, code, model }): Line => [{ pieces: [what] }, { pieces: [code], paint: paint.bad }, { pieces: [model] }],
+  );
+  const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
+  return [
+    `  ${paint.strong("differ")}`,
+    ...table([[faint("variable"), faint("the code"), faint("the model")], ...rows], width, "    "),
+  ];
+}

@@ -1,0 +1,105 @@
+/** The list of checks of simulated runs: the rules, linearizability, the goal, and that clients are answered. */
+import { type CampaignResult, maxRunSteps, type SimulatedFailure } from "../../../conformance/simulation/index.ts";
+import type { Checked, CheckOutcome } from "../checks/checked.ts";
+import { exitCodes } from "../checks/exit-codes.ts";
+import { count, plural } from "../text/numbers.ts";
+import { failureTitle } from "./simulated-failure.ts";
+import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
+
+export interface SimulationFacts {
+  /** `my-lock`. */
+  readonly code: string;
+  readonly file: string;
+  /** The first seed. */
+  readonly from: number;
+  readonly result: CampaignResult;
+  /** Faults that the model has, and the runs have not. */
+  readonly missing: readonly string[];
+  /** Whether the model played some of the processes. */
+  readonly isPlayed: boolean;
+}
+
+const holds: CheckOutcome = { verdict: "holds" };
+const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
+const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
+
+export function simulatedChecks(facts: SimulationFacts): readonly Checked[] {
+  const { code, file, result, missing, isPlayed } = facts;
+  const { failure, scope } = result;
+  const item = (name: string, outcome: CheckOutcome): Checked => ({
+    suite: `simulate ${code}`,
+    name,
+    file,
+    ...outcome,
+  });
+  const violation = (claim: Claim) => (failure && claimOf(failure) === claim ? violationOf(failure) : undefined);
+  const unfinished = unfinishedOutcome(facts);
+  const unanswered = unansweredOutcome(result);
+  const idle = result.isActive ? undefined : undecided("the code takes no step that changes or sends anything");
+
+  const checks = [item("keeps its rules in simulated runs", violation("rules") ?? unfinished ?? idle ?? holds)];
+  if (scope.object) {
+    const outcome = scope.object.isPromised
+      ? (violation("history") ?? unfinished ?? historyOutcome(result) ?? unanswered ?? holds)
+      : notRequested("`linearizable` does not promise it with these parameters");
+    checks.push(item(`is linearizable as ${scope.object.name}`, outcome));
+  }
+  if (scope.hasGoal) {
+    const outcome = isPlayed
+      ? notRequested("runs in which the model takes part do not check it; `lockstep` does")
+      : (violation("goal") ?? unfinished ?? holds);
+    checks.push(item("reaches its goal", outcome));
+  }
+  if (scope.hasWorkload) checks.push(item("answers its clients", unfinished ?? unanswered ?? holds));
+  if (missing.includes("fault drift"))
+    checks.push(item("keeps its rules under `fault drift`", notRequested("the definition has no `clockDrift`")));
+  return checks;
+}
+
+type Claim = "rules" | "history" | "goal";
+
+const claimOf = ({ violation: { kind } }: SimulatedFailure): Claim =>
+  kind === "history" || kind === "goal" ? kind : "rules";
+
+const violationOf = (failure: SimulatedFailure): CheckOutcome => ({
+  verdict: "violated",
+  rule: "broken-rule",
+  reason: failureTitle(failure),
+  exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
+});
+
+/** Why no claim can hold: some of the runs that were asked for have not come to their end. */
+function unfinishedOutcome({ from, result }: SimulationFacts): CheckOutcome | undefined {
+  const { failure, stop, runs, cutShortSeeds } = result;
+  if (failure) return afterViolation;
+  if (stop) {
+    const inside =
+      stop.isForced && stop.limit === "time" ? `, inside a step or the history check of seed ${from + runs}` : "";
+    return undecidedByStop(stop, `after ${plural(runs, "simulated run")}${inside}`);
+  }
+  if (result.hasFailedLate) return undecided("a promise from the code used a turn after its rule had returned");
+  if (cutShortSeeds.length === 0) return undefined;
+  return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
+}
+
+function historyOutcome({ scope, undecidedSeeds }: CampaignResult): CheckOutcome | undefined {
+  if (!scope.hasWorkload)
+    return undecided("there is no history, because the definition has an `object` but no `workload`");
+  if (undecidedSeeds.length === 0) return undefined;
+  const runs = plural(undecidedSeeds.length, "run");
+  return undecided(`linearizability not decided in ${runs}: too many orders (${seedsText(undecidedSeeds)})`);
+}
+
+/** Without an object, a request with `within: 0` needs no answer. */
+function unansweredOutcome({ isAnswered, expectsAnswer, operations }: CampaignResult): CheckOutcome | undefined {
+  if (isAnswered) return undefined;
+  if (operations === 0) return undecided("the `workload` has sent no request");
+  return expectsAnswer
+    ? undecided(`no client got a result from the code, in ${plural(operations, "operation")}`)
+    : undefined;
+}
+
+const maxSeedsShown = 5;
+
+const seedsText = (seeds: readonly number[]): string =>
+  `${seeds.length === 1 ? "seed" : "seeds"} ${seeds.slice(0, maxSeedsShown).join(", ")}${seeds.length > maxSeedsShown ? ", …" : ""}`;

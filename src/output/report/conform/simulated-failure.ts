@@ -1,0 +1,64 @@
+/** The report of a simulated run that breaks a rule: what led there, and the command that repeats it. */
+import type { RunAccount, SimulatedFailure } from "../../../conformance/simulation/index.ts";
+import { count } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { type Line, labelled, table } from "../text/table.ts";
+import { wrap } from "../text/width.ts";
+import { partingCard } from "./parting.ts";
+
+export function failureLines(
+  { seed, account }: SimulatedFailure,
+  again: string,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  if (account.kind === "walk") return partingCard(account.walk, { again, way: `seed ${seed}` }, paint, width);
+  const { run } = account;
+  const { rows, earlier } = run;
+  const { title, extent, remarks } = failedRunWords(run, seed);
+  const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
+  const header: Line = [faint("ms"), faint("who"), faint("what happens"), faint("what changed, messages")];
+  const lines = rows.map(
+    ({ at, who, what, changes, sent }): Line => [
+      faint(count(Math.round(at))),
+      { pieces: [who] },
+      { pieces: [what], paint: paint.strong, most: width < 110 ? 30 : 60 },
+      { pieces: [...changes, ...sent], stacked: true },
+    ],
+  );
+  return [
+    ...wrap(`✗ ${title}    ${extent}`, width, "  ").map((line) => paint.bad(line)),
+    ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events that led there`)}`] : []),
+    ...table([header, ...lines], width, "  "),
+    ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),
+    ...labelled("again", again, width, paint.faint),
+  ];
+}
+
+export function failedRunWords(run: RunAccount, seed: number) {
+  const { title, owed } = titleOf(run);
+  const remarks = { owed, why: run.reasons.join("; ") || undefined, needs: run.needed.join(", ") || undefined };
+  return { title, extent: `seed ${seed}, after ${count(Math.round(run.violation.at))} ms`, remarks };
+}
+
+/** What is wrong, in one sentence, and the rule that says so. */
+function titleOf({ violation: { kind, rule, why } }: RunAccount): { readonly title: string; readonly owed?: string } {
+  switch (kind) {
+    case "contract":
+      return { title: `the code does not keep its contract: ${why}`, owed: rule };
+    case "timing":
+      return { title: `the code does not keep its times: ${why}`, owed: rule };
+    case "property":
+      return { title: `${rule} does not hold: ${why}` };
+    case "goal":
+      return { title: `the code does not get done when nothing fails any more: ${why}` };
+    case "history":
+      return { title: `clients do not see one ${rule === "kv" ? "key–value store" : rule}: ${why}` };
+    default:
+      return { title: why === "" ? rule : `${rule}: ${why}` };
+  }
+}
+
+/** One sentence, for reports of CI. */
+export const failureTitle = ({ account }: SimulatedFailure): string =>
+  account.kind === "walk" ? account.walk.title : titleOf(account.run).title;

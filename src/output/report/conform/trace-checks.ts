@@ -1,0 +1,151 @@
+/**
+ * The list of checks for a log: that it conforms to the model, each invariant along its path, the model's assertions, and what
+ * `conform` does not evaluate. The exit code and every output are derived from this list.
+ */
+import { type Conformance, type InvariantReport, isIgnored, type Stop, verdictOf } from "../../../conformance/index.ts";
+import type { Checked, CheckOutcome, CheckSubject } from "../checks/checked.ts";
+import { conclusionOf } from "../checks/conclusion.ts";
+import { exitCodes } from "../checks/exit-codes.ts";
+import { count, plural } from "../text/numbers.ts";
+import { type ConformanceAccount, placeName, stopText, violationText } from "./trace-lines.ts";
+
+const holds: CheckOutcome = { verdict: "holds" };
+
+export function logChecks(account: ConformanceAccount): readonly Checked[] {
+  const { path: file, conformance } = account;
+  const { fitted, path, rejection, stop } = conformance;
+  const subject = (name: string, place?: CheckSubject["place"]) => ({ suite: file, file, name, place });
+  const lineOf = (line: number | undefined) => (line === undefined ? undefined : { file, line });
+  const checks: Checked[] = [
+    {
+      ...subject(`conforms to ${fitted.whole.name}`, lineOf(rejection?.prefixes[0]?.blocked[0]?.item.line)),
+      ...conformanceOutcome(account),
+    },
+    ...path.invariants.map((invariant) => {
+      const { property, ending } = invariant;
+      const line = ending?.kind === "violated" ? ending.place?.via?.item?.line : undefined;
+      const name = `${property.kind} ${property.name}`;
+      return { ...subject(name, lineOf(line) ?? property.span), ...invariantOutcome(account, invariant) };
+    }),
+    { ...subject(assertionsName, lineOf(path.failed?.place.via?.item?.line)), ...assertionsOutcome(account) },
+    ...fitted.unevaluated.map(
+      ({ property: { kind, name, span }, isAboutHistory }): Checked => ({
+        ...subject(`${kind} ${name}`, span),
+        verdict: "not requested",
+        reason: isAboutHistory ? "`check history` checks the operations of a log" : "one finite run cannot decide it",
+      }),
+    ),
+  ];
+  if (path.gaps > 0)
+    checks.push({
+      ...subject(`the events in ${plural(path.gaps, "gap")}`),
+      verdict: "not requested",
+      reason: "the log does not contain them",
+    });
+  if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
+    checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, account.maxTime) });
+  return checks;
+}
+
+export const assertionsName = "no failed assertion";
+
+/** The verdict in one word, as JSON and MCP have it. `accepted` means that every check holds. */
+export function logVerdict(account: ConformanceAccount) {
+  const { conformance } = account;
+  if (conformance.path.broken || conformance.path.failed) return "violated";
+  const verdict = verdictOf(conformance);
+  return verdict === "accepted" && conclusionOf(logChecks(account)).verdict !== "holds" ? "unknown" : verdict;
+}
+
+export function stoppedOutcome(stop: Stop, maxTime: number | undefined): CheckOutcome & { readonly reason: string } {
+  const reason = stopText(stop, maxTime);
+  return { verdict: "undecided", reason, ...(stop.limit === "interrupted" && { cause: "interrupt" }) };
+}
+
+/** The limits that ended or narrowed the search. */
+export const searchLimits = ({ conformance: { result, stop }, maxTime }: ConformanceAccount): readonly string[] =>
+  stop && result.verdict === "unknown" ? [stopText(stop, maxTime), ...result.limits] : result.limits;
+
+/** Why accepting the log would show nothing, if so. */
+export function whyEmpty({ conformance: { survey }, mapping }: ConformanceAccount): string | undefined {
+  if (survey.events === 0) return "it has no events";
+  let ignored = 0;
+  for (const [name, meaning] of Object.entries(mapping.events ?? {}))
+    if (isIgnored(meaning)) ignored += survey.actions.get(name)?.count ?? 0;
+  return ignored >= survey.events ? "the mapping ignores all of its events" : undefined;
+}
+
+function conformanceOutcome(account: ConformanceAccount): CheckOutcome {
+  const { path, conformance } = account;
+  const { name } = conformance.fitted.whole;
+  switch (verdictOf(conformance)) {
+    case "rejected": {
+      const isContradiction = conformance.result.verdict !== "rejected";
+      const reason = isContradiction ? `${path} contradicts itself` : `${path} is no behaviour of ${name}`;
+      return { verdict: "violated", rule: "rejected-trace", reason };
+    }
+    case "unknown":
+      return { verdict: "undecided", reason: searchLimits(account).join("; "), ...causeOf(conformance) };
+    case "damaged":
+      return { verdict: "undecided", reason: "a part of the log cannot be read" };
+    case "accepted": {
+      const empty = whyEmpty(account);
+      return empty === undefined ? holds : { verdict: "undecided", reason: `nothing in the log was checked: ${empty}` };
+    }
+  }
+}
+
+const causeOf = ({ stop }: Conformance) => (stop?.limit === "interrupted" ? { cause: "interrupt" as const } : {});
+
+/** The outcome for everything that is checked along the path, if the path does not cover the whole log. */
+function incompletePath(account: ConformanceAccount): CheckOutcome | undefined {
+  const { conformance, maxTime } = account;
+  const { path, stop } = conformance;
+  const verdict = verdictOf(conformance);
+  if (verdict === "rejected") return { verdict: "undecided", reason: "the log is rejected", cause: "violation" };
+  if (path.failed) return { verdict: "undecided", reason: "the path ends at a failed assertion", cause: "violation" };
+  if (verdict !== "accepted")
+    return { verdict: "undecided", reason: "only a part of the log is explained", ...causeOf(conformance) };
+  if (path.isComplete) return undefined;
+  if (stop) return stoppedOutcome(stop, maxTime);
+  return { verdict: "undecided", reason: "the model with its ghosts has no initial state that fits the log" };
+}
+
+export function invariantOutcome(
+  account: ConformanceAccount,
+  { property, states, ending }: InvariantReport,
+): CheckOutcome {
+  const { path } = account.conformance;
+  switch (ending?.kind) {
+    case "violated":
+      return {
+        verdict: "violated",
+        rule: "safety",
+        reason: `${property.kind} ${property.name} ${violationText(ending)}`,
+      };
+    case "given up":
+      return {
+        verdict: "undecided",
+        reason: `given up after ${placeName(ending.place)}, where one state costs over ${count(ending.maxWork ?? 0)} evaluations; a larger --work allows more`,
+      };
+    case "assumption ended":
+      return {
+        verdict: "not requested",
+        reason: `it is an assumption about faults, and after ${placeName(ending.place)} the log has more of them than the model declares`,
+      };
+    case undefined: {
+      const reason = `--work left out ${count(path.states - states)} of ${plural(path.states, "state")}`;
+      return incompletePath(account) ?? (states === path.states ? holds : { verdict: "not requested", reason });
+    }
+  }
+}
+
+function assertionsOutcome(account: ConformanceAccount): CheckOutcome {
+  const { failed } = account.conformance.path;
+  if (!failed) return incompletePath(account) ?? holds;
+  return {
+    verdict: "violated",
+    rule: "assertion",
+    reason: `${failed.failure.message} after ${placeName(failed.place)}`,
+  };
+}

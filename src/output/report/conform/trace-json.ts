@@ -1,0 +1,103 @@
+/** What came of holding a log against a model, for programs: an entry of `results` in the JSON document. */
+
+import { positionAt, type Span } from "../../../base/source/index.ts";
+import { type BlockedEvent, type Conformance, verdictOf } from "../../../conformance/index.ts";
+import type { JsonResult } from "../verdict/json.ts";
+import { skippedLinesJson } from "./skipped-lines.ts";
+import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
+import { type ConformanceAccount, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
+
+export function conformanceJson(account: ConformanceAccount): JsonResult {
+  const { path, conformance } = account;
+  const { survey, fitted, result, damageCount, notLocal, advice, rejection, remedies, stop } = conformance;
+  const limits = searchLimits(account);
+  const { header } = survey;
+  return {
+    file: path,
+    model: fitted.whole.name,
+    config: "log",
+    params: Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, plain(shown)])),
+    verdict: logVerdict(account),
+    search: verdictOf(conformance),
+    ...(conformance.path.broken
+      ? { property: conformance.path.broken.property.name, line: conformance.path.broken.place?.via?.item?.line }
+      : {}),
+    ...(limits.length > 0 ? { limits } : {}),
+    ...(stop ? { stopped: stop } : {}),
+    whole: damageCount === 0,
+    contradictsItself: conformance.isContradictory,
+    input: { ...skippedLinesJson(survey.input), notes: survey.notes },
+    nodes: header.nodes,
+    order: header.order,
+    events: survey.events,
+    explained: result.furthest?.explained ?? 0,
+    operations: survey.operations,
+    faults: Object.fromEntries(survey.faults),
+    places: result.places,
+    choices: result.choices,
+    lifted: fitted.lifted,
+    oneOrderIsEnough: notLocal === undefined,
+    taken: Object.fromEntries(takenByName(conformance)),
+    neverTaken: neverTaken(conformance),
+    unmapped: unmapped(conformance),
+    ...(advice ? { advice } : {}),
+    properties: properties(account),
+    ...(rejection
+      ? {
+          rejection: {
+            ...(rejection.unfinished === undefined ? {} : { unfinished: rejection.unfinished }),
+            prefixes: rejection.prefixes.map((prefix) => ({
+              explained: prefix.explained,
+              reached: Object.fromEntries(prefix.reached.map(({ node, event }) => [node, event])),
+              blocked: prefix.blocked.map((blocked) => blockedJson(blocked, conformance)),
+              held: prefix.held,
+            })),
+            remedies,
+          },
+        }
+      : {}),
+  };
+}
+
+function properties(account: ConformanceAccount) {
+  return account.conformance.path.invariants.map((invariant) => {
+    const { property, states, work, ending } = invariant;
+    const { verdict } = invariantOutcome(account, invariant);
+    const open = ending?.kind === "assumption ended" ? ending.kind : "unknown";
+    return {
+      name: property.name,
+      verdict: verdict === "holds" || verdict === "violated" ? verdict : open,
+      states,
+      evaluations: work,
+    };
+  });
+}
+
+function blockedJson(
+  { node, item, source, problem, nearest, refusals, mismatches }: BlockedEvent,
+  { attempt }: Conformance,
+) {
+  const { machine } = attempt;
+  return {
+    node,
+    line: item.line,
+    what: itemName(item, node),
+    ...(source ? { source: place(source) } : {}),
+    ...(problem === undefined ? {} : { problem }),
+    ...(nearest ? { nearest } : {}),
+    refusals: refusals.map(({ reason, span, values, label }) => ({
+      action: label.action.name,
+      reason,
+      source: place(span),
+      values: values.map(({ text, value }) => ({ text, value: machine.show(value) })),
+    })),
+    differences: mismatches.map(({ differences }) => differences),
+  };
+}
+
+const place = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
+
+function plain(shown: string): string | number | boolean {
+  if (/^-?\d{1,15}$/.test(shown)) return Number(shown);
+  return shown === "True" ? true : shown === "False" ? false : shown;
+}

@@ -1,0 +1,288 @@
+/**
+ * What came of holding a log against a model, as people read it: the verdict in one line with its figures, then what it
+ * stands on. A rejection shows how far the log can be explained, the events that can't be, what refuses them, and what
+ * would help.
+ */
+
+import type { Machine } from "../../../checker/interpreter/index.ts";
+import {
+  allVariablesTold,
+  type BlockedEvent,
+  type Conformance,
+  isIgnored,
+  type Prefix,
+  type Rejection,
+  type Remedy,
+  showJson,
+  spanOfLine,
+} from "../../../conformance/index.ts";
+import { verdictMark, verdictTone } from "../checks/conclusion.ts";
+import { excerpt, place as placeText } from "../text/diagnostics.ts";
+import { count, plural } from "../text/numbers.ts";
+import type { Paint } from "../text/paint.ts";
+import { pad, wrap } from "../text/width.ts";
+import { skippedLinesText } from "./skipped-lines.ts";
+import { logChecks, searchLimits, whyEmpty } from "./trace-checks.ts";
+import { type ConformanceAccount, itemName, neverTaken, placeName, unmapped, violationText } from "./trace-lines.ts";
+import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
+
+export function conformanceText(account: ConformanceAccount, paint: Paint, width: number): string {
+  const { conformance } = account;
+  return [
+    headline(account, paint),
+    ...brokenLines(account, paint, width),
+    ...(conformance.rejection ? rejectionLines(account, conformance.rejection, paint, width) : []),
+    ...noteLines(account).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
+    ...[...undecidedNotes(account), ...warningLines(conformance)].flatMap((note) =>
+      wrap(note, width - 2).map((line) => paint.warning(`  ${line}`)),
+    ),
+    ...(conformance.advice ? adviceLines(conformance, width) : []),
+  ].join("\n");
+}
+
+/** What it says, before that is laid out. */
+export function conformanceWords(account: ConformanceAccount) {
+  const { conformance } = account;
+  const { rejection, remedies } = conformance;
+  const [prefix] = rejection?.prefixes ?? [];
+  return {
+    ...verdictOf(account),
+    tone: verdictTone(logChecks(account)),
+    undecided: undecidedNotes(account),
+    notes: [...noteLines(account), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
+    warnings: warningLines(conformance),
+    broken: brokenOf(conformance),
+    unfinished: rejection && unfinishedText(rejection),
+    explained: prefix && [extentOf(prefix, conformance), ...waiting(prefix)],
+    remedies: remedies.map(remedyText),
+  };
+}
+
+function verdictOf(account: ConformanceAccount) {
+  const { path, conformance } = account;
+  const { survey, result, fitted, damageCount, isContradictory } = conformance;
+  const { name } = fitted.whole;
+  const whole = damageCount > 0 && !isContradictory ? ", as far as it can be read" : "";
+  const figures = [
+    plural(survey.events, "event"),
+    plural(result.places, "place"),
+    result.choices === 0 ? "no choice" : plural(result.choices, "choice"),
+  ];
+  const said = (verdict: string) => ({ verdict, figures });
+  if (result.verdict === "rejected" && whole !== "")
+    return said(`${path}: what can be read is no behaviour of ${name}, which may be due to the damage`);
+  if (result.verdict === "rejected") return said(`${path} is no behaviour of ${name}`);
+  if (isContradictory) return said(`${path} contradicts itself: there is no such behaviour of ${name}`);
+  const violation = violationsText(conformance);
+  if (result.verdict === "unknown") {
+    const unknown = `unknown whether it is a behaviour of ${name}: ${searchLimits(account).join("; ")}`;
+    return said(violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`);
+  }
+  if (violation) return said(`${path} is a behaviour of ${name}${whole}, but ${violation}`);
+  const empty = whyEmpty(account);
+  if (empty) return { verdict: `${path} says nothing that ${name} could contradict: ${empty}`, figures: [] };
+  const isOpen = whole === "" && verdictTone(logChecks(account)) !== "good";
+  return said(`${path} is a behaviour of ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
+}
+
+function violationsText({ path }: Conformance): string | undefined {
+  const names = path.invariants.flatMap(({ property, ending }) => (ending?.kind === "violated" ? property.name : []));
+  const all = path.failed ? [...names, "an assertion"] : names;
+  return all.length === 0 ? undefined : `violates ${all.length > 3 ? `${all.length} properties` : all.join(", ")}`;
+}
+
+function headline(account: ConformanceAccount, paint: Paint): string {
+  const { verdict, figures } = verdictOf(account);
+  const mark = verdictMark(logChecks(account), paint);
+  return `${mark} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
+}
+
+/** The properties and the assertion that fail on the way, the first one first. */
+function brokenOf({ path: { invariants, broken, failed } }: Conformance) {
+  const first = invariants.filter(({ property }) => property === broken?.property);
+  const found = [...new Set([...first, ...invariants])].flatMap(({ property: { kind, name, span }, ending }) =>
+    ending?.kind === "violated"
+      ? { what: `${kind} ${name}`, how: `${violationText(ending)}, though the model can do all this`, span }
+      : [],
+  );
+  if (failed)
+    found.push({ what: failed.failure.message, how: `after ${placeName(failed.place)}`, span: failed.failure.span });
+  return found;
+}
+
+const brokenLines = ({ conformance }: ConformanceAccount, paint: Paint, width: number): readonly string[] =>
+  brokenOf(conformance).flatMap(({ what, how, span }) => [
+    "",
+    `  ${paint.bad(what)} ${how}`,
+    ...excerpt(span, paint, width, paint.bad),
+  ]);
+
+const unfinishedText = ({ unfinished }: Rejection) => unfinished && `All events can be explained, but ${unfinished}.`;
+
+const extentOf = ({ explained, reached }: Prefix, { survey }: Conformance): string =>
+  `${count(explained)} of ${count(survey.events)} events, up to ${reached.map(({ node, event }) => `${node} ${event}`).join(", ")}`;
+
+const remedyText = ({ words, accepted, explained }: Remedy): string =>
+  `If ${words}, ${accepted ? "the whole log is accepted" : `${plural(explained, "event")} can be explained`}.`;
+
+function rejectionLines(
+  account: ConformanceAccount,
+  rejection: Rejection,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const { conformance } = account;
+  const { remedies } = conformance;
+  const { machine } = conformance.attempt;
+  const lines: string[] = [];
+  const unfinished = unfinishedText(rejection);
+  if (unfinished) lines.push("", ...wrap(unfinished, width - 2).map((line) => `  ${line}`));
+  for (const [at, prefix] of rejection.prefixes.entries()) {
+    if (prefix.blocked.length === 0) continue;
+    lines.push("", `  ${at === 0 ? "explained" : "another way explains"} ${extentOf(prefix, conformance)}; not`);
+    const shown = at === 0 ? prefix.blocked : prefix.blocked.slice(0, 1);
+    for (const blocked of shown) lines.push(...blockedLines(account.path, blocked, machine, paint, width));
+    if (at === 0)
+      lines.push(...waiting(prefix).flatMap((text) => wrap(text, width - 2).map((line) => paint.faint(`  ${line}`))));
+  }
+  if (remedies.length > 0) lines.push("");
+  for (const remedy of remedies) lines.push(...wrap(remedyText(remedy), width - 2).map((line) => `  ${line}`));
+  if (lines.length > 0) lines.push("");
+  return lines;
+}
+
+/** `r1 and r2 wait for coordinator`: a line for each that is waited for. */
+function waiting({ held }: Prefix): readonly string[] {
+  return [...new Set(held.map(({ by }) => by))].map((by) => {
+    const nodes = held.filter((one) => one.by === by).map(({ node }) => node);
+    return `${nodes.length === 1 ? nodes[0] : `${nodes.slice(0, -1).join(", ")} and ${nodes.at(-1)}`} ${nodes.length === 1 ? "waits" : "wait"} for ${by}`;
+  });
+}
+
+function blockedLines(
+  path: string,
+  { node, item, source, problem, nearest, refusals, mismatches }: BlockedEvent,
+  machine: Machine,
+  paint: Paint,
+  width: number,
+): readonly string[] {
+  const where = source ? `    ${paint.faint(placeText(source))}` : "";
+  const lines = [`  ${paint.strong(`${path}:${item.line}`)} ${itemName(item, node)}${where}`];
+  const told = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
+  if (told) lines.push(...excerpt(spanOfLine(path, item.line, showJson(told)), paint, width, paint.faint).slice(0, 1));
+  return [...lines, ...reasonLines({ problem, nearest, refusals, mismatches }, machine, width)];
+}
+
+/** Why nothing in the model explains an event. */
+export function reasonLines(
+  { problem, nearest, refusals, mismatches }: Pick<BlockedEvent, "problem" | "nearest" | "refusals" | "mismatches">,
+  machine: Machine,
+  width: number,
+): readonly string[] {
+  const lines: string[] = [];
+  const say = (text: string) => lines.push(...wrap(text, width - 4).map((line) => `    ${line}`));
+  if (problem !== undefined) say(problem);
+  if (nearest) {
+    say(`There is no ${nearest.logged}. The nearest:`);
+    for (const text of nearest.model) say(`  ${text}`);
+  }
+  for (const { label, reason, span, values } of refusals) {
+    const who = label.self === undefined ? label.action.name : `${label.self}: ${label.action.name}`;
+    const parameters = label.parameters.map(({ value }) => machine.show(value)).join(", ");
+    say(`${who}${parameters === "" ? "" : `(${parameters})`} is refused: ${reason}    ${placeText(span)}`);
+    for (const { text, value } of values) say(`  ${text.replace(/\s+/g, " ")} = ${machine.show(value)}`);
+  }
+  for (const { differences } of mismatches) {
+    say(
+      mismatches.length > 1
+        ? "The model can take such a step, with differences:"
+        : "The model can take this step, with differences:",
+    );
+    const widest = Math.max(...differences.map(({ name }) => name.length), 8);
+    for (const { name, when, logged, model } of differences) {
+      const named = pad(when === "before" ? `${name}, before` : name, widest);
+      const rows = [`  ${named}  log    ${logged}`, `  ${" ".repeat(named.length)}  model  ${model}`];
+      for (const row of rows) lines.push(...wrap(row, width - 4).map((line) => `    ${line}`));
+    }
+  }
+  return lines;
+}
+
+/** What the verdict stands on. */
+function noteLines(account: ConformanceAccount): readonly string[] {
+  const { conformance, mapping } = account;
+  const { fitted, survey, notLocal, result, stop } = conformance;
+  const skipped = skippedLinesText(survey.input);
+  const notes = [...(skipped ? [skipped] : []), ...survey.notes];
+  if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
+    notes.push(...moreToLog(conformance));
+  if (fitted.lifted.length > 0)
+    notes.push(
+      `bounds made larger for this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
+    );
+  notes.push(...pathNotes(account));
+  if (notLocal !== undefined && !survey.header.order.includes("lines"))
+    notes.push(`all orders were searched, because ${notLocal}`);
+  const never = neverTaken(conformance);
+  if (result.verdict === "accepted" && !stop && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
+  for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables }))
+    if (isIgnored(meaning)) notes.push(`\`${name}\` is ignored: ${meaning.ignore}`);
+  for (const [name, reason] of Object.entries(mapping.silent ?? {}))
+    notes.push(`\`${name}\` may happen silently: ${reason}`);
+  const held = (["pause", "partition"] as const).flatMap((kind) => {
+    const times = survey.faults.get(kind) ?? 0;
+    const isFollowed = fitted.lean.actions.some((action) => action.kind === kind);
+    return times > 0 && !isFollowed ? [plural(times, kind)] : [];
+  });
+  if (survey.losses.length > 0 && !survey.header.logged.msg)
+    notes.push(
+      `${plural(survey.losses.length, "loss", "losses")} only served to guess which messages arrived: those are not logged`,
+    );
+  if (held.length > 0) notes.push(`${held.join(" and ")} only held things up, and were not checked`);
+  return notes;
+}
+
+/** What the log leaves out, and what a search that did not end would have needed most, in this order. */
+function moreToLog({ survey }: Conformance): readonly string[] {
+  const { order, logged } = survey.header;
+  const missing = [
+    ...(order.length === 0 ? ["what orders events of different nodes (vector clocks, or times)"] : []),
+    ...(logged.msg ? [] : ["the messages that events receive and send"]),
+    ...(allVariablesTold(survey.header).size > 0 ? [] : ["a variable (--advise names the best)"]),
+  ];
+  return missing.length === 0 ? [] : [`the search would be smaller if the log told ${missing.join("; or ")}`];
+}
+
+function warningLines(conformance: Conformance): readonly string[] {
+  const warnings = unmapped(conformance).map(
+    ({ action, count: times, line }) =>
+      `the model has no action \`${action}\`, which is in ${plural(times, "event")}, first in line ${line}: map it, or ignore it with the reason`,
+  );
+  const { survey, fitted } = conformance;
+  const copies = survey.duplications.length;
+  if (
+    copies > 0 &&
+    !fitted.whole.actions.some(({ kind }) => kind === "duplication") &&
+    fitted.whole.networks.some(({ discipline }) => discipline !== "set")
+  )
+    warnings.push(
+      `the log tells of ${plural(copies, "duplication")}, and the model declares none: --fault duplication.total=${copies}`,
+    );
+  return warnings;
+}
+
+function adviceLines({ advice, survey }: Conformance, width: number): readonly string[] {
+  if (!advice) return [];
+  const say = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`);
+  if (advice.ambiguous === 0)
+    return say("advice: each event has exactly one explanation; logging more would not shrink the search");
+  const [best] = advice.variables;
+  const of = `${plural(advice.ambiguous, "event")} with several explanations, ${count(advice.others)} too many`;
+  const lines: string[] = [];
+  if (best)
+    lines.push(...say(`advice: log \`${best.name}\`: of ${of}, its values would exclude ${count(best.excludes)}`));
+  else lines.push(...say(`advice: no variable would tell apart the explanations of ${of}`));
+  if (advice.message > (best?.excludes ?? 0) && !survey.header.logged.msg)
+    lines.push(...say(`the messages that are received would exclude ${count(advice.message)}`));
+  return lines;
+}

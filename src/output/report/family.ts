@@ -1,0 +1,175 @@
+/**
+ * What became of the members of a family: a line for each where they are few, and otherwise how many came to each verdict,
+ * with an example. Of a member it keeps only that line, since there may be thousands.
+ */
+
+import { type Diagnostic, positionAt } from "../../base/source/index.ts";
+import type { Expectation, Family, JobResult } from "../../checker/checker/index.ts";
+import { verdictKind } from "../../checker/counterexample/index.ts";
+import { type Checked, checkedWarning } from "./checks/checked.ts";
+import { type Footnote, footnoteLines, modelNotes, wantedNotes } from "./notes.ts";
+import { count, duration, plural } from "./text/numbers.ts";
+import type { Paint } from "./text/paint.ts";
+import { displayWidth, pad, wrap } from "./text/width.ts";
+import { outcomeText, verdictText } from "./verdict/expectation.ts";
+import { jsonDiagnostic } from "./verdict/json.ts";
+import { boundTexts, limitTexts, missedText } from "./verdict/verdict-line.ts";
+
+/** Up to so many members have a line each; of more, so many are named for a verdict that was not expected. */
+const most = { lines: 12, unexpected: 5 };
+
+interface Row {
+  readonly member: string;
+  readonly found: string;
+  readonly met: Expectation["met"];
+}
+
+export class FamilySummary {
+  /** Why some members were not checked. */
+  limit: "time" | "memory" | "interrupted" | undefined;
+  /** Those that every member has: that some table never takes an action is the point of trying all. */
+  warnings: readonly Diagnostic[] = [];
+  readonly #family: Family;
+  readonly #rows: Row[] = [];
+  readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, seconds: 0 };
+  #first: JobResult | undefined;
+  /** Those that all members have in common. */
+  #bounds: readonly string[] = [];
+
+  constructor(family: Family) {
+    this.#family = family;
+  }
+
+  get listsEach(): boolean {
+    return this.#family.members.length <= most.lines;
+  }
+
+  add(result: JobResult): void {
+    const { job, verdict, expectation, warnings } = result;
+    const kind = verdictKind(verdict);
+    const met = expectation?.met ?? (kind === "inconclusive" ? "unchecked" : kind === "holds");
+    this.#rows.push({ member: job.member.join(", "), found: verdictText(verdict, expectation?.outcomes ?? []), met });
+    for (const figure of ["states", "cut", "collision"] as const)
+      this.#total[figure] += verdict.statistics[figure] ?? 0;
+    if (verdict.isRetraced) this.#total.retraced += 1;
+    const bounds = boundTexts(job.model);
+    const isShared = (one: Diagnostic) =>
+      warnings.some(({ rule, span }) => rule === one.rule && span?.start === one.span?.start);
+    this.#bounds = this.#first ? this.#bounds.filter((one) => bounds.includes(one)) : bounds;
+    this.warnings = this.#first ? this.warnings.filter(isShared) : warnings;
+    this.#first ??= result;
+  }
+
+  end(seconds: number, limit: FamilySummary["limit"]): void {
+    this.#total.seconds = seconds;
+    if (this.#left === 0) return;
+    this.limit = limit;
+    this.warnings = [];
+  }
+
+  get #left(): number {
+    return this.#family.members.length - this.#rows.length;
+  }
+
+  get #met(): Row["met"] {
+    if (this.#rows.some(({ met }) => met === false)) return false;
+    return this.#left > 0 || this.#rows.some(({ met }) => met !== true) ? "unchecked" : true;
+  }
+
+  get #expected(): string {
+    return this.#first?.expectation?.outcomes.map(outcomeText).join(", ") ?? "holds";
+  }
+
+  get #leftText(): string {
+    return `${plural(this.#left, "member")} not checked${this.limit ? `: ${limitTexts[this.limit]}` : ""}`;
+  }
+
+  get #groups(): readonly (readonly [Row, ...Row[]])[] {
+    const groups = new Map<string, [Row, ...Row[]]>();
+    for (const row of this.#rows) {
+      const key = `${row.met} ${row.found}`;
+      if (groups.has(key)) groups.get(key)?.push(row);
+      else groups.set(key, [row]);
+    }
+    return [...groups.values()];
+  }
+
+  text(paint: Paint, width: number): string {
+    const sign = (met: Row["met"]) => (met === true ? paint.good("✓") : met ? paint.warning("?") : paint.bad("✗"));
+    const indented = (text: string, by: string) => wrap(text, width - by.length, "  ").map((line) => by + line);
+    const lines = [`${sign(this.#met)} ${wrap(this.#headline(), width - 2).join("\n  ")}`];
+    if (this.listsEach) {
+      const column = Math.max(...this.#rows.map(({ found }) => displayWidth(found)));
+      for (const { member, found, met } of this.#rows)
+        lines.push(
+          `  ${sign(met)} ${pad(found, column)}  ${wrap(member, Math.max(20, width - column - 6)).join(`\n${" ".repeat(column + 6)}`)}`,
+        );
+    } else {
+      for (const rows of this.#groups) {
+        const [{ found, met }] = rows;
+        const named = rows.slice(0, met === true ? 1 : most.unexpected);
+        lines.push(
+          `  ${sign(met)} ${found}: ${plural(rows.length, "member")}${named.length < rows.length ? ", such as" : ""}`,
+        );
+        lines.push(...named.flatMap(({ member }) => indented(member, "      ")));
+      }
+    }
+    const { left, size, notes } = this.words();
+    if (left) lines.push(`  ${sign("unchecked")} ${left}`);
+    lines.push(...indented(size, "  ").map((line) => paint.faint(line)), ...footnoteLines(notes, paint, width));
+    return lines.join("\n");
+  }
+
+  /** What it says, before that is laid out. */
+  words() {
+    const { states, cut, seconds, retraced } = this.#total;
+    const cuts = cut > 0 ? ` (within bounds: ${plural(cut, "step")} cut)` : "";
+    const isSure = this.#rows.every(({ found }) => found.startsWith("violates"));
+    const spared = retraced > 0 ? ` · ${count(retraced)} refuted by the run of another member` : "";
+    const size = `${plural(states, "state")} in all${cuts}${spared} · ${duration(seconds)}${isSure ? "" : missedText(this.#total)}`;
+    const job = this.#first?.job;
+    const notes: readonly Footnote[] = job ? [...(isSure ? [] : wantedNotes(job)), ...modelNotes(job.model)] : [];
+    const left = this.#left > 0 ? this.#leftText : undefined;
+    return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
+  }
+
+  #headline(): string {
+    const { name, members } = this.#family;
+    const all = plural(members.length, "member");
+    const bounds = this.#bounds.length > 0 && this.#left === 0 ? `, with ${this.#bounds.join(", ")}` : "";
+    if (this.#met === true)
+      return `${name} ${this.#expected} for ${members.length > 1 ? "all" : "its"} ${all}${bounds}`;
+    const others = this.#rows.filter(({ met }) => met === this.#met).length;
+    return this.#met === false
+      ? `${name}: \`${this.#expected}\` is false for ${count(others)} of ${all}${bounds}`
+      : `${name} is inconclusive for ${count(others + this.#left)} of ${all}${bounds}`;
+  }
+
+  /** As an item of `families` in the JSON document; each member is one of `results`. */
+  json(): object {
+    const { path, configuration, members } = this.#family;
+    const { source, start } = configuration.span;
+    return {
+      file: path,
+      model: this.#first?.job.model.name,
+      config: configuration.name,
+      source: `${source.path}:${positionAt(source, start).line}`,
+      members: members.length,
+      checked: this.#rows.length,
+      met: this.#met,
+      limit: this.limit,
+      verdicts: this.#groups.map((rows) => ({ found: rows[0].found, met: rows[0].met, members: rows.length })),
+      warnings: this.warnings.map(jsonDiagnostic),
+    };
+  }
+
+  /** The checks that belong to the family as a whole. */
+  checks(strict: boolean): readonly Checked[] {
+    const { name: suite, path: file, configuration } = this.#family;
+    const warned = (strict ? this.warnings : []).map((warning) => checkedWarning(warning, { suite, file }));
+    if (this.#left === 0) return warned;
+    const cause = this.limit === "interrupted" ? "interrupt" : undefined;
+    const place = configuration.span;
+    return [{ suite, file, name: "the other members", place, verdict: "undecided", reason: this.#leftText, cause }];
+  }
+}

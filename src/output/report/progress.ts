@@ -1,0 +1,46 @@
+/**
+ * How far a search is. On a terminal one line is written over and over; into a pipe a plain line goes out now and then,
+ * so that a log shows life without drowning in it.
+ */
+import type { ProgressDisplay, ProgressFigures } from "../../checker/checker/index.ts";
+import { printable } from "./text/foreign.ts";
+import { count, duration, plural } from "./text/numbers.ts";
+import type { Output } from "./text/output.ts";
+import { eraseLine } from "./text/paint.ts";
+import { crop } from "./text/width.ts";
+
+/** Plain lines come after 5, 10, 20, … seconds, at most a minute apart. */
+export function createProgressLine(output: Output, title: string, now: () => number): ProgressDisplay {
+  const start = now();
+  let drawn = false;
+  let nextPlain = 5;
+  let gap = 5;
+  return {
+    show(progress) {
+      const seconds = (now() - start) / 1000;
+      const text = `${title}, ${duration(seconds)}: ${progressText(progress, seconds)}`;
+      if (output.isTerminal) {
+        if (seconds < 0.3) return;
+        output.write(`${eraseLine}${crop(text, output.columns - 1)}`);
+        drawn = true;
+      } else if (seconds >= nextPlain) {
+        output.write(`${printable(text)}\n`);
+        nextPlain = seconds + gap;
+        gap = Math.min(60, gap * 2);
+      }
+    },
+    clear() {
+      if (drawn) output.write(eraseLine);
+      drawn = false;
+    },
+  };
+}
+
+function progressText(figures: ProgressFigures | string, seconds: number): string {
+  if (typeof figures === "string") return figures;
+  if ("walks" in figures)
+    return `${plural(figures.walks, "walk")}, ${plural(figures.steps, "step")}, ${count(figures.states)} distinct states`;
+  const rate = seconds > 0 ? Math.round(figures.states / seconds) : 0;
+  // What matters most stands first: a narrow terminal cuts the end off.
+  return `${plural(figures.states, "state")}, ${count(rate)}/s, depth ${figures.depth}, ${count(figures.queue)} in the queue, ${plural(figures.transitions, "transition")}`;
+}

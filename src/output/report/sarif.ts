@@ -1,0 +1,126 @@
+/**
+ * What did not pass as SARIF 2.1.0 (OASIS, 2020), which code hosts show beside the lines at fault. Passed checks are left
+ * out: hosts show every result as an alert. Mistakes without a place are notifications of the run, because a result
+ * without a location is refused by some hosts.
+ */
+import { commandLinePath, positionAt } from "../../base/source/index.ts";
+import { type Checked, type CheckRule, describedRule, fileOf, type Location } from "./checks/checked.ts";
+import { type Conclusion, type FailedCheck, isProblem, ruleOfProblem as ruleOf } from "./checks/conclusion.ts";
+import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
+import { jsonText } from "./text/foreign.ts";
+
+/** What a run says about itself. */
+interface SarifRun {
+  readonly version: string;
+  /** What was checked, in a word: hosts take two files of one category for the same analysis, and keep the later one. */
+  readonly category: string;
+  /** Reported as alerts of level `warning`. Under `--strict` they are among the checks instead. */
+  readonly warnings?: readonly Checked[];
+}
+
+/** The program ended without a verdict. */
+const withoutVerdict: readonly ExitCode[] = [
+  exitCodes.internal,
+  exitCodes.interrupted,
+  exitCodes.input,
+  exitCodes.usage,
+];
+
+export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
+  const warnings = new Set(run.warnings);
+  const told = [...checks, ...warnings].filter(isProblem);
+  const levelOf = (check: Checked) => (check.verdict === "undecided" || warnings.has(check) ? "warning" : "error");
+  const located = told.filter(hasLocation);
+  const ids = [...new Set(told.map(ruleOf))].sort();
+  const document = {
+    $schema: "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
+    version: "2.1.0",
+    runs: [
+      {
+        tool: { driver: { name: "lockstep", version: run.version, rules: ids.map(descriptor) } },
+        automationDetails: { id: `lockstep-${run.category}/` },
+        columnKind: "utf16CodeUnits",
+        invocations: [
+          {
+            executionSuccessful: !withoutVerdict.includes(exit),
+            exitCode: exit,
+            toolExecutionNotifications: told
+              .filter((check) => !hasLocation(check))
+              .map((check) => ({
+                level: levelOf(check),
+                message: { text: textOf(check) },
+                associatedRule: { id: ruleOf(check), index: ids.indexOf(ruleOf(check)) },
+              })),
+          },
+        ],
+        results: located.map((check) => ({
+          ruleId: ruleOf(check),
+          ruleIndex: ids.indexOf(ruleOf(check)),
+          level: levelOf(check),
+          message: { text: textOf(check) },
+          locations: [
+            {
+              physicalLocation: physical(check),
+              logicalLocations: [{ fullyQualifiedName: `${check.suite}: ${check.name}` }],
+            },
+          ],
+          // The same finding in the next run, though lines have moved.
+          partialFingerprints: { "checkName/v1": `${ruleOf(check)} ${check.file} ${check.suite} ${check.name}` },
+        })),
+      },
+    ],
+  };
+  return `${jsonText(document, 2)}\n`;
+}
+
+const hasLocation = ({ file }: Checked): boolean => file !== "" && file !== commandLinePath;
+
+/** GitHub requires all three texts, and shows `help` beside each alert. */
+function descriptor(id: CheckRule): object {
+  const { title, explanation } = describedRule(id);
+  const [firstParagraph = title] = explanation.split("\n\n");
+  return {
+    id,
+    shortDescription: { text: plainMessage(title) },
+    fullDescription: { text: plainMessage(firstParagraph.slice(0, maxDescription)) },
+    help: { text: plainMessage(explanation) },
+    defaultConfiguration: { level: id === "inconclusive" ? "warning" : "error" },
+  };
+}
+
+/** Below GitHub's limit of 1,024 characters, with room for doubled braces. */
+const maxDescription = 900;
+
+/** In a SARIF message, `{0}` is a placeholder (§3.11.5) and `[text](target)` is a link (§3.11.6). */
+const plainMessage = (text: string): string => text.replace(/[{}]/g, "$&$&").replaceAll("](", "] (");
+
+function textOf({ suite, reason, details }: FailedCheck): string {
+  const head = suite === "input" ? reason : `${suite}: ${reason}`;
+  return plainMessage(details === undefined ? head : `${head}\n\n${details()}`);
+}
+
+/** GitHub requires a region, so an item about a whole file points at its first line. */
+function physical({ file, place = { file, line: 1 } }: Checked): object {
+  return { artifactLocation: { uri: uriOf(fileOf(place)) }, region: regionOf(place) };
+}
+
+function regionOf(place: Location): object {
+  if (!("source" in place)) {
+    const { line: startLine, column: startColumn, endLine, endColumn } = place;
+    return { startLine, startColumn, endLine, endColumn };
+  }
+  const start = positionAt(place.source, place.start);
+  const end = positionAt(place.source, Math.max(place.start, place.end));
+  return { startLine: start.line, startColumn: start.column, endLine: end.line, endColumn: end.column };
+}
+
+/** A path as a URI reference: relative ones stay relative to where the program was started. */
+function uriOf(path: string): string {
+  const parts = path.replaceAll("\\", "/").split("/").map(encodeURIComponent);
+  const joined = parts.join("/").replace(/^\.\//, "");
+  return /^[A-Za-z]%3A\//.test(joined)
+    ? `file:///${joined.replace("%3A", ":")}`
+    : joined.startsWith("/")
+      ? `file://${joined}`
+      : joined;
+}

@@ -1,0 +1,173 @@
+/**
+ * The list of checks for one configuration of a model: each property, deadlock and model errors (or, where the file's expectation is
+ * compared, that expectation instead), then the scenarios and whatever else was asked for.
+ */
+
+import { type Job, type JobResult, looksFor } from "../../../checker/checker/index.ts";
+import { account, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
+import {
+  type Checked,
+  type CheckOutcome,
+  type CheckRule,
+  type CheckSubject,
+  checkedWarning,
+} from "../checks/checked.ts";
+import { conclusionOf } from "../checks/conclusion.ts";
+import { exitCodes } from "../checks/exit-codes.ts";
+import { createPaint } from "../text/paint.ts";
+import { card } from "./card.ts";
+import type { CardOptions } from "./card-options.ts";
+import { type ExpectationText, expectationText } from "./expectation.ts";
+import { limitTexts } from "./verdict-line.ts";
+
+export interface CheckListOptions {
+  /** Whether the search went on after the first violation. */
+  readonly continue?: boolean;
+  /** Whether warnings are violations. */
+  readonly strict?: boolean;
+  /** How much of a counterexample the details show. */
+  readonly trace?: CardOptions["trace"];
+}
+
+export function checksOfResult(result: JobResult, options: CheckListOptions = {}): readonly Checked[] {
+  const { job, verdict, expectation, mismatch } = result;
+  const compared = expectation ?? mismatch;
+  const checks = [
+    ...(expectation ? [] : checksOfVerdict(result, options)),
+    ...(compared ? [checkOfExpectation(expectationText(compared, verdict), result, options)] : []),
+    ...checksAfterSearch(result, options),
+  ];
+  const isInterrupted = result.unfinished.some(({ limit }) => limit === "interrupted");
+  if (isInterrupted && conclusionOf(checks).exit !== exitCodes.interrupted)
+    checks.push({
+      ...subjectOf(result, "the rest of the check"),
+      ...undecided({ limit: "interrupted", findings: [] }),
+    });
+  return checks.map((check, at) => ({
+    ...check,
+    ...(at === 0 ? { seconds: verdict.statistics.seconds } : {}),
+    ...(job.member.length === 0 ? {} : { name: `${check.name} for ${job.member.join(", ")}` }),
+  }));
+}
+
+/** Items without a place of their own point at the configuration, which is the model's name where the file has no `check`. */
+const subjectOf = ({ job }: JobResult, name: string): CheckSubject => ({
+  suite: job.name,
+  file: job.path,
+  name,
+  place: job.configuration.span,
+});
+
+/** The outcome of an item that the search left open. */
+function undecided({ limit, findings }: Pick<Verdict, "limit" | "findings">): CheckOutcome {
+  if (limit === "interrupted") return { verdict: "undecided", reason: limitTexts[limit], cause: "interrupt" };
+  if (limit === undefined && findings.length > 0)
+    return { verdict: "undecided", reason: "the search ended at the first violation", cause: "violation" };
+  return { verdict: "undecided", reason: limit === undefined ? "the search did not decide it" : limitTexts[limit] };
+}
+
+function checkOfExpectation(
+  { expected, found, met }: ExpectationText,
+  result: JobResult,
+  options: CheckListOptions,
+): Checked {
+  const subject = subjectOf(result, `expect ${expected}`);
+  if (met === true) return { ...subject, verdict: "holds" };
+  const details = detailsOf(result.verdict.findings, result, options);
+  return met === false
+    ? { ...subject, details, verdict: "violated", rule: "expectation", reason: `expected ${expected}; found ${found}` }
+    : { ...subject, details, ...undecided({ limit: result.verdict.limit, findings: [] }) };
+}
+
+/** One item for each property, for deadlock and for model errors. The items that `job.wanted` excludes are not listed. */
+export function checksOfVerdict(result: JobResult, options: CheckListOptions = {}): readonly Checked[] {
+  const { job, verdict } = result;
+  const { findings, limit } = verdict;
+  const violated = (name: string, finding: Finding, place?: CheckSubject["place"]): Checked => ({
+    ...subjectOf(result, name),
+    ...(place ? { place } : {}),
+    details: detailsOf([finding], result, options),
+    verdict: "violated",
+    rule: ruleOf(finding),
+    reason: account(finding, result.machine).title,
+    // An invariant that is decided on the graph of behaviours is still a safety property.
+    exit:
+      ruleOf(finding) === "liveness" && finding.kind !== "deadlock" && finding.property?.kind === "invariant"
+        ? exitCodes.safety
+        : undefined,
+  });
+  const results = new Map(verdict.properties.map(({ name, verdict: found }) => [name, found]));
+  const properties = [...job.model.properties, ...job.model.behaviours.properties].flatMap(
+    ({ name, kind, span }): readonly Checked[] => {
+      const own = findings.filter((item) => item.kind !== "error" && "property" in item && item.property.name === name);
+      if (own.length > 0) return own.map((finding) => violated(`${kind} ${name}`, finding, span));
+      const subject = { ...subjectOf(result, `${kind} ${name}`), place: span };
+      return [{ ...subject, ...(results.get(name) === "holds" ? holds : undecided(verdict)) }];
+    },
+  );
+  const declared = new Set([...job.model.properties, ...job.model.behaviours.properties].map(({ name }) => name));
+  const builtIn = findings.flatMap((finding) =>
+    finding.kind === "deadlock" || finding.kind === "error" || declared.has(finding.property.name)
+      ? []
+      : violated(`${finding.property.kind} ${finding.property.name}`, finding, finding.property.span),
+  );
+  // These two limits leave a property open after all states have been visited.
+  const isOfProperty =
+    (limit === "bounds" || limit === "formula") && properties.some((one) => one.verdict === "undecided");
+  const isExplored = (limit === undefined || isOfProperty) && (findings.length === 0 || options.continue === true);
+  const absenceOf = (kind: "deadlock" | "error", name: string): readonly Checked[] => {
+    const own = findings.filter((finding) => finding.kind === kind);
+    if (own.length === 0) return [{ ...subjectOf(result, name), ...(isExplored ? holds : undecided(verdict)) }];
+    return own.map((finding) => violated(name, finding, finding.kind === "error" ? finding.failure.span : undefined));
+  };
+  return [
+    ...properties,
+    ...builtIn,
+    ...(looksFor("deadlock", job) ? absenceOf("deadlock", "no deadlock") : []),
+    ...absenceOf("error", "no model error"),
+  ];
+}
+
+const holds: CheckOutcome = { verdict: "holds" };
+
+/** Scenarios, warnings and measurements. They share the search's time limit. */
+export function checksAfterSearch(result: JobResult, { strict }: CheckListOptions): readonly Checked[] {
+  const { job, runs, warnings, unfinished } = result;
+  const scenarios = runs.map((run) => checkOfScenario(job, run));
+  const open = unfinished
+    .filter(({ task }) => task !== "warnings" || strict)
+    .map(({ task, limit }) => ({ ...subjectOf(result, task), ...undecided({ limit, findings: [] }) }));
+  const about = { suite: job.name, file: job.path };
+  return [...scenarios, ...open, ...(strict ? warnings : []).map((warning) => checkedWarning(warning, about))];
+}
+
+export function checkOfScenario({ name: suite, path: file }: Job, { run, failure }: RunResult): Checked {
+  const subject = { suite, file, name: `run ${run.name}`, place: failure?.span ?? run.span };
+  if (!failure) return { ...subject, verdict: "holds" };
+  return { ...subject, verdict: "violated", rule: "scenario", reason: failure.message, exit: exitCodes.missed };
+}
+
+function ruleOf(finding: Finding): CheckRule {
+  switch (finding.kind) {
+    case "violated":
+      return "safety";
+    case "unreached":
+    case "deadlock":
+    case "liveness":
+      return finding.kind;
+    case "impossible":
+      return "liveness";
+    case "error":
+      return finding.failure.kind === "assertion" ? "assertion" : "model-error";
+  }
+}
+
+function detailsOf(
+  findings: readonly Finding[],
+  { job, machine }: JobResult,
+  { trace = { full: false } }: CheckListOptions,
+): CheckSubject["details"] {
+  if (findings.length === 0) return undefined;
+  const options = { width: 100, paint: createPaint(false), trace, shortest: true, path: job.path };
+  return () => findings.map((finding) => card(account(finding, machine), options)).join("\n\n");
+}

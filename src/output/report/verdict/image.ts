@@ -1,0 +1,34 @@
+/** The step that breaks a refinement, for programs: what the abstract model makes of it, and which guard is in the way. */
+import { positionAt, type Span } from "../../../base/source/index.ts";
+import type { Account, Snapshot } from "../../../checker/counterexample/index.ts";
+
+export function imageJson({ image, owed }: Account): Readonly<Record<string, unknown>> | undefined {
+  const place = ({ source, start }: Span) => `${source.path}:${positionAt(source, start).line}`;
+  if (owed) {
+    const { model, strength, condition, span, here, enabled } = owed;
+    return {
+      model,
+      owed: { strength, condition, source: place(span), enabled, ...(here ? { state: valuesOf(here) } : {}) },
+    };
+  }
+  if (!image) return undefined;
+  const { model, before, after, nearest } = image;
+  const refusal = nearest?.refusal;
+  return {
+    model,
+    ...(before ? { before: valuesOf(before) } : {}),
+    after: valuesOf(after),
+    ...(nearest
+      ? {
+          nearest: {
+            action: nearest.action,
+            ...(nearest.instead.length === 0 ? {} : { instead: nearest.instead }),
+            ...(refusal ? { reason: refusal.reason, source: place(refusal.span) } : {}),
+          },
+        }
+      : {}),
+  };
+}
+
+const valuesOf = ({ groups }: Snapshot): Readonly<Record<string, readonly string[]>> =>
+  Object.fromEntries(groups.map(({ owner, values }) => [owner, values]));

@@ -1,0 +1,196 @@
+/**
+ * Results for programs: `{schema, exit, results, diagnostics, checks}`. There is always exactly one document, also when something is
+ * wrong with the input. Numbers are TLC's: `states` distinct, `transitions` with initial states counted, `depth` counting
+ * the initial state as 1.
+ */
+
+import {
+  commandLinePath,
+  type Diagnostic,
+  type Fix,
+  positionAt,
+  type Span,
+  spanText,
+} from "../../../base/source/index.ts";
+import {
+  fullNetworkHint,
+  fullNetworkOf,
+  type ItfDocument,
+  type SymmetryUse,
+  type Verdict,
+  verdictKind,
+} from "../../../checker/counterexample/index.ts";
+import type { Failure } from "../../../checker/interpreter/index.ts";
+import { type Model, namedOrders } from "../../../language/ir/index.ts";
+import { type Conclusion, checkItems } from "../checks/conclusion.ts";
+import { jsonText } from "../text/foreign.ts";
+import type { ExpectationText } from "./expectation.ts";
+import { within } from "./verdict-line.ts";
+
+/** Release 0f38c42 listed the properties of kinds that it could not decide. There are no such kinds today. */
+const legacyResultFields = { unchecked: [] };
+
+const schema = "lockstep/check/1";
+
+export interface JsonResult {
+  readonly file: string;
+  readonly model: string;
+  readonly config: string;
+  readonly params: Readonly<Record<string, string | number | boolean>>;
+  readonly verdict: string;
+  readonly [name: string]: unknown;
+}
+
+/** What a run adds to its verdict. */
+interface JsonExtras {
+  readonly file: string;
+  readonly config: string;
+  /** Of a family: what `--set` needs to check this member alone. */
+  readonly member?: readonly string[];
+  readonly trace?: ItfDocument;
+  readonly again?: readonly ItfDocument[];
+  /** Behaviours that show what is `possible`, in the order of the properties. */
+  readonly witnesses?: readonly ItfDocument[];
+  /** What the file expects, in its words, and what was found. */
+  readonly expected?: ExpectationText;
+  /** As of `jsonDiagnostic`. */
+  readonly warnings?: readonly Readonly<Record<string, unknown>>[];
+  /** With `--profile` and `--coverage`. */
+  readonly profile?: Readonly<Record<string, unknown>>;
+  readonly coverage?: Readonly<Record<string, unknown>>;
+  /** With `--simulate`. */
+  readonly simulation?: Readonly<Record<string, unknown>>;
+  /** How the step that breaks a refinement looks to the abstract model, or what is not fair to it. */
+  readonly image?: Readonly<Record<string, unknown>>;
+  readonly runs: readonly { readonly name: string; readonly passed: boolean }[];
+}
+
+function errorJson(failure: Failure, model: Model): Readonly<Record<string, unknown>> {
+  const network = fullNetworkOf(failure, model);
+  const { rule, message, span } = failure;
+  return { rule, message, ...position(span), ...(network && { hint: fullNetworkHint(network), network }) };
+}
+
+export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): JsonResult {
+  const { statistics } = verdict;
+  const orders = namedOrders(model);
+  const first = verdict.findings[0];
+  const verdicts = new Map(verdict.properties.map((item) => [item.name, item.verdict]));
+  const held = new Map(verdict.properties.map((item) => [item.name, item.heldUp]));
+  const property = first && "property" in first ? first.property?.name : undefined;
+  return {
+    file: extras.file,
+    model: model.name,
+    config: extras.config,
+    ...(extras.member?.length ? { member: extras.member } : {}),
+    params: Object.fromEntries(model.parameters.map((parameter) => [parameter.name, plain(parameter.shown)])),
+    verdict: verdictKind(verdict),
+    ...(property === undefined ? {} : { property }),
+    ...(extras.image === undefined ? {} : { image: extras.image }),
+    ...(verdict.limit === undefined ? {} : { limit: verdict.limit }),
+    ...(verdict.outOfMemoryAt === undefined ? {} : { restart: { reason: "memory", states: verdict.outOfMemoryAt } }),
+    ...(verdict.found ? { found: verdict.found } : {}),
+    ...(first?.kind === "error" ? { error: errorJson(first.failure, model) } : {}),
+    ...(verdict.isRetraced ? { retraced: true } : {}),
+    states: statistics.states,
+    transitions: statistics.transitions,
+    depth: statistics.depth,
+    seconds: Math.round(statistics.seconds * 1000) / 1000,
+    ...(statistics.cpuSeconds === undefined ? {} : { cpuSeconds: rounded(statistics.cpuSeconds, 3) }),
+    ...(statistics.peakMemory === undefined ? {} : { peakMemory: statistics.peakMemory }),
+    ...(statistics.bytesPerState === undefined ? {} : { bytesPerState: rounded(statistics.bytesPerState, 2) }),
+    ...(statistics.collision === undefined ? {} : { collision: statistics.collision }),
+    ...(verdict.symmetry === undefined ? {} : { symmetry: symmetryJson(verdict.symmetry) }),
+    ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),
+    cut: statistics.cut,
+    within: within(model, statistics),
+    ...legacyResultFields,
+    ...(model.exceptions.length === 0
+      ? {}
+      : { exceptions: model.exceptions.map(({ theory, axiom, because }) => ({ theory, axiom, because })) }),
+    ...(model.removed.length === 0
+      ? {}
+      : { removed: model.removed.map(({ name, model: base, because }) => ({ name, model: base, because })) }),
+    properties: [...model.properties, ...model.behaviours.properties].map((item) => ({
+      name: item.name,
+      kind: item.kind,
+      verdict: verdicts.get(item.name) ?? "unknown",
+      ...(held.get(item.name) === undefined ? {} : { heldUp: held.get(item.name) }),
+      source: source(item.span),
+      cites: item.cites.map((citation) => citation.texts),
+    })),
+    ...(extras.runs.length === 0 ? {} : { runs: extras.runs }),
+    ...(extras.expected === undefined ? {} : { expectation: extras.expected }),
+    ...(extras.profile === undefined ? {} : { profile: extras.profile }),
+    ...(extras.coverage === undefined ? {} : { coverage: extras.coverage }),
+    ...(extras.simulation === undefined ? {} : { simulation: extras.simulation }),
+    ...(extras.trace === undefined ? {} : { trace: extras.trace }),
+    ...(extras.warnings === undefined || extras.warnings.length === 0 ? {} : { warnings: extras.warnings }),
+    ...(extras.witnesses === undefined || extras.witnesses.length === 0 ? {} : { witnesses: extras.witnesses }),
+    ...(extras.again === undefined || extras.again.length === 0 ? {} : { furtherTraces: extras.again }),
+  };
+}
+
+function symmetryJson({ types, refused, exact }: SymmetryUse): Readonly<Record<string, unknown>> {
+  return {
+    types,
+    ...(types.length === 0 ? {} : { exact }),
+    refused: refused.map(({ type, reason, span }) => ({
+      ...(type === undefined ? {} : { type }),
+      reason,
+      ...(span ? { source: source(span) } : {}),
+    })),
+  };
+}
+
+const rounded = (number: number, digits: number): number => Number(number.toFixed(digits));
+
+function plain(shown: string): string | number | boolean {
+  if (/^-?\d{1,15}$/.test(shown)) return Number(shown);
+  return shown === "True" ? true : shown === "False" ? false : shown;
+}
+
+function position(span: Span): { readonly file: string; readonly line: number; readonly column: number } {
+  return { file: span.source.path, ...positionAt(span.source, span.start) };
+}
+
+function source(span: Span): string {
+  const { file, line } = position(span);
+  return `${file}:${line}`;
+}
+
+/** Lines and columns count from 1; the end is not part of it. */
+export function jsonRange(span: Span) {
+  const end = positionAt(span.source, span.end);
+  return { ...position(span), endLine: end.line, endColumn: end.column };
+}
+
+export const jsonFix = ({ title, edits }: Fix) => ({
+  title,
+  edits: edits.map(({ span, text }) => ({ ...jsonRange(span), oldText: spanText(span), newText: text })),
+});
+
+export function jsonDiagnostic(diagnostic: Diagnostic): Readonly<Record<string, unknown>> {
+  const { rule, span, message, expected, found, hint, fix, related } = diagnostic;
+  return {
+    rule,
+    message,
+    ...(span ? jsonRange(span) : {}),
+    ...(expected === undefined ? {} : { expected }),
+    ...(found === undefined ? {} : { found }),
+    ...(hint === undefined ? {} : { hint }),
+    ...(fix && span?.source.path !== commandLinePath ? { fix: jsonFix(fix) } : {}),
+    ...(related === undefined
+      ? {}
+      : { related: related.map((item) => ({ message: item.message, ...position(item.span) })) }),
+  };
+}
+
+export function jsonDocument(
+  results: readonly JsonResult[],
+  diagnostics: readonly Diagnostic[],
+  { exit, checks }: Conclusion,
+  more: Readonly<Record<string, unknown>> = {},
+): string {
+  return `${jsonText({ schema, exit, results, diagnostics: diagnostics.map(jsonDiagnostic), ...more, checks: checkItems(checks) }, 2)}\n`;
+}

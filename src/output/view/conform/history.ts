@@ -1,0 +1,96 @@
+/** A history as a run: a lane for each client, a step for each call and answer, up to the answer that no order explains. */
+import type { PartitionResult } from "../../../conformance/index.ts";
+import {
+  anomalyWords,
+  type HistoryAccount,
+  historyChecks,
+  historyWords,
+  mostSections,
+  sectionOf,
+} from "../../report/conform/index.ts";
+import { plural, verdictTone } from "../../report/index.ts";
+import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
+import { labelledLines } from "../run/cards.ts";
+import type { RemarkData, ResultData, RunData, StepData } from "../run/data.ts";
+
+export function historyData(account: HistoryAccount): ResultData {
+  const { path, result } = account;
+  const { verdict, size, notes, remarks, hint } = historyWords(account);
+  const violated = result.partitions.find(({ violation }) => violation);
+  const all = violated
+    ? [violated]
+    : result.partitions.filter(({ outcome, order }) => outcome === "explained" && order.length > 0);
+  const left = all.length - mostSections;
+  return {
+    ...emptyResult,
+    name: path,
+    tone: verdictTone(historyChecks(account)),
+    verdict,
+    figures: size.split(" · "),
+    notes: [
+      ...notes.map((text) => ({ text, tone: "open" as const })),
+      ...remarks.map((text) => ({ text })),
+      ...(left > 0 ? [{ text: `${plural(left, "more key")} not drawn` }] : []),
+    ],
+    runs: all.slice(0, mostSections).map((partition) => runOf(partition, account.object, hint)),
+  };
+}
+
+function runOf(partition: PartitionResult, object: string, hint: string | undefined): RunData {
+  const { violation } = partition;
+  const { title, bars, note } = sectionOf(partition);
+  const events = bars
+    .flatMap((bar) => [
+      { bar, time: bar.operation.begin, isAnswer: false },
+      ...(bar.operation.outcome === "pending" ? [] : [{ bar, time: bar.operation.end, isAnswer: true }]),
+    ])
+    .filter(({ time }) => !violation || time <= violation.operation.end)
+    .sort((a, b) => a.time - b.time);
+  const stepOf = (bar: (typeof bars)[number], isAnswer: boolean) =>
+    events.findIndex((event) => event.bar === bar && event.isAnswer === isAnswer) + 1;
+  // What has been answered has happened, and so has all that the order has before it.
+  let happened = (bars[0]?.place ?? 0) - 1;
+  const stateNow = () => {
+    const value = violation?.order[happened]?.state;
+    return { groups: value === undefined ? [] : [{ owner: "", values: [{ name: object, value }] }], inFlight: [] };
+  };
+  const steps: StepData[] = [{ ...startStep, state: stateNow() }];
+  for (const { bar, isAnswer } of events) {
+    const { operation, text, place, role } = bar;
+    if (isAnswer) happened = Math.max(happened, place ?? happened);
+    steps.push({
+      ...emptyStep,
+      label: String(isAnswer ? operation.lastLine : operation.firstLine),
+      process: operation.client,
+      action: isAnswer ? text : `calls ${text.split(" → ")[0]}`,
+      fails: (isAnswer && role === "failed") || undefined,
+      changes: isAnswer && place !== undefined ? [`number ${place + 1} in the order`] : [],
+      state: stateNow(),
+    });
+  }
+  return withLanes({
+    ...emptyRun,
+    ...(!violation && { kind: "witness", tone: "good" }),
+    title: violation ? `no order explains ${violation.text}` : `an order explains ${title || "it"}`,
+    extent: ["by line of the file", note].filter(Boolean).join(", "),
+    steps,
+    operations: bars.map((bar) => ({
+      client: bar.operation.client,
+      text: bar.text,
+      begin: stepOf(bar, false),
+      end: stepOf(bar, true) || undefined,
+      order: bar.place === undefined ? undefined : bar.place + 1,
+      fails: bar.role === "failed" || undefined,
+    })),
+    remarks: remarksOn(partition, hint),
+  });
+}
+
+function remarksOn(partition: PartitionResult, hint: string | undefined): readonly RemarkData[] {
+  if (!partition.violation) return [];
+  const { fails, note, or, open, hindered } = anomalyWords(partition, partition.violation);
+  const reasons = hindered.map(
+    ({ operation, text, reasons }) => `${text} by ${operation.client}: ${reasons.join("; ")}`,
+  );
+  return labelledLines({ fails, note, or, open: [open, ...reasons], hint });
+}

@@ -1,0 +1,195 @@
+/**
+ * A log beside its model: the last steps of the model that explain it, each with its line, and then the events that nothing
+ * explains.
+ */
+
+import { messageText, shower, stateAt } from "../../../checker/counterexample/index.ts";
+import type { Machine } from "../../../checker/interpreter/index.ts";
+import {
+  type BlockedEvent,
+  type Conformance,
+  type LogPosition,
+  type Prefix,
+  showJson,
+  variablesOf,
+} from "../../../conformance/index.ts";
+import type { Property } from "../../../language/ir/index.ts";
+import {
+  type ConformanceAccount,
+  conformanceWords,
+  itemName,
+  logChecks,
+  reasonLines,
+} from "../../report/conform/index.ts";
+import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
+import { emptyResult, emptyStep } from "../run/blank.ts";
+import { labelledLines } from "../run/cards.ts";
+import type { AskedData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
+import { withFormula } from "../run/formula.ts";
+import { lineRange, mistakeData } from "../run/places.ts";
+import { liveTrace } from "../run/trace-run.ts";
+import { markLate } from "../run/traffic.ts";
+import { affordableAlternatives, askedSteps, ifAffordable } from "./asking.ts";
+
+export const shownMoves = 100;
+/** A network that is a set has all that was ever sent. */
+const mostInFlight = 40;
+
+export function logData(account: ConformanceAccount): ResultData {
+  const { path, conformance } = account;
+  const { tone, verdict, figures, notes, undecided, warnings, broken, unfinished, explained, remedies } =
+    conformanceWords(account);
+  const { recent, rejection, damage, attempt } = conformance;
+  const checks = logChecks(account);
+  /** Of the first check alone: whether the log conforms. */
+  const own = verdictTone(checks.slice(0, 1));
+  const runs: RunData[] = [];
+  const [wrong] = broken;
+  const [prefix] = rejection?.prefixes ?? [];
+  if (prefix) {
+    const line = conformance.result.verdict === "rejected" && prefix.blocked[0]?.item.line;
+    const run = rejectedRun(prefix, conformance, line ? `nothing explains line ${line}` : verdict);
+    runs.push({
+      ...run,
+      tone: own,
+      remarks: [...run.remarks, ...labelledLines({ why: unfinished, explained, hint: remedies })],
+    });
+  }
+  if (recent.length > 0 && wrong) {
+    const run = runAlong(recent, conformance, `${wrong.what} ${wrong.how}`, conformance.path.broken?.property);
+    runs.push({ ...run, tone: "bad", place: lineRange(wrong.span) });
+  } else if (recent.length > 0 && !prefix)
+    runs.push({ ...runAlong(recent, conformance, verdict), kind: "witness", tone });
+  return {
+    ...emptyResult,
+    name: path,
+    path: attempt.machine.model.path,
+    tone,
+    verdict,
+    figures,
+    notes: [
+      ...broken.map(({ what, how }) => ({ text: `${what} ${how}`, tone: "bad" as const })),
+      ...undecided.map((text) => ({ text, tone: "open" as const })),
+      ...notes.map((text) => ({ text })),
+    ],
+    asked: checks.map(askedData),
+    warnings: [
+      ...warnings.map((message) => ({ message })),
+      ...damage.map(({ span, ...rest }) =>
+        mistakeData({ ...rest, message: `${span ? `line ${lineRange(span).first}: ` : ""}${rest.message}` }),
+      ),
+    ],
+    runs,
+  };
+}
+
+function askedData(check: Checked): AskedData {
+  const { name, verdict, place } = check;
+  const answer = verdict === "undecided" || verdict === "not requested" ? `${verdict}: ${check.reason}` : verdict;
+  return { name, tone: verdictTone([check]), answer, ...(place && "source" in place && { place: lineRange(place) }) };
+}
+
+function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): RunData {
+  const { machine } = conformance.attempt;
+  const way = [...wayTo(prefix.from, conformance.recent), ...prefix.onward];
+  const run = runAlong(way, conformance, title);
+  const [steps, messages] = [[...run.steps], [...run.messages]];
+  const { state, alternatives } = steps.at(-1)!;
+  const skipped = prefix.explained - way.at(-1)!.explained;
+  if (skipped > 0)
+    steps.push({ ...emptyStep, label: "…", process: "–", action: `${plural(skipped, "event")} not shown`, state });
+  for (const blocked of prefix.blocked) {
+    const { item, mismatches, refusals, nearest } = blocked;
+    const end = steps.push({ ...refusedStep(blocked, conformance), state, ...(skipped === 0 && { alternatives }) }) - 1;
+    const envelope = (mismatches[0]?.steps[0] ?? refusals[0])?.label.envelope;
+    if (!envelope || nearest || item.kind !== "event" || !item.event.msg?.received) continue;
+    const text = messageText(envelope, shower(machine));
+    const at = messages.findIndex(
+      (one) => one.fate === "in flight" && one.from === envelope.from && one.to === envelope.to && one.text === text,
+    );
+    if (at >= 0) messages[at] = { ...messages[at]!, end, fate: "received" };
+  }
+  const remarks = prefix.blocked.flatMap((blocked) => reasonsAgainst(blocked, machine));
+  return { ...run, place: remarks[0]?.place, steps, messages: markLate(messages), remarks };
+}
+
+function reasonsAgainst(blocked: BlockedEvent, machine: Machine): readonly RemarkData[] {
+  const { item, node, source, mismatches } = blocked;
+  const reasons = reasonLines({ ...blocked, mismatches: [] }, machine, Number.POSITIVE_INFINITY);
+  const differ = mismatches[0]?.differences.map(
+    ({ name, when, logged, model }) =>
+      `${name}${when === "before" ? ", before" : ""}: ${logged} in the log, ${model} in the model`,
+  );
+  const lines = [`line ${item.line}: ${itemName(item, node)}`, ...reasons.map((line) => line.trim())];
+  return [{ label: "fails", lines, place: source && lineRange(source) }, ...labelledLines({ differ })];
+}
+
+/** A place knows its way back as far as that was not certain. */
+function wayTo(last: LogPosition, certain: readonly LogPosition[]): readonly LogPosition[] {
+  const way = [last];
+  for (let at = last.before; at && way.length <= shownMoves; at = at.before) way.unshift(at);
+  return [...certain.slice(0, Math.max(0, certain.indexOf(way[0]!))), ...way].slice(-shownMoves - 1);
+}
+
+function runAlong(
+  [first, ...rest]: readonly LogPosition[],
+  { attempt: { machine } }: Conformance,
+  title: string,
+  broken?: Property,
+): RunData {
+  const { state: initial, depth, explained } = first!;
+  const taken = rest.flatMap(({ via }) => (via?.steps ?? []).map((step) => ({ step, line: via?.item?.line })));
+  const trace = { model: machine.model, initial, steps: taken.map(({ step }) => step) };
+  const plain = liveTrace(trace, machine, title).data;
+  const data =
+    (broken &&
+      canEvaluate(broken, machine) &&
+      ifAffordable(machine, () => withFormula(plain, trace, broken, machine))) ||
+    plain;
+  return {
+    ...data,
+    kind: "finding",
+    extent: `by line of the log${explained > 0 ? `, without the first ${plural(explained, "event")}` : ""}`,
+    steps: data.steps.map((step, at) => ({
+      ...step,
+      ...(at > 0 ? { label: String(taken[at - 1]!.line ?? "–") } : depth > 0 && { changes: [] }),
+      state: abridged(step.state),
+      ...(taken.length - at < askedSteps && {
+        alternatives: affordableAlternatives(stateAt(trace, at), machine, trace.steps[at]?.label),
+      }),
+    })),
+  };
+}
+
+/** The states along a log lack what no step depends on, such as ghosts. */
+const canEvaluate = ({ formula, abstraction }: Property, { model }: Machine): boolean =>
+  !abstraction && [...variablesOf(formula)].every((variable) => model.variables.includes(variable));
+
+function abridged({ groups, inFlight }: StateData): StateData {
+  const more = inFlight.length - mostInFlight;
+  return { groups, inFlight: more > 0 ? [...inFlight.slice(0, mostInFlight), `… and ${count(more)} more`] : inFlight };
+}
+
+/** As the log tells it. */
+function refusedStep({ node, item, source }: BlockedEvent, { attempt }: Conformance): StepData {
+  const step = {
+    ...emptyStep,
+    label: String(item.line),
+    process: attempt.moves.around.matcher.member(node),
+    fails: true,
+    places: source ? [lineRange(source)] : [],
+  };
+  if (item.kind !== "event") return { ...step, action: item.kind === "gap" ? "gap" : item.fault.fault };
+  const { action, input, set = {}, msg: { received, sent = [] } = {} } = item.event;
+  const text = ({ message, fields }: (typeof sent)[number]) =>
+    `${message}${showJson(fields ?? {}).replace(/^\{\}$/, "")}`;
+  return {
+    ...step,
+    action: [action ?? input ?? (received ? `on ${received.message}` : "a step")].flat().join(", "),
+    changes: Object.entries(set).map(([name, value]) => `${name} := ${showJson(value)}`),
+    messages: [
+      ...(received ? [`received ${text(received)} from ${received.from}`] : []),
+      ...sent.map((one) => `${one.from} ─${text(one)}→ ${one.to}`),
+    ],
+  };
+}

@@ -1,0 +1,182 @@
+/**
+ * A simulated run that breaks a rule: as on its card, the last happenings that can have had an influence, by virtual
+ * milliseconds. Of their messages, those are drawn that one of them receives, or that the network has lost.
+ */
+import { processesOf } from "../../../conformance/lockstep/index.ts";
+import {
+  type Chronicle,
+  memoryValues,
+  type Occurrence,
+  operationText,
+  runRow,
+  type SimulatedFailure,
+  typedText,
+} from "../../../conformance/simulation/index.ts";
+import { failedRunWords, type SimulatedRuns, simulatedChecks, simulatedRunsWords } from "../../report/conform/index.ts";
+import { count } from "../../report/index.ts";
+import { emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
+import { labelledLines } from "../run/cards.ts";
+import type { MessageData, NamedValue, OperationData, ResultData, RunData, StepData } from "../run/data.ts";
+import { markLate } from "../run/traffic.ts";
+import { codeVerdict, partingRun } from "./parting.ts";
+
+const mostShown = 100;
+
+export function simulatedData(runs: SimulatedRuns): ResultData {
+  const { failure } = runs.result;
+  return {
+    ...codeVerdict(simulatedRunsWords(runs), simulatedChecks(runs), runs.result.warnings),
+    name: runs.code,
+    path: runs.isPlayed ? runs.model.path : undefined,
+    runs: failure ? [runOf(failure, runs)] : [],
+  };
+}
+
+type Split = Chronicle["splits"][number];
+/** 0 for what was before the first one that is shown. */
+type StepOf = (occurrence: Occurrence | undefined) => number;
+
+function runOf({ seed, account, violation }: SimulatedFailure, { again, model }: SimulatedRuns): RunData {
+  if (account.kind === "walk") return partingRun(account.walk, again, `seed ${seed}`);
+  const { chronicle, scene } = account.run.course();
+  const shown = chronicle.leadingTo(violation.about, mostShown);
+  const [first = 0, last = 0] = [shown[0]?.number, shown.at(-1)?.number];
+  const standing = chronicle.splits.findLast(({ after }) => after < first);
+  const splits = chronicle.splits.filter((one) =>
+    one === standing ? one.side.length > 0 : first <= one.after && one.after < last,
+  );
+  const timeOf = (event: Occurrence | Split) => ("side" in event ? event.after + 0.5 : event.number);
+  const events = [...shown, ...splits].sort((a, b) => timeOf(a) - timeOf(b));
+  const stepOf: StepOf = (occurrence) => events.indexOf(occurrence!) + 1;
+  const nodes = scene.nodes.map(({ me }) => me.name);
+  // A node may be several processes of the model.
+  const laneOf = (name: string) => scene.nodes.find(({ me }) => processesOf(me).includes(name))?.me.name ?? name;
+  const kindOf = (node: string) => model.processes.find(({ members }) => members.includes(node))?.name ?? "nodes";
+  const { title, extent, remarks } = failedRunWords(account.run, seed);
+  const failing = violation.kind === "goal" ? undefined : shown.at(-1);
+  return withLanes({
+    ...emptyRun,
+    title,
+    extent: `${extent}; ${shown.length < mostShown ? "the" : "the last"} events that led there, by ms`,
+    lanes: [...new Set(nodes.map(kindOf))].map((kind) => ({
+      kind,
+      members: nodes.filter((node) => kindOf(node) === kind),
+    })),
+    steps: stepsOf(events, nodes, failing),
+    messages: messagesOf(shown, chronicle, stepOf, laneOf),
+    operations: operationsOf(shown, stepOf, failing),
+    remarks: labelledLines({ ...remarks, again }),
+  });
+}
+
+function stepsOf(
+  events: readonly (Occurrence | Split)[],
+  nodes: readonly string[],
+  failing?: Occurrence,
+): readonly StepData[] {
+  const memories = new Map<string, readonly NamedValue[]>();
+  for (const event of events)
+    if ("what" in event && event.what.kind === "step" && !memories.has(event.who))
+      memories.set(event.who, memoryValues(event.what.call.before));
+  const stateNow = () => ({
+    groups: nodes.flatMap((owner) => (memories.has(owner) ? { owner, values: memories.get(owner)! } : [])),
+    inFlight: [],
+  });
+  const start = { ...startStep, state: stateNow() };
+  const steps = events.map((event): StepData => {
+    const step = { ...emptyStep, label: count(Math.round(event.at)) };
+    if ("side" in event) {
+      const kind = event.side.length > 0 ? "partition" : "heal";
+      const sides = [false, true].map((isCutOff) => nodes.filter((node) => event.side.includes(node) === isCutOff));
+      const more = kind === "partition" && { sides, changes: [`cut off: ${event.side.join(", ")}`] };
+      return { ...step, ...more, kind, process: "network", action: kind, state: stateNow() };
+    }
+    const { who, what: action, changes, sent } = runRow(event);
+    const { what } = event;
+    const restarts = what.kind === "step" && what.call.input.type === "restart" && !what.isMessage;
+    const kind = what.kind === "fault" ? what.fault : restarts ? "restart" : "step";
+    if (what.kind === "step") memories.set(who, memoryValues(what.call.after));
+    else if (kind === "crash") memories.set(who, [{ name: "down" }]);
+    return {
+      ...step,
+      kind,
+      process: who,
+      action,
+      changes,
+      messages: sent,
+      fails: event === failing || undefined,
+      state: stateNow(),
+    };
+  });
+  return [start, ...steps];
+}
+
+function messagesOf(
+  shown: readonly Occurrence[],
+  chronicle: Chronicle,
+  stepOf: StepOf,
+  laneOf: (name: string) => string,
+): readonly MessageData[] {
+  const all: MessageData[] = [];
+  const words = (message: Parameters<typeof typedText>[0]) => ({ name: message.type, text: typedText(message) });
+  /** Positions by sending and receiver. */
+  const arrived = new Map<string, number>();
+  for (const occurrence of shown) {
+    const { who, what, cause = 0, lost = [] } = occurrence;
+    const [sender, end] = [chronicle.numbered(cause), stepOf(occurrence)];
+    // The cause of a timer is its own node.
+    const input = what.kind === "step" && (what.isMessage || sender?.who !== who) ? what.call.input : undefined;
+    const isAnswer = what.kind === "client" && what.line.operation !== "invoke";
+    const message = isAnswer ? sender?.sent.find(({ to }) => to === who)?.message : input;
+    if (sender && message) {
+      const key = `${cause} ${who} ${typedText(message)}`;
+      // Clients ask again without a happening of their own.
+      const original = sender.what.kind === "client" ? undefined : arrived.get(key);
+      const origin = original === undefined ? "sent" : "doubled";
+      arrived.set(key, original ?? all.length);
+      all.push({
+        from: sender.who,
+        to: who,
+        ...words(message),
+        origin,
+        original,
+        begin: stepOf(sender),
+        end,
+        fate: "received",
+      });
+    }
+    for (const { to, message } of lost)
+      all.push({ from: who, to: laneOf(to), ...words(message), origin: "sent", begin: end, end, fate: "lost" });
+  }
+  // What the last one sends is often what is wrong.
+  const last = shown.at(-1);
+  for (const { to, message } of last?.sent ?? []) {
+    if (last?.lost?.some((one) => one.to === to && one.message === message)) continue;
+    all.push({
+      from: last!.who,
+      to: laneOf(to),
+      ...words(message),
+      origin: "sent",
+      begin: stepOf(last),
+      fate: "in flight",
+    });
+  }
+  return markLate(all);
+}
+
+function operationsOf(shown: readonly Occurrence[], stepOf: StepOf, failing?: Occurrence): readonly OperationData[] {
+  const lines = shown.flatMap((occurrence) =>
+    occurrence.what.kind === "client" ? { occurrence, ...occurrence.what.line } : [],
+  );
+  return lines.flatMap(({ occurrence, operation, client, id, call }) => {
+    if (operation !== "invoke") return [];
+    const answer = lines.find((one) => one.client === client && one.id === id && one.operation !== "invoke");
+    return {
+      client,
+      text: operationText(call, answer?.result),
+      begin: stepOf(occurrence),
+      end: answer && stepOf(answer.occurrence),
+      fails: (answer && answer.occurrence === failing) || undefined,
+    };
+  });
+}

@@ -1,0 +1,62 @@
+/** A property along its trace: whether it holds after each step, and the values that decide it in the end. */
+
+import {
+  type Closure,
+  culprits,
+  formulaText,
+  lastState,
+  stateAt,
+  stateBeforeLast,
+  stateReads,
+  type Trace,
+} from "../../../checker/counterexample/index.ts";
+import type { Machine } from "../../../checker/interpreter/index.ts";
+import { isAboutHistory, type Property, type TemporalProperty } from "../../../language/ir/index.ts";
+import type { RunData, StepData } from "./data.ts";
+import { showClosure } from "./expression.ts";
+import { lineRange } from "./places.ts";
+import { stateData } from "./state.ts";
+import { qualifiedValues } from "./words.ts";
+
+type FormulaAt = (step: number) => StepData["formula"];
+
+/** `run` is that of `trace`. */
+export function withFormula(
+  run: RunData,
+  trace: Trace,
+  property: Property | TemporalProperty,
+  machine: Machine,
+): RunData {
+  const formulaAt = formulaOn(trace, property, machine);
+  return {
+    ...run,
+    steps: run.steps.map((step, at) => ({ ...step, formula: formulaAt(at) })),
+    formula: { name: property.name, text: formulaText(property), place: lineRange(property.span) },
+  };
+}
+
+function formulaOn(trace: Trace, property: Property | TemporalProperty, machine: Machine): FormulaAt {
+  const reads = stateReads(decisive(trace, property, machine), machine, lastState(trace), stateBeforeLast(trace));
+  const shown = [...reads].map(([name, closure]) => ({ name, show: showClosure(closure, machine) }));
+  return (step) => {
+    const [state, old] = [stateAt(trace, step), step > 0 ? stateAt(trace, step - 1) : undefined];
+    const values = shown.map(({ name, show }) => ({ name, value: show(state, old) }));
+    if ("antecedents" in property || (property.kind === "step invariant" && !old)) return { values };
+    const result = machine.property(property, state, old);
+    const holds = "value" in result ? result.value : undefined;
+    if (!property.abstraction) return { holds, values };
+    // What a refinement reads is the state of the abstract model.
+    const image = machine.image(property);
+    const mapped = image.of(state);
+    return { holds, values: "value" in mapped ? qualifiedValues(stateData(mapped.value, image.machine)) : [] };
+  };
+}
+
+function decisive(trace: Trace, property: Property | TemporalProperty, machine: Machine): readonly Closure[] {
+  const { model } = machine;
+  // The insides of a monitor say nothing to people: the operations do.
+  if (property.kind === "refinement" || model.histories.some((one) => isAboutHistory(property, one, model))) return [];
+  if (!("antecedents" in property))
+    return culprits(machine, property.formula, lastState(trace), stateBeforeLast(trace));
+  return property.written ? [{ expression: property.written(), scope: { bindings: new Map() } }] : [];
+}

@@ -1,0 +1,31 @@
+/** Places in models as lines, and the texts of the files that they lie in. */
+import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
+import type { LineRange, MistakeData } from "./data.ts";
+
+/** Beside the data, which stays plain. */
+const texts = new WeakMap<object, string>();
+
+export function lineRange({ source, start, end }: Span): LineRange {
+  const [first, last] = [positionAt(source, start).line, positionAt(source, Math.max(start, end - 1)).line];
+  const range = { path: source.path, first, last };
+  texts.set(range, source.text);
+  return range;
+}
+
+/** The files that places anywhere in `data` lie in, by path. */
+export function filesIn(data: unknown): Readonly<Record<string, string>> {
+  const files = new Map<string, string>();
+  const visit = (part: unknown): void => {
+    if (typeof part !== "object" || part === null) return;
+    const text = texts.get(part);
+    if (text === undefined) Object.values(part).forEach(visit);
+    else files.set((part as LineRange).path, text);
+  };
+  visit(data);
+  return Object.fromEntries(files);
+}
+
+export function mistakeData({ message, expected, found, hint, span }: Omit<Diagnostic, "rule">): MistakeData {
+  const parts = [message, expected && `expected ${expected}`, found && `found ${found}`];
+  return { message: parts.filter(Boolean).join("; "), hint, place: span && lineRange(span) };
+}

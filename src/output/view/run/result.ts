@@ -1,0 +1,193 @@
+/** What a configuration or a family came to: the verdict with all that limits it, what was asked, and the runs. */
+
+import { type Span, spanText } from "../../../base/source/index.ts";
+import { type JobResult, looksFor, witnessesOf } from "../../../checker/checker/index.ts";
+import { type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
+import type { Machine } from "../../../checker/interpreter/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import {
+  type CheckListOptions,
+  checksOfResult,
+  checksOfVerdict,
+  coverageWords,
+  expectationOf,
+  type FamilySummary,
+  type Footnote,
+  footnotesOf,
+  type NoteRequest,
+  qualifiedName,
+  verdictParts,
+  verdictTone,
+  within,
+} from "../../report/index.ts";
+import { emptyResult } from "./blank.ts";
+import { liveFinding, liveScenario } from "./cards.ts";
+import type { AskedData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
+import { filesIn, lineRange, mistakeData } from "./places.ts";
+
+interface Options extends NoteRequest, CheckListOptions {
+  /** The command that shows it again. */
+  readonly again?: string;
+  /** Where scenarios can be asked for one by one, the verdict need not wait for pictures of those that pass. */
+  readonly failedScenariosOnly?: boolean;
+}
+
+const toneOf = (met: boolean | "unchecked"): Tone => (met === true ? "good" : met ? "open" : "bad");
+const tones = { faint: undefined, warning: "open", bad: "bad" } as const;
+const noteData = ({ text, style }: Footnote) => ({ text, tone: tones[style] });
+
+export function liveResult(result: JobResult, options: Options = {}): LiveResult {
+  const { job, machine, verdict, profile, simulation } = result;
+  const checks = checksOfResult(result, options);
+  const { text, size } = verdictParts(job.name, job.model, verdict, checks);
+  const notes: ResultData["notes"][number][] = footnotesOf(result, options).map(noteData);
+  const said = expectationOf(result);
+  if (said) {
+    const text = said.met === true ? `${said.found}, as expected` : `expected ${said.expected}; found ${said.found}`;
+    notes.push({ text, tone: toneOf(said.met) });
+  }
+  if (profile?.limit) notes.push({ text: "steps were counted in a part of the states only", tone: "open" });
+  const coverage = result.coverage && coverageWords(result.coverage);
+  if (coverage?.caveat) notes.push({ text: coverage.caveat, tone: "open" });
+  const shortest = !verdict.isRetraced && (simulation?.found?.shortest ?? true);
+  return withRuns(
+    {
+      name: job.member.length === 0 ? job.name : `${job.name} for ${job.member.join(", ")}`,
+      path: job.path,
+      // An expected violation passes, and is still drawn as a counterexample.
+      tone: verdict.findings.length > 0 ? "bad" : verdictTone(checks),
+      verdict: text,
+      figures: size.split(" · "),
+      notes,
+      warnings: result.warnings.map(mistakeData),
+      asked: askedOf(result, options),
+      bounds: verdict.statistics.cut > 0 ? boundsOf(job.model) : undefined,
+      actions: profile?.actions.flatMap(({ fired, fresh, cut }, at) => {
+        const action = job.model.actions[at];
+        if (!action) return [];
+        return {
+          name: qualifiedName(action, job.model),
+          place: lineRange(action.span),
+          steps: fired,
+          newStates: fresh,
+          cut,
+        };
+      }),
+      coverage: coverage && { summary: coverage.summary, gaps: coverage.gaps.map(mistakeData) },
+    },
+    [
+      ...[...verdict.findings, ...witnessesOf(result)].map((one) => liveFinding(one, machine, shortest, options.again)),
+      ...result.runs
+        .filter((one) => one.failure || !options.failedScenariosOnly)
+        .map((one) => liveScenario(one, machine)),
+    ],
+    filesIn(lineRange(job.configuration.span)),
+  );
+}
+
+function boundsOf(model: Model): ResultData["bounds"] {
+  const quoted = (before: string, { span }: { readonly span: Span }) => ({
+    text: before + oneLine(spanText(span)),
+    place: lineRange(span),
+  });
+  return [
+    ...model.actions.flatMap((action) =>
+      action.bound ? quoted(`${qualifiedName(action, model)}: `, action.bound) : [],
+    ),
+    ...model.networks.filter(({ overflow }) => overflow === "bound").map((network) => quoted("", network)),
+    ...model.constraints.map((constraint) => quoted("constraint ", constraint)),
+  ];
+}
+
+/** A saved counterexample that still is one. */
+export function liveReplay(finding: Finding, machine: Machine, name: string): LiveResult {
+  const { model } = machine;
+  const bounds = within(model, { cut: 0 });
+  const verdict = `${name} fails${bounds && ` for ${bounds}`}`;
+  return withRuns({ ...emptyResult, name, path: model.path, tone: "bad", verdict }, [
+    liveFinding(finding, machine, false),
+  ]);
+}
+
+/** `files`: those to be shown even if no place lies in them. */
+export function withRuns(result: Omit<ResultData, "runs">, runs: readonly LiveRun[], files = {}): LiveResult {
+  const data = { ...result, runs: runs.map((run) => run.data) };
+  return { data, runs, files: { ...files, ...filesIn(data) } };
+}
+
+const whereItHolds = {
+  invariant: "in every state",
+  "step invariant": "in every step",
+  refinement: "in every step",
+  reachable: "reached",
+  property: "in every fair behaviour",
+  "liveness axiom": "in every fair behaviour",
+  possible: "in some fair behaviour",
+} as const;
+
+function askedOf(result: JobResult, options: Options): readonly AskedData[] {
+  const { job } = result;
+  const declared = new Map(
+    [...job.model.properties, ...job.model.behaviours.properties].map((one) => [`${one.kind} ${one.name}`, one]),
+  );
+  const byName = new Map(checksOfVerdict(result, options).map((check) => [check.name, check]));
+  const asked = [...byName.values()].map((check): AskedData => {
+    const { name } = check;
+    const property = declared.get(name);
+    const about = property ? { name, formula: formulaText(property), place: lineRange(property.span) } : { name };
+    if (check.verdict === "holds")
+      return { ...about, tone: "good", answer: whereItHolds[property?.kind ?? "invariant"] };
+    if (check.verdict !== "violated") return { ...about, tone: "open", answer: "not decided" };
+    return { ...about, tone: "bad", answer: check.rule === "unreached" ? "not reached" : "violated" };
+  });
+  if (looksFor("deadlock", job)) return asked;
+  return asked.toSpliced(-1, 0, { name: "no deadlock", tone: "open", answer: "not looked at" });
+}
+
+/** Of each tone: a family may have thousands. */
+const mostMembers = 100;
+
+/** `shown`: the member whose runs stand for the family, such as the first that is not as expected. */
+export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResult {
+  const { family, met, headline, rows, left, size, notes } = summary.words();
+  const listed = [false, "unchecked", true].flatMap((kind) =>
+    rows.filter((row) => row.met === kind).slice(0, mostMembers),
+  );
+  const place = lineRange(family.configuration.span);
+  return withRuns(
+    {
+      name: family.name,
+      path: family.path,
+      tone: toneOf(met),
+      verdict: headline,
+      figures: size.split(" · "),
+      notes: [
+        ...(left ? [{ text: left, tone: "open" as const }] : []),
+        ...notes.map(noteData),
+        ...(listed.length < rows.length ? [{ text: `${listed.length} members are listed` }] : []),
+        ...(shown ? [{ text: `shown: ${shown.data.verdict}` }] : []),
+      ],
+      warnings: summary.warnings.map(mistakeData),
+      asked: listed.map((row) => ({ name: row.member, tone: toneOf(row.met), answer: row.found, place })),
+    },
+    shown?.runs ?? [],
+  );
+}
+
+/** Each costs an expansion, and kilobytes. */
+const mostAlternatives = 200;
+
+/** For a file, which has no model to ask: the last steps of each run get their alternatives now. */
+export function standalone(results: readonly LiveResult[]): PageData {
+  const answered = ({ data, alternatives }: LiveRun) => ({
+    ...data,
+    steps: data.steps.map((step, at) =>
+      at < data.steps.length - mostAlternatives ? step : { ...step, alternatives: alternatives(at) },
+    ),
+  });
+  const all = results.map(({ data, runs }) => ({
+    ...data,
+    runs: data.runs.map((run, at) => (runs[at] ? answered(runs[at]) : run)),
+  }));
+  return { results: all, files: Object.assign({}, ...results.map(({ files }) => files), filesIn(all)) };
+}

@@ -1,0 +1,55 @@
+/** One state of a model: its values, the steps that it has, and what blocks the others. */
+
+import {
+  actionText,
+  actor,
+  type BlockedAction,
+  blockedActions,
+  inFlightTexts,
+  messageText,
+  shower,
+  valuesByOwner,
+} from "../../../checker/counterexample/index.ts";
+import type { Label, Machine, State } from "../../../checker/interpreter/index.ts";
+import { count } from "../../report/index.ts";
+import type { Alternatives, BlockedData, StateData } from "./data.ts";
+import { lineRange } from "./places.ts";
+
+export const stateData = (state: State, machine: Machine): StateData => ({
+  groups: valuesByOwner(state, machine).map(({ owner, values }) => ({
+    owner,
+    values: values.map(({ name, value }) => ({ name, value })),
+  })),
+  inFlight: inFlightTexts(state, machine),
+});
+
+/** What tells a step from the others of its state: `b2 on Copy{version: 1} from primary`. */
+export function stepText(label: Label, machine: Machine): string {
+  const show = shower(machine);
+  const { action, envelope, forged } = label;
+  const message = envelope && `${forged ? "forged " : ""}${messageText(envelope, show)} from ${envelope.from}`;
+  const name = !message
+    ? action.name
+    : action.receives
+      ? `on ${message}`
+      : `${action.name} ${message} to ${envelope.to}`;
+  return `${actor(label)} ${actionText({ ...label, action: { ...action, name } }, show)}`.replace(/^– /, "");
+}
+
+export const blockedData = ({ span, ...blocked }: BlockedAction): BlockedData => ({
+  ...blocked,
+  place: lineRange(span),
+});
+
+/** A byzantine sender alone can have thousands. */
+const mostInstead = 60;
+
+export function alternativesIn(state: State, machine: Machine, taken?: Label): Alternatives {
+  const others = new Set(machine.expand(state).steps.map(({ label }) => stepText(label, machine)));
+  if (taken) others.delete(stepText(taken, machine));
+  const more = others.size > mostInstead ? [`… and ${count(others.size - mostInstead)} more`] : [];
+  return {
+    instead: [...[...others].slice(0, mostInstead), ...more],
+    blocked: blockedActions(state, machine).map(blockedData),
+  };
+}

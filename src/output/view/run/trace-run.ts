@@ -1,0 +1,107 @@
+/** Any trace of a model as a run: its lanes, steps, messages and operations, and the answers that need the model. */
+
+import { type Account, eventsOf, lastState, stateAt, type Trace, tell } from "../../../checker/counterexample/index.ts";
+import type { ImmutableSet, Label, Machine, State, Step } from "../../../checker/interpreter/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import { plural } from "../../report/index.ts";
+import { emptyRun, startStep, withLanes } from "./blank.ts";
+import type { LiveRun, OperationData, RunData, StepData } from "./data.ts";
+import { messagesOn } from "./envelopes.ts";
+import { readExpression } from "./expression.ts";
+import { alternativesIn, stateData } from "./state.ts";
+import { linesOfSteps } from "./step-lines.ts";
+
+/** What is known of a trace that shows a finding. */
+interface Told extends Pick<Account, "story" | "unexplained"> {
+  /** A step after the last one, which fails in the middle. */
+  readonly failing?: Label;
+}
+
+export function liveTrace(trace: Trace, machine: Machine, title: string, told: Told = {}): LiveRun {
+  const { model } = machine;
+  const { story = tell(trace, machine), failing, unexplained } = told;
+  const failed: readonly Step[] = failing ? [{ label: failing, sent: [], target: lastState(trace) }] : [];
+  const whole = { ...trace, steps: [...trace.steps, ...failed] };
+  const rows = new Map(story.rows.map((row) => [row.number, row]));
+  const places = linesOfSteps(whole, model);
+  const steps = whole.steps.map(({ label, target }, index): StepData => {
+    const { process, action, changes, messages, history = [] } = rows.get(index + 1)!;
+    return {
+      process,
+      action,
+      ...laneMark(label, target, model),
+      fails: index === trace.steps.length || undefined,
+      changes,
+      messages: [...history, ...messages.map(({ text }) => text)],
+      places: places[index]!,
+      state: stateData(target, machine),
+    };
+  });
+  const data: RunData = withLanes({
+    ...emptyRun,
+    kind: "walk",
+    tone: "open",
+    title,
+    extent: plural(steps.length, "step"),
+    lanes: lanesOf(model),
+    steps: [{ ...startStep, changes: rows.get(0)?.changes ?? [], state: stateData(trace.initial, machine) }, ...steps],
+    loop: trace.loop,
+    messages: messagesOn(whole, machine),
+    operations: operationsOn(trace, machine, unexplained),
+  });
+  const states = data.steps.map((_, step) => stateAt(whole, step));
+  return {
+    data,
+    trace,
+    watch(text) {
+      const read = readExpression(text, machine);
+      return "mistake" in read ? read : { values: states.map((state, step) => read.show(state, states[step - 1])) };
+    },
+    alternatives: (step) =>
+      alternativesIn(stateAt(whole, step), machine, (whole.steps[step] ?? whole.steps[trace.loop ?? step])?.label),
+  };
+}
+
+export const lanesOf = ({ processes }: Model): RunData["lanes"] =>
+  processes.map(({ name, members }) => ({ kind: name, members }));
+
+export function laneMark(
+  { action: { kind, repairs } }: Label,
+  after: State,
+  model: Model,
+): Pick<StepData, "kind" | "sides"> {
+  switch (kind) {
+    case "restart":
+      return { kind: repairs ? kind : "reboot" };
+    case "partition": {
+      const side = after.get(model.variables.find(({ role }) => role === "side")!) as ImmutableSet<string>;
+      const kinds = model.faults.find((fault) => fault.kind === kind)?.of;
+      const all = model.processes.flatMap(({ name, members }) => (kinds?.includes(name) ? members : []));
+      return { kind, sides: [all.filter((one) => !side.has(one)), all.filter((one) => side.has(one))] };
+    }
+    case "crash":
+    case "pause":
+    case "resume":
+    case "heal":
+      return { kind };
+    default:
+      return { kind: "step" };
+  }
+}
+
+function operationsOn(trace: Trace, machine: Machine, unexplained: Told["unexplained"]): readonly OperationData[] {
+  const events = eventsOf(trace, machine);
+  return events.flatMap(({ kind, invocation, step }, at) => {
+    if (kind !== "invoke") return [];
+    const answered = events.findIndex((event) => event.kind === "respond" && event.invocation === invocation);
+    const { answer, step: end } = events[answered] ?? {};
+    return {
+      client: invocation.client,
+      text: answer ? `${invocation.text} → ${answer.text}` : invocation.text,
+      begin: step,
+      end,
+      order: unexplained?.order.includes(at) ? unexplained.order.indexOf(at) + 1 : undefined,
+      fails: answered === unexplained?.answer || undefined,
+    };
+  });
+}

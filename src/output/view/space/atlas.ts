@@ -1,0 +1,210 @@
+/**
+ * A breadth-first search by the compiled model that keeps every state whole, with the step that found it, so that states can be
+ * grouped and looked at afterwards. It goes on beyond what is wrong, and uses no symmetry: somebody's expression may tell
+ * members apart.
+ */
+import { fromPlain, toPlain } from "../../../checker/checker/index.ts";
+import {
+  assembleProbe,
+  type Layout,
+  layOut,
+  openProbe,
+  type Probe,
+  withMoreRoom,
+} from "../../../checker/engine/index.ts";
+import { AbstractSteps, NumberedRows } from "../../../checker/explore/index.ts";
+import type { State } from "../../../checker/interpreter/index.ts";
+import { within } from "../../report/index.ts";
+import type { Extent, GraphNode } from "./data.ts";
+import type { Stepper } from "./stepper.ts";
+
+/** So many states are drawn one by one. */
+export const mostNodes = 2000;
+/** The way to a state is taken by the interpreter, and drawn as a run. */
+const mostLevels = 5000;
+const mostBytes = 256 * 2 ** 20;
+const mostImages = 20_000;
+/** Of the lists below, and of a chart's. */
+const bytesPerState = 48;
+
+interface Limits {
+  readonly bytes?: number;
+  readonly levels?: number;
+}
+
+export class Atlas {
+  readonly stepper: Stepper;
+  readonly layout: Layout;
+  readonly rows: NumberedRows;
+  /** By state that was found: from which one, as which of its steps, and by which action; -1 for none. */
+  readonly parents: number[] = [];
+  readonly ordinals: number[] = [];
+  readonly actions: number[] = [];
+  /** By state that was visited; successors only among the first `mostNodes`, each with the first action that leads to it. */
+  readonly flaws: GraphNode["flaw"][] = [];
+  readonly successors: Map<number, number>[] = [];
+  /** The first state of each level. */
+  readonly levels: number[] = [];
+  readonly stepsByAction: number[];
+  readonly #limits: Limits;
+  readonly #probe: Probe;
+  readonly #invariants: (() => void)[] = [];
+  readonly #stepProperties: (() => void)[] = [];
+  #levelEnd = 0;
+  #transitions = 0;
+  #constrained = 0;
+  #limit: Extent["end"];
+  #crowded: number | undefined;
+  /** Of the state that is being visited. */
+  #ordinal = 0;
+  #complaints = 0;
+  #isDeadlock = false;
+  readonly #outside: Uint32Array[] = [];
+
+  constructor(stepper: Stepper, limits: Limits = {}, layout = layOut(stepper.machine.model)) {
+    this.stepper = stepper;
+    this.layout = layout;
+    this.#limits = limits;
+    this.rows = new NumberedRows(layout.wordCount);
+    this.stepsByAction = layout.model.actions.map(() => 0);
+    this.#probe = this.#open();
+    for (const [ordinal, state] of stepper.initial.states.entries()) {
+      this.#transitions += 1;
+      const words = stepper.isInside(state) ? layout.encode(toPlain(layout, state)) : undefined;
+      if (!words) this.#constrained += 1;
+      else if ("crowded" in words) this.#crowded ??= words.crowded;
+      else this.#enter(words, -1, ordinal, -1);
+    }
+  }
+
+  /** States that were found and not yet visited do not count: nobody knows what is wrong with them. */
+  get extent(): Extent {
+    return {
+      states: this.flaws.length,
+      transitions: this.#transitions,
+      depth: this.levels.length,
+      cut: this.#probe.cut() + this.#constrained,
+      end: this.#limit ?? (this.flaws.length === this.rows.size ? "complete" : undefined),
+    };
+  }
+
+  get title(): string {
+    const { model } = this.layout;
+    return `${model.name} ${within(model, this.extent)}`.trim();
+  }
+
+  /** Visits states until it `isEnough`. Where the layout turns out too small, a new atlas starts again and is the answer. */
+  search(isEnough: (atlas: Atlas) => boolean): Atlas {
+    while (this.#crowded === undefined) {
+      if (this.#limit || this.flaws.length === this.rows.size || isEnough(this)) return this;
+      this.#visit(this.flaws.length);
+    }
+    return new Atlas(this.stepper, this.#limits, withMoreRoom(this.layout, this.#crowded)).search(isEnough);
+  }
+
+  state(number: number): State {
+    return fromPlain(this.layout, this.stepper.machine, this.layout.decode(this.rows.row(number)));
+  }
+
+  numberOf(state: State): number | undefined {
+    const words = this.layout.encode(toPlain(this.layout, state));
+    return "crowded" in words ? undefined : this.rows.lookUp(words);
+  }
+
+  /** The ordinals of an initial state and of the steps from there. */
+  wayTo(number: number): readonly number[] {
+    const way: number[] = [];
+    for (let at = number; at >= 0; at = this.parents[at]!) way.push(this.ordinals[at]!);
+    return way.reverse();
+  }
+
+  #open(): Probe {
+    const { properties, actions } = this.layout.model;
+    const looked = [...properties.keys()].filter((at) => properties[at]!.kind !== "reachable");
+    const assembly = assembleProbe(this.layout, looked, { everyImage: true });
+    const abstract = new Map(
+      [...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract, mostImages)]),
+    );
+    const complain = () => void this.#complaints++;
+    const crowded = (room: number) => {
+      this.#crowded ??= room;
+    };
+    const deadlock = () => {
+      this.#isDeadlock = this.stepper.mindsDeadlocks;
+    };
+    const probe = openProbe(assembly, {
+      emit: (action) => this.#emit(action),
+      violated: complain,
+      failed: complain,
+      fail: (action) => (action === actions.length ? deadlock() : complain()),
+      deadlock,
+      crowded,
+      image: (at) => {
+        const answer = abstract.get(at)!.allows(probe.images.get(at)!);
+        if (answer === "refused") complain();
+        else if (answer !== "allowed") crowded(assembly.images.get(at)!.roomFrom + answer.crowded);
+      },
+    });
+    for (const { position, ofSteps } of assembly.properties)
+      (ofSteps ? this.#stepProperties : this.#invariants).push(probe.properties.get(position)!);
+    return probe;
+  }
+
+  #visit(number: number): void {
+    if (number === this.#levelEnd) {
+      if (this.levels.length === (this.#limits.levels ?? mostLevels)) {
+        this.#limit = "depth";
+        return;
+      }
+      this.levels.push(number);
+      this.#levelEnd = this.rows.size;
+    }
+    this.#ordinal = 0;
+    this.#complaints = 0;
+    this.#isDeadlock = false;
+    if (number < mostNodes) this.successors.push(new Map());
+    this.#check(this.rows.row(number));
+    const isWrong = this.#complaints > 0 || (this.levels.length === 1 && this.#startsWrongly(number));
+    this.#probe.expand();
+    while (this.#outside.length > 0) this.#check(this.#outside.pop()!);
+    this.flaws.push(isWrong || this.#isDeadlock ? "state" : this.#complaints > 0 ? "step" : undefined);
+  }
+
+  #check(words: Uint32Array): void {
+    this.#probe.load(words);
+    for (const check of this.#invariants) check();
+  }
+
+  /** A refinement also says how a model starts, which is not compiled. */
+  #startsWrongly(number: number): boolean {
+    const { stepper } = this;
+    return (
+      this.#probe.images.size > 0 && stepper.flawsOfStep(stepper.initial.states[this.ordinals[number]!]!).length > 0
+    );
+  }
+
+  #emit(action: number): void {
+    const from = this.flaws.length;
+    const ordinal = this.#ordinal++;
+    this.#transitions += 1;
+    this.stepsByAction[action]! += 1;
+    for (const check of this.#stepProperties) check();
+    const inside = this.#probe.inside();
+    if (inside === 1) this.#enter(this.#probe.successor, from, ordinal, action);
+    else if (inside === 0) {
+      this.#constrained += 1;
+      this.#outside.push(this.#probe.successor.slice());
+    } else this.#complaints += 1;
+  }
+
+  #enter(words: Uint32Array, parent: number, ordinal: number, action: number): void {
+    if (this.#limit) return;
+    const number = this.rows.numberOf(words);
+    if (number < mostNodes && !this.successors[parent]?.has(number)) this.successors[parent]?.set(number, action);
+    if (number < this.parents.length) return;
+    this.parents.push(parent);
+    this.ordinals.push(ordinal);
+    this.actions.push(action);
+    if (this.rows.bytes + number * bytesPerState > (this.#limits.bytes ?? mostBytes)) this.#limit = "memory";
+  }
+}

@@ -1,0 +1,83 @@
+/** The visited states of an atlas and their steps, in the language of Graphviz. */
+import type { State } from "../../../checker/interpreter/index.ts";
+import { plural, printable, wrap } from "../../report/index.ts";
+import { stateData, stepText, valueLine } from "../run/index.ts";
+import type { Atlas } from "./atlas.ts";
+import type { Flaw } from "./data.ts";
+
+const lineWidth = 60;
+/** So that Graphviz is done in seconds: beyond so many steps it does without rows, or without bends. */
+const shortcuts = [
+  { beyond: 3000, setting: "graph [layout=sfdp, overlap=false, outputorder=edgesfirst]" },
+  { beyond: 500, setting: "graph [splines=line, nslimit=0.2, mclimit=0.2, ranksep=2]" },
+];
+const red = 'color="#b3202c", fontcolor="#b3202c"';
+
+/** Flush left. Graphviz reads escapes and entities in a label. */
+const quoted = (lines: readonly string[]): string =>
+  `"${lines.map((line) => `${printable(line).replace(/["\\]/g, "\\$&").replaceAll("&", "&amp;")}\\l`).join("")}"`;
+
+function attributes(lines: readonly string[], flaws: readonly Flaw[], other: string | false): string {
+  const label = [...lines, ...flaws.map(({ text }) => `✗ ${text}`)].flatMap((line) => wrap(line, lineWidth));
+  return `[${[`label=${quoted(label)}`, flaws.length > 0 && red, other].filter(Boolean).join(", ")}]`;
+}
+
+export function dotOf(atlas: Atlas): string {
+  const { states, transitions, depth, end } = atlas.extent;
+  const figures = `${plural(states, "state")} · ${plural(transitions, "transition")} · depth ${depth}`;
+  const caption = [atlas.title, end === "complete" ? figures : `only a part: ${figures}`];
+  const shortcut = shortcuts.find(({ beyond }) => transitions > beyond);
+  const lines = [
+    `graph [label=${quoted(caption)}, labelloc=t, labeljust=l, fontname="sans-serif"]`,
+    ...(shortcut ? [shortcut.setting] : []),
+    'node [shape=box, style="rounded,filled", fillcolor=white, fontname="monospace", fontsize=10]',
+    'edge [color="#7e848d", fontname="monospace", fontsize=9]',
+    ...atlas.flaws.flatMap((_, number) => statementsOf(atlas, number)),
+  ];
+  return `digraph {\n${lines.map((line) => `  ${line};\n`).join("")}}\n`;
+}
+
+/** A node, and an edge for each state that its steps lead to. */
+function statementsOf(atlas: Atlas, number: number): readonly string[] {
+  const { stepper } = atlas;
+  const { machine } = stepper;
+  const state = atlas.state(number);
+  const isInitial = atlas.parents[number] === -1;
+  const isFlawed = atlas.flaws[number] !== undefined;
+  const { steps, failures, cut } = machine.expand(state);
+  const flaws = isFlawed ? [...(isInitial ? stepper.flawsOfStep(state) : []), ...stepper.flawsOfState(state)] : [];
+  for (const { label, failure } of failures)
+    flaws.push({ text: `${stepText(label, machine)} fails: ${failure.message}` });
+  const edges = new Map<number, { readonly names: Set<string>; readonly flaws: readonly Flaw[] }>();
+  let undrawn = cut;
+  for (const { label, target } of steps) {
+    const name = stepText(label, machine);
+    const wrong = isFlawed ? stepper.flawsOfStep(target, state) : [];
+    const to = atlas.numberOf(target);
+    if (to !== undefined && to < atlas.flaws.length) {
+      edges.set(to, { names: (edges.get(to)?.names ?? new Set<string>()).add(name), flaws: wrong });
+      continue;
+    }
+    undrawn += 1;
+    for (const { text } of [...wrong, ...stepper.flawsOfState(target)]) flaws.push({ text: `after ${name}: ${text}` });
+  }
+  const text = [...valuesOf(atlas, state), ...(undrawn > 0 ? [`(${plural(undrawn, "step")} cut)`] : [])];
+  // Only steps to the next level decide about rows: then each row is a level, however many cycles there are.
+  const nextLevel = atlas.levels.find((first) => first > number) ?? Number.POSITIVE_INFINITY;
+  return [
+    `${number} ${attributes(text, flaws, isInitial && "peripheries=2")}`,
+    ...[...edges].map(
+      ([to, edge]) =>
+        `${number} -> ${to} ${attributes([...edge.names], edge.flaws, to < nextLevel && "constraint=false")}`,
+    ),
+  ];
+}
+
+function valuesOf({ stepper }: Atlas, state: State): readonly string[] {
+  const { groups, inFlight } = stateData(state, stepper.machine);
+  const lines = groups.flatMap(({ owner, values }) => {
+    const texts = values.map(valueLine);
+    return owner ? `${owner}: ${texts.join(", ")}` : texts;
+  });
+  return [...lines, ...inFlight];
+}

@@ -1,0 +1,115 @@
+/** A model's state space for somebody who asks about it, question by question. Nothing is done before it is asked for. */
+
+import { assert } from "../../../base/source/index.ts";
+import type { Job } from "../../../checker/checker/index.ts";
+import { lastState, type Trace } from "../../../checker/counterexample/index.ts";
+import { type Machine, readsPast, type State } from "../../../checker/interpreter/index.ts";
+import { count } from "../../report/index.ts";
+import { liveTrace, readExpression } from "../run/index.ts";
+import { Atlas, mostNodes } from "./atlas.ts";
+import type { Grouping, LiveSpace } from "./data.ts";
+import { dotOf } from "./dot.ts";
+import { type Banding, byAction, byLevel, byValue, Folds } from "./folds.ts";
+import { Stepper } from "./stepper.ts";
+import { Valuation } from "./valuation.ts";
+
+const sliceMilliseconds = 100;
+/** A browser's clock takes longer than many a state. */
+const statesBetweenLooks = 32;
+const mostValues = 10_000;
+const title = "a walk by hand";
+
+/** `traces`: of the runs of the result. */
+export function liveSpace(
+  job: Job,
+  machine: Machine,
+  now: () => number,
+  traces: readonly (Trace | undefined)[] = [],
+): LiveSpace {
+  let made: Stepper | undefined;
+  let searched: Atlas | undefined;
+  let valued: { readonly atlas: Atlas; readonly expression: string; readonly valuation: Valuation } | undefined;
+  let shown: { readonly atlas: Atlas; readonly folds: Folds } | undefined;
+  const stepper = () => (made ??= new Stepper(job, machine));
+  const atlas = () => (searched ??= new Atlas(stepper()));
+
+  /** Whether the slice that begins now is over. */
+  function slice(): () => boolean {
+    const end = now() + sliceMilliseconds;
+    let asked = 0;
+    return () => ++asked % statesBetweenLooks === 0 && now() >= end;
+  }
+
+  function show(by: Grouping, banding: Banding) {
+    shown = { atlas: atlas(), folds: new Folds(atlas(), by, banding) };
+    return shown.folds.chart;
+  }
+
+  function chartOf(expression: string): ReturnType<LiveSpace["chart"]> {
+    if (valued?.expression !== expression || valued.atlas !== atlas()) {
+      const read = readExpression(expression, machine);
+      if ("mistake" in read) return read;
+      if (readsPast(read.expr))
+        return { mistake: { message: "`old` is about a step, and these are states", hint: "watch it along a walk" } };
+      valued = { atlas: atlas(), expression, valuation: new Valuation(atlas(), read.expr) };
+    }
+    const { valuation } = valued;
+    const { states } = atlas().extent;
+    for (const isOver = slice(); valuation.values.length < states; valuation.advance()) {
+      if (isOver()) return { grouped: valuation.values.length };
+      if (valuation.names.size <= mostValues) continue;
+      const message = `it has more than ${count(mostValues)} different values`;
+      return { mistake: { message, hint: "group by a part of it, its size, or a condition" } };
+    }
+    return show({ expression }, byValue(valuation));
+  }
+
+  function placeOf(value: State) {
+    const state = shown?.atlas.numberOf(value);
+    if (state === undefined) return null;
+    const fold = shown?.folds.foldOf(state);
+    return fold ? { ...fold, state } : null;
+  }
+
+  function stateOf(goal: Parameters<LiveSpace["routeTo"]>[0]): number | undefined {
+    if (typeof goal === "number") return goal;
+    if ("rank" in goal) return shown?.folds.statesOf(goal)[goal.rank];
+    const after = (first: number) => shown?.atlas.flaws.findIndex((flaw, state) => flaw && state > first) ?? -1;
+    return [goal.flawedAfter, -1].map(after).find((state) => state >= 0);
+  }
+
+  return {
+    search() {
+      searched = atlas().search(slice());
+      return searched.extent;
+    },
+    chart: (by) =>
+      typeof by === "string" ? show(by, by === "level" ? byLevel : byAction(atlas())) : chartOf(by.expression),
+    routeTo(goal) {
+      const state = stateOf(goal);
+      if (state === undefined || !shown?.folds.foldOf(state)) return [];
+      const { route, trace } = stepper().follow(shown.atlas.wayTo(state).map((ordinal) => ({ ordinal })));
+      assert(trace && shown.atlas.numberOf(lastState(trace)) === state, "engine and interpreter reach the same state");
+      return route;
+    },
+    routeOfRun: (run) => (traces[run] ? stepper().routeOf(traces[run]) : []),
+    walk(wanted) {
+      const followed = stepper().follow(wanted);
+      const { route, trace } = followed.trace ? followed : stepper().follow([{ ordinal: 0 }]);
+      const states = trace ? [trace.initial, ...trace.steps.map(({ target }) => target)] : [];
+      const run = trace && liveTrace(trace, machine, title).data;
+      return { route, run, places: shown ? states.map(placeOf) : [], starts: stepper().initial.states.length };
+    },
+    situation(route, most, words) {
+      const { trace } = stepper().follow(route);
+      const place = trace && placeOf(lastState(trace));
+      const rank = place ? shown?.folds.statesOf(place).indexOf(place.state) : undefined;
+      return { ...stepper().situation(trace, { most, words }, (state) => placeOf(state)?.state), rank };
+    },
+    watch(route, expression) {
+      const { trace } = stepper().follow(route);
+      return trace ? liveTrace(trace, machine, title).watch(expression) : { values: [] };
+    },
+    dot: () => (atlas().extent.states <= mostNodes ? dotOf(atlas()) : ""),
+  };
+}
