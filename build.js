@@ -205,7 +205,7 @@ files.set(
 module.exports = node.getBuiltinModule("node:module").createRequire(__filename)("./index.js");
 `),
 );
-// Written by test/library/declarations.test.ts. A compiler takes the ending for the kind of module.
+// Written by test/unit/api/declarations.test.ts. A compiler takes the ending for the kind of module.
 files.set("index.d.cts", readFileSync("types/index.d.ts"));
 files.set("index.d.ts", Buffer.from('export * from "./index.cjs";\n'));
 files.set(

@@ -6,8 +6,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import png from "upng-js";
-import { launch } from "../test/page/browser.ts";
-import { hostSite } from "../test/page/site.ts";
+import { launch } from "../test/e2e/web/browser.ts";
+import { hostSite } from "../test/e2e/web/site.ts";
 
 const [site, browser] = await Promise.all([hostSite(), launch()]);
 

@@ -16,8 +16,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { runProgram } from "../cluster/run-program.ts";
-import { installedProject } from "../installed/package.ts";
+import { installedProject } from "../e2e/installed/package.ts";
+import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 
 const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../models/${name}.spec`);
 

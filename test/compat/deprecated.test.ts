@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse, print } from "../../src/language/syntax/index.ts";
-import { createSession } from "../docs/session.ts";
-import { opened } from "../language/files.ts";
-import { parseCleanly } from "../syntax/compare.ts";
+import { createSession } from "../e2e/docs/session.ts";
+import { opened } from "../unit/apps/lsp/language/files.ts";
+import { parseCleanly } from "../unit/language/syntax/compare.ts";
 
 function sessionWith(files: Readonly<Record<string, string>>) {
   const session = createSession(200);

@@ -11,10 +11,10 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseArguments } from "../../src/apps/cli/arguments.ts";
 import { main } from "../../src/apps/cli/main.ts";
 import { readLink, unpackTexts, versionProblem } from "../../src/apps/web/app/link.ts";
-import { createFakeHost } from "../cli/fake-host.ts";
-import { installedProject } from "../installed/package.ts";
-import { type InstalledProgram, installedProgram } from "../installed/program.ts";
-import { connect } from "../mcp/client.ts";
+import { installedProject } from "../e2e/installed/package.ts";
+import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
+import { createFakeHost } from "../unit/apps/cli/fake-host.ts";
+import { connect } from "../unit/apps/mcp/client.ts";
 
 interface Offered {
   /** By command; `""` is the main one. A flag that takes a value is followed by ` 1`. */

@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
-import { createSession, type Session } from "../docs/session.ts";
+import { createSession, type Session } from "../e2e/docs/session.ts";
 
 interface Outcome {
   readonly verdict: string;

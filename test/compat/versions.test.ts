@@ -1,6 +1,6 @@
 /** A log in a newer format is refused by name. Other formats have this test beside their readers. */
 import { expect, it } from "vitest";
-import { createSession } from "../docs/session.ts";
+import { createSession } from "../e2e/docs/session.ts";
 
 const operations = `{"operation":"invoke","client":"a","id":1,"call":{"kind":"write","value":1}}
 {"operation":"ok","client":"a","id":1}

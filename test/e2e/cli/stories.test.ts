@@ -1,0 +1,50 @@
+/**
+ * Every story in test/fixtures/golden, and those of protocols, told again. `LOCKSTEP_REWRITE=1 npx vitest run test/unit/apps/cli` writes what is
+ * new into the files.
+ */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { describe, expect, test } from "vitest";
+import { isFull } from "../../sample.ts";
+import { retell } from "./story.ts";
+
+/** What is to be rewritten is told, too. */
+const isSampled = (at: number, oneOf: number): boolean =>
+  isFull || process.env.LOCKSTEP_REWRITE !== undefined || at % oneOf === 0;
+
+const golden = "test/fixtures/golden";
+const protocols = "src/protocols";
+
+function tell(path: string, given: ReadonlyMap<string, string>): void {
+  test(path, { timeout: 60_000 }, async () => {
+    const saved = readFileSync(path, "utf8");
+    const today = await retell(saved, given);
+    if (process.env.LOCKSTEP_REWRITE) writeFileSync(path, today);
+    else expect(today).toBe(saved);
+  });
+}
+
+const storiesIn = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".story"))
+    .map((name) => join(folder, name));
+const specsIn = (folder: string): readonly string[] =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith(".spec"))
+    .map((name) => join(folder, name));
+
+describe("stories", () => {
+  const given = new Map<string, string>();
+  const models = ["raft", "replicated-log", "two-phase-commit", "transaction-commit"];
+  for (const path of [...specsIn("spec"), ...models.map((name) => `models/${name}.spec`)])
+    given.set(join("package", path), readFileSync(path, "utf8"));
+  for (const path of storiesIn(golden).filter((_, at) => isSampled(at, 2))) tell(path, given);
+});
+
+describe("stories of protocols", () => {
+  /** Protocols find their models where they lie. */
+  const given = new Map<string, string>();
+  for (const path of [...specsIn("spec"), ...specsIn("spec/objects"), ...specsIn("models")])
+    for (const place of [relative(".", path), resolve(path)]) given.set(place, readFileSync(path, "utf8"));
+  for (const path of storiesIn(protocols).filter((_, at) => isSampled(at, 3))) tell(path, given);
+});

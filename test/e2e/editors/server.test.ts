@@ -1,0 +1,180 @@
+/** `check lsp` as an editor meets it. What the answers say is tested in `test/unit/apps/lsp/language`; here, that they arrive, and where. */
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import type {
+  CodeAction,
+  CompletionItem,
+  Location,
+  SemanticTokens,
+  TextEdit,
+  WorkspaceEdit,
+} from "vscode-languageserver";
+import { tokenLegend } from "../../../src/apps/lsp/kinds.ts";
+import { isFull } from "../../sample.ts";
+import { edited, startEditor } from "./client.ts";
+import { counter, large, program, project, variant } from "./project.ts";
+
+const files = { "counter.spec": counter, "variant.spec": variant };
+const context = { diagnostics: [] };
+
+it("answers about a text while it is typed, and ends when it is told to", async () => {
+  const editor = await startEditor(project(files));
+  const file = editor.open("counter.spec", counter.replaceAll("\n", "\r\n"));
+  await file.shows();
+  const whole = file.text();
+  file.replace("count += 1", "cuont += 1");
+  const [mistake] = await file.shows("`cuont` is not declared");
+  expect(mistake).toMatchObject({ code: "unknown-name", range: file.range("cuont") });
+  const [fix] = await file.ask<CodeAction[]>("codeAction", { range: file.range("cuont"), context });
+  expect(edited(file.text(), fix?.edit?.changes?.[editor.uri("counter.spec")])).toBe(whole);
+
+  file.replace("cuont += 1", "count += (Mo");
+  expect(await file.askAt("hover", "count < 2")).toMatchObject({
+    contents: { value: expect.stringMatching(/count: 0\.\..*`n < 4`, !\\\[x\\\]/s) },
+  });
+  expect(await file.askAt("definition", "count < 2")).toMatchObject({ range: file.range("count") });
+  const offered = await file.ask<CompletionItem[]>("completion", { position: file.range("(Mo").end });
+  const most = offered.find(({ label }) => label === "Most")?.textEdit as TextEdit;
+  expect(edited(file.text(), [most])).toContain("+= (Most }");
+  expect(await file.ask("formatting")).toEqual([]);
+
+  file.replace("(Mo", "   1");
+  expect(edited(file.text(), await file.ask("formatting"))).toContain("count += 1 }\r\n");
+  expect(await file.ask("documentSymbol")).toMatchObject([{ name: "Counter", selectionRange: file.range("Counter") }]);
+  const { data } = await file.ask<SemanticTokens>("semanticTokens/full");
+  expect(data.slice(0, 5)).toEqual([0, 0, 5, tokenLegend.tokenTypes.indexOf("keyword"), 0]);
+
+  const uses = await file.askAt<Location[]>("references", "count", { context: { includeDeclaration: false } });
+  expect(uses).toHaveLength(6);
+  const { changes } = await file.askAt<WorkspaceEdit>("rename", "count", { newName: "total" });
+  expect(edited(file.text(), changes?.[editor.uri("counter.spec")])).toBe(file.text().replaceAll("count", "total"));
+  expect(edited(variant, changes?.[editor.uri("variant.spec")])).toBe(variant.replace("count ≥", "total ≥"));
+  await expect(file.askAt("rename", "count", { newName: "Most" })).rejects.toThrow("Most");
+
+  await editor.connection.sendRequest("shutdown");
+  await editor.connection.sendNotification("exit");
+  expect(await editor.exit).toBe(0);
+});
+
+describe.runIf(isFull)("the server", () => {
+  it("follows a file that is used: unsaved, closed, deleted, and written by another program", async () => {
+    const folder = project(files);
+    const editor = await startEditor(folder);
+    const [user, used] = [editor.open("variant.spec"), editor.open("counter.spec")];
+    await user.shows();
+    used.replace(counter, counter.replaceAll("count", "total"));
+    await user.shows("count");
+    used.close();
+    await user.shows();
+    rmSync(join(folder, "counter.spec"));
+    await user.shows("no such file", "no model `Counter`");
+    writeFileSync(join(folder, "counter.spec"), `\n${counter}`);
+    await user.shows();
+    const declared = { uri: editor.uri("counter.spec"), range: { start: { line: 4 } } };
+    expect(await user.askAt("definition", "count ≥")).toMatchObject(declared);
+  });
+
+  it("checks what is typed, and shows the counterexample as long as that is the text", async () => {
+    const editor = await startEditor(project(files));
+    const file = editor.open("counter.spec", `${counter.replace("count < 2", "count < 3")}\n${large}`);
+    expect(await file.click("model Counter")).toBe("check");
+    const [found] = await file.shows("Small violated", "run wrong");
+    expect(found?.range).toEqual(file.range("invariant Small: count < 3"));
+    expect(found?.relatedInformation?.map(({ location, message }) => [location.range.start.line, message])).toEqual(
+      [1, 2, 3].map((step) => [4, `step ${step}: up · count: ${step - 1} → ${step}`]),
+    );
+    const card = new URL((await editor.hears<{ uri: string }>("window/showDocument")).uri);
+    expect(readFileSync(card, "utf8")).toContain("count: 2 → 3");
+    file.replace("count < 3", "count < 2");
+    await file.shows();
+
+    await file.click("check tiny");
+    await editor.hears("window/showMessage", "✓ Counter (tiny) holds for Most=1");
+    expect(await file.click("run once")).toBe("run scenario");
+    await editor.hears("window/showMessage", "✓ One run of Counter");
+    await file.click("run wrong");
+    await file.shows("does not hold");
+    await editor.connection.sendRequest("shutdown");
+    expect(existsSync(card)).toBe(false);
+  });
+
+  it("answers during a search, says how far that is, and stops it", async () => {
+    const editor = await startEditor(project({}));
+    const file = editor.open("untitled:1", large);
+    await file.click("model");
+    const { token } = await editor.hears<{ token: string }>("$/progress", "states");
+    expect(await file.askAt("hover", "x < 9")).toBeTruthy();
+    await editor.connection.sendNotification("window/workDoneProgress/cancel", { token });
+    await editor.hears("$/progress", '"end"');
+    await file.click("model");
+    await editor.hears("$/progress", "Large");
+    expect(await file.click("model")).toBe("stop: check");
+    await editor.hears("$/progress", '"end"');
+    expect(editor.told("window/showMessage")).toEqual([]);
+  });
+
+  it("serves an editor that can do nothing special", async () => {
+    const editor = await startEditor(project(files), { capabilities: {} });
+    const file = editor.open("variant.spec");
+    const [action] = await file.ask<object[]>("codeAction", { range: file.range("Natural"), context });
+    await editor.connection.sendRequest("workspace/executeCommand", action);
+    await editor.hears("window/showMessage", "variant-1.txt");
+    const [found] = await file.shows("Small violated");
+    expect(found?.range).toEqual(file.range("Variant"));
+    expect(found?.relatedInformation?.[0]?.location.uri).toBe(editor.uri("counter.spec"));
+    expect(await file.ask("documentSymbol")).toMatchObject([{ name: "Variant" }, { containerName: "Variant" }]);
+  });
+
+  it("answers what was piped in before it ends, and refuses what comes too early or too late", () => {
+    const params = { capabilities: {}, textDocument: { uri: "untitled:1", version: 1, text: counter } };
+    const outline = "textDocument/documentSymbol";
+    const input = [outline, "initialize", "textDocument/didOpen", outline, "shutdown", outline]
+      .map((method, id) => JSON.stringify({ jsonrpc: "2.0", id: id === 2 ? undefined : id, method, params }))
+      .map((json) => `Content-Length: ${Buffer.byteLength(json)}\r\n\r\n${json}`)
+      .join("");
+    const { stdout, status } = spawnSync(process.execPath, [program, "lsp"], { input, encoding: "utf8" });
+    for (const part of ['0,"error":{"code":-32002', '3,"result":[{"name":"Counter"', '5,"error":{"code":-32600'])
+      expect(stdout).toContain(`"id":${part}`);
+    expect(status).toBe(0);
+  });
+
+  it("tells texts with similar addresses apart, and edits a file with two paths once", async () => {
+    const folder = project(files);
+    symlinkSync("variant.spec", join(folder, "link.spec"));
+    const editor = await startEditor(folder);
+    const [right, wrong] = [editor.open("untitled:甲", counter), editor.open("untitled:乙", "")];
+    await Promise.all([right.shows(), wrong.shows("must contain")]);
+    editor.open("variant.spec");
+    const { changes = {} } = await editor
+      .open("counter.spec")
+      .askAt<WorkspaceEdit>("rename", "count", { newName: "n" });
+    expect(Object.keys(changes)).toEqual(Object.keys(files).map(editor.uri));
+  });
+
+  it("outlives texts that are cut off, too deep or too large", async () => {
+    const editor = await startEditor(project({}));
+    const file = editor.open("new.spec", "");
+    const texts = [
+      ...Array.from({ length: 20 }, (_, at) => counter.slice(0, at * 14)),
+      `model M\ninvariant I: ${"(".repeat(5000)}`,
+      large.replace("1..9", "1..999999999"),
+      'use "new.spec"\nuse "/dev/zero"\nuse "."\nmodel M from M\0\ud800',
+    ];
+    const position = { line: 99, character: 0 };
+    const anywhere = { position, range: { start: position, end: position }, context };
+    const questions =
+      "hover completion definition references formatting codeLens codeAction documentSymbol semanticTokens/full";
+    for (const text of texts) {
+      file.replace(file.text(), text);
+      await Promise.all(questions.split(" ").map((what) => file.ask(what, anywhere)));
+    }
+    const doubling = Array.from({ length: 40 }, (_, at) => `type T${at + 1} = (T${at}, T${at})\n`);
+    file.replace(file.text(), `model M\ntype T0 = Bool\n${doubling.join("")}state t: T40 = 0`);
+    await file.shows("given up");
+    expect(await file.askAt("hover", "T1")).toBeNull();
+    file.replace(file.text(), counter);
+    await file.shows();
+  });
+});

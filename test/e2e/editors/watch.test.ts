@@ -1,0 +1,68 @@
+/** `check --watch` as a process, with its outputs in pipes. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { isFull } from "../../sample.ts";
+import { counter, eventually, large, program, project, variant } from "./project.ts";
+
+function watch(folder: string, ...args: readonly string[]) {
+  const child = spawn(process.execPath, [program, "--watch", "--workers", "1", ...args], { cwd: folder });
+  onTestFinished(() => void child.kill());
+  let [unread, output] = ["", ""];
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", (text) => (unread += text));
+  child.stdout.on("data", (text) => (output += text));
+  return {
+    child,
+    output: () => output,
+    /** When nobody holds the pipes any more: a search that went on would. */
+    closed: once(child, "close").then(([code]) => code),
+    async prints(...texts: readonly string[]) {
+      for (const text of texts) await eventually(() => expect(unread).toContain(text));
+      expect(unread).not.toContain("\u001b");
+      unread = "";
+    },
+  };
+}
+
+describe.runIf(isFull)("--watch", () => {
+  it("follows a used file through a mistake, its deletion and a save by renaming, until Ctrl-C", async () => {
+    const folder = project({ "counter.spec": counter, "variant.spec": variant });
+    const used = join(folder, "counter.spec");
+    const { child, prints, closed } = watch(folder, "variant.spec");
+    await prints("Small violated", "Waiting");
+    writeFileSync(used, `${counter}(`);
+    await prints("counter.spec changed", "error[", "Waiting");
+    rmSync(used);
+    await prints("no such file", "Waiting");
+    writeFileSync(`${used}~`, counter.replace("< 2", "< 9"));
+    renameSync(`${used}~`, used);
+    await prints("Variant holds", "Waiting");
+    child.kill("SIGINT");
+    expect(await closed).toBe(130);
+  });
+
+  it("finds new files below a folder, stops a search on a save, and leaves none behind", async () => {
+    const folder = project({});
+    const { child, prints, closed } = watch(folder, ".");
+    await prints("no .spec file", "Waiting");
+    mkdirSync(join(folder, "new"));
+    writeFileSync(join(folder, "new/a.spec"), counter + large);
+    await prints("Small violated");
+    writeFileSync(join(folder, "new/a.spec"), counter.replaceAll("Small", "Tiny") + large);
+    await prints("Stopped", "Tiny violated");
+    child.kill("SIGKILL");
+    await closed;
+  });
+
+  it("leaves the output to the checks", async () => {
+    const { prints, output } = watch(project({ "counter.spec": counter }), "counter.spec", "--json");
+    await prints("Waiting");
+    await eventually(() => expect(JSON.parse(output()).results).toHaveLength(1));
+  });
+
+  it.each([[["typo.spec"]], [[]]])("ends at once where no save would help: %j", async (args) => {
+    expect(await watch(project({}), ...args).closed).toBe(151);
+  });
+});

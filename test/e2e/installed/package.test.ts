@@ -1,0 +1,190 @@
+/**
+ * What comes with the package, and that each command runs where nothing else is: tests of the sources see neither a file
+ * that was left behind nor what bundling breaks.
+ */
+import { spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import { buildSync } from "esbuild";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { isFull } from "../../sample.ts";
+import { readPage } from "../docs/page.ts";
+import { installedProject } from "./package.ts";
+import { type InstalledProgram, installedProgram } from "./program.ts";
+
+let project: string;
+let program: InstalledProgram;
+/** The package in its place, as its users' paths say it. */
+const home = "node_modules/lockstep";
+
+beforeAll(async () => {
+  project = await installedProject();
+  program = installedProgram(project);
+}, 180_000);
+afterAll(() => program.end());
+
+/** A folder of the project, with these files in it. */
+function folderWith(files: Readonly<Record<string, string>>): string {
+  const folder = mkdtempSync(path.join(project, "folder é "));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    writeFileSync(path.join(folder, name), text);
+  }
+  return folder;
+}
+
+const below = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
+    statSync(path.join(folder, name)).isFile(),
+  );
+
+it("is one folder, without dependencies", () => {
+  const installed = path.join(project, "node_modules");
+  expect(readdirSync(installed).filter((name) => !name.startsWith("."))).toEqual(["lockstep"]);
+});
+
+it.each([
+  ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 10_000],
+  ["persistentMap", "persistentMap().set(1, true).get(1)", 200_000],
+])("lets a bundler take what cores import, without the checker: %s", (names, truth, most) => {
+  const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });
+  const [bundle] = buildSync({
+    entryPoints: [path.join(folder, "core.js")],
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    write: false,
+  }).outputFiles;
+  expect(bundle?.text.length).toBeLessThan(most);
+  const ran = spawnSync(process.execPath, ["--input-type=module"], { input: bundle?.text, encoding: "utf8" });
+  expect(ran.stdout).toBe("true\n");
+});
+
+it("has the pages and files that its pages link to", () => {
+  const folder = path.join(project, home);
+  const pages = below(folder).filter((name) => name.endsWith(".md"));
+  expect(pages).toContain("docs/tutorial.md");
+  const lost = pages.flatMap((name) => {
+    const { links } = readPage(readFileSync(path.join(folder, name), "utf8"));
+    return links
+      .filter((link) => !existsSync(path.join(folder, path.dirname(name), decodeURI(link))))
+      .map((link) => `${name}: ${link}`);
+  });
+  expect(lost).toEqual([]);
+});
+
+const model = `use "lockstep/consensus"
+
+model OneWriter
+process Node as n[1..2] {
+  durable decided: Option<Bool> = None
+  action decide when decided = None { decided := Some(True) }
+}
+satisfies Consensus only { Agreement, Validity, Integrity } with {
+  Process = Node, Value = Bool, proposed = {True}, correct = Node,
+  decided = { n: n.decided for n in Node }
+}
+terminal when ∀ n ∈ Node: n.decided ≠ None
+`;
+/** Its levels are large enough to be shared out to threads. */
+const wide = `model Wide
+process P as p[1..6] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1 } }
+terminal when True
+`;
+const header = (variable: string) =>
+  `{"trace":"lockstep/1","model":"OneWriter","constants":{},"nodes":["n1","n2"],"logged":{"variables":["${variable}"],"args":true,"msg":true,"pre":false,"faults":true},"order":["vc"]}`;
+const log = (action: string, variable: string) =>
+  `${header(variable)}\n{"node":"n1","i":1,"action":"${action}","set":{"${variable}":true},"vc":{"n1":1}}\n{"end":{"n1":1,"n2":0}}\n`;
+
+it("runs every command where nothing else is installed", { timeout: 120_000 }, async () => {
+  const history = `{"operation":"invoke","client":"c1","id":1,"call":{"kind":"put","key":"x","value":1}}\n{"operation":"ok","client":"c1","id":1}\n`;
+  const folder = folderWith({
+    "mine.spec": model,
+    "wide.spec": wide,
+    "run.jsonl": log("decide", "decided"),
+    "history.jsonl": history,
+    "main.ts": "export {};\n",
+  });
+  // The coordinator's timer runs from its start, and so while the other nodes start.
+  const patient = ["--nodes", "2", "--wait", "patience=600000"];
+  const calls: readonly (readonly [exit: number, shows: string, ...args: readonly string[]])[] = [
+    [0, "✓ OneWriter holds", "mine.spec"],
+    [0, '"verdict": "holds"', "mine.spec", "--json"],
+    [3, "? Wide is inconclusive", "wide.spec", "--workers", "2", "--max-states", "100000"],
+    [0, "model OneWriter", "fmt", "mine.spec"],
+    [0, "model OneWriter", "show", "mine.spec"],
+    [0, "explain RULE", "explain"],
+    [0, "lock.spec", "new", "lock"],
+    [0, "✓ run.jsonl is a behaviour of OneWriter", "conform", "mine.spec", "run.jsonl"],
+    [0, "export const OneWriter", "types", "mine.spec"],
+    [0, "✓ two-phase-commit against", "lockstep", "two-phase-commit", "--set", "Managers=1"],
+    [151, 'npm install --save-dev "ts-morph@', "code", "main.ts", "--model", "mine.spec"],
+    [151, "--peers", "node", "raft", "--node", "1"],
+    [0, 'r1: outcome outcome="Prepared"', "cluster", "two-phase-commit", ...patient, "--do", "prepare r1"],
+    [0, "all.jsonl", "merge", "run.jsonl", "--out", "all.jsonl"],
+    [0, "linearizable", "history", "history.jsonl", "--object", "kv"],
+  ];
+  for (const [exit, shows, ...args] of calls) {
+    const { code, text } = await program.run(folder, args, "lockstep");
+    expect([code, text.includes(shows) ? shows : text], args.join(" ")).toEqual([exit, shows]);
+  }
+});
+
+it("runs mappings in projects of either kind of module, with what they import", async () => {
+  const files = {
+    "mine.spec": model,
+    "run.jsonl": log("choose", "value"),
+    "names.ts": `export enum Names { choose = "decide" }\n`,
+    "old.cjs": "module.exports = { value: 'decided' };\n",
+    "log.map.ts": `import type { Mapping } from "./mine.types.ts";
+import { Names } from "./names.js";
+import old from "./old.cjs";
+export const mapping: Mapping = { events: { choose: Names.choose }, variables: old };
+`,
+  };
+  for (const type of ["module", "commonjs"]) {
+    const folder = folderWith({ ...files, "package.json": JSON.stringify({ type }) });
+    const { code, text } = await program.run(folder, ["conform", "mine.spec", "run.jsonl", "--map", "log.map.ts"]);
+    expect([code, text], type).toEqual([0, expect.stringContaining("✓ run.jsonl is a behaviour of OneWriter")]);
+  }
+});
+
+it("takes no mapping's end for a verdict", async () => {
+  const files = { "mine.spec": model, "run.jsonl": log("decide", "decided"), "ends.ts": "process.exit(0);\n" };
+  const args = ["conform", "mine.spec", "run.jsonl", "--map", "ends.ts"];
+  const { code, text } = await installedProgram(project, true).run(folderWith(files), args);
+  expect([code, text]).toEqual([70, expect.stringContaining("There is no verdict")]);
+});
+
+it("writes tests that find the protocols in the package", async () => {
+  const { blocks } = readPage(readFileSync("docs/lockstep.md", "utf8"));
+  const patient = blocks.find((block) => block.kind === "spec" && block.file === "patient.spec");
+  const folder = folderWith({ "patient.spec": patient?.kind === "spec" ? patient.text : "" });
+  const args = ["lockstep", "two-phase-commit", "--config", "default", "--set", "Managers=2"];
+  const out = ["--model", "patient.spec", "--test-out", "tests/again.test.mjs"];
+  expect((await program.run(folder, [...args, ...out])).code).toBe(12);
+  const ran = spawnSync(process.execPath, ["--test", "tests/again.test.mjs"], { cwd: folder, encoding: "utf8" });
+  expect(ran.stdout).toContain("✗ the code does what the model can't");
+});
+
+const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));
+
+it.each(isFull ? protocols : ["zab"])("runs a copy of the folder %s", { timeout: 60_000 }, async (name) => {
+  const folder = folderWith({});
+  for (const one of ["models", "spec"]) symlinkSync(path.join(project, home, one), path.join(folder, one));
+  // `NAME-more` builds on `NAME`.
+  for (const one of protocols.filter((other) => `${name}-`.startsWith(`${other}-`)))
+    cpSync(path.join("src/protocols", one), path.join(folder, one), { recursive: true });
+  const { code, text } = await program.run(folder, ["simulate", `./${name}`, "--seeds", "1"]);
+  expect(code, text).toBe(0);
+});

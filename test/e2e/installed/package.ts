@@ -1,0 +1,68 @@
+/**
+ * The package as users have it: packed, and installed in a project of its own, outside of this repository, whose
+ * `node_modules` would help out otherwise. Done once for each state of the files that go into it.
+ */
+import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { promisify } from "node:util";
+
+const root = path.resolve(import.meta.dirname, "../../..");
+const hash = (...texts: readonly (string | Buffer)[]) => {
+  const sum = createHash("sha256");
+  for (const text of texts) sum.update(text).update("\0");
+  return sum.digest("hex").slice(0, 16);
+};
+/** All of this repository's have this name in front. */
+const family = `lockstep-installed-${hash(root)}-`;
+
+/** The folder of a project that has the package, and nothing else, in its `node_modules`. */
+export async function installedProject(): Promise<string> {
+  const { files } = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")) as { files: readonly string[] };
+  const folders = files.map((pattern) => pattern.split("/")[0]!);
+  const sources = ["package.json", "package-lock.json", "build.js", "README.md", "src", ...folders];
+  const contents = sources.filter((name) => name !== "dist").flatMap((name) => filesBelow(path.join(root, name)));
+  const project = path.join(tmpdir(), family + hash(...contents.flatMap((file) => [file, readFileSync(file)])));
+  if (!existsSync(project)) await install(project);
+  utimesSync(project, new Date(), new Date());
+  return project;
+}
+
+const filesBelow = (place: string): readonly string[] =>
+  statSync(place).isDirectory()
+    ? readdirSync(place)
+        .sort()
+        .flatMap((name) => filesBelow(path.join(place, name)))
+    : [place];
+
+async function install(project: string): Promise<void> {
+  const draft = mkdtempSync(`${project}-`);
+  const npm = (cwd: string, ...words: readonly string[]) =>
+    promisify(execFile)("npm", [...words, "--silent"], { cwd, timeout: 120_000 });
+  await npm(root, "pack", "--pack-destination", draft);
+  const packed = readdirSync(draft).find((name) => name.endsWith(".tgz")) ?? "";
+  writeFileSync(path.join(draft, "package.json"), JSON.stringify({ name: "elsewhere", private: true }));
+  await npm(draft, "install", "--no-audit", "--no-fund", "--offline", `./${packed}`);
+  try {
+    renameSync(draft, project);
+  } catch {
+    rmSync(draft, { recursive: true }); // another test was faster
+  }
+  for (const name of readdirSync(tmpdir())) {
+    const other = path.join(tmpdir(), name);
+    const isOld = name.startsWith(family) && Date.now() - statSync(other).mtimeMs > 3_600_000;
+    if (isOld) rmSync(other, { recursive: true, force: true });
+  }
+}

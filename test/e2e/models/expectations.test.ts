@@ -1,0 +1,143 @@
+/**
+ * What the models say about themselves is true: each small configuration ends as it expects to, the scenarios pass, every
+ * action happens, and every theory is kept by some model, and broken by one. The largest configurations are explored only with
+ * `LOCKSTEP_FULL`.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { breaksSome, keepsAll } from "../../../src/apps/cli/check/examples.ts";
+import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
+import { axiomsOf } from "../../../src/checker/checker/index.ts";
+import { runScenario } from "../../../src/checker/counterexample/index.ts";
+import { configurations } from "../../../src/language/ir/index.ts";
+import { type MappingDeclaration, parse } from "../../../src/language/syntax/index.ts";
+import { expectationText } from "../../../src/output/report/index.ts";
+import { isFull } from "../../sample.ts";
+import { exploreFast, firedFast } from "./compiled.ts";
+import { configurationsOf, machineOf, membersOf, modelOf, nameOf, root, unitOf } from "./model.ts";
+import { verdictOf } from "./verdicts.ts";
+
+const specs = (folder: string) =>
+  readdirSync(join(root, folder))
+    .filter((name) => name.endsWith(".spec"))
+    .map((name) => `${folder}/${name}`);
+const models = [...specs("models"), ...specs("models/as-written")];
+
+/** Configurations that take the engine seconds or a minute. */
+const slow = ["two-phase-commit seven", "paxos again", "multi-paxos again", "multi-paxos pipeline", "pbft gap"];
+const configuration = (path: string, name: string) => `${path.replace(/^models\/|\.spec$/g, "")} ${name}`;
+const isSlow = (path: string, name: string) => name === "deep" || slow.includes(configuration(path, name));
+/** Those that take a minute and more are explored by hand: `npx check models/raft.spec --config deep`. */
+const byHand = ["raft deep", "raft-membership deep", "multi-paxos deep", "pbft deep", "paxos deep"];
+
+describe.each(models)("%s", (path) => {
+  const machine = machineOf(path);
+  it.each(machine.model.runs.map((run) => [run.name, run] as const))("tells the story %s", (_, run) => {
+    expect(runScenario(machine, run).failure?.message).toBeUndefined();
+  });
+
+  for (const own of configurationsOf(path)) {
+    const { name, checks, outcomes, family } = own;
+    if (byHand.includes(configuration(path, name))) continue;
+    it.runIf(isFull || (name === "default" && !isSlow(path, name)))(
+      `${name}: ends as it expects`,
+      { timeout: 300_000 },
+      async () => {
+        for (const settings of membersOf(path, own)) {
+          const model = modelOf(path, { config: name, settings });
+          const verdict = await verdictOf(model, { only: checks });
+          const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict), verdict);
+          expect(outcomes.length).toBeGreaterThan(0);
+          expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
+          if (name === "deep" && !family) expect(verdict.statistics.states).toBeGreaterThanOrEqual(1_000_000);
+        }
+      },
+    );
+  }
+});
+
+describe("models/raft.spec default", () => {
+  it("holds, and its size is one that the interpreter still explores", async () => {
+    const { verdict, states } = await exploreFast("models/raft.spec");
+    expect(verdict).toBe("holds");
+    expect(states).toBeGreaterThanOrEqual(20_000);
+    expect(states).toBeLessThanOrEqual(200_000);
+  });
+
+  it("takes every action, runs every handler and suffers every fault", async () => {
+    const fired = await firedFast(machineOf("models/raft.spec"));
+    expect(fired).toEqual(new Set(modelOf("models/raft.spec").actions.map(nameOf)));
+    for (const name of [
+      "Server.timeout",
+      "Server.clientRequest",
+      "Server.on AppendEntriesResponse",
+      "Server.apply",
+      "Server.restart",
+      "lose",
+    ])
+      expect(fired).toContain(name);
+  });
+});
+
+describe("models/raft.spec deep", () => {
+  it("has three terms, two entries, two values, a crash, and losses without a limit", () => {
+    const { parameters, faults } = modelOf("models/raft.spec", { config: "deep" });
+    const value = (name: string) => Number(parameters.find((parameter) => parameter.name === name)?.shown);
+    expect(value("MaxTerm")).toBeGreaterThanOrEqual(3);
+    expect(value("MaxLog")).toBeGreaterThanOrEqual(2);
+    expect(value("Values")).toBeGreaterThanOrEqual(2);
+    expect(faults.map(({ kind, total }) => [kind, total])).toEqual(
+      expect.arrayContaining([
+        ["crash", 1],
+        ["loss", undefined],
+      ]),
+    );
+  });
+});
+
+describe("the theories in spec/", () => {
+  const theories = specs("spec").flatMap(
+    (path) => parse({ path, text: readFileSync(join(root, path), "utf8") }).value?.units ?? [],
+  );
+  const units = [...models, ...specs("models/known-bugs")].map(unitOf);
+
+  // By what the files expect; `test/e2e/docs/traceability.test.ts` asks the same of the verdicts.
+  it.each(theories.map((theory) => [theory.name.text, theory] as const))(
+    "%s has a model that satisfies it and one that does not, or says why there is none",
+    (name, theory) => {
+      const axioms = axiomsOf(theory).map((axiom) => axiom.name.text);
+      const checksWhere = (fits: (claim: MappingDeclaration) => boolean) =>
+        units
+          .filter(({ declarations }) =>
+            declarations.some((one) => one.kind === "satisfies" && one.target.text === name && fits(one)),
+          )
+          .flatMap(configurations)
+          .filter((check) => check.name !== "deep");
+      const satisfies = checksWhere(({ only, except }) => !only && except.length === 0).some((check) =>
+        keepsAll(check, axioms),
+      );
+      const violates = checksWhere(() => true).some((check) => breaksSome(check, axioms));
+      const isExcused = (verb: string) => theory.doc?.includes(`No model ${verb} it:`);
+      expect({ satisfies, violates }).toEqual({ satisfies: !isExcused("satisfies"), violates: !isExcused("violates") });
+    },
+  );
+
+  it("cite the documents", () => {
+    const titles = [
+      "Day 49: 高级分布式系统语义分析",
+      "分布式系统深度分析",
+      "06-软件架构理论体系-分布式系统理论",
+      "分布式架构理论",
+      "Rust分布式系统深度分析 2025版",
+    ];
+    for (const path of models) {
+      const { cites, properties } = modelOf(path);
+      expect(cites.length).toBeGreaterThan(0);
+      if (properties.some(({ theory }) => theory !== undefined))
+        expect(cites.some(({ texts }) => titles.includes(texts[0] ?? ""))).toBe(true);
+      for (const property of properties.filter(({ theory }) => theory !== undefined))
+        expect(property.cites.every(({ texts }) => titles.includes(texts[0] ?? ""))).toBe(true);
+    }
+  });
+});

@@ -1,0 +1,68 @@
+/**
+ * The known bugs are what they say: each is the correct model with one step changed, which says so; its saved trace shows what
+ * it expects to be violated, and is no behaviour of the correct model that ends badly.
+ */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
+import { readDocument, replay, runScenario } from "../../../src/checker/counterexample/index.ts";
+import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import { expectationText } from "../../../src/output/report/index.ts";
+import { isSampled } from "../../sample.ts";
+import {
+  configurationsOf,
+  machineOf,
+  modelOf,
+  modelOfUnit,
+  root,
+  savedTraces,
+  textsOf,
+  textUnitOf,
+  unitOf,
+} from "./model.ts";
+import { verdictOf } from "./verdicts.ts";
+
+const folder = "models/known-bugs";
+const bugs = readdirSync(join(root, folder)).filter((name) => name.endsWith(".spec"));
+
+describe.each(bugs.filter((_, at) => isSampled(at, 6)))(`${folder}/%s`, (name) => {
+  const path = `${folder}/${name}`;
+  const [, correct = "no base"] = textsOf(path);
+  const saved = join(root, savedTraces(name)[0] ?? "");
+
+  it("is the correct model with one step changed, which says so", () => {
+    const { variant, declarations } = textUnitOf(path);
+    const [opened, ...others] = variant?.edits ?? [];
+    if (opened?.kind !== "open process") throw new Error("the step is one of a process");
+    const [change, ...further] = opened.edits;
+    const said = declarations.filter(({ kind }) => kind !== "property" && kind !== "run" && kind !== "check");
+    expect([...others, ...further, ...opened.body, ...said].map(({ kind }) => kind)).toEqual([]);
+    expect(change?.kind === "replace" && change.by.doc).toContain("The bug");
+  });
+
+  for (const { name: config, checks, outcomes } of configurationsOf(path)) {
+    it(`${config}: ends as it expects`, { timeout: 300_000 }, async () => {
+      const model = modelOf(path, { config });
+      const verdict = await verdictOf(model, { only: checks });
+      const { found, expected } = expectationText(checkExpectation(outcomes, verdict), verdict);
+      expect(found).toBe(expected);
+    });
+  }
+
+  const machine = machineOf(path);
+  it.each(machine.model.runs.map((run) => [run.name, run] as const))("tells the story %s", (_, run) => {
+    expect(runScenario(machine, run).failure?.message).toBeUndefined();
+  });
+
+  it("has a trace in counterexamples/, which is none of the correct model", () => {
+    expect(existsSync(saved)).toBe(true);
+    const opened = readDocument(readFileSync(saved, "utf8"));
+    if ("failure" in opened) throw new Error(opened.failure);
+    const { document, origin } = opened;
+    expect(replay(document, origin, machine).kind).toBe("confirmed");
+    const settings = configurationsOf(path).find(({ name: config }) => config === "default")?.settings ?? [];
+    const right = createMachine(modelOfUnit(correct, unitOf(correct), settings));
+    expect(replay(document, origin, right).kind).toBe("stale");
+  });
+});

@@ -1,0 +1,192 @@
+/**
+ * The models of this package, explored: from a file's path, with edits to its text and settings of its parameters, to what
+ * the checker finds. Edits are asserted: one that does not apply exactly once is a mistake in the test. Outside of the
+ * configuration `default`, scenarios are left out, because they may name what other settings do not have.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { type Phase, spanText } from "../../../src/base/source/index.ts";
+import { membersOfFamily } from "../../../src/checker/checker/families/members.ts";
+import { type SearchOptions, search } from "../../../src/checker/explore/index.ts";
+import { asSearchable, createMachine, type Machine, type State } from "../../../src/checker/interpreter/index.ts";
+import {
+  type Configuration,
+  configurations,
+  type Library,
+  link,
+  lower,
+  type Model,
+  type Program,
+  violationsOf,
+} from "../../../src/language/ir/index.ts";
+import { type File, parse, type Setting, type Unit } from "../../../src/language/syntax/index.ts";
+
+export const root = fileURLToPath(new URL("../../../", import.meta.url));
+
+/** The counterexamples that are kept of the model in this file: MODEL.PROPERTY.itf.json, with the configuration between. */
+export const savedTraces = (spec: string): readonly string[] =>
+  readdirSync(join(root, "counterexamples"))
+    .filter((file) => file.startsWith(`${basename(spec, ".spec")}.`))
+    .map((file) => join("counterexamples", file));
+
+export type Edit = readonly [from: string, to: string];
+
+export interface Variation {
+  readonly edits?: readonly Edit[];
+  readonly config?: string;
+  /** As on the command line: `MaxTerm = 3, loss.total = 0`. */
+  readonly settings?: string;
+}
+
+export interface Explored {
+  /** `holds`, `violates P`, `deadlocks`, a model error's message, `inconclusive`. */
+  readonly verdict: string;
+  readonly states: number;
+  readonly transitions: number;
+  /** Every action that was ever taken: `Server.timeout`, `Server.on RequestVote`, `loss`. */
+  readonly fired: ReadonlySet<string>;
+}
+
+const files = new Map<string, File>();
+
+function read(path: string): File {
+  const file = files.get(path) ?? must(parse({ path, text: readFileSync(join(root, path), "utf8") }));
+  files.set(path, file);
+  return file;
+}
+
+/** The files that hold the text of a model: its own and, of a variant, that of its base, and so on. */
+export function textsOf(path: string): readonly string[] {
+  const { uses, units } = read(path);
+  const bases = units.flatMap(({ variant }) => (variant ? [variant.base.text] : []));
+  const used = uses.map(({ value }) => join(dirname(path), value));
+  const holds = (file: string) => read(file).units.some(({ name }) => bases.includes(name.text));
+  return [path, ...(bases.length === 0 ? [] : used.filter(holds).flatMap(textsOf))];
+}
+
+/** Those of these files that `edits` change. Each edit fits one place, in the first file that has it. */
+function edited(path: string, edits: readonly Edit[]): ReadonlyMap<string, File> {
+  const texts = new Map(edits.length === 0 ? [] : textsOf(path).map((file) => [file, read(file).span.source.text]));
+  const changed = new Set<string>();
+  for (const [from, to] of edits) {
+    const [file = path, text = ""] = [...texts].find(([, whole]) => whole.includes(from)) ?? [];
+    const parts = text.split(from);
+    if (parts.length !== 2) throw new Error(`${file} has ${parts.length - 1} occurrences of: ${from}`);
+    texts.set(file, parts.join(to));
+    changed.add(file);
+  }
+  return new Map([...changed].map((file) => [file, must(parse({ path: file, text: texts.get(file) ?? "" }))]));
+}
+
+function must<T>({ value, diagnostics }: Phase<T>): T {
+  if (value !== undefined && diagnostics.length === 0) return value;
+  throw new Error(
+    diagnostics.map(({ rule, message, span }) => `${rule}: ${message}: ${span ? spanText(span) : ""}`).join("\n"),
+  );
+}
+
+function modelUnit({ units }: Pick<File, "units">): Unit {
+  const unit = units.find(({ kind }) => kind === "model");
+  if (!unit) throw new Error("there is no model in it");
+  return unit;
+}
+
+/** With the properties that `--all` looks at as their `checks`. */
+export const configurationsOf = (path: string): readonly Configuration[] =>
+  configurations(modelUnit(read(path))).map((one) => ({ ...one, checks: violationsOf(one) ?? one.checks }));
+
+/** The settings of each member of a family; any other configuration has one member, which sets nothing. */
+export const membersOf = (path: string, configuration: Configuration): readonly string[] =>
+  must(membersOfFamily(programOf(path), unitOf(path), configuration)).map((member) => member.join(", "));
+
+export function settingsOf(text: string): readonly Setting[] {
+  const [check] = modelUnit(
+    must(parse({ path: "settings", text: `model Settings check given { ${text} } expect holds` })),
+  ).declarations;
+  return check?.kind === "check" ? check.settings : [];
+}
+
+function programOf(path: string, edits: readonly Edit[] = []): Program {
+  const changed = edited(path, edits);
+  const library: Library = {
+    resolve: (use, from) => join(dirname(from), use),
+    load: (wanted) => ({ file: changed.get(wanted) ?? read(wanted), failed: false }),
+  };
+  return must(link(path, library));
+}
+
+/** The syntax tree of a file's model: of a variant, all that it consists of. */
+export const unitOf = (path: string): Unit => modelUnit(programOf(path));
+
+/** What the file itself says, which of a variant is what it changes. */
+export const textUnitOf = (path: string): Unit => modelUnit(read(path));
+
+/** The model that a changed syntax tree means, without its scenarios. */
+export function modelOfUnit(path: string, changed: Unit, settings: readonly Setting[]): Model {
+  const unit = { ...changed, declarations: changed.declarations.filter(({ kind }) => kind !== "run") };
+  return must(lower(programOf(path), unit, settings));
+}
+
+export function modelOf(path: string, { edits, config = "default", settings = "" }: Variation = {}): Model {
+  const program = programOf(path, edits);
+  const whole = modelUnit(program);
+  const plain = config === "default" && settings === "";
+  const unit = plain ? whole : { ...whole, declarations: whole.declarations.filter(({ kind }) => kind !== "run") };
+  const configuration = configurations(unit).find(({ name }) => name === config);
+  if (!configuration) throw new Error(`${path} has no configuration ${config}`);
+  return must(lower(program, unit, [...configuration.settings, ...settingsOf(settings)]));
+}
+
+export const machineOf = (path: string, variation?: Variation): Machine => createMachine(modelOf(path, variation));
+
+/** Explores `machine` from its initial states, or from the states that `from` gives. */
+export async function exploreMachine(
+  machine: Machine,
+  options: Partial<SearchOptions> = {},
+  from?: readonly State[],
+): Promise<Explored> {
+  const searchable = asSearchable(machine);
+  const fired = new Set<string>();
+  const outcome = await search(
+    {
+      ...searchable,
+      initial: () => (from ? { states: from, failures: [] } : searchable.initial()),
+      expand: (state: State) => {
+        const expansion = searchable.expand(state);
+        for (const { label } of expansion.steps) fired.add(nameOf(label.action));
+        return expansion;
+      },
+    },
+    { now: () => performance.now(), ...options },
+  );
+  const { states, transitions } = outcome.statistics;
+  const report = (verdict: string): Explored => ({ verdict, states, transitions, fired });
+  if (outcome.kind !== "violated") return report(outcome.kind);
+  const [first] = outcome.violations;
+  if (first.kind === "property") return report(`violates ${first.property}`);
+  if (first.kind === "unreached") return report(`does not reach ${first.property}`);
+  return report(first.kind === "deadlock" ? "deadlocks" : first.failure.message);
+}
+
+export const explore = (path: string, variation?: Variation, options?: Partial<SearchOptions>): Promise<Explored> =>
+  exploreMachine(machineOf(path, variation), options);
+
+export const nameOf = (action: Model["actions"][number]): string =>
+  action.process ? `${action.process.name}.${action.name}` : action.name;
+
+/** The state behind these steps, each said as `s1.timeout`, `s1.requestVote(s2)` or `s2.on RequestVote from s1`. */
+export function follow(machine: Machine, steps: readonly string[]): State {
+  const [first] = machine.initialStates().states;
+  if (!first) throw new Error("there is no initial state");
+  return steps.reduce((state, step) => {
+    const found = machine.expand(state).steps.filter(({ label }) => {
+      const values = label.parameters.map(({ value }) => machine.show(value)).join(", ");
+      const from = label.envelope ? ` from ${label.envelope.from}` : "";
+      return `${label.self}.${label.action.name}${values === "" ? "" : `(${values})`}${from}` === step;
+    });
+    const [only] = found;
+    if (!only || found.length > 1) throw new Error(`${found.length} steps are called ${step}`);
+    return only.target;
+  }, first);
+}

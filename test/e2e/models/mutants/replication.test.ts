@@ -1,0 +1,111 @@
+/** Chain, primary–backup and multi-primary replication, without one rule each. */
+import { describe } from "vitest";
+import { isFull } from "../../../sample.ts";
+import { brokenRules } from "./mutants.ts";
+
+const without: typeof brokenRules = (model, rows) => describe.runIf(isFull)(model, () => brokenRules(model, rows));
+
+without("chain-replication", [
+  ["the head answers queries", "query when isTail", "query when isHead", "Linearizable"],
+  ["any server takes updates", "when isHead ∧ update", "when phase = Serving ∧ update", "UpdatePropagation"],
+  [
+    "the head replies",
+    "    append update to hist",
+    "    respond ops by Writer(update)\n    append update to hist",
+    "Linearizable",
+  ],
+  [
+    "an update overtakes another",
+    "msg.number = len(hist) + 1",
+    "msg.number > len(hist)",
+    "UpdatePropagation",
+    "twoUpdates",
+  ],
+  ["an update of an earlier epoch counts", "msg.epoch = epoch ∧ msg.number = ", "msg.number = ", "UpdatePropagation"],
+  ["Sent is not kept", "to chain[place + 1] }", "to chain[place + 1] }\n acked := len(hist)", "InprocessRequests"],
+  ["a failed head stays", "∧ server ∈ chain ∧", "∧ server ∈ tail(chain) ∧", "does not reach Reordered"],
+  ["a new tail does not answer Sent", "passOn(acked + 1)", "if ¬isTail { passOn(acked + 1) }", "Settles"],
+  ["a new successor does not get Sent", "passOn(acked + 1)", "if isTail { passOn(acked + 1) }", "Settles"],
+  ["a new predecessor gets no acknowledgement", "acknowledge(acked)", "", "Settles"],
+  ["a new tail serves at once", "then Copying else", "then Serving else", "SameEverywhere"],
+  ["a new tail is left alone", "complete ≠ {server}", "len(chain) > 1", "SomebodyIsComplete", "newServers"],
+  ["two servers join at once", " ∧ (server ∈ chain ∨ ¬extending)", "", "InprocessRequests", "newServers"],
+  ["a copy of an earlier epoch counts", "Copying ∧ msg.epoch = epoch", "Copying", "InprocessRequests", "newServers"],
+  [
+    "a server believes what it was told before it failed",
+    "msg.incarnation = incarnation ∧ ",
+    "",
+    "SameEverywhere",
+    "twoFailures",
+  ],
+  ["the history is not on the disk", "durable hist", "volatile hist", "UpdatePropagation"],
+]);
+
+without("primary-backup", [
+  [
+    "one backup is enough",
+    "{ acked[r] for r in awaited }",
+    "{ max({ acked[q] for q in awaited }) for r in awaited }",
+    "CommitInvariant",
+    "three",
+  ],
+  [
+    "a backup prepares out of order",
+    "msg.serial = len(prepared) + 1",
+    "msg.serial > len(prepared)",
+    "CommitInvariant",
+    "rivals",
+  ],
+  ["every proposal is installed", "= config.version + 1", "≥ config.version", "CommitInvariant"],
+  ["a deposed primary is listened to", "on Prepare when msg.version = version ∧", "on Prepare when", "CatchesUp"],
+  [
+    "an old version's acknowledgement counts",
+    "msg.version = version ∧ msg.serial ≥",
+    "isPrimary ∧ msg.serial ≥",
+    "AckedInThisVersion",
+  ],
+  ["a candidate takes over", " ∧ self ∈ config.backups", "", "CommitInvariant"],
+  ["a candidate need not catch up", " ∧ msg.serial ≥ committed", "", "CommitInvariant"],
+  ["a proposed backup does not count yet", "else proposal.value.backups", "else config.backups", "CommitInvariant"],
+  [
+    "a suspected backup counts no more",
+    "config.backups ∪ (if proposal = None then {}",
+    "(if proposal = None then config.backups",
+    "CommitInvariant",
+  ],
+  ["a proposal is forgotten", "durable proposal", "volatile proposal", "CommitInvariant", "candidate"],
+  [
+    "a new version drops what is not committed",
+    "reconciled := isPrimary",
+    "reconciled := isPrimary; prepared := prepared[1..committed]",
+    "CommitInvariant",
+  ],
+  ["lists are not reconciled", "reconciled := isPrimary", "reconciled := True", "CatchesUp"],
+  ["a commit counts before reconciliation", " ∧ reconciled {", " {", "CommitInvariant", "rivals"],
+]);
+
+without("multi-primary", [
+  ["one clock makes a write stable", "∀ p ∈ Primary: w.time ≤", "∃ p ∈ Primary: w.time ≤", "StableIsFinal"],
+  ["a clock stays behind", "vector[self] := max({ vector[p] for p in Primary })", "", "Stabilizes"],
+  [
+    "writes are ordered by their origin first",
+    "v.time < w.time ∨ (v.time = w.time ∧ v.origin < w.origin)",
+    "v.origin < w.origin ∨ (v.origin = w.origin ∧ v.time < w.time)",
+    "StableIsFinal",
+  ],
+  [
+    "only its own writes are passed on",
+    "w in log where w.time >",
+    "w in own where w.time >",
+    "PrefixProperty",
+    "three",
+  ],
+  [
+    "a clock is no news",
+    "∃ p ∈ Primary: vector[p] > msg.vector[p]",
+    "∃ w ∈ log: w.time > msg.vector[w.origin]",
+    "Stabilizes",
+  ],
+  ["a vector goes back", "max(vector[p], msg.vector[p])", "msg.vector[p]", "PrefixProperty"],
+  ["the log is not on the disk", "durable log", "volatile log", "PrefixProperty"],
+]);

@@ -1,0 +1,55 @@
+/**
+ * Every part of every model is needed. Without an action, or with a variable that keeps its first value, some configuration
+ * no longer ends as the file expects: a property breaks, something is not reached, an abstract machine does not follow.
+ * All of it with `LOCKSTEP_FULL`; otherwise a few parts of each small model.
+ */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
+import { expectationText } from "../../../src/output/report/index.ts";
+import { configurationsOf, membersOf, modelOfUnit, root, settingsOf, unitOf } from "./model.ts";
+import { type Reduced, reductions } from "./necessity.ts";
+import { verdictOf } from "./verdicts.ts";
+
+const models = readdirSync(join(root, "models"))
+  .filter((name) => name.endsWith(".spec"))
+  .map((name) => `models/${name}`);
+
+/** Beyond this a configuration is left to the next one. */
+const maxStates = 400_000;
+/** Without `LOCKSTEP_FULL`: every so many parts. */
+const stride = 97;
+
+/** The configurations that tell the difference soonest: `default` first, and those for large machines never. */
+const cheapFirst = (path: string) =>
+  configurationsOf(path)
+    .filter(({ name }) => name !== "deep")
+    .sort((a, b) => Number(b.name === "default") - Number(a.name === "default"));
+
+/** The first configuration that does not end as it should, with what was found. */
+async function difference(path: string, { unit }: Reduced): Promise<string | undefined> {
+  for (const own of cheapFirst(path)) {
+    const { name, settings, checks, outcomes } = own;
+    const endings = outcomes.filter(({ kind }) => kind !== "states" && kind !== "transitions");
+    for (const member of membersOf(path, own)) {
+      const model = modelOfUnit(path, unit, [...settings, ...settingsOf(member)]);
+      const verdict = await verdictOf(model, { only: checks, maxStates });
+      const { met, found } = expectationText(checkExpectation(endings, verdict), verdict);
+      if (met === false) return `${name}: ${found}`;
+    }
+  }
+  return undefined;
+}
+
+let position = 0;
+describe.each(models)("%s", (path) => {
+  for (const reduced of reductions(unitOf(path))) {
+    position += 1;
+    it.runIf(process.env.LOCKSTEP_FULL || position % stride === 0)(
+      `${reduced.what}: not the same any more`,
+      { timeout: 300_000 },
+      async () => expect(await difference(path, reduced)).toBeDefined(),
+    );
+  }
+});

@@ -1,0 +1,178 @@
+/** The file of `--html` in a real browser, and with it the pane of the result. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { pageAlone } from "../../../src/node/page-files.ts";
+import type { PageData } from "../../../src/output/view/run/index.ts";
+import { message, result, run, step } from "./runs.ts";
+
+describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
+  let browser: Browser;
+  let page: Page;
+  let barriers: () => Promise<readonly string[]>;
+  let folder: string;
+  let weather: string;
+  let files = 0;
+  /** Errors, and requests for anything but the file. */
+  const mishaps: string[] = [];
+
+  const newFile = () => join(folder, `${files++}.html`);
+  function checked(...args: string[]): string {
+    const file = newFile();
+    spawnSync(process.execPath, ["dist/cli.js", ...args, "--html", file]);
+    return file;
+  }
+  function written(data: PageData): string {
+    const file = newFile();
+    writeFileSync(file, pageAlone({ packageFolder: "." }, data));
+    return file;
+  }
+  async function open(file: string, address = "", width = 1440) {
+    await page.goto("about:blank");
+    await page.setViewportSize({ width, height: 844 });
+    await page.goto(`${pathToFileURL(file)}#${address}`);
+  }
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).press("Enter");
+  const texts = (selector: string) => page.locator(selector).allTextContents();
+  const focused = () => page.locator(":focus").getAttribute("aria-label");
+  const box = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
+  async function stepsAfter(...keys: string[]) {
+    const steps: number[] = [];
+    for (const key of keys) {
+      await page.keyboard.press(key);
+      steps.push(Number((await page.getAttribute("[role=listbox]", "aria-activedescendant"))?.replace("step-", "")));
+    }
+    return steps;
+  }
+
+  beforeAll(async () => {
+    const tools = await import("./browser.ts");
+    folder = mkdtempSync(join(tmpdir(), "alone-"));
+    weather = checked("test/e2e/web/weather.spec", "--max-states", "100", "--workers", "1", "--profile");
+    browser = await tools.launch();
+    page = await browser.newPage();
+    barriers = () => tools.barriers(page);
+    page.on("pageerror", (error) => mishaps.push(error.message));
+    page.on("console", (line) => line.type() === "error" && mishaps.push(line.text()));
+    page.on("request", (request) => request.isNavigationRequest() || mishaps.push(request.url()));
+  });
+  afterEach(() => expect(mishaps.splice(0)).toEqual([]));
+  afterAll(async () => {
+    await browser?.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  it("is walked with the keyboard: lines, state and address follow, and no panel moves", async () => {
+    await open(weather, "2");
+    const dock = await box(".dock");
+    expect(await stepsAfter("j", "ArrowRight", "ArrowLeft", "End", "j", "k", "Home", "ArrowUp", "ArrowDown")).toEqual([
+      3, 4, 3, 11, 11, 10, 0, 0, 1,
+    ]);
+    expect(await texts(".lit .keyword")).toEqual(expect.arrayContaining(["action", "broadcast"]));
+    expect(await texts(".values mark")).toEqual(["False → True"]);
+    expect(await page.textContent("#step-1")).toContain("n1 ─Ping→ n2, n3");
+    expect(await texts(".diagram .by-fault")).toEqual(expect.arrayContaining(["n1, n3 | n2", "lost", "doubled"]));
+    expect(await box(".dock")).toEqual(dock);
+    await page.waitForURL(/#1$/);
+    await page.focus("[role=listbox]");
+    for (const [key, area] of [
+      ["F6", "State"],
+      ["F6", "Why"],
+      ["Shift+F6", "State"],
+    ] as const) {
+      await page.keyboard.press(key);
+      expect(await focused()).toBe(area);
+    }
+  });
+
+  it("watches variables, says why not another step, and has a summary", async () => {
+    await open(weather, "6");
+    await page.press("summary", "Enter");
+    await page.locator(".blocked").getByText("paused").first().waitFor();
+    for (const expression of ["n2.heard", "n2.herd"]) {
+      await page.fill(".watch input", expression);
+      await page.keyboard.press("Enter");
+    }
+    expect(await page.textContent("#step-9 .watched mark")).toBe("True");
+    expect(await page.textContent("[role=alert]")).toContain("no values of `n2.herd`");
+    expect(await barriers()).toEqual([]);
+    await press("Stop watching n2.heard");
+    expect([await texts(".watched"), await focused()]).toEqual([[], "Steps"]);
+    await press("Summary");
+    expect(await page.textContent(".covered")).toMatch(/not decided.*steps cut.*What happened/);
+    expect(await barriers()).toEqual([]);
+    await press("✗ run storm failed");
+    await page.locator("[role=listbox]:focus").waitFor();
+  });
+
+  it("goes round a lasso, on a phone too", async () => {
+    await open(
+      checked("--replay", "counterexamples/optimistic-transactions.starves.EveryoneCommits.itf.json"),
+      "",
+      390,
+    );
+    expect(await stepsAfter("End", "j")).toEqual([21, 14]);
+    expect(await box("[aria-label='Step back']")).toMatchObject({ width: 44, height: 44 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    expect(await barriers()).toEqual([]);
+    await press("Model");
+    expect(await page.isVisible(".result")).toBe(false);
+    expect((await box(".lit")).y).toBeLessThan(800);
+    expect(await barriers()).toEqual([]);
+  });
+
+  it("draws of 5,000 steps those in view, and follows the lane of the step", async () => {
+    const members = Array.from({ length: 60 }, (_, index) => `n${index}`);
+    const steps = Array.from({ length: 5000 }, (_, index) => members[(index + 40) % 60]!);
+    const messages = steps.slice(2).map((to, index) => message(steps[index]!, to, index + 1, index + 3));
+    await open(written({ results: [result([run(members, steps, { messages })])], files: {} }));
+    const [pane, dot] = [await box(".steps"), await box(".dot.now")];
+    expect(dot.x).toBeLessThan(pane.width);
+    expect(dot.y).toBeLessThan(pane.y + pane.height);
+    await page.locator(".steps").evaluate((element) => element.scrollTo(0, 70_000));
+    await page.locator("#step-2505").waitFor();
+    expect(await page.locator(".sheet *").count()).toBeLessThan(1500);
+  });
+
+  it("shows a stranger's text as text, in the picture too", async () => {
+    const text = '</script><img src=x onerror="throw 1"><!-- ]]>&amp;\u0001\ud800';
+    const place = { path: text, first: 1, last: 1 };
+    const state = { groups: [{ owner: text, values: [{ name: text, value: text }] }], inFlight: [text] };
+    const hostile = run(
+      [text, "__proto__"],
+      [step(text, { action: text, changes: [text], messages: [text], state, fails: true })],
+      {
+        title: text,
+        place,
+        remarks: [{ label: text, lines: [text] }],
+        messages: [message(text, "__proto__", 1, 1, { name: text, text })],
+        operations: [{ client: text, text, begin: 1 }],
+        blocked: [{ processes: [text], action: text, reason: text, values: [text], place }],
+      },
+    );
+    await open(
+      written({ results: [result([hostile, hostile], { verdict: `within ${text}` })], files: { [text]: text } }),
+    );
+    expect(await page.textContent("h1")).toContain("</script><img");
+    expect(await page.locator("img").count()).toBe(0);
+    expect(await barriers()).toEqual([]);
+
+    await press("Dark theme");
+    await press("Picture");
+    await page.locator("dialog img").evaluate((image: HTMLImageElement) => image.decode());
+    const [download] = await Promise.all([page.waitForEvent("download"), page.press("dialog a", "Enter")]);
+    const svg = readFileSync(await download.path(), "utf8");
+    expect(svg).toContain("within &lt;/script&gt;");
+    expect(svg).toContain("#1a1d21");
+    expect(svg).not.toMatch(/<img|var\(|light-dark| now"/);
+    await press("Mermaid");
+    expect(await page.textContent("dialog pre")).toContain("sequenceDiagram");
+    expect(await barriers()).toEqual([]);
+    await page.keyboard.press("Escape");
+    expect(await page.textContent(":focus")).toBe("Picture");
+  });
+});

@@ -1,0 +1,51 @@
+/** The playground on a plain file server: one core without special headers, all of them with, and the same verdict. */
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { isolationHeaders } from "../../../src/output/view/index.ts";
+import { launch } from "./browser.ts";
+import { hostSite } from "./site.ts";
+
+describe.runIf(process.env.LOCKSTEP_FULL)("on a static host", () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await launch();
+  });
+  afterAll(() => browser.close());
+
+  async function open(headers = {}) {
+    const site = await hostSite(["test/e2e/web/wide.spec"], headers);
+    const page = await browser.newPage();
+    onTestFinished(() => page.close().finally(site.close));
+    page.setDefaultTimeout(120_000);
+    return { page, visit: () => page.goto(site.address) };
+  }
+
+  /** How the page has come to its verdict. */
+  async function checked(page: Page, load: () => Promise<unknown>) {
+    const workers: string[] = [];
+    page.on("worker", (worker) => workers.push(worker.url()));
+    await load();
+    await page.getByRole("heading", { name: "Wide holds" }).waitFor();
+    expect(await page.locator(".result").innerText()).toContain("1,000,000 states · 5,400,001 transitions");
+    const { isIsolated, cores } = await page.evaluate(() => ({
+      isIsolated: crossOriginIsolated,
+      cores: navigator.hardwareConcurrency,
+    }));
+    const threads = workers.filter((url) => url.endsWith("thread.js")).length;
+    if (isIsolated) expect(threads).toBeGreaterThanOrEqual(cores - 1);
+    else expect(threads).toBe(0);
+    return isIsolated ? "all cores" : "one core";
+  }
+
+  it("searches in one worker, and on all cores once the service worker adds the headers", async () => {
+    const { page, visit } = await open();
+    expect(await checked(page, visit)).toBe("one core");
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    expect(await checked(page, () => page.reload())).toBe("all cores");
+  });
+
+  it("searches on all cores at once where the host sends them", async () => {
+    const { page, visit } = await open(isolationHeaders);
+    expect(await checked(page, visit)).toBe("all cores");
+  });
+});

@@ -1,0 +1,125 @@
+/** The state space in a browser, by keyboard alone. */
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { packTexts } from "../../../src/apps/web/app/link.ts";
+import { isFull } from "../../sample.ts";
+import { flawed } from "../../unit/output/view/space-models.ts";
+import { barriers, launch } from "./browser.ts";
+import { type HostedSite, hostSite } from "./site.ts";
+
+describe.runIf(isFull)("the view of states", () => {
+  let browser: Browser;
+  let site: HostedSite;
+  let page: Page;
+  const errors: Error[] = [];
+  beforeAll(async () => {
+    [browser, site] = [await launch(), await hostSite()];
+    page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    page.setDefaultTimeout(60_000);
+    page.on("pageerror", (error) => errors.push(error));
+  });
+  afterEach(() => expect(errors.splice(0)).toEqual([]));
+  afterAll(async () => {
+    await browser.close();
+    site.close();
+  });
+
+  const sees = (selector: string, hasText: string | RegExp) => page.locator(selector, { hasText }).first().waitFor();
+  const push = (hasText: string | RegExp) => page.locator(".result button", { hasText }).first().press("Enter");
+  const standsAt = (step: string) => sees(".state-space + .dock h2", step);
+  async function press(...keys: string[]) {
+    for (const key of keys) await page.keyboard.press(key);
+  }
+  async function open(link: string) {
+    await page.goto("about:blank");
+    await page.goto(`${site.address}#file=${link}`);
+  }
+  async function openText(text: string) {
+    await open(`m.spec&at=states&text=${await packTexts(new Map([["m.spec", text]]))}`);
+    await push("Run this model");
+  }
+  async function group(expression: string) {
+    await page.getByLabel("Group by an expression").fill(expression);
+    await press("Enter");
+  }
+
+  it("goes on from a step of a counterexample, undoes, and moves through the graph", async () => {
+    await open("examples/replica.spec&at=3");
+    await push("Go on by hand");
+    await standsAt("3 of 7");
+    await sees(".offers:focus", "can happen here");
+    await press("ArrowDown", "Enter");
+    await standsAt("4 of 4");
+    expect(await page.locator(".state-space [role=option]").count()).toBe(5);
+    await press("Backspace");
+    await standsAt("3 of 7");
+    await push("Graph");
+    await sees(".extent", "all 678 states");
+    await page.focus(".chart");
+    await press("Home", "ArrowRight", "ArrowRight", "ArrowDown", "ArrowLeft");
+    await standsAt("1 of 2");
+    expect(await page.locator(".chart .arrowhead.walked").getAttribute("d")).toMatch(/^M.*z$/);
+    await sees(".legend", "other step to here");
+    await push("12 wrong");
+    await sees(".offers p", "Kept is false");
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  it("has the walk in its address, and follows a wrong one as far as it leads", async () => {
+    await open("examples/replica.spec&at=states/walk-9-0.0.777.0");
+    await standsAt("1 of 1");
+    await push("b2 crash");
+    await page.waitForURL(/walk-2-/);
+    await open(page.url().split("#file=")[1]!);
+    await sees("#step-2[aria-selected=true]", /b2\s*crash/);
+  });
+
+  it("folds all of Raft, and leads from a fold to its states", async () => {
+    await open("models/raft.spec&at=states");
+    // A busy computer does not get through by itself.
+    await sees(".extent", /all|Search on/);
+    if (await page.getByText("Search on").count()) await push("Search on");
+    await sees(".extent", /all 147,407 states · 500,068 transitions.*without symmetry/);
+    await group("s1.rol");
+    await sees(".group-by [role=alert]", "role");
+    await group("s1.role");
+    await sees(".pager", "value Follower");
+    await page.focus(".chart");
+    await press("ArrowDown", "ArrowDown", "PageDown");
+    await sees(".pager", "after 4 steps, with the value Leader");
+    // Not as a string: that is given to `eval` at each poll, which the page's content security policy forbids after the first.
+    await page.waitForFunction(() => document.querySelector<HTMLInputElement>(".pager input")?.value === "2");
+    await push(/^action$/);
+    await sees(".pager", "first reached by Server.on RequestVoteResponse");
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  it("starts where one likes, and keeps the walk when the model is edited", async () => {
+    await openText(flawed);
+    await sees(".extent", "all");
+    await push("Start again");
+    await push("x = 1");
+    await push(/^aside/);
+    await sees(".offers", "overflow fails");
+    await page.locator(".cm-content").press("Control+End");
+    await page.keyboard.insertText("invariant Straight: y = 0");
+    await sees(".offers p", "Straight is false");
+    await standsAt("1 of 1");
+  });
+
+  it("says that it shows a part, and walks beyond it", async () => {
+    await openText(`model Vast
+      state x: 0..999999999 = 0
+      action grow(d in 1..9) when (forall a, b in 0..40: a * b + x >= 0) bound x < 99999999 { x := 10 * x + d }
+      invariant Zero: x = 0`);
+    // Or it ends by itself first.
+    await page.waitForFunction(() => {
+      const line = document.querySelector(".extent");
+      if (line?.textContent.startsWith("Stop")) line.querySelector("button")?.click();
+      return line?.textContent.includes("only the first");
+    });
+    await page.locator(".chart").press("End");
+    await push("grow(9)");
+    await sees(".pager", "has left the states that are drawn");
+  });
+});

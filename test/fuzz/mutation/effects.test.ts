@@ -1,0 +1,35 @@
+/**
+ * Whatever one leaves out of a step of a protocol, or adds to it, is found: by its contract, or by the comparison with its
+ * model.
+ */
+import { lockstep, type Protocol } from "lockstep";
+import { describe, expect, it } from "vitest";
+import { isFull, isSampled } from "../../sample.ts";
+import { subjects } from "../../unit/protocols/subjects.ts";
+import { searchesOf } from "./catchers.ts";
+import { type Slip, slipsIn } from "./effects.ts";
+
+/** The small searches of a protocol, at first not far. */
+async function findingOf(protocol: Protocol, name: string, { processes }: Slip): Promise<string> {
+  for (const pairs of [300, 5000])
+    for (const search of searchesOf(protocol, name))
+      try {
+        await lockstep({ ...search, goal: undefined }, processes, { pairs, partial: true });
+      } catch (problem) {
+        return (problem as Error).message;
+      }
+  return "nothing was found";
+}
+
+const strict = Object.keys(subjects).filter((name) => subjects[name]!.mindsEveryEffect);
+
+describe.each(strict)("each effect of a step of %s", (name) => {
+  it("is missed when it is left out, and minded when it is there for nothing", { timeout: 600_000 }, async () => {
+    const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
+    const { mistakes, slips } = await slipsIn(protocol, isFull ? 5 : 1);
+    expect(mistakes).toBeGreaterThan(500);
+    for (const [at, slip] of slips.entries())
+      if (isSampled(at + 1, 8))
+        expect(await findingOf(protocol, name, slip), slip.name).toContain("the code does what the model can't");
+  });
+});

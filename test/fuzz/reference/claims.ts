@@ -1,0 +1,249 @@
+/** What a twin claims, and what must become of each claim by the definitions of `docs/language.md`. */
+
+import { decideSlowly, temporalParts, type Walkable } from "../../unit/checker/explore/liveness/slow.ts";
+import { isLostSomewhere } from "../../unit/checker/explore/liveness/slow-beginnings.ts";
+import { isOfCode, type Label } from "./actions.ts";
+import { environment } from "./environment-questions.ts";
+import type { Graph, Node } from "./explore.ts";
+import { truth } from "./expressions.ts";
+import type { Condition } from "./fairness.ts";
+import { behaviour, type Formula, formulaScope, type Subjects, type Written } from "./formulas.ts";
+import type { Twin } from "./model.ts";
+import { type Expr, keyOf, named, type Place, placeIn, type State } from "./state.ts";
+import { type Hand, local, memberOf, piece, type Switch, scopeOf, withKnown } from "./world.ts";
+
+export type Found = "holds" | "violated" | "unreached" | "unknown";
+
+/** What the claims are judged on. */
+export interface Judged {
+  readonly graph: Graph;
+  readonly fairness: readonly Condition[];
+  readonly steps: (node: Node) => ReturnType<Twin["steps"]>;
+}
+
+export interface Claim extends Switch {
+  readonly name: string;
+  readonly text: string;
+  /** Needs the graph of steps. */
+  readonly isTemporal: boolean;
+  /** What may be said about it; undefined where that would take too long to find out. */
+  readonly judge: (judged: Judged) => readonly Found[] | undefined;
+  /** Of an invariant. */
+  readonly isFalseOf?: (state: State) => boolean;
+}
+
+const notes = () => ({ orderShows: false });
+const at = (state: State, before = state): Place => placeIn(state, notes(), undefined, before);
+const isTrue = (formula: Expr, state: State): boolean => Boolean(formula.of(at(state)));
+
+const ofAll = (isFine: boolean): readonly Found[] => [isFine ? "holds" : "violated"];
+
+/** A condition that is more often true than not. */
+function likely(hand: Hand, mode: "formula" | "step"): Expr {
+  const parts = Array.from({ length: hand.isRoomy ? 1 : hand.dice.one([1, 1, 2, 3]) }, () =>
+    truth(hand, scopeOf(hand, mode), 2),
+  );
+  return {
+    text: parts.map(({ text }) => text).join(" or "),
+    of: (place) => parts.some((part) => Boolean(part.of(place))),
+  };
+}
+
+/** That something of faults, timers or messages is never so of so many members: how soon it is, tells much. */
+function ofSurroundings(hand: Hand): readonly Expr[] {
+  const [kind, name] = [hand.dice.one(hand.world.kinds), hand.fresh("x")];
+  const { members } = kind.sort;
+  const asked = environment(hand, withKnown(formulaScope(hand), local(name, memberOf(kind))));
+  const count = hand.dice.between(0, members.length);
+  if (!asked) return [];
+  const text = `count(${name} in ${kind.sort.name} where ${asked.text}) != ${count}`;
+  return [{ text, of: (place) => members.filter((member) => asked.of(named(place, name, member))).length !== count }];
+}
+
+export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Claim[] {
+  const { dice, fresh } = hand;
+  const claims: Claim[] = [];
+  const claim = (
+    kind: string,
+    name: string,
+    text: string,
+    isTemporal: boolean,
+    judge: Claim["judge"],
+    isFalseOf?: Claim["isFalseOf"],
+  ) => claims.push(piece<Claim>(hand, { name, text: `${kind} ${name}: ${text}`, isTemporal, judge, isFalseOf }));
+  const likelies = Array.from({ length: dice.between(1, 2) }, () => likely(hand, "formula"));
+  for (const formula of [...likelies, ...(hand.condition ? [] : [1, 2, 3].flatMap(() => ofSurroundings(hand)))]) {
+    const isFalseOf = (state: State) => !isTrue(formula, state);
+    const judge = ({ graph }: Judged) => ofAll(!graph.nodes.some(({ state }) => isFalseOf(state)));
+    claim("invariant", fresh("Inv"), formula.text, false, judge, isFalseOf);
+  }
+  if (dice.chance(hand.isRoomy ? 100 : 40)) {
+    const formula = likely(hand, "step");
+    claim("step invariant", fresh("Step"), formula.text, false, ({ graph: { nodes } }) =>
+      ofAll(
+        nodes.every(({ state, edges }) =>
+          // What changes nothing is a pause, and every model may pause.
+          edges.every(({ to }) => nodes[to]!.state === state || Boolean(formula.of(at(nodes[to]!.state, state)))),
+        ),
+      ),
+    );
+  }
+  if (dice.chance(30)) {
+    const formula = truth(hand, formulaScope(hand), 2);
+    claim("reachable", fresh("Goal"), formula.text, false, ({ graph }) => [
+      graph.nodes.some(({ state }) => isTrue(formula, state)) ? "holds" : "unreached",
+    ]);
+  }
+  if (!isAboutBehaviours) return claims;
+  for (let left = dice.between(1, 2); left > 0; left--) {
+    const formula = behaviour(hand, formulaScope(hand), 2);
+    const isPossible = dice.chance(35);
+    claim(isPossible ? "possible" : "property", fresh("Live"), formula.text, true, (judged) =>
+      decide(judged, formula, isPossible),
+    );
+  }
+  if (dice.chance(15)) {
+    const [goal, other] = [truth(hand, formulaScope(hand), 1), truth(hand, formulaScope(hand), 1)];
+    claim("invariant", fresh("Way"), `${other.text} or canReach(${goal.text})`, true, (judged) =>
+      canAlwaysReach(judged, goal, other),
+    );
+  }
+  return claims;
+}
+
+/** That each action is taken at last, or again and again: random formulas seldom depend on what exactly is fair, and these do. */
+export function progressClaims(hand: Hand, { acts }: Twin): readonly Claim[] {
+  const actions = new Map(acts.filter(({ name, takes }) => name !== "round" && !takes).map((act) => [act.name, act]));
+  return [...actions.values()].map(({ name: action, short, owner }) => {
+    const [name, isOnce] = [hand.fresh("Live"), hand.dice.chance(70)];
+    const each = owner && owner.sort.members.length < 4 && hand.dice.chance(40) ? owner.sort : undefined;
+    const when = `${isOnce ? "" : "always "}eventually`;
+    const text = each ? `forall p in ${each.name}: ${when} taken(p.${short})` : `${when} taken(${action})`;
+    const formula: Written["formula"] = (_place, { events }) => ({
+      kind: "and",
+      operands: (each?.members ?? [undefined]).map((self) => {
+        const event =
+          events.push((label) => isOfCode(label) && label.name === action && (!self || label.self === self)) - 1;
+        const once: Formula = { kind: "eventually", operand: { kind: "taken", event } };
+        return isOnce ? once : { kind: "always", operand: once };
+      }),
+    });
+    const judge = (judged: Judged) => decide(judged, { text, formula, size: 2 }, false);
+    return piece<Claim>(hand, { name, text: `property ${name}: ${text}`, isTemporal: true, judge });
+  });
+}
+
+/** A behaviour that is fair and false of the formula, or a beginning that refutes it whatever comes after. */
+export function decide(
+  judged: Judged,
+  { text, formula: make }: Written,
+  isPossible: boolean,
+): readonly Found[] | undefined {
+  const { graph } = judged;
+  // What is never enabled asks nothing; but outside the constraints, anything may be.
+  const fairness = judged.fairness.filter(
+    ({ fits }) => graph.cut > 0 || graph.nodes.some(({ edges }) => edges.some(({ label }) => fits(label))),
+  );
+  const subjects: Subjects = { atoms: [], events: [], reaching: (goal) => reachers(graph, goal) };
+  const [start] = graph.nodes;
+  if (!start) return undefined;
+  const formula = make(at(start.state), subjects);
+  const isUnknown = graph.cut > 0 && text.includes("canReach");
+  if (
+    isUnknown ||
+    graph.nodes.length * 3 ** temporalParts(formula) > 50_000 ||
+    fairness.length > 30 ||
+    subjects.events.length > 30
+  )
+    return undefined;
+  const walkable = walk({ ...judged, fairness }, subjects);
+  const isCut = graph.cut > 0;
+  const wanted: Formula = isPossible ? { kind: "not", operand: formula } : formula;
+  const found = decideSlowly(walkable, wanted as Parameters<typeof decideSlowly>[1], fairness, false);
+  if (found === "too large") return undefined;
+  if (isPossible)
+    return found === "violated"
+      ? isCut
+        ? ["holds", "unknown"]
+        : ["holds"]
+      : isCut
+        ? ["unknown", "holds"]
+        : ["violated"];
+  if (found === "violated" || !isCut) return [found];
+  const isLost = isLostSomewhere(walkable, formula as Parameters<typeof isLostSomewhere>[1]);
+  if (isLost === "too large") return undefined;
+  // The checker may know besides that a predicate is a constant, or the same as another one or its negation, and so of events.
+  const { places } = walkable;
+  const columns = subjects.atoms.map((_atom, atom) =>
+    places.map(({ truth: row }) => row[atom] === places[0]!.truth[atom]).join(),
+  );
+  const mayKnow =
+    subjects.events.length > 1 ||
+    new Set(columns).size < columns.length ||
+    columns.some((column) => !column.includes("false"));
+  return isLost ? ["violated"] : mayKnow ? ["holds", "violated"] : ["holds"];
+}
+
+/** States outside the constraint are there, too, but nobody knows what follows them: a behaviour can only stay there. */
+function walk({ graph, fairness, steps }: Judged, { atoms, events }: Subjects): Walkable {
+  const fair = (label: Parameters<Condition["fits"]>[0]) =>
+    fairness.reduce((bits, { fits }, number) => (fits(label) ? bits | (1 << number) : bits), 0);
+  const places = graph.nodes.map((node, number) => {
+    const truths = atoms.map((atom) => atom(node.state));
+    const own = keyOf(node.state);
+    let enabled = node.cuts.reduce((bits, label) => bits | fair(label), 0);
+    const pause = { to: number, events: new Set<number>(), fair: 0 };
+    const eventsOf = (label: Label) => new Set(events.flatMap((isOne, event) => (isOne(label) ? [event] : [])));
+    if (!node.isInside) {
+      const staying = [pause];
+      for (const step of steps(node))
+        if (step.kind === "to" && keyOf(step.to) === own) staying.push({ ...pause, events: eventsOf(step.label) });
+        // Of a step that fails out there, nobody knows what it would have been: anything may be enabled.
+        else enabled |= step.kind === "failed" ? -1 : fair(step.label);
+      return { truth: truths, steps: staying, enabled, enabledInside: 0, isInside: false };
+    }
+    const onward = node.edges.map(({ label, to }) => ({
+      to,
+      events: eventsOf(label),
+      fair: to === number ? 0 : fair(label),
+    }));
+    const inside = onward.reduce((bits, step) => bits | step.fair, 0);
+    return {
+      truth: truths,
+      steps: [pause, ...onward],
+      enabled: enabled | inside,
+      enabledInside: inside,
+      isInside: true,
+    };
+  });
+  return { places, initial: graph.starts };
+}
+
+function reachers({ nodes }: Graph, isGoal: (state: State) => boolean): ReadonlySet<State> {
+  const found = new Set(nodes.map(({ state }) => state).filter(isGoal));
+  for (let size = -1; size !== found.size; ) {
+    size = found.size;
+    for (const { state, edges } of nodes) if (edges.some(({ to }) => found.has(nodes[to]!.state))) found.add(state);
+  }
+  return found;
+}
+
+function canAlwaysReach({ graph: { nodes, cut }, steps }: Judged, goal: Expr, other: Expr): readonly Found[] {
+  const reaching = new Set([...nodes.keys()].filter((number) => isTrue(goal, nodes[number]!.state)));
+  const goesOn = (node: Node) => steps(node).some((step) => step.kind !== "to" || keyOf(step.to) !== keyOf(node.state));
+  const open = new Set(
+    nodes.flatMap((node, number) => ((node.isInside ? node.cuts.length > 0 : goesOn(node)) ? [number] : [])),
+  );
+  for (const set of [reaching, open])
+    for (let size = -1; size !== set.size; ) {
+      size = set.size;
+      for (const [number, { edges }] of nodes.entries()) if (edges.some(({ to }) => set.has(to))) set.add(number);
+    }
+  const left = [...nodes.keys()].filter((number) => !reaching.has(number) && !isTrue(other, nodes[number]!.state));
+  if (left.some((number) => !open.has(number))) return ["violated"];
+  // A goal that is false by its constants is not behind a bound either, and the checker knows that.
+  const orFalse: Found[] = reaching.size === 0 ? ["violated"] : [];
+  if (left.some((number) => nodes[number]!.isInside)) return ["unknown", ...orFalse];
+  if (left.length > 0) return ["unknown", "holds", ...orFalse];
+  return cut > 0 ? ["holds", "unknown"] : ["holds"];
+}

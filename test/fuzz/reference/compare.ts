@@ -1,0 +1,184 @@
+/** One twin: what the checker says of its text, held against what the definitions say. */
+
+import { traceDocument } from "../../../src/apps/cli/check/trace-document.ts";
+import { checkModel } from "../../../src/checker/checker/check-model.ts";
+import type { SearchRequest } from "../../../src/checker/checker/request.ts";
+import type { Job } from "../../../src/checker/checker/selection.ts";
+import { readDocument, replay, type Verdict, verdictKind } from "../../../src/checker/counterexample/index.ts";
+import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
+import { allSymmetry } from "../../unit/checker/engine/symmetry/behaviours.ts";
+import { usualRequest } from "../../unit/checker/explore/liveness/check.ts";
+import { jobIn, NotAModel } from "../soundness/examine.ts";
+import { type Expected, expected, type TwinModel, textOf } from "./twin-model.ts";
+
+export interface Compared {
+  readonly kind: "compared" | "too large" | "refused";
+  readonly expected?: Expected;
+  /** One line for each thing that is not as it should be. */
+  readonly differences: readonly string[];
+}
+
+/** How the checker is asked; every way must come to the same. */
+export type Way = "compiled" | "interpreted" | "exact" | "symmetry" | "first" | "few states" | "few levels";
+
+const requests: Readonly<Record<Way, Partial<SearchRequest>>> = {
+  compiled: {},
+  interpreted: { engine: "interpreter" },
+  exact: { exact: true, seed: 3 },
+  symmetry: {},
+  first: { continue: false },
+  "few states": { maxStates: 4 },
+  "few levels": { maxDepth: 2 },
+};
+
+export async function compareTwin(model: TwinModel, mostStates: number, ways: readonly Way[]): Promise<Compared> {
+  const wanted = expected(model, mostStates);
+  if (!wanted) return { kind: "too large", differences: [] };
+  let known: Job | undefined;
+  const lowered = () => (known ??= jobIn(textOf(model), "Twin"));
+  const differences: string[] = [];
+  for (const way of ways) {
+    const found = await check(lowered, way).catch((problem: unknown) => problem as Error);
+    if (found instanceof NotAModel) {
+      const refusal = found.message.split("\n")[0]!;
+      return {
+        kind: "refused",
+        expected: wanted,
+        differences: mayRefuse(model, wanted, refusal) ? [] : [`refused: ${refusal}`],
+      };
+    }
+    if (mustRefuse(model)) differences.push("a fault that can't happen is taken without a word");
+    if (!(found instanceof Error)) differences.push(...saidAgain(found, lowered()));
+    if (found instanceof Error)
+      differences.push(`${way}: ${found.name}: ${found.message.split("\n").slice(0, 2).join("; ")}`);
+    else differences.push(...differing(wanted, found, way).map((line) => `${way}: ${line}`));
+  }
+  return { kind: "compared", expected: wanted, differences };
+}
+
+/** Every trace that is shown is one when it is saved and asked again, and no longer without its last state. */
+function saidAgain({ findings }: Verdict, job: Job): readonly string[] {
+  const machine = createMachine(job.model);
+  return findings.flatMap((finding) =>
+    traceDocument(finding, job, { set: [], fault: [] }).flatMap((document) => {
+      const answer = (states: typeof document.states) => {
+        const opened = readDocument(JSON.stringify({ ...document, states }));
+        return "failure" in opened ? opened.failure : replay(opened.document, opened.origin, machine);
+      };
+      const whole = answer(document.states);
+      const lines =
+        typeof whole === "string" || whole.kind === "stale"
+          ? [`replay: ${typeof whole === "string" ? whole : whole.reason}`]
+          : [];
+      if (finding.kind !== "violated" || finding.property.kind !== "invariant" || document.states.length < 2)
+        return lines;
+      const part = answer(document.states.slice(0, -1));
+      return typeof part === "string" || part.kind === "stale"
+        ? lines
+        : [...lines, "replay: confirmed without the last state"];
+    }),
+  );
+}
+
+async function check(lowered: () => Job, way: Way): Promise<Verdict> {
+  const { model } = lowered();
+  const request = {
+    ...usualRequest,
+    deadlock: true,
+    memory: 2 ** 26,
+    ...requests[way],
+    ...(way === "symmetry"
+      ? { renaming: { ...allSymmetry(model), fewStates: model.actions.length % 3 === 0 ? 10 : 0 } }
+      : {}),
+  };
+  return checkModel(createMachine(model), request, createFakeHost(new Map()));
+}
+
+/** What was sent on a set stays sent. */
+function mustRefuse({ twin }: TwinModel): boolean {
+  const { networks, faults } = twin.hand.world;
+  return faults.some(
+    ({ kind, messages }) =>
+      (kind === "loss" || kind === "duplication") &&
+      messages.some(({ network }) => networks[network]!.discipline === "set"),
+  );
+}
+
+/** What may be refused instead of being decided. */
+const mayRefuse = (model: TwinModel, { isEmpty }: Expected, refusal: string): boolean =>
+  isEmpty || model.twin.hand.world.isAmbiguous || mustRefuse(model) || /^(taken-position|temporal-size)/.test(refusal);
+
+function differing(wanted: Expected, verdict: Verdict, way: Way): readonly string[] {
+  const { findings, statistics, properties } = verdict;
+  const { graph } = wanted;
+  const errors = findings.flatMap((finding) => ("failure" in finding ? [finding.failure.rule] : []));
+  if (wanted.isEmpty) return errors.length > 0 ? [] : ["there is no initial state, and nobody says so"];
+  // Where the order of members shows, a model error says so; or else what the order of their names gives is meant.
+  if (errors.includes("order")) return graph.notes.orderShows ? [] : ["an order shows, but none does"];
+  if (way === "first") return first(wanted, verdict);
+  // What a limit has ended may leave anything open, and nothing else is wrong of it.
+  if (verdict.limit === "states" || verdict.limit === "depth")
+    return properties
+      .filter(
+        ({ name, verdict: found }) =>
+          !graph.notes.orderShows && found !== "unknown" && wanted.properties.get(name)?.every((one) => one !== found),
+      )
+      .map(({ name, verdict: found }) => `${name}: ${found} found before the end`);
+  if (graph.notes.orderIsWrong && errors.length === 0) return ["an order shows, and nobody says so"];
+  const lines: string[] = [];
+  const same = (what: string, one: unknown, other: unknown) => {
+    if (one !== other) lines.push(`${what}: ${one} by definition, ${other} found`);
+  };
+  const isReduced = way === "symmetry" && statistics.states < graph.states;
+  same("states", graph.states, isReduced ? graph.states : statistics.states);
+  same("transitions", graph.transitions, isReduced ? graph.transitions : statistics.transitions);
+  same("depth", graph.depth, statistics.depth);
+  same("cut", graph.cut, isReduced ? graph.cut : statistics.cut);
+  same(
+    "model errors",
+    wanted.fails,
+    errors.some((rule) => rule !== "timelock"),
+  );
+  same(
+    "deadlock",
+    wanted.deadlocks,
+    findings.some(({ kind }) => kind === "deadlock"),
+  );
+  if (!isReduced)
+    for (const [name, depth] of wanted.shortest) {
+      const finding = findings.find((one) => one.kind === "violated" && one.property.name === name);
+      if (finding?.kind === "violated") same(`steps to ${name}`, depth - 1, finding.trace.steps.length);
+    }
+  if (verdictKind(verdict) === "holds")
+    same(
+      "all is decided",
+      true,
+      properties.every((one) => one.verdict === "holds"),
+    );
+  if (!wanted.fails) same("time stands still", wanted.standsStill, errors.includes("timelock"));
+  for (const [name, allowed] of wanted.properties) {
+    const found = properties.find((property) => property.name === name)?.verdict;
+    if (!allowed.some((one) => one === found))
+      lines.push(`${name}: ${allowed.join(" or ")} by definition, ${found} found`);
+  }
+  return lines;
+}
+
+/** A search that ends with the first thing that is wrong: something is found if and only if something is wrong. */
+function first(
+  { properties, fails, deadlocks, standsStill, graph }: Expected,
+  { findings, limit }: Verdict,
+): readonly string[] {
+  const verdicts = [...properties.values()];
+  const isWrong =
+    fails ||
+    deadlocks ||
+    standsStill ||
+    verdicts.some((one) => one.every((name) => name === "violated" || name === "unreached"));
+  // An action that fails because an order shows is not `enabled`: who asks for that may be found before the failure is.
+  const isFine = !isWrong && !graph.notes.orderShows && verdicts.every((one) => one.length === 1);
+  if (isWrong && findings.length === 0) return ["something is wrong, and nothing was found"];
+  if (isFine && findings.length > 0) return ["nothing is wrong, and something was found"];
+  return isFine && limit !== undefined && graph.cut === 0 ? [`undecided: ${limit}`] : [];
+}

@@ -1,0 +1,289 @@
+/** Random formulas about behaviours, with the shape that `test/unit/checker/explore/liveness/slow.ts` decides; what they are about is decided here. */
+
+import { isOfCode, type Label } from "./actions.ts";
+import { about, truth } from "./expressions.ts";
+import { kindOf, people } from "./reads.ts";
+import { type Expr, named, type Place, placeIn, type State, type Value } from "./state.ts";
+import { valuesOf, write } from "./types.ts";
+import { type Hand, type Known, local, memberOf, type Scope, scopeOf, withKnown } from "./world.ts";
+
+export type Formula =
+  | { readonly kind: "constant"; readonly value: boolean }
+  | { readonly kind: "state"; readonly atom: number }
+  | { readonly kind: "taken"; readonly event: number }
+  | { readonly kind: "not" | "always" | "eventually"; readonly operand: Formula }
+  | { readonly kind: "and" | "or"; readonly operands: readonly Formula[] }
+  | { readonly kind: "until"; readonly left: Formula; readonly right: Formula };
+
+/** What the formulas of a twin are about. */
+export interface Subjects {
+  readonly atoms: ((state: State) => boolean)[];
+  readonly events: ((label: Label) => boolean)[];
+  /** The states from which a way leads to such a one. */
+  readonly reaching: (isGoal: (state: State) => boolean) => ReadonlySet<State>;
+}
+
+/** As it is written; what it is for given values of the names that are bound around it. */
+export interface Written {
+  readonly text: string;
+  readonly formula: (place: Place, subjects: Subjects) => Formula;
+  /** How many temporal operators there will be. */
+  readonly size: number;
+}
+
+const not = (operand: Formula): Formula => ({ kind: "not", operand });
+const or = (...operands: readonly Formula[]): Formula => ({ kind: "or", operands });
+const and = (...operands: readonly Formula[]): Formula => ({ kind: "and", operands });
+
+function atom({ text, of }: Expr): Written {
+  return {
+    text,
+    size: 0,
+    formula: ({ names, self }, { atoms }) => {
+      const notes = { orderShows: false };
+      return { kind: "state", atom: atoms.push((state) => Boolean(of({ ...placeIn(state, notes, self), names }))) - 1 };
+    },
+  };
+}
+
+const wrapped = (word: string, kind: "always" | "eventually", { text, formula, size }: Written): Written => ({
+  text: `(${word} ${text})`,
+  size: size + 1,
+  formula: (place, subjects) => ({ kind, operand: formula(place, subjects) }),
+});
+
+/** `canReach`, or that it is not so; its goal may have another one in it. */
+function reach(hand: Hand, scope: Scope): Written {
+  const { dice } = hand;
+  const [goal, isSo] = [atom(truth(hand, scope, 0)), dice.chance(50)];
+  const parts = dice.chance(30) ? [goal, reach(hand, scope)] : [goal];
+  return {
+    text: `(${isSo ? "" : "not "}canReach(${parts.map(({ text }) => text).join(" and ")}))`,
+    size: 0,
+    formula: (place, subjects) => {
+      const own: Subjects = { ...subjects, atoms: [] };
+      for (const { formula } of parts) formula(place, own);
+      const found = subjects.reaching((state) => own.atoms.every((isTrue) => isTrue(state)));
+      return { kind: "state", atom: subjects.atoms.push((state) => found.has(state) === isSo) - 1 };
+    },
+  };
+}
+
+/** What is said of the value that something has at this moment. */
+function ofValue(given: Known, place: Place, subjects: Subjects, said: (value: Value) => Formula): Formula {
+  if (given.text === "self" || given.text in place.names) return said(given.of(place));
+  return or(
+    ...valuesOf(given.type).map((value) =>
+      and(atom({ text: "", of: (now) => given.of(now) === value }).formula(place, subjects), said(value)),
+    ),
+  );
+}
+
+/** Steps of one action or of two, of anybody or of somebody who is known. */
+function taken(hand: Hand, scope: Scope): Written | undefined {
+  const { dice, world } = hand;
+  if (world.actions.length === 0) return undefined;
+  const meant = Array.from({ length: dice.one([1, 1, 1, 2]) }, () => {
+    const action = dice.one(world.actions);
+    const known = scope.known.filter(({ type }) => type.kind === "member" && type.sort === action.owner?.sort);
+    return { ...action, one: known.length > 0 && dice.chance(70) ? dice.one(known) : undefined };
+  });
+  return {
+    text: `taken(${meant.map(({ name, short, one }) => (one ? `${one.text}.${short}` : name)).join(", ")})`,
+    size: 0,
+    formula: (place, subjects) =>
+      or(
+        ...meant.map(({ name, one }) => {
+          const by = (self?: Value): Formula => ({
+            kind: "taken",
+            event:
+              subjects.events.push(
+                (label) => isOfCode(label) && label.name === name && (!self || label.self === self),
+              ) - 1,
+          });
+          return one ? ofValue(one, place, subjects, by) : by();
+        }),
+      ),
+  };
+}
+
+/** A formula in a define, which has a member as its parameter or as `self`. */
+function abbreviated(hand: Hand, scope: Scope): Written | undefined {
+  const { dice, world, fresh } = hand;
+  const known = people(hand, scope);
+  if (known.length === 0) return undefined;
+  const [name, given] = [fresh("said"), dice.one(known)];
+  const owner = dice.chance(50) ? kindOf(world, given.type) : undefined;
+  const inside = withKnown(scopeOf(hand, "formula", owner), ...(owner ? [] : [local("who", given.type)]));
+  const body = behaviour(hand, inside, -1);
+  world.abbreviations.push({
+    owner,
+    text: `define ${name}${owner ? "" : `(who: ${write(given.type)})`} = ${body.text}`,
+  });
+  return {
+    text: owner ? `${given.text}.${name}` : `${name}(${given.text})`,
+    size: body.size,
+    formula: (place, subjects) =>
+      ofValue(given, place, subjects, (who) =>
+        body.formula({ ...place, self: who as string, names: { who } }, subjects),
+      ),
+  };
+}
+
+export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
+  const { dice, world, fresh } = hand;
+  const state = () => (depth > 0 && dice.chance(5) ? reach(hand, scope) : atom(truth(hand, scope, 1)));
+  const inner = () => (depth > 0 ? behaviour(hand, scope, depth - 1) : state());
+  const small = () => (depth > 0 && dice.chance(45) ? behaviour(hand, scope, depth - 1) : state());
+  const both = (
+    left: Written,
+    word: string,
+    right: Written,
+    make: (one: Formula, other: Formula) => Formula,
+    more = 0,
+  ): Written => ({
+    text: `(${left.text} ${word} ${right.text})`,
+    size: left.size + right.size + more,
+    formula: (place, subjects) => make(left.formula(place, subjects), right.formula(place, subjects)),
+  });
+  const until = (left: Formula, right: Formula): Formula => ({ kind: "until", left, right });
+  /** What a loop alone decides, in any combination: the checker takes that apart, and builds no automaton for it. */
+  const ofLoops = (parts: number): Written => {
+    if (parts > 1) {
+      const left = dice.between(1, parts - 1);
+      const [word, make] = dice.chance(50) ? ["and", and] : ["or", or];
+      return both(ofLoops(left), word, ofLoops(parts - left), make);
+    }
+    const [outer, within] = dice.chance(50) ? (["always", "eventually"] as const) : (["eventually", "always"] as const);
+    return wrapped(outer, outer, wrapped(within, within, state()));
+  };
+  return dice.made<Written>(
+    [
+      [depth > 1 ? 4 : 0, () => ofLoops(dice.between(2, 3))],
+      [5, () => wrapped("always", "always", small())],
+      [5, () => wrapped("eventually", "eventually", small())],
+      [3, () => wrapped("always", "always", wrapped("eventually", "eventually", state()))],
+      [2, () => wrapped("eventually", "eventually", wrapped("always", "always", state()))],
+      [
+        3,
+        () =>
+          both(
+            small(),
+            "leadsto",
+            small(),
+            (one, other) => ({ kind: "always", operand: or(not(one), { kind: "eventually", operand: other }) }),
+            2,
+          ),
+      ],
+      [3, () => both(small(), "until", small(), until, 1)],
+      [3, () => wrapped("always", "always", both(state(), "until", state(), until, 1))],
+      [depth > 0 ? 2 : 0, () => both(inner(), "and", inner(), and)],
+      [depth > 0 ? 2 : 0, () => both(inner(), "or", inner(), or)],
+      [depth > 0 ? 2 : 0, () => both(inner(), "=>", inner(), (one, other) => or(not(one), other))],
+      [
+        depth > 0 ? 1 : 0,
+        () => {
+          const { text, size, formula } = inner();
+          return { text: `(not ${text})`, size, formula: (place, subjects) => not(formula(place, subjects)) };
+        },
+      ],
+      [
+        depth > 0 ? 3 : 0,
+        () => both(small(), "<=>", inner(), (one, other) => or(and(one, other), and(not(one), not(other)))),
+      ],
+      [
+        depth > 0 ? 3 : 0,
+        () => {
+          const [test, yes, no] = [small(), inner(), small()];
+          return {
+            text: `(if ${test.text} then ${yes.text} else ${no.text})`,
+            size: test.size + yes.size + no.size,
+            formula: (place, subjects) => {
+              const isSo = test.formula(place, subjects);
+              return or(and(isSo, yes.formula(place, subjects)), and(not(isSo), no.formula(place, subjects)));
+            },
+          };
+        },
+      ],
+      [depth >= 0 ? 5 : 0, () => abbreviated(hand, scope)],
+      [depth >= 0 && world.kinds.length > 0 ? 8 : 0, () => ofEach(scope, depth)],
+      [
+        3,
+        () => {
+          const event = taken(hand, scope);
+          return event && wrapped("eventually", "eventually", both(event, "and", small(), and));
+        },
+      ],
+      [
+        2,
+        () => {
+          const event = taken(hand, scope);
+          return (
+            event &&
+            wrapped(
+              "always",
+              "always",
+              both(event, "=>", small(), (one, other) => or(not(one), other)),
+            )
+          );
+        },
+      ],
+      [
+        3,
+        () => {
+          // A pause where the left side is false must not make a difference: it holds where the action is taken, too.
+          const event = taken(hand, scope);
+          if (!event) return undefined;
+          const [left, other] = [state(), state()];
+          return dice.one<Written>([
+            both(left, "until", event, (before, step) => until(before, and(before, step)), 1),
+            both(left, "until", both(event, "and", other, and), (before, step) => until(before, and(before, step)), 1),
+            {
+              text: `(${left.text} until (${event.text} or ${other.text}))`,
+              size: 1,
+              formula: (place, subjects) => {
+                const before = left.formula(place, subjects);
+                return until(before, or(other.formula(place, subjects), and(before, event.formula(place, subjects))));
+              },
+            },
+            both({ ...event, text: `(not ${event.text})` }, "until", other, (step, end) => until(not(step), end), 1),
+          ]);
+        },
+      ],
+    ],
+    () => wrapped("always", "always", state()),
+  );
+
+  /** Of each member by itself: a name keeps its value for ever. */
+  function ofEach(around: Scope, left: number): Written | undefined {
+    const kind = dice.one(world.kinds);
+    const name = fresh("x");
+    const isAll = dice.chance(65);
+    const inside = withKnown(around, local(name, memberOf(kind)));
+    const never = () => wrapped("always", "always", atom(truth(hand, inside, 0)));
+    const body = about(name, () => (dice.chance(40) ? never() : behaviour(hand, inside, Math.min(left, 1) - 1)));
+    const { members } = kind.sort;
+    if (body.size * members.length > 6) return undefined;
+    // A set that depends on the state is that of the moment.
+    const item = fresh("x");
+    const isIn = dice.chance(30) ? atom(truth(hand, withKnown(around, local(item, memberOf(kind))), 0)) : undefined;
+    const domain = isIn ? `{ ${item} for ${item} in ${kind.sort.name} where ${isIn.text} }` : kind.sort.name;
+    const word = isAll ? "forall" : "exists";
+    // Two quantifiers of a kind are one with two names.
+    const rest = body.text.startsWith(`(${word} `) ? `,${body.text.slice(word.length + 1)}` : `: ${body.text})`;
+    return {
+      text: `(${word} ${name} in ${domain}${rest}`,
+      size: body.size * members.length,
+      formula: (place, subjects) => ({
+        kind: isAll ? "and" : "or",
+        operands: members.map((member) => {
+          const said = body.formula(named(place, name, member), subjects);
+          const counts = isIn?.formula(named(place, item, member), subjects);
+          return !counts ? said : isAll ? or(not(counts), said) : and(counts, said);
+        }),
+      }),
+    };
+  }
+}
+
+export const formulaScope = (hand: Hand): Scope => scopeOf(hand, "formula");

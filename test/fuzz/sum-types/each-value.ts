@@ -1,0 +1,92 @@
+/** A variable of a random type that goes through a few values: formulas and fairness about each, messages, and refinements. */
+import { check } from "../../unit/checker/explore/liveness/check.ts";
+import { type Dice, rolled } from "../soundness/dice.ts";
+import { arranged, someShapes } from "./shapes.ts";
+
+function writeModel(dice: Dice) {
+  const types = ["type Level = level[9..11] ordered"];
+  const [narrow, wide] = someShapes(dice, dice.one([0, 1, 1, 2]), types);
+  const values = arranged.Set([1, 2, 3, 4].map(() => narrow.draw(dice))).map(narrow.write);
+  const names = values.map((_value, at) => `value${at}`);
+  const declared = (type: string) => [
+    ...types,
+    `type Item = ${type}`,
+    ...values.map((value, at) => `define value${at}: Item = ${value}`),
+    `state it: Item = value0`,
+  ];
+  const [one, other] = [dice.one(names), dice.one(names)];
+  const isFew = narrow.size <= 20 && !/Set|Seq|Bag|Map/.test(narrow.text + types);
+  const claims: (readonly [text: string, holds: boolean])[] = [
+    ["refines Copy with { it = it }", true],
+    [`refines Lame with { ${dice.one(["", "Item = Item, "])}it = it }`, one === other],
+    [`invariant Told: forall v in {${names}}, p in Node: sent(Tell { it: v } from p) <=> (p, v) in told`, true],
+    [`invariant Untold: not sent(Tell { it: ${one}, n: 7 } from n2 to n1)`, false],
+    [
+      "invariant Heard: forall p in Node: (exists n in Count: sent(Tell { n } to p) and n > 0) <=> (exists t in told: t.0 != p)",
+      true,
+    ],
+  ];
+  if (isFew)
+    claims.push(
+      [
+        `property Each: forall v in Item, b in Bool, p in Node: v in {${names}} <=> always eventually (it, mark) = (v, (b, p))`,
+        true,
+      ],
+      [`property Never: forall v in Item: always (it = v => v != ${one})`, false],
+    );
+  const text = [
+    "model Values",
+    ...declared(narrow.text),
+    `type Count = 0..${dice.one([7, 300])}`,
+    "state told: Set<(Node, Item), 2> = {}",
+    `message Tell { it: Item, n: Count } network set ${dice.one(["", "capacity 2", "capacity 2 each"])}`,
+    "process Node as n[1..2] ordered { action tell when len(told) < 2 { insert (self, it) into told; broadcast Tell { it, n: 7 } }",
+    `  action set(v in {${names}}, b in Bool) { it := v; mark := (b, self) } }`,
+    "state mark: (Bool, Node) = (False, n1)",
+    ...(isFew ? [`fair ${dice.one(["weak", "strong"])} set for each ${dice.one(["v, b", "b, v"])}`] : []),
+    ...claims.map(([claim]) => claim),
+    ...["Copy", "Lame"].flatMap((name) => [
+      `model ${name}`,
+      ...declared(wide.text),
+      `action set(v in {${names}}) ${name === "Lame" ? `when it != ${one} or v != ${other}` : ""} { it := v }`,
+    ]),
+  ].join("\n");
+  return { text, claims, post: writePost(dice, declared(narrow.text), names) };
+}
+
+/** Up to three messages in flight, with values between fields that fill cells: the states are their bags, or their sequences. */
+function writePost(dice: Dice, declarations: readonly string[], names: readonly string[]) {
+  const discipline = dice.one(["unordered", "fifo"]);
+  const each = dice.one(["", "each"]);
+  const filler = () => `0..${2 ** dice.one([1, 16, 30, 40]) - 1}`;
+  const text = [
+    "model Post",
+    ...declarations,
+    `message Letter { before: ${filler()}, it: Item, after: ${filler()} } from Sender to Receiver`,
+    "message Card from Sender to Receiver",
+    `network ${discipline} capacity 3 ${each} overflow block`,
+    `process Sender as sender { action post(v in {${names}}) { send Letter { before: 1, it: v, after: 1 } to receiver }`,
+    "  action greet { send Card to receiver } }",
+    "process Receiver as receiver { on Letter { } on Card { } }",
+  ].join("\n");
+  const n = names.length + 1;
+  if (discipline === "fifo") return { text, states: 1 + n + n ** 2 + n ** 3 };
+  const bags = (kinds: number) => ((kinds + 1) * (kinds + 2) * (kinds + 3)) / 6;
+  // Without order, `each` counts letters and cards apart.
+  return { text, states: each ? bags(n - 1) * bags(1) : bags(n) };
+}
+
+export async function lookAtEachValue(seed: number, run: number, print = false) {
+  const { text, claims, post } = rolled(writeModel, seed, run);
+  if (print) console.log(`${text}\n${post.text}`);
+  const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", memory: 2 ** 27 } as const;
+  const { states } = (await check(post.text, request)).verdict.statistics;
+  if (states !== post.states)
+    return { differences: [`${states} states, not ${post.states}`], shrunk: async () => post.text };
+  const { verdict } = await check(text, request);
+  const differences = claims.flatMap(([claim, holds]) => {
+    const found = verdict.properties.find(({ name }) => name === claim.split(/\W/)[1])?.verdict;
+    return found === (holds ? "holds" : "violated") ? [] : [`${claim}: ${found} found`];
+  });
+  return differences.length === 0 ? undefined : { differences, shrunk: async () => text };
+}

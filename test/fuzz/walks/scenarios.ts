@@ -1,0 +1,53 @@
+/** Scenarios of a twin, with whether they pass: some steps, named more or less exactly, and an expectation. */
+import type { Label } from "../reference/actions.ts";
+import { truth } from "../reference/expressions.ts";
+import type { Twin } from "../reference/model.ts";
+import { keyOf, type Notes, placeIn } from "../reference/state.ts";
+import { scopeOf } from "../reference/world.ts";
+
+/** All lines that mean this step, among others. */
+function linesFor({ name, kind, self, envelope, forged, values }: Label): readonly string[] {
+  if (envelope) {
+    const { message, from, to, fields } = envelope;
+    const head = `${kind !== "handler" ? name : forged ? "forge" : "deliver"} ${message}`;
+    const contents = Object.entries(fields).flatMap(([field, value]) =>
+      typeof value === "number" ? [` { ${field}: ${value} }`] : [],
+    );
+    return ["", ` from ${from}`, ` to ${to}`, ` from ${from} to ${to}`, ...contents].map((more) => head + more);
+  }
+  if (kind === "drift" || kind === "partition") return [];
+  if (kind !== "action" && kind !== "step") return [`${name} ${self ?? ""}`];
+  const head = self ? `${self}.${name.split(".")[1]}` : name;
+  return Object.keys(values).length > 0 ? [head, `${head}(${Object.values(values)})`] : [head];
+}
+
+export function scenarios(
+  { hand, starts, steps }: Twin,
+  notes: Notes,
+): readonly { readonly text: string; readonly passes: boolean }[] {
+  const { dice } = hand;
+  const found: { text: string; passes: boolean }[] = [];
+  const [lines, known]: [string[], string[]] = [[], []];
+  const end = (line: string, passes: boolean) =>
+    found.push({ text: `run ${hand.fresh("story")} { ${[...lines, line].join("; ")} }`, passes });
+  for (let states = starts(); lines.length < 5 && states.length > 0 && states.length < 10; ) {
+    const all = states.flatMap((state) => steps(state, notes)).filter(({ kind }) => kind !== "cut");
+    const meant = (line: string) => all.filter(({ label }) => linesFor(label).includes(line));
+    const possible = all.flatMap(({ label }) => linesFor(label));
+    if (possible.length === 0) break;
+    known.push(...possible);
+    const [formula, other, next] = [truth(hand, scopeOf(hand, "formula"), 1), dice.one(known), dice.one(possible)];
+    end(
+      `expect ${formula.text}`,
+      states.every((state) => formula.of(placeIn(state, notes))),
+    );
+    end(`expect disabled ${other}`, meant(other).length === 0);
+    end(other, meant(other).length > 0 && meant(other).every(({ kind }) => kind === "to"));
+    if (meant(next).some(({ kind }) => kind === "failed")) break;
+    lines.push(next);
+    states = [
+      ...new Map(meant(next).flatMap((step) => (step.kind === "to" ? [[keyOf(step.to), step.to]] : []))).values(),
+    ];
+  }
+  return notes.orderShows ? [] : found;
+}

@@ -1,0 +1,86 @@
+/** States and steps of a twin and of the interpreter, as texts that are equal where they are the same. */
+import type * as checker from "../../../src/checker/interpreter/index.ts";
+import type { Model, Type, Variable } from "../../../src/language/ir/index.ts";
+import type { Label } from "../reference/actions.ts";
+import { arranged } from "../reference/networks.ts";
+import { bagOf, type State, type Value } from "../reference/state.ts";
+
+/** Budgets show in what can still happen. */
+export function stateText({ at, networks }: State): string {
+  const names = Object.keys(at).filter((name) => !name.startsWith("!used"));
+  const flying = networks
+    .flat()
+    .map(({ message, from, to, fields }) => `${from}>${to}:${message}${JSON.stringify(fields)}`);
+  return [...names.sort().map((name) => `${name}=${JSON.stringify(at[name])}`), ...flying].join(" ");
+}
+
+export const labelText = ({
+  name,
+  self,
+  envelope,
+  forged,
+}: Pick<Label, "name" | "self" | "forged"> & { readonly envelope?: { readonly from: string } }): string =>
+  `${self ?? ""}.${name.split(".").at(-1)}${envelope ? ` from ${envelope.from}` : ""}${forged ? " forged" : ""}`;
+
+/** As a twin has it. */
+export function plainState({ variables, networks }: Model, state: checker.State): State {
+  const at: Record<string, Value> = {};
+  for (const variable of variables)
+    for (const owner of variable.process?.members ?? [undefined])
+      at[nameOf(variable, owner)] = plain(variable.type, state.get(variable, owner));
+  return {
+    at,
+    networks: networks.map((network) =>
+      arranged(
+        network,
+        state.envelopes(network.id).flatMap(({ envelope: { message, from, to, fields }, count }) =>
+          Array.from({ length: count }, () => ({
+            message: message.name,
+            from,
+            to,
+            fields: fieldsOf(message.fields, (_name, position) => fields.get(position)),
+          })),
+        ),
+      ),
+    ),
+  };
+}
+
+function nameOf({ role, name }: Variable, owner = ""): string {
+  if (role === "field" || role === "timer" || role === "round") return owner ? `${owner}.${name}` : name;
+  return role === "budget" ? "!used" : `${owner}!${role === "control" ? name : role}`;
+}
+
+const fieldsOf = (
+  fields: readonly { readonly name: string; readonly type: Type }[],
+  get: (name: string, position: number) => checker.Value | undefined,
+) => Object.fromEntries(fields.map(({ name, type }, position) => [name, plain(type, get(name, position)!)]));
+
+function plain(type: Type, value: checker.Value): Value {
+  const { index, tag, arguments: carried } = value as checker.Variant;
+  switch (type.kind) {
+    case "option":
+      return index === 0 ? null : plain(type.item, carried.first()!);
+    case "variant":
+      return carried.size === 0 ? tag : { [tag]: fieldsOf(type.cases[index]!.fields, (_name, at) => carried.get(at)) };
+    case "record":
+      return fieldsOf(type.fields, (name) => (value as checker.ImmutableMap<string, checker.Value>).get(name));
+    case "set":
+    case "seq": {
+      const items = [...(value as Iterable<checker.Value>)].map((item) => plain(type.item, item));
+      return type.kind === "seq" ? items : bagOf(items);
+    }
+    case "bag":
+      return bagOf(
+        [...(value as checker.MapValue).entries].flatMap(([item, count]) =>
+          Array<Value>(Number(count)).fill(plain(type.item, item)),
+        ),
+      );
+    case "map":
+      return Object.fromEntries(
+        [...(value as checker.MapValue).entries].map(([key, item]) => [key, plain(type.value, item)]).sort(),
+      );
+    default:
+      return value as Value;
+  }
+}

@@ -1,0 +1,52 @@
+/** What `lockstep` and `simulate` print about code that reads a clock, and about functions of a definition that throw. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { disk } from "../../../../src/node/host.ts";
+import { createFakeHost } from "./fake-host.ts";
+
+const home = mkdtempSync(path.join(tmpdir(), "lockstep-warnings-"));
+afterAll(() => rmSync(home, { recursive: true }));
+
+let files = 0;
+async function run(command: string, statement: string, more: string, ...options: readonly string[]) {
+  const file = path.join(home, `lamp-${++files}.mjs`);
+  writeFileSync(
+    file,
+    `const step = ({ lit }, { type }) => {
+  ${statement};
+  if (type === "toggle") return { state: { lit: !lit }, store: { lit: !lit } };
+};
+const fail = () => { throw new Error("oops"); };
+export default { model: ${JSON.stringify(path.resolve("test/unit/api/switch.spec"))},
+  processes: { Lamp: { recover: ({ lit = false }) => ({ lit }), step } }, ${more} };
+`,
+  );
+  const host = { ...createFakeHost(new Map(), { columns: 400 }), ...disk };
+  const exit = await main([command, file, ...(command === "simulate" ? ["--seeds", "2"] : []), ...options], host);
+  return { exit, text: host.written.map(({ text }) => text).join("") };
+}
+
+it.each([
+  ["lockstep", "lockstep", ""],
+  ["simulate", "simulated", ""],
+  ["simulate", "simulated", "properties: () => ({})"],
+])("%s warns of a clock, also with --quiet", async (command, field, more) => {
+  const { exit, text } = await run(command, "Date.now()", more, "--quiet");
+  expect([exit, text]).toEqual([0, expect.stringMatching(/warning: .*Date\.now/)]);
+  const { warnings } = JSON.parse((await run(command, "Date.now()", more, "--json")).text)[field];
+  expect(warnings).toMatchObject([{ call: "Date.now", file: expect.stringContaining("lamp-") }]);
+});
+
+it.each([
+  ["properties: fail", 151],
+  ["timing: fail", 151],
+  ["linearizable: fail", 151],
+  ["properties: () => ({ Bad: fail })", 12],
+  ["goal: { missing: fail }", 12],
+])("simulate reports an exception in `%s` as the user's", async (more, code) => {
+  const { exit, text } = await run("simulate", "", more);
+  expect([exit, text]).toEqual([code, expect.stringContaining("oops")]);
+});

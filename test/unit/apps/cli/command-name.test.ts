@@ -1,0 +1,35 @@
+/** Hints name the command as the user started it, and `npx check` only in a clone. */
+import { expect, it } from "vitest";
+import { commandAsStarted, withCommand } from "../../../../src/node/command-name.ts";
+
+const npm = { npm_config_user_agent: "npm/11.0.0 node/v20.19.0" };
+const installed = { isClone: false, packageFolder: "/app/node_modules/lockstep", workingFolder: "/app/models" };
+const clone = { isClone: true, packageFolder: "/src/lockstep", workingFolder: "/src/lockstep" };
+const npxCache = "/home/u/.npm/_npx/1f/node_modules/.bin";
+
+it.each([
+  [installed, "/app/node_modules/.bin/lockstep", npm, "npx lockstep"],
+  [installed, "/app/node_modules/.bin/check", npm, "npx lockstep"],
+  [installed, "/app/node_modules/.bin/check", {}, "npx lockstep"],
+  [installed, "/app/node_modules/lockstep/dist/cli.js", { npm_config_user_agent: "pnpm/10.0.0" }, "pnpm exec lockstep"],
+  [installed, "/app/node_modules/.bin/lockstep", { npm_config_user_agent: "yarn/1.22.0" }, "yarn lockstep"],
+  [installed, "/app/node_modules/lockstep/dist/cli.js", {}, "node /app/node_modules/lockstep/dist/cli.js"],
+  [{ ...installed, workingFolder: "/other" }, "/app/node_modules/.bin/check", {}, "/app/node_modules/.bin/check"],
+  [installed, "/usr/local/bin/lockstep", { PATH: "/bin:/usr/local/bin/" }, "lockstep"],
+  [installed, "/usr/local/bin/check", { PATH: "/usr/local/bin", ...npm }, "check"],
+  [installed, "/app/models/my tools/check", { PATH: "/bin" }, "'./my tools/check'"],
+  [clone, `${npxCache}/check`, npm, "npx check"],
+  [clone, `${npxCache}/lockstep`, npm, "npx lockstep"],
+  [clone, "/src/lockstep/dist/cli.js", npm, "node dist/cli.js"],
+  [{ ...clone, workingFolder: "/other" }, `${npxCache}/check`, npm, `${npxCache}/check`],
+])("%#: %j %s", (where, script, environment, expected) => {
+  expect(commandAsStarted({ ...where, script, environment })).toBe(expected);
+});
+
+it("renames the program in a text, and not the keyword `check`", () => {
+  const text =
+    "`check types M` or `check default { }` or `check new { }`\n\n    check FILE --exact\n    check small { N = 1 }";
+  expect(withCommand(text, "npx lockstep")).toBe(
+    "`npx lockstep types M` or `check default { }` or `check new { }`\n\n    npx lockstep FILE --exact\n    check small { N = 1 }",
+  );
+});

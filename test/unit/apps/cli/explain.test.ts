@@ -1,0 +1,60 @@
+/** `check explain` and the MCP tool of that name know every word of the language, and the same about each. */
+import { expect, it } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { meaningsOf } from "../../../../src/apps/lsp/language/index.ts";
+import { explainTopic } from "../../../../src/apps/mcp/explain.ts";
+import { builtinNames } from "../../../../src/language/ir/expressions/calls.ts";
+import { operators } from "../../../../src/language/syntax/lexer/operators.ts";
+import { allKeywords } from "../../../../src/language/syntax/lexer/tokens.ts";
+import { createFakeHost } from "./fake-host.ts";
+
+const newHost = () =>
+  createFakeHost(new Map([["package/docs/language.md", "# Language\n\n## Faults\n\nAbout faults.\n"]]));
+
+async function explain(word: string): Promise<{ code: number; text: string }> {
+  const host = newHost();
+  const code = await main(["explain", "--", word], host);
+  return { code, text: host.written.map(({ text }) => text).join("") };
+}
+
+it("explains every keyword, operator, built-in function and built-in type", async () => {
+  const spellings = [
+    ...allKeywords(),
+    ...builtinNames,
+    "Bool",
+    "Int",
+    "Option",
+    "Set",
+    "Seq",
+    "Bag",
+    "Map",
+    "Some",
+    "self",
+  ];
+  const words = [
+    ...spellings.map((word) => [word, word] as const),
+    ...operators.flatMap(({ ascii, unicode }) => [ascii, ...unicode].map((sign) => [sign, ascii] as const)),
+  ];
+  for (const [typed, word] of words) {
+    const { doc } = meaningsOf(word)[0] ?? { doc: `an entry for ${word}` };
+    expect(await explain(typed), typed).toEqual({ code: 0, text: expect.stringContaining(doc) });
+    expect(explainTopic(typed, newHost()).report?.join("\n"), typed).toContain(doc);
+  }
+});
+
+it("explains the full network first under `overflow`, and then the integers", async () => {
+  const pattern = /^[^\n]*full network.*overflow block.*overflow drop.*overflow bound.*9007199254740991/s;
+  expect((await explain("overflow")).text).toMatch(pattern);
+  expect(explainTopic("overflow", newHost()).report?.join("\n")).toMatch(pattern);
+});
+
+it("tells the keyword `state` from the statistic `states`", async () => {
+  expect((await explain("state")).text).toMatch(/^state x: T = e/);
+  expect((await explain("states")).text).toMatch(/^states: How many/);
+});
+
+it("prints a section of the reference, and suggests a keyword for a misspelt one", async () => {
+  expect((await explain("ISQUORUM()")).text).toMatch(/^isQuorum\(set\)/);
+  expect(explainTopic("faults", newHost()).report).toContain("About faults.");
+  expect(await explain("netwrk")).toEqual({ code: 151, text: expect.stringContaining("did you mean `network`?") });
+});

@@ -1,0 +1,57 @@
+/** `check new protocol`: what it writes agrees with its model at once, and each part that is a comment does when it is taken in. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import ts from "typescript";
+import { afterAll, expect, it } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { protocolParts } from "../../../../src/conformance/protocol/definition/parts.ts";
+import { disk } from "../../../../src/node/host.ts";
+import { createFakeHost } from "./fake-host.ts";
+
+const home = mkdtempSync(path.join(tmpdir(), "lockstep-new-"));
+afterAll(() => rmSync(home, { recursive: true }));
+const folder = path.join(home, "my-lock");
+const definition = path.join(folder, "index.mjs");
+
+async function run(...args: readonly string[]) {
+  const host = { ...createFakeHost(new Map()), ...disk, packageFolder: "." };
+  const exit = await main(args, host);
+  return { exit, text: host.written.map(({ text }) => text).join("") };
+}
+
+it("writes a folder whose code does only what its model can", async () => {
+  expect(await run("new", "protocol", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("node --test") });
+  expect(readdirSync(folder)).toEqual(["README.md", "index.mjs", "my-lock.spec", "my-lock.test.mjs"]);
+  expect(await run(path.join(folder, "my-lock.spec"))).toMatchObject({ exit: 0 });
+  expect(await run("lockstep", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("129 pairs") });
+  expect(await run("new", "protocol", folder)).toMatchObject({ exit: 151 });
+});
+
+it("shows every part of a definition, which works as it stands", { timeout: 60_000 }, async () => {
+  const text = readFileSync(definition, "utf8");
+  const lines = text
+    .split("\n")
+    .map((line) => (/^ {2}\/\/ (?=[*}]| |[a-z_]\w*(?::|,$))/.test(line) ? line.replace("// ", "") : line));
+  writeFileSync(definition, lines.join("\n"));
+  const { default: whole } = (await import(definition)) as { default: object };
+  expect(Object.keys(whole).sort()).toEqual(Object.keys(protocolParts).sort());
+  expect(await run("lockstep", folder)).toMatchObject({ exit: 0 });
+  expect(await run("simulate", folder, "--seeds", "3")).toMatchObject({ exit: 0 });
+  const program = ts.createProgram([definition], {
+    allowJs: true,
+    skipLibCheck: true,
+    strict: true,
+    noEmit: true,
+    types: [],
+    lib: ["lib.es2022.d.ts", "lib.dom.d.ts"],
+    target: ts.ScriptTarget.ES2022,
+    module: ts.ModuleKind.ESNext,
+    moduleResolution: ts.ModuleResolutionKind.Bundler,
+    paths: { lockstep: [path.resolve("types/index.d.ts")] },
+  });
+  const problems = ts
+    .getPreEmitDiagnostics(program)
+    .map((one) => ts.flattenDiagnosticMessageText(one.messageText, "\n"));
+  expect(problems).toEqual([]);
+});

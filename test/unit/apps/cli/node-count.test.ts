@@ -1,0 +1,53 @@
+/** `--nodes N` makes so many nodes, whatever the model calls that, or says why there can't be. */
+import { describe, expect, it } from "vitest";
+import { protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
+import { files } from "../../../../src/api/model-file.ts";
+import { spanText } from "../../../../src/base/source/index.ts";
+import { disk } from "../../../../src/node/host.ts";
+import { modelPathOf } from "../../conformance/simulation/simulators.ts";
+
+/** How many there are of each kind, or what is said instead. */
+async function sized(name: string, nodes: number | undefined, ...set: readonly string[]): Promise<string> {
+  const { default: protocol } = await import(`../../../../src/protocols/${name}/index.ts`);
+  const definition = { model: modelPathOf(protocol), protocol };
+  const found = protocolModels(definition, { set, fault: [], nodes }, { ...files, ...disk });
+  if ("model" in found) return found.model.processes.map(({ name, members }) => `${members.length} ${name}`).join(", ");
+  const { message, hint, span } = found.diagnostics[0]!;
+  return [span && spanText(span), message, hint].filter(Boolean).join(" | ");
+}
+
+describe("--nodes", () => {
+  it("counts nodes where the parameter counts something else", async () => {
+    expect(await sized("pbft", 7)).toBe("1 Client, 7 Replica");
+    expect(await sized("pbft", 5)).toBe("Pbft can't have 5 nodes | it has 4 with F=1, and 7 with F=2");
+  });
+
+  it("gives each node all of its roles, but for those that are set", async () => {
+    expect(await sized("paxos", 5)).toBe("5 Proposer, 5 Acceptor, 5 Learner");
+    expect(await sized("multi-paxos", 2)).toBe("2 Server, 2 Acceptor");
+    expect(await sized("paxos", 5, "Acceptors=3")).toBe("5 Proposer, 3 Acceptor, 5 Learner");
+    expect(await sized("raft", 5, "Servers=3")).toBe(
+      "Raft can't have 5 nodes | `--set` says otherwise: leave out Servers",
+    );
+  });
+
+  it.each(["Acceptors: 3", "Rounds=1, Acceptors=3"])("leaves a role as it is set by `%s`", async (setting) => {
+    expect(await sized("paxos", 5, setting)).toBe("5 Proposer, 3 Acceptor, 5 Learner");
+  });
+
+  it("takes settings that only so many nodes allow", async () => {
+    expect(await sized("byzantine-generals", 10, "M=3")).toBe("10 General");
+  });
+
+  it.each(["raft", "raft-membership", "raft-compaction", "zab", "pbft"])("refuses %s alone", async (name) => {
+    expect(await sized(name, 1)).toMatch(/^\w+ can't have 1 node \| /);
+  });
+
+  it("is not blamed for another mistake", async () => {
+    expect(await sized("raft", 5, "Srevers=3")).toMatch(/^Srevers=3 \| .*did you mean `Servers`/);
+  });
+});
+
+it("of several settings, the one is marked that breaks the model", async () => {
+  expect(await sized("raft", undefined, "MaxLog=2", "Servers=1", "Values=2")).toMatch(/^Servers=1 \| the assumption/);
+});

@@ -1,0 +1,21 @@
+/** The hint for an option that a command does not have. */
+import { expect, it } from "vitest";
+import { main } from "../../../../src/apps/cli/main.ts";
+import { createFakeHost } from "./fake-host.ts";
+
+async function errorOf(...args: readonly string[]): Promise<string> {
+  const host = createFakeHost(new Map());
+  expect(await main(args, host)).toBe(151);
+  return host.written.map(({ text }) => text.replace(/\s+/g, " ")).join("");
+}
+
+it.each(["lockstep", "simulate", "conform", "history"])("says that --workers is not an option of %s", async (name) => {
+  const text = await errorOf(name, "a", "b", "--workers", "1");
+  expect(text).toContain(`it is an option of \`check\`, not of \`check ${name}\``);
+  expect(text).not.toContain("did you mean");
+});
+
+it("suggests only options of the command itself", async () => {
+  expect(await errorOf("lockstep", "a", "--max-pair", "1")).toContain("did you mean `--max-pairs`?");
+  expect(await errorOf("simulate", "a", "--worker", "1")).toContain("`check simulate --help` lists what there is");
+});

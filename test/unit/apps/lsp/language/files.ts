@@ -1,0 +1,29 @@
+/** The package's models and theories, and texts of a test's own, as an editor has them. */
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { EditedFile } from "../../../../../src/apps/lsp/language/document.ts";
+import type { FileEdit } from "../../../../../src/apps/lsp/language/index.ts";
+import type { Source } from "../../../../../src/base/source/index.ts";
+import { textLibrary } from "../../../../../src/output/view/site.ts";
+
+export const packaged: readonly Source[] = ["models", "spec", "examples"]
+  .flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => path.posix.join(folder, name)),
+  )
+  .filter((name) => name.endsWith(".spec"))
+  .sort()
+  .map((name) => ({ path: name, text: readFileSync(name, "utf8") }));
+
+export const libraryOf = (sources: readonly Source[]) =>
+  textLibrary((wanted) => [...sources, ...packaged].find((one) => one.path === wanted)?.text);
+
+/** `‸` is the cursor. */
+export function opened(marked: string, others: readonly Source[] = []) {
+  const source = { path: "test.spec", text: marked.replace("‸", "") };
+  return { source, file: new EditedFile(source, libraryOf(others)), at: marked.indexOf("‸") };
+}
+
+export const edited = (source: Source, edits: readonly FileEdit[]): string =>
+  edits
+    .filter((edit) => edit.path === source.path)
+    .reduceRight((text, edit) => text.slice(0, edit.start) + edit.text + text.slice(edit.end), source.text);

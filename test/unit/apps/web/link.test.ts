@@ -1,0 +1,46 @@
+/** What a link carries, and what becomes of one that is damaged or hostile. */
+import { deflateSync } from "node:zlib";
+import { expect, it } from "vitest";
+import {
+  linkVersion,
+  packTexts,
+  readLink,
+  unpackTexts,
+  versionProblem,
+  writeLink,
+} from "../../../../src/apps/web/app/link.ts";
+
+const file = "模型/a b&c.spec";
+const files = new Map([
+  [file, "model M // ∀ 😀\n"],
+  ["__proto__", ""],
+]);
+const unpack = (json: string) => unpackTexts({ file: "a", text: deflateSync(json).toString("base64url") });
+
+it("carries files, check and step", async () => {
+  const link = { file, check: "M.三", at: "1.2.7", text: await packTexts(files) };
+  expect(readLink(new URL(writeLink(link), "https://example.org").hash)).toEqual(link);
+  expect(await unpackTexts(link)).toEqual(files);
+});
+
+it("is refused wherever it is cut or changed", async () => {
+  const text = await packTexts(files);
+  for (let at = 0; at < text.length - 1; at += 7)
+    for (const wrong of [text.slice(0, at), text.slice(0, at) + (text[at] === "A" ? "z" : "A") + text.slice(at + 1)])
+      expect(await unpackTexts({ file, text: wrong })).toMatch(/damaged/);
+});
+
+it.each(["null", "{}", "[1]", '[["a",1]]', '[["b",""]]', '[["a",""],[{},""]]', '[["a",""],["\\u202e",""]]'])(
+  "is refused if it holds %s",
+  async (json) => expect(await unpack(json)).toMatch(/damaged/),
+);
+
+it("is not unpacked beyond a megabyte", async () => {
+  expect(await unpack(`[["a","${" ".repeat(5e6)}"]]`)).toMatch(/more than a megabyte/);
+});
+
+it("refuses a later format by name, and takes a link without a version for the first", () => {
+  expect(versionProblem(readLink("#file=a.spec"))).toBeUndefined();
+  expect(versionProblem(readLink(writeLink({ file: "a.spec", v: linkVersion })))).toBeUndefined();
+  expect(versionProblem(readLink("#file=a.spec&v=2"))).toContain("format version 2");
+});

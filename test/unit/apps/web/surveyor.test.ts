@@ -1,0 +1,49 @@
+/** The search for a chart ends when it is told to, also where the worker does not answer. */
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { RemoteSpace } from "../../../../src/apps/web/space/remote.ts";
+import { Surveyor } from "../../../../src/apps/web/space/surveyor.ts";
+import { spaceOf } from "../../output/view/space-models.ts";
+
+beforeEach(() => vi.useFakeTimers());
+afterEach(() => vi.useRealTimers());
+
+/** Each answer takes so long. */
+function searching(milliseconds: number) {
+  const { space } = spaceOf("model Counter state x: 0..999 = 0 action up when x < 999 { x += 1 }");
+  const [remote, abandon] = [new RemoteSpace(), vi.fn()];
+  remote.connection.value = {
+    ask: (method, ...args) =>
+      new Promise((resolve) => setTimeout(() => resolve(Reflect.apply(space[method], space, args)), milliseconds)),
+    abandon,
+  };
+  const surveyor = new Surveyor(remote);
+  surveyor.search(60);
+  return { surveyor, remote, abandon };
+}
+
+it("stops with what it has, and goes on from there", async () => {
+  const { surveyor, abandon } = searching(100);
+  await vi.advanceTimersByTimeAsync(550);
+  expect(surveyor.progress.value).toMatch(/^searching/);
+  surveyor.stop();
+  await vi.runAllTimersAsync();
+  expect(surveyor.chart.value?.extent).toMatchObject({ end: undefined });
+  surveyor.search(60);
+  await vi.runAllTimersAsync();
+  expect(surveyor.chart.value?.extent).toMatchObject({ states: 1000, end: "complete" });
+  expect(abandon).not.toHaveBeenCalled();
+});
+
+it("abandons a worker that does not stop", async () => {
+  const { surveyor, abandon } = searching(1e6);
+  surveyor.stop();
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(abandon).toHaveBeenCalled();
+});
+
+it("drops answers about a model that is gone", async () => {
+  const { surveyor, remote } = searching(100);
+  remote.connection.value = undefined;
+  await vi.runAllTimersAsync();
+  expect([surveyor.chart.value, remote.failure.value]).toEqual([undefined, undefined]);
+});

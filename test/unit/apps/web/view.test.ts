@@ -1,0 +1,81 @@
+/** `check view`, without a browser: what it serves, to whom, and what it writes. */
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { get, type IncomingMessage } from "node:http";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
+import { expect, it, onTestFinished } from "vitest";
+import type { Site } from "../../../../src/output/view/index.ts";
+
+const command = [resolve("dist/cli.js"), "view"];
+const view = (cwd: string, ...args: readonly string[]) =>
+  spawnSync(process.execPath, [...command, ...args], { cwd, encoding: "utf8" });
+const inFull = it.runIf(process.env.LOCKSTEP_FULL);
+
+function projectWith(files: Readonly<Record<string, string>>): string {
+  const root = mkdtempSync(join(tmpdir(), "view-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, "shop", name)), { recursive: true });
+    writeFileSync(join(root, "shop", name), text);
+  }
+  return join(root, "shop");
+}
+
+it("writes a page of less than a megabyte, with the model, what that uses, and no other file of the user", () => {
+  const folder = projectWith({
+    "cart.spec": 'use "lockstep/consensus"\nuse "spec/consensus"\nmodel Cart\n',
+    "spec/consensus.spec": "theory Mine\n",
+    "secret.spec": "model Secret\n",
+  });
+  expect(view(folder, "cart.spec", "--out", "site").status).toBe(0);
+  const read = (name: string) => readFileSync(join(folder, "site", name), "utf8");
+  const { files, opened }: Site = JSON.parse(read("site.json"));
+  expect(opened).toEqual({ path: "shop/cart.spec" });
+  const users = Object.keys(files).filter((path) => !/^(?:examples|models|spec)\//.test(path));
+  expect(users).toEqual(["shop/cart.spec", "shop/spec/consensus.spec"]);
+  expect(files["spec/consensus.spec"]).toContain("theory Consensus");
+  const sizes = readdirSync(join(folder, "site")).map((name) => gzipSync(read(name)).length);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
+});
+
+inFull("says what is wrong with its arguments, and overwrites nobody's page", () => {
+  const folder = projectWith({ "cart.spec": "model Cart\n", "index.html": "mine", "run.jsonl": "" });
+  for (const [shows = "", ...args] of [
+    ["did you mean `cart.spec`?", "card.spec"],
+    ["such as `cart.spec`", "."],
+    ["unknown-configuration", "cart.spec", "--config", "large"],
+    [" conform`", "run.jsonl"],
+    ["port 70000", "--port", "70000"],
+    ["`index.html` would be overwritten", "--out", "."],
+  ])
+    expect(view(folder, ...args)).toMatchObject({ status: 151, stderr: expect.stringContaining(shows) });
+});
+
+inFull("opens a model of the package from any folder", () => {
+  const folder = projectWith({ "cart.spec": "" });
+  expect(view(folder, "models/raft.spec", "--out", ".").status).toBe(0);
+  expect(JSON.parse(readFileSync(join(folder, "site.json"), "utf8")).opened).toEqual({ path: "models/raft.spec" });
+});
+
+inFull("serves this computer only, tells of saves, and ends when it is interrupted", async () => {
+  const cwd = projectWith({ "cart.spec": 'use "later"\nmodel Cart\n' });
+  const server = spawn(process.execPath, [...command, "cart.spec", "--port", "0"], { cwd });
+  onTestFinished(() => void server.kill());
+  const [address = ""] = /http\S+/.exec(String(await once(server.stdout, "data"))) ?? [];
+  const ask = (path: string, host = "localhost") =>
+    new Promise<IncomingMessage>((answer) => get(address, { path, headers: { host } }, answer));
+  expect((await ask("/")).headers).toMatchObject({ "cross-origin-embedder-policy": "require-corp" });
+  expect((await ask("/site.json", "localhost.example.org")).statusCode).toBe(403);
+  for (const path of ["/cart.spec", "/../cli.js", "/%"]) expect((await ask(path)).statusCode).toBe(404);
+
+  const saves = await ask("/saved");
+  writeFileSync(join(cwd, "later.spec"), "theory Later\n");
+  await once(saves, "data");
+  const site: Site = await (await fetch(`${address}site.json`)).json();
+  expect(site.files["later.spec"]).toBe("theory Later\n");
+  server.kill("SIGINT");
+  expect(await once(server, "exit")).toEqual([0, null]);
+});

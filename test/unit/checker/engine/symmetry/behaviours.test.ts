@@ -1,0 +1,103 @@
+/** Properties of behaviours on orbits: who is followed, what is fair to each, and lassos with everybody's name. */
+import { describe, expect, it } from "vitest";
+import { Followed, symmetryOf } from "../../../../../src/language/ir/index.ts";
+import { modelIn } from "../../../../fuzz/soundness/examine.ts";
+import { isFull } from "../../../../sample.ts";
+import { check, summary } from "../../explore/liveness/check.ts";
+import { allSymmetry, compareBehaviours } from "./behaviours.ts";
+import { crowdModel } from "./random-crowds.ts";
+
+const mutex = (count: number, rest: string) => `model Mutex
+process Node as n[1..${count}] {
+  shared inside: Bool = False
+  action enter when ∀ q ∈ Node: ¬q.inside { inside := True }
+  action leave when inside { inside := False }
+}
+define free = ∀ r ∈ Node: ¬r.inside
+${rest}`;
+
+function onOrbits(text: string) {
+  const model = modelIn(text);
+  return check(model, { renaming: allSymmetry(model) });
+}
+
+it.each([
+  ["property P: □ ◇ free", 0],
+  ["property P: ∀ p ∈ Node: p.inside ⇝ free", 1],
+  ["property P: □ ◇ free → □ ∀ p ∈ Node: ◇ p.inside", 1],
+  ["property P: ∀ p, q ∈ Node: p.inside ⇝ q.inside", 2],
+  ["property P: (∀ p ∈ Node: ◇ p.inside) ∨ (∀ p ∈ Node: □ ¬p.inside)", 2],
+  ["property P: ∃ p ∈ Node: □ ◇ p.inside", "all"],
+  ["possible P: ∃ p ∈ Node: □ ◇ p.inside", 1],
+  ["possible P: ∀ p ∈ Node: □ ◇ p.inside", "all"],
+  ["invariant P: ∀ p ∈ Node: canReach(p.inside)", 1],
+])("%s follows %s of the members", (claim, count) => {
+  const model = modelIn(mutex(5, claim));
+  expect(new Followed(model, symmetryOf(model).sorts, false).sorts[0]?.followed ?? "all").toBe(count);
+});
+
+describe("fairness to each of twelve, whose states are two orbits", () => {
+  it.each([
+    ["fair strong Node property P: ∀ p ∈ Node: □ ◇ p.inside", "P: holds"],
+    ["fair weak Node property P: ∀ p ∈ Node: □ ◇ p.inside", "P: violated 0+2"],
+    ["fair strong Node property P: ◇ □ free", "P: violated 0+24"],
+  ])("%s", async (rest, found) => {
+    const checked = await onOrbits(mutex(12, rest));
+    expect([summary(checked), checked.verdict.statistics.states]).toEqual([found, 2]);
+  });
+});
+
+it("a step within an orbit is no pause, and a lasso goes round until everybody is back", async () => {
+  const text = `model Queue
+process Node as n[1..3] { action join when self ∉ {first, second} { first := second; second := self } }
+state first: Node in Node
+state second: Node in Node
+initially first ≠ second
+fair weak Node
+property Moves: □ ◇ taken(Node.join)
+property Meet: ◇ first = second`;
+  expect(summary(await onOrbits(text))).toBe("Moves: holds, Meet: violated 0+3");
+});
+
+describe("a beginning", () => {
+  const edge = (count: number, formula: string) => `model Edge
+process Node as n[1..${count}] { shared on: Bool in Bool }
+state late: Bool = False
+action go bound late { late := True }
+fair weak go
+property P: ∀ p ∈ Node: ${formula}`;
+
+  it("may refute only what is said of several members together", async () => {
+    const checked = await onOrbits(edge(3, "(p.on → ◇ late) ∧ (¬p.on → □ ¬late)"));
+    expect(summary(checked)).toBe("P: violated 0…");
+    expect(checked.verdict.symmetry?.refused).toMatchObject([{ type: "Node" }]);
+  });
+
+  it("that refutes what is said of one is enough, however many others there are", async () => {
+    const text = edge(5, "□ ¬(p.on ∧ late) ∧ ◇ (p.on ∧ late)");
+    expect([summary(await check(text)), summary(await onOrbits(text))]).toEqual(["P: violated 0…", "P: violated 0…"]);
+  });
+});
+
+it("the graph grows beyond the first guess where all members are followed", async () => {
+  const text = `model Lamps process Node as n[1..11] { shared on: Bool = False action light { on := True } }
+fair weak Node property P: ∃ p ∈ Node: ◇ □ p.on`;
+  expect(summary(await onOrbits(text))).toBe("P: holds");
+});
+
+it("what can be reached is known beside a refinement with fairness", async () => {
+  const text = mutex(
+    3,
+    `fair weak Node invariant Back: canReach(free) refines Door with { open = free }
+model Door state open: Bool = True action swing { open := ¬open } fair weak swing`,
+  );
+  for (const checked of [await check(text), await onOrbits(text)])
+    expect(summary(checked)).toBe("Door: holds, Back: holds");
+});
+
+it("random models are judged alike on orbits and on all states", { timeout: 600_000 }, async () => {
+  for (let run = 0; run < (isFull ? 200 : 6); run++) {
+    const again = `npm run soundness -- --only crowds --seed 1 --run ${run}`;
+    expect(await compareBehaviours(crowdModel(1, run), run % 10 === 9), again).toEqual([]);
+  }
+});

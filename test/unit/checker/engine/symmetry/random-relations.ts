@@ -1,0 +1,107 @@
+/**
+ * Random models that take two or three steps, each of which puts members of two sorts into a value of a random type or into a
+ * message. They have few states and claim little, so that all orbits are counted; some tell members apart in a hidden place.
+ */
+import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
+
+/** Model number `run` of the models of `seed`. */
+export const relationModel = (seed: number, run: number): string => rolled(writeModel, seed, run);
+
+/** A type, and a value of it that is made of `self`, `other` and `value`. */
+function mention(dice: Dice, depth: number, types: string[]): readonly [type: string, value: string] {
+  if (depth === 0)
+    return dice.one([
+      ["Node", "self"],
+      ["Node", "other"],
+      ["Node", "other"],
+      ["Value", "value"],
+      ["0..70000", "steps * 9999"],
+    ] as const);
+  const [[type, value], [second, more]] = [mention(dice, depth - 1, types), mention(dice, 0, types)];
+  const turned = value.replace(/self|other/g, (name) => (name === "self" ? "other" : "self"));
+  const [name, key] = [`Kind${types.length}`, `key${depth}`];
+  types.push(`type ${name} = Plain${name}(b: ${second}) | Both${name}(a: ${type}, c: ${second})`);
+  return dice.one([
+    [`(${type}, ${second})`, `(${value}, ${more})`],
+    [`{ b: ${type}, a: ${second} }`, `{ b: ${value}, a: ${more} }`],
+    [`Option<${type}>`, `Some(${value})`],
+    [type === "Node" ? "Set<Node>" : `Set<${type}, 2>`, `{${value}, ${turned}}`],
+    [`Seq<${type}, 2>`, `[${value}, ${turned}]`],
+    [`Map<Node, Option<${type}>>`, `{ ${key}: if ${key} = other then Some(${value}) else None for ${key} in Node }`],
+    [name, `(if self = other then Plain${name}(${more}) else Both${name}(${value}, ${more}))`],
+  ] as const);
+}
+
+function writeModel(dice: Dice): string {
+  const count = dice.one([2, 3, 3, 3, 4, 6]);
+  const [types, lines, own]: [string[], string[], string[]] = [[], [], []];
+  const code = ["first", "second"]
+    .slice(0, dice.between(1, 2))
+    .map((name) => {
+      const [type, value] = mention(dice, dice.one([0, 0, 1, 1, 2]), types);
+      if (dice.chance(25)) {
+        const network = dice.one([
+          "set",
+          "unordered capacity 3",
+          "fifo capacity 3",
+          "unordered capacity 3 each",
+          "fifo capacity 3 each",
+        ]);
+        lines.push(`message M${name} { it: ${type} } from Node to Node network ${network} carries M${name}`);
+        own.push(`on M${name} when False { }`);
+        return `send M${name} { it: ${value} } to ${dice.one(["self", "other"])}`;
+      }
+      const [holder, change] = dice.one([
+        [`Option<${type}> = None`, `${name} := Some(${value})`],
+        [`Set<${type}${/^\(?(Node|Value)(, \w+\))?$/.test(type) ? "" : ", 3"}> = {}`, `insert ${value} into ${name}`],
+        [`Bag<${type}, 3> = {}`, `insert ${value} into ${name}`],
+        [`Seq<${type}, 3> = []`, `append ${value} to ${name}`],
+        [`Map<Node, Option<${type}>> = { key: None for key in Node }`, `${name}[other] := Some(${value})`],
+        [`Map<Value, Option<${type}>> = { key: None for key in Value }`, `${name}[value] := Some(${value})`],
+      ] as const);
+      if (dice.chance(50)) lines.push(`state ${name}: ${holder}`);
+      else own.push(`durable ${name}: ${holder}`);
+      return change;
+    })
+    .join("; ");
+  const parameters = ["other in Node", "value in Value"].filter((one) => code.includes(one.slice(0, 5)));
+  const choices = count * (code.includes("other") ? count : 1) * (code.includes("value") ? 2 : 1);
+  const chosen = `${dice.one(["[p for p in Node]", "[p.1 for p in { (0, q) for q in Node }]", "[p for i in 1..1, p in Node]"])}[${dice.between(1, count)}]`;
+  const telling =
+    dice.chance(30) &&
+    dice.one([
+      `constraint not ${chosen}.moved`,
+      `invariant Apart: not ${chosen}.moved`,
+      `step invariant Apart: not ${chosen}.moved`,
+      `reachable Apart: steps = 1 and ${chosen}.moved`,
+      `state one: Node in Node initially one = ${chosen}`,
+      `state one: Node = ${chosen}`,
+      `define one = ${chosen} procedure back() { one_(one) } procedure one_(who: Node) { who.moved := False } action undo { back() }`,
+      `refines Still with { moved = ${chosen}.moved } model Still state moved: Bool = False`,
+      `invariant Partial: steps != 1 or exists p in Node: ${dice.one(["", "not "])}p.moved or 1 div (steps - 1) = 0`,
+      "state one: Option<Node> = None action visit { for p in Node { one := Some(p) } }",
+      "fault partition { total: 1 }",
+      "fault byzantine",
+      `terminal when ${chosen}.moved`,
+    ]);
+  return [
+    "model Relations",
+    `type Value = symmetric ${dice.one(["v[1..2]", "{ red, green }", count < 4 ? "v[1..3]" : "v[0..1]"])}`,
+    ...types,
+    "state steps: 0..3 = 0",
+    ...lines,
+    ...dice.some(
+      [
+        "process Other as o[1..2] { durable seen: Bool = False action see when steps = 0 { seen := True; steps := 1 } }",
+      ],
+      25,
+    ),
+    `process Node as n[1..${count}] {`,
+    "shared moved: Bool = False",
+    ...own,
+    `action put${parameters.length > 0 ? `(${parameters})` : ""} when steps < ${choices < 10 ? 3 : 2} { steps += 1; ${telling ? "moved := True; " : ""}${code} }`,
+    "}",
+    `terminal when ${String(telling).startsWith("terminal") ? "count(p in Node where p.moved) > 1" : "True"}`,
+    telling || "",
+  ].join("\n");
+}

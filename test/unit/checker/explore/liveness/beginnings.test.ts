@@ -1,0 +1,72 @@
+/** Formulas that a finite beginning decides, at the edge of what a model looks at, whatever is fair. */
+import { describe, expect, it } from "vitest";
+import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
+import { check, summary } from "./check.ts";
+import { compare, type Sample } from "./compare.ts";
+import { edgeModel } from "./random-edges.ts";
+
+/** x goes up to 9 and y flips; nobody looks beyond x = 3. Everything is fair, so that no behaviour may stop there. */
+const edge = (cut: string, claims: string) => `
+model Edge
+state x: 0..9 = 0
+state y: 0..1 = 0
+${cut === "constraint" ? "constraint x < 3" : ""}
+action up when x < 9 ${cut === "bound" ? "bound x < 3 " : ""}{ x += 1 }
+action flip { y := 1 - y }
+fair weak up
+fair strong flip
+${claims}
+terminal when True
+`;
+
+const decided: readonly (readonly [formula: string, verdict: string])[] = [
+  ["□ x < 3", "violated 3…"],
+  ["¬◇ x = 3", "violated 3…"],
+  ["x = 0 until y = 1", "violated 1…"],
+  ["x < 3 until x = 5", "violated 3…"],
+  ["□ (x = 2 → (x = 2 until y = 1))", "violated 3…"],
+  ["□ (taken(up) → x < 2)", "violated 3…"],
+  ["□ ¬taken(flip)", "violated 1…"],
+  ["x = 0 until taken(flip)", "violated 1…"],
+  ["◇ x = 9 ∧ □ (x = 1 → y = 0)", "violated 2…"],
+  ["□ x < 3 ∨ □ y = 0", "violated 4…"],
+  ["∀ v ∈ 0..2: □ x ≠ v + 1", "violated 1…"],
+  // Neither part is refuted by itself.
+  ["◇ y = 1 ∧ □ (x = 2 → □ ¬(y = 1))", "violated 2…"],
+];
+
+describe.each(["constraint", "bound"])("at the edge of a %s", (cut) => {
+  it.each(decided)("%s", async (formula, expected) => {
+    const text = edge(cut, `property Wanted: ${formula}`);
+    for (const request of [{ engine: "interpreter" }, {}, { exact: true }] as const)
+      expect(summary(await check(text, request))).toBe(`Wanted: ${expected}`);
+  });
+});
+
+it("a refinement that only a bound holds up is told like any other property", async () => {
+  const text = `model Edge state x: 0..9 = 0 constraint x < 3 action up when x < 9 { x += 1 } fair weak up
+    refines Above with { n = x } terminal when True
+    model Above state n: 0..9 = 0 action inc when n < 9 { n += 1 } fair weak inc terminal when True`;
+  const { machine, verdict } = await check(text);
+  expect(verdict.properties).toMatchObject([{ name: "Above", verdict: "holds", heldUp: ["up"] }]);
+  expect(warningsOf(machine, verdict).map(({ rule }) => rule)).toEqual(["held-up"]);
+});
+
+const full = process.env.LOCKSTEP_FULL !== undefined;
+const runs = full ? 1000 : 40;
+
+it(
+  "random formulas are decided at random edges as by hand",
+  async () => {
+    const samples: Sample[] = [];
+    for (let run = 0; samples.length < runs; run++) {
+      const text = edgeModel(2026, run);
+      const result = await compare(text, 0);
+      if (result.kind === "left out") continue;
+      expect(result.differences, `model ${run}\n${text}`).toEqual([]);
+      samples.push(result.sample);
+    }
+    expect(samples.filter(({ isLost }) => isLost).length / samples.length).toBeGreaterThan(0.1);
+  },
+  full ? 600_000 : 120_000,
+);

@@ -1,0 +1,79 @@
+/** Formulas that say something of each of many members, on a single behaviour: the shapes that people write. */
+
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { type Formula, findBehaviour } from "../../../../../src/checker/explore/index.ts";
+import { type Dice, madeWithDice } from "../../../../fuzz/soundness/dice.ts";
+import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";
+
+const implies = (left: Formula, right: Formula): Formula => or(not(left), right);
+const leadsTo = (left: Formula, right: Formula): Formula => always(implies(left, eventually(right)));
+const each = (members: number, of: (member: number) => Formula) =>
+  Array.from({ length: members }, (_none, at) => of(at));
+
+/** Said of a member; a and b are two predicates of it, c is one of the next member. */
+const said: Readonly<Record<string, (a: Formula, b: Formula, c: Formula) => Formula>> = {
+  "◇□a": (a) => eventually(always(a)),
+  "□◇a": (a) => always(eventually(a)),
+  "◇a": (a) => eventually(a),
+  "a ⇝ b": leadsTo,
+  "a until b": until,
+  "□◇a → □◇b": (a, b) => implies(always(eventually(a)), always(eventually(b))),
+  "◇□a → □◇b": (a, b) => implies(eventually(always(a)), always(eventually(b))),
+  "◇a → ◇b": (a, b) => implies(eventually(a), eventually(b)),
+  "a → □◇b": (a, b) => implies(a, always(eventually(b))),
+  "□(a → □b)": (a, b) => always(implies(a, always(b))),
+  "a ⇝ (b ∧ ◇c)": (a, b, c) => leadsTo(a, and(b, eventually(c))),
+  "a ⇝ □b": (a, b) => leadsTo(a, always(b)),
+  "□(a → (b until c))": (a, b, c) => always(implies(a, until(b, c))),
+  "(a until b) until c": (a, b, c) => until(until(a, b), c),
+  "◇(a ∧ ◇(b ∧ ◇c))": (a, b, c) => eventually(and(a, eventually(and(b, eventually(c))))),
+  "□◇(a ∧ (b until c))": (a, b, c) => always(eventually(and(a, until(b, c)))),
+};
+const names = Object.keys(said);
+/** Twelve of it are more than the checker takes. */
+const wide = "□◇(a ∧ (b until c))";
+
+/** Of one member, of `members`. */
+const ofMember = (name: string, members: number) => (member: number) =>
+  said[name]!(state(member), state(members + member), state((member + 1) % members));
+
+/** `few`: of a and of b one is true at each place, as with `x = v`; otherwise anything may be. */
+function randomLine(dice: Dice, members: number, few: boolean): Line {
+  const length = dice.between(3, 14);
+  const truths = Array.from({ length }, () =>
+    few
+      ? new Set([dice.between(0, members - 1), members + dice.between(0, members - 1)])
+      : new Set([...Array(2 * members).keys()].filter(() => dice.chance(50))),
+  );
+  return { truths, loop: dice.between(0, length - 1) };
+}
+
+/** Whether a behaviour is found that is so, and whether one that is not; there is only one. */
+async function answers(line: Line, members: number, formula: Formula): Promise<readonly string[]> {
+  const graph = graphOf(line, 2 * members);
+  const ask = (negated: boolean) =>
+    findBehaviour(graph, formula, negated, [{ name: "go", strength: "weak" }], () => Promise.resolve(false));
+  return [(await ask(false)).kind, (await ask(true)).kind];
+}
+
+const numRuns = process.env.LOCKSTEP_FULL === undefined ? 2 : 40;
+
+async function compare(name: string, members: number, few: boolean): Promise<void> {
+  const chosen = madeWithDice((dice) => ({ line: randomLine(dice, members, few), other: dice.one(names) }));
+  for (const { line, other } of fc.sample(chosen, { seed: names.indexOf(name) + members, numRuns })) {
+    const own = each(members, ofMember(name, members));
+    const others = each(members, ofMember(other, members));
+    const formulas = { all: and(...own), some: or(...own), premise: implies(and(...own), or(...others)) };
+    for (const [shape, formula] of Object.entries(formulas)) {
+      if (shape === "premise" && few) continue;
+      const wanted = valuesOn(line, formula)[0] ? ["violated", "none"] : ["none", "violated"];
+      expect(await answers(line, members, formula), `${shape} ${name}, ${other}`).toEqual(wanted);
+    }
+  }
+}
+
+describe("formulas about each member", () => {
+  it.each(names)("of three: %s", (name) => compare(name, 3, false));
+  it.each(names.filter((name) => name !== wide))("of twelve that take turns: %s", (name) => compare(name, 12, true));
+});

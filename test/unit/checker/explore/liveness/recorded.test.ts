@@ -1,0 +1,203 @@
+/**
+ * The graph that a search writes down while it visits the states for the first time is the one that a second visit writes:
+ * the same numbers, steps in the same order, the same predicates. And where there is no memory for it, the second visit or
+ * nobody decides; the states are judged all the same.
+ */
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, vi } from "vitest";
+import { compileAndSearch } from "../../../../../src/checker/checker/compiled.ts";
+import { writeGraph } from "../../../../../src/checker/checker/graph.ts";
+import { needsGraph } from "../../../../../src/checker/checker/needs-graph.ts";
+import type { SearchRequest } from "../../../../../src/checker/checker/request.ts";
+import { checkSafety } from "../../../../../src/checker/checker/safety.ts";
+import type { StateGraph } from "../../../../../src/checker/explore/index.ts";
+import { createMachine, type Machine } from "../../../../../src/checker/interpreter/index.ts";
+import { stepClasses } from "../../../../../src/language/ir/index.ts";
+import { modelIn } from "../../../../fuzz/soundness/examine.ts";
+import { isFull } from "../../../../sample.ts";
+import { createFakeHost } from "../../../apps/cli/fake-host.ts";
+import { allSymmetry } from "../../engine/symmetry/behaviours.ts";
+import { bundleWorker } from "../worker-bundle.ts";
+import { check, summary, usualRequest } from "./check.ts";
+import { livenessModel } from "./random.ts";
+
+const folder = path.resolve(import.meta.dirname, "../../../../..");
+const textOf = (file: string) => readFileSync(path.join(folder, file), "utf8");
+
+/** Everything that a graph says, without what is kept free. */
+function contentOf(graph: StateGraph | undefined) {
+  if (!graph) return undefined;
+  const { initial, size, labels, shift, offsets, steps, valuation, valuations } = graph;
+  const digest = (words: Uint8Array | Uint16Array | Uint32Array) =>
+    createHash("sha256").update(Uint32Array.from(words)).digest("hex");
+  return {
+    initial,
+    size,
+    labels,
+    shift,
+    offsets: digest(offsets.subarray(1, size + 2)),
+    steps: digest(steps.subarray(0, offsets[size + 1])),
+    valuation: digest(valuation.subarray(1, size + 1)),
+    annotations: graph.orbits && digest(graph.orbits.ofStep.subarray(0, offsets[size + 1])),
+    valuations: valuations.map((row) => row.join()),
+  };
+}
+
+async function bothGraphs(machine: Machine, asked: SearchRequest) {
+  const host = createFakeHost(new Map());
+  const classes = stepClasses(machine.model);
+  const { verdict, graph } = await checkSafety(machine, asked, host, classes);
+  if (verdict.limit !== undefined) return { verdict, recorded: graph };
+  const written = await writeGraph(machine, classes, verdict, asked, host, async () => false);
+  return { verdict, recorded: graph, written: typeof written === "object" ? written : undefined };
+}
+
+describe("a graph that is written down while states are visited", () => {
+  it.each([
+    "models/from-tla/acp-nb.spec",
+    "models/from-tla/chang-roberts.spec",
+    "models/from-tla/ewd840.spec",
+    "models/from-tla/dining-philosophers.spec",
+  ])("%s: is the one that a second visit writes", async (file) => {
+    const machine = createMachine(modelIn(textOf(file)));
+    const { recorded, written } = await bothGraphs(machine, usualRequest);
+    expect(recorded).toBeDefined();
+    expect(contentOf(recorded?.graph)).toEqual(contentOf(written?.graph));
+    for (const state of machine.initialStates().states)
+      expect(recorded?.numberOf(state)).toBe(written?.numberOf(state));
+  });
+
+  it("random models: is the one that a second visit writes, until a predicate has no value", async () => {
+    let compared = 0;
+    for (let run = 0; compared < (isFull ? 25 : 8); run++) {
+      const machine = createMachine(modelIn(livenessModel(77, run)));
+      // Just outside of constraints, only a second visit finds out what is enabled.
+      if (!needsGraph(machine.model) || machine.model.constraints.length > 0) continue;
+      const { verdict, recorded, written } = await bothGraphs(machine, { ...usualRequest, maxStates: 2500 });
+      if (verdict.limit !== undefined || !written) continue;
+      compared += 1;
+      expect(recorded === undefined, `model ${run}`).toBe(written.failed);
+      if (recorded) expect(contentOf(recorded.graph), `model ${run}`).toEqual(contentOf(written.graph));
+    }
+  });
+
+  it("is the same when a team writes its large levels", async () => {
+    const { startWorker, end } = await bundleWorker();
+    const large = textOf("bench/models/two-phase-commit-live.spec").replace("= 8\n", "= 6\n");
+    const random = Array.from({ length: isFull ? 12 : 0 }, (_none, run) => livenessModel(78, run));
+    for (const text of [large, ...random.filter((one) => !one.includes("constraint"))]) {
+      const machine = createMachine(modelIn(text));
+      const alone = { now: () => 0, memoryBytes: 2 ** 28, seed: 1, exact: false, classes: stepClasses(machine.model) };
+      const { graph: one } = await compileAndSearch(machine, { ...alone, workers: 1 });
+      const { graph: team } = await compileAndSearch(machine, {
+        ...alone,
+        workers: 3,
+        spreadFrom: 10,
+        startWorker,
+        sleep,
+      });
+      expect(one).toBeDefined();
+      expect(contentOf(team?.graph)).toEqual(contentOf(one?.graph));
+      let [state] = machine.initialStates().states;
+      for (let depth = 0; state && depth < 12; depth++) {
+        expect(team?.numberOf(state)).toBe(one?.numberOf(state));
+        state = machine.expand(state).steps.at(-1)?.target;
+      }
+    }
+    end();
+  });
+
+  it("is given up where there is no memory for it, and the states are judged without", async () => {
+    const text = textOf("bench/models/two-phase-commit-live.spec").replace("= 8\n", "= 6\n");
+    const machine = createMachine(modelIn(text));
+    const host = createFakeHost(new Map());
+    const classes = stepClasses(machine.model);
+    const outcomes = new Set<string>();
+    for (let megabytes = 1; megabytes <= 24; megabytes += isFull ? 1 : 4) {
+      const asked = { ...usualRequest, memory: megabytes * 2 ** 20 };
+      const { verdict, graph } = await checkSafety(machine, asked, host, classes);
+      const alone = await checkSafety(machine, asked, host);
+      expect(verdict.limit, `${megabytes} MiB`).toBe(alone.verdict.limit);
+      if (verdict.limit === undefined) {
+        expect(verdict.statistics.states).toBe(alone.verdict.statistics.states);
+        expect(verdict.statistics.transitions).toBe(alone.verdict.statistics.transitions);
+      }
+      outcomes.add(verdict.limit ?? (graph ? "graph" : "states alone"));
+    }
+    expect([...outcomes]).toEqual(["memory", "states alone", "graph"]);
+  });
+
+  it("is not there when something was found, or when not everything was visited", async () => {
+    const machine = createMachine(modelIn(textOf("models/from-tla/ewd840.spec")));
+    const host = createFakeHost(new Map());
+    const classes = stepClasses(machine.model);
+    expect((await checkSafety(machine, { ...usualRequest, maxDepth: 3 }, host, classes)).graph).toBeUndefined();
+    expect((await checkSafety(machine, { ...usualRequest, maxStates: 20 }, host, classes)).graph).toBeUndefined();
+    expect((await checkSafety(machine, { ...usualRequest, exact: true }, host, classes)).graph).toBeUndefined();
+    expect((await checkSafety(machine, usualRequest, host, classes)).graph).toBeDefined();
+    const constrained = createMachine(modelIn(textOf("models/from-tla/async-termination-detection.spec")));
+    const others = stepClasses(constrained.model);
+    expect((await checkSafety(constrained, usualRequest, host, others)).graph).toBeUndefined();
+  });
+
+  it("says the same as a second visit about what violates, with one worker and with two", async () => {
+    const text = textOf("models/from-tla/ewd840.spec").replaceAll(/^fair .*$/gm, "");
+    const found = await check(text);
+    expect(summary(found)).toContain("violated");
+    expect(summary(await check(text, { exact: true }))).toBe(summary(found));
+    expect(summary(await check(text, { workers: 2 }))).toBe(summary(found));
+  });
+});
+
+describe("a second visit writes with workers what it writes alone", () => {
+  const grid = (actions: string) => `model Grid
+state x: 0..99 in 0..99
+state y: 0..999 = 0
+${actions}
+property Back: always eventually x = 0`;
+  const up = "action up when y < 9 { y += 1 }\nfair weak up";
+  const cases: readonly (readonly [string, string, Partial<SearchRequest>?])[] = [
+    ["of orbits", textOf("bench/models/two-phase-commit-live.spec")],
+    ["with a constraint", grid(`${up}\nconstraint x + y < 100`)],
+    ["of whole states", grid(up), { exact: true }],
+    ["in several pieces for a chunk", grid("action jump(far in 1..400) when y = 0 { y := far }")],
+    ["with more successors than a worker has room for", grid("action jump(far in 1..999) when y = 0 { y := far }")],
+    ["up to a predicate that has no value", grid(`${up}\nproperty Fails: eventually 1 mod (5 - y) = 7`)],
+  ];
+
+  for (const [what, text, more] of isFull ? cases : cases.slice(0, 1))
+    it(what, async () => {
+      const { startWorker, end } = await bundleWorker();
+      const start = vi.fn(startWorker);
+      const figures = { cores: 2, freeMemory: () => 2 ** 32, cpuSeconds: () => 0, peakMemory: () => 0 };
+      const world = {
+        ...createFakeHost(new Map()),
+        computer: { ...figures, sleep, startWorker: start as typeof startWorker },
+      };
+      const machine = createMachine(modelIn(text));
+      const classes = stepClasses(machine.model);
+      const asked = { ...usualRequest, ...more, spreadFrom: 0, renaming: allSymmetry(machine.model) };
+      const { verdict } = await checkSafety(machine, asked, world);
+      const by = async (workers: number) => {
+        const written = await writeGraph(machine, classes, verdict, { ...asked, workers }, world, async () => false);
+        return typeof written === "object" ? [contentOf(written.graph), written.failed] : expect.unreachable();
+      };
+      expect(await by(2)).toEqual(await by(1));
+      expect(start).toHaveBeenCalled();
+      end();
+    });
+});
+
+it("what nobody knows of a state outside the constraints is not asked of behaviours", async () => {
+  const text = `model M
+state x: 0..9 = 0
+action up when x < 9 { x += 1 }
+action back when x <= 2 { x := 0 }
+constraint x <= 2
+property P: always (x > 0 => eventually canReach(x = 0))
+`;
+  expect(summary(await check(text))).toBe("P: holds");
+});

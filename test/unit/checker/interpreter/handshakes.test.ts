@@ -1,0 +1,66 @@
+/** Networks of `capacity 0`: what is refused, and steps that are counted by hand, in both evaluators. */
+import { expect, it } from "vitest";
+import { dispatches } from "../../../../src/checker/counterexample/text/label.ts";
+import { diagnose, modelOf } from "../../language/ir/program.ts";
+import { compare } from "../engine/differential.ts";
+import { machineOf, verdict } from "./spec.ts";
+
+const model = (sender: string, receiver: string, rest = "") => `model M
+  message Job { n: 1..2 }  network unordered capacity 0  state x: 0..9 = 0
+  process A as a { action give when x = 0 { ${sender} } }
+  process B as b { ${receiver} }
+  ${rest}`;
+const send = "send Job { n: 2 } to b";
+const take = "on Job { x := msg.n }";
+const ends = "terminal when x > 0";
+
+it.each([
+  [
+    "the handler runs last",
+    model(`${send} x := 1 return`, "on Job when x = 1 { x += msg.n + old(x) }", "terminal when x = 3"),
+    "2 states, 2 transitions",
+  ],
+  ["nobody takes it", model(`x := 1 ${send}`, "on Job when msg.n = 1 { }"), "deadlock at depth 1"],
+  ["any handler may", model(send, `${take} on Job { pick k in 3..4 x := k }`, ends), "4 states, 4 transitions"],
+  ["its bound cuts the step", model(send, "on Job bound x > 0 { }"), "1 cut"],
+  ["the receiver is down", model(send, take, `${ends} fault crash { of: B }`), "deadlock at depth 2"],
+  ["or cut off", model(send, take, `${ends} fault partition`), "deadlock at depth 2"],
+  ["or the sender", model("require False", `${take} action own { ${send} }`), "deadlock at depth 1"],
+  [
+    "nothing is lost or doubled",
+    model(send, take, `${ends} fault loss fault duplication { total: 1 }`),
+    "2 states, 2 transitions",
+  ],
+  [
+    "one a step",
+    model(`${send} send Stop to b`, `${take} on Stop { }`, "message Stop network fifo capacity 0 carries Stop"),
+    "Stop is a second handshake",
+  ],
+  [
+    "`enabled` does not see the offer",
+    model(`${send} require enabled(c.other)`, take, `${ends} process C as c { action other when x = 0 { ${send} } }`),
+    "2 states, 3 transitions",
+  ],
+])("%s", async (_name, text, expected) => {
+  expect(await verdict(text)).toContain(expected);
+  expect(compare(modelOf(text)).difference).toBeUndefined();
+});
+
+it.each([
+  [model("broadcast Job { n: 1 }", take), "it has one receiver"],
+  [model(send, `on Job { again() } procedure again() { ${send} }`), "a step has only one"],
+  [model(send, `${take} on restart { ${send} }`, "fault crash"), "a restart can't wait"],
+  [model(send, take, "fair weak deliver Job"), "no step of its own"],
+  [model(send, take, "invariant I: enabled(B.on Job)"), "no step of its own"],
+  [model(send, take, "run r { deliver Job }"), "no step of its own"],
+  ["model M network set capacity 0", "keeps messages"],
+  ["model M network fifo capacity 0 overflow drop", "nothing overflows"],
+])("refuses model %#", (text, message) => {
+  expect(diagnose(text)).toMatchObject([{ rule: "handshake", message: expect.stringContaining(message) }]);
+});
+
+it("is shown once, as the sender's", () => {
+  const machine = machineOf(model(send, take));
+  const { label, sent } = machine.expand(machine.initialStates().states[0]!).steps[0]!;
+  expect([label.self, ...dispatches(label, sent, String).map(({ text }) => text)]).toEqual(["a", "a ═Job{n: 2}═ b"]);
+});

@@ -1,0 +1,110 @@
+/** The handshake: two who know the key agree, however the bytes are cut; nobody else gets past it, whatever they have heard. */
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import {
+  type Hand,
+  type Progress,
+  type Role,
+  shakeHands,
+} from "../../../../src/conformance/cluster/network/handshake.ts";
+
+const bytes = fc.uint8Array({ minLength: 32, maxLength: 32 });
+const hand = (role: Role, key: Uint8Array, nonce: Uint8Array): Hand => ({ role, key, nonce });
+const sides = (key: Uint8Array, one: Uint8Array, two: Uint8Array) =>
+  [hand("caller", key, one), hand("called", key, two)] as const;
+const saidBy = (progress: Progress) => ("says" in progress ? progress.says : Buffer.alloc(0));
+
+/** Both talk until nobody has anything new to say; what passes between them may be changed. */
+function converse(caller: Hand, called: Hand, change = (words: Buffer, _from: Role) => words) {
+  let [one, two]: [Progress, Progress] = [shakeHands(caller, Buffer.alloc(0)), shakeHands(called, Buffer.alloc(0))];
+  for (let turn = 0; turn < 4 && one.kind !== "refused"; turn++) {
+    two = shakeHands(called, change(saidBy(one), "caller"));
+    if (two.kind === "refused") break;
+    one = shakeHands(caller, change(saidBy(two), "called"));
+  }
+  return [one, two] as const;
+}
+
+describe("two who know the key", () => {
+  it("agree on a session with a key for each direction", () => {
+    fc.assert(
+      fc.property(bytes, bytes, bytes, (key, nonce, other) => {
+        const [one, two] = converse(...sides(key, nonce, other));
+        if (one.kind !== "proved" || two.kind !== "proved") throw new Error(`${one.kind}, ${two.kind}`);
+        expect(one.session.sending).toEqual(two.session.receiving);
+        expect(one.session.receiving).toEqual(two.session.sending);
+        expect(one.session.sending).not.toEqual(one.session.receiving);
+      }),
+    );
+  });
+
+  it("wait while words are missing, and read nothing beyond the proof", () => {
+    const [caller, called] = sides(Buffer.alloc(32, 1), Buffer.alloc(32, 2), Buffer.alloc(32, 3));
+    const [one, two] = converse(caller, called);
+    for (const [own, words] of [
+      [called, saidBy(one)],
+      [caller, saidBy(two)],
+    ] as const) {
+      for (let length = 0; length < words.length; length++)
+        expect(shakeHands(own, words.subarray(0, length)).kind, `${own.role}, ${length} bytes`).toBe("waiting");
+      expect(shakeHands(own, Buffer.concat([words, Buffer.from("more")]))).toMatchObject({ used: words.length });
+    }
+  });
+});
+
+describe("nobody gets in", () => {
+  const [key, a, b, c] = [1, 2, 3, 4].map((value) => Buffer.alloc(32, value)) as [Buffer, Buffer, Buffer, Buffer];
+
+  it("with another key, and neither side proves its own to a caller", () => {
+    fc.assert(
+      fc.property(bytes, bytes, (one, other) => {
+        fc.pre(!Buffer.from(one).equals(other));
+        const [caller] = converse(hand("caller", one, a), hand("called", other, b));
+        expect(caller).toEqual({ kind: "refused", why: "other-key" });
+        expect(saidBy(shakeHands(hand("caller", one, a), saidBy(shakeHands(hand("called", other, b), a)))).length).toBe(
+          48,
+        );
+      }),
+    );
+  });
+
+  it("whose words were changed in any byte", () => {
+    for (const from of ["caller", "called"] as const) {
+      for (let at = 0; at < 80; at++) {
+        const ends = converse(...sides(key, a, b), (words, by) => {
+          if (by !== from || words.length <= at) return words;
+          const changed = Buffer.from(words);
+          changed.writeUInt8(changed.readUInt8(at) ^ 0x20, at);
+          return changed;
+        });
+        expect(ends.map(({ kind }) => kind).includes("refused"), `${from}, byte ${at}`).toBe(true);
+      }
+    }
+  });
+
+  it("by repeating what was said in another conversation", () => {
+    const [one, two] = converse(...sides(key, a, b));
+    expect(shakeHands(hand("called", key, c), saidBy(one))).toEqual({ kind: "refused", why: "other-key" });
+    expect(shakeHands(hand("caller", key, c), saidBy(two))).toEqual({ kind: "refused", why: "other-key" });
+  });
+
+  it("by giving somebody back their own words, or those of another who is called", () => {
+    const called = hand("called", key, b);
+    const own = saidBy(shakeHands(called, saidBy(shakeHands(hand("caller", key, a), Buffer.alloc(0)))));
+    expect(shakeHands(called, own)).toEqual({ kind: "refused", why: "other-key" });
+    const other = saidBy(shakeHands(hand("called", key, c), own.subarray(0, 48)));
+    expect(shakeHands(called, other)).toEqual({ kind: "refused", why: "other-key" });
+    const caller = hand("caller", key, a);
+    const echo = Buffer.concat([saidBy(shakeHands(caller, Buffer.alloc(0))), Buffer.alloc(32)]);
+    expect(shakeHands(caller, echo)).toEqual({ kind: "refused", why: "other-key" });
+  });
+
+  it("who says something else: its first byte is enough", () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (words) => {
+        fc.pre(words[0] !== "l".charCodeAt(0));
+        expect(shakeHands(hand("called", key, b), Buffer.from(words))).toEqual({ kind: "refused", why: "stranger" });
+      }),
+    );
+  });
+});

@@ -1,0 +1,13 @@
+/** `check merge` as a function of files on the disk, for tests. */
+import { mergeTraceFiles } from "../../../../src/apps/cli/cluster/merge.ts";
+import { positionAt } from "../../../../src/base/source/index.ts";
+import type { Failure, Merged } from "../../../../src/conformance/cluster/index.ts";
+import { disk } from "../../../../src/node/host.ts";
+
+export async function mergeTraces(files: readonly string[], out: string): Promise<Merged | Failure> {
+  const result = await mergeTraceFiles(disk, files, out);
+  if (!("diagnostic" in result)) return "merged" in result ? result.merged : result;
+  const { span, message } = result.diagnostic;
+  const where = span ? `line ${positionAt(span.source, span.start).line} of \`${span.source.path}\`: ` : "";
+  return { about: "trace", failure: where + message };
+}

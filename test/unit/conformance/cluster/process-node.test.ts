@@ -1,0 +1,153 @@
+/** What comes to a node from outside and makes no sense, what its disk can't hold, and a log that grows. */
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { afterEach, describe, expect, it } from "vitest";
+import { type Identity, isFailure, openNodeLog } from "../../../../src/conformance/cluster/index.ts";
+import { Clientele } from "../../../../src/conformance/cluster/node/clientele.ts";
+import { DurableData, writtenShape } from "../../../../src/conformance/cluster/node/durable-data.ts";
+import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
+import { Gate } from "../../../../src/conformance/cluster/node/gate.ts";
+import type { Process, Protocol } from "../../../../src/index.ts";
+import { server } from "../lockstep/lock.ts";
+import { Memory } from "./memory.ts";
+import { RunningSystem, systemWith } from "./running-system.ts";
+
+let running: RunningSystem | undefined;
+afterEach(() => running?.remove());
+
+async function lock(changes: Partial<Process>, more: Partial<Protocol> = {}): Promise<RunningSystem> {
+  const code = { ...server, ...changes } as Process;
+  running = await RunningSystem.start(
+    { model: "lock.spec", processes: { Server: code }, ...more },
+    "test/unit/conformance/lockstep/lock.spec",
+  );
+  return running;
+}
+
+describe("a request that makes no sense", () => {
+  const reasons = [
+    ["c1: Grant server", "Grant comes from nodes, and not from clients"],
+    ["c1: Request count=3 server", "of Request: there is no field `count`"],
+    ["c1: restart server", "nobody asks for a restart"],
+  ] as const;
+
+  it("is not sent, but told with the reason", async () => {
+    const system = await lock(
+      {},
+      {
+        object: "lock",
+        *workload() {
+          yield { to: "server", request: { type: "Request", count: 3 }, within: 1000 };
+        },
+      },
+    );
+    for (const [line, reason] of reasons) expect(await system.ask(line)).toBe(reason);
+    expect(await system.ask("server: Request server")).toContain("there is no `server` that sends Request");
+    expect(await system.ask("c1: Request server")).toBe("server: Grant c1");
+    expect(await system.ask("acquire")).toBe(
+      "the workload asks server for what it can't take: of Request: there is no field `count`",
+    );
+  });
+
+  it("is refused by the node, whoever sends it", () => {
+    const system = systemWith(
+      { model: "lock.spec", processes: { Server: server } },
+      "test/unit/conformance/lockstep/lock.spec",
+    );
+    const gate = new Gate(system, system.nodes[0]!);
+    const problemOf = (client: string, message: object) =>
+      gate.request({ client, request: { message: { ...message, from: client } } });
+    const messages = [{ type: "Grant" }, { type: "Request", count: 3 }, { type: "restart" }];
+    for (const [at, message] of messages.entries())
+      expect(problemOf("c1", message)).toEqual({ client: "c1", problem: reasons[at]?.[1] });
+    expect(problemOf("server", { type: "Request" })).toEqual({ client: "server", problem: "server is a node" });
+  });
+
+  it("is told with the call when the code throws, and nothing has happened", async () => {
+    const system = await lock({
+      step(state, input, me) {
+        if (input.type === "Release") throw new Error("what now?");
+        return server.step(state, input, me);
+      },
+    });
+    await system.ask("c1: Request server");
+    expect(await system.ask("c1: Release server")).toContain("what now?");
+    expect(await system.ask("c2: Request server")).toBe("server: Refuse c2");
+  });
+});
+
+describe("the disk of a node", () => {
+  const holding = (holder: unknown): Partial<Process> => ({
+    step: (_, { type }) => (type === "Request" ? { store: { holder } } : undefined),
+  });
+
+  it("refuses what JSON would change without a word", async () => {
+    const system = await lock(holding(new Set(["c1"])));
+    await system.ask("c1: Request server");
+    expect(system.said.join("\n")).toContain("server has ended: store.holder can't hold Set");
+  });
+
+  it("holds anything with an encoding", async () => {
+    const encoding: Protocol["encoding"] = {
+      encode: (value) =>
+        new TextEncoder().encode(JSON.stringify(value, (_, one) => (one instanceof Set ? { set: [...one] } : one))),
+      decode: (bytes) => JSON.parse(new TextDecoder().decode(bytes), (_, one) => (one?.set ? new Set(one.set) : one)),
+    };
+    let found: unknown;
+    const recover: Process["recover"] = (disk) => {
+      found = disk.holder;
+      return disk;
+    };
+    const system = await lock({ ...holding(new Set(["c1"])), recover }, { encoding });
+    await system.ask("c1: Request server");
+    await system.kill("server");
+    await system.begin("server");
+    expect(found).toEqual(new Set(["c1"]));
+    expect(readFileSync(path.join(system.folder, "server/log"), "utf8")).not.toContain("holder");
+  });
+
+  it("is a log that is written anew when it has grown far beyond what it holds", () => {
+    const memory = new Memory();
+    const identity: Identity = { lockstep: "log/1", protocol: "Lock", node: "server", nodes: ["server"] };
+    const open = () => {
+      const log = openNodeLog(memory, identity, writtenShape, "log");
+      if (isFailure(log)) throw new Error(log.failure);
+      return log;
+    };
+    const log = open();
+    log.begin({ boot: "one", traced: false });
+    const data = new DurableData(log, codecOf(undefined));
+    const text = "x".repeat(1000);
+    let largest = 0;
+    for (let number = 1; number <= 1000; number++) {
+      const disk = { text, number, all: [1] };
+      data.write({ fields: { text, number }, items: number === 1 ? { all: [1] } : {} }, disk, []);
+      largest = Math.max(largest, memory.bytes.length);
+    }
+    expect(largest).toBeLessThan(300_000);
+    const again = open();
+    expect(again.starts).toHaveLength(1);
+    expect(new DurableData(again, codecOf(undefined)).content).toEqual({ text, number: 1000, all: [1] });
+  });
+});
+
+it("a node keeps the names of so many clients, and no more", () => {
+  const clients = new Clientele();
+  const heard: unknown[] = [];
+  for (let number = 0; number <= 10_000; number++) clients.remember(`c${number}`, (value) => heard.push(value));
+  clients.answer("c0", {});
+  clients.answer("c1", { message: 1 });
+  expect(heard).toEqual([{ client: "c1", answer: { message: 1 } }]);
+});
+
+it("a node answers a client that has only asked others through every program that is there", () => {
+  const clients = new Clientele();
+  const heard: string[] = [];
+  const programs = ["one", "other", "gone"].map((name) => () => heard.push(name));
+  for (const program of programs) clients.welcome(program);
+  clients.forget(programs[2]!);
+  clients.answer("ann", {});
+  clients.remember("ann", programs[1]!);
+  clients.answer("ann", {});
+  expect(heard).toEqual(["one", "other", "other"]);
+});

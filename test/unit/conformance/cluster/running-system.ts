@@ -1,0 +1,159 @@
+/**
+ * A system whose nodes are all in this process, with real connections and disks: it starts in a moment, and a node can be killed
+ * between any two things that it does.
+ */
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
+import { files } from "../../../../src/api/model-file.ts";
+import {
+  type Address,
+  createSystemShell,
+  type Failure,
+  findFreeAddresses,
+  isFailure,
+  type ProcessNode,
+  type Shell,
+  type System,
+  startNode,
+  systemOf,
+} from "../../../../src/conformance/cluster/index.ts";
+import { ClientRecords } from "../../../../src/conformance/cluster/traces/client-records.ts";
+import type { Protocol } from "../../../../src/index.ts";
+import { disk } from "../../../../src/node/host.ts";
+import { hold, verdictOf } from "../logs/logs.ts";
+import { mergeTraces } from "./merge-files.ts";
+
+const key = new Uint8Array(32);
+
+/** `model`: the file of the protocol's model. */
+export function systemWith(protocol: Protocol, model: string, liars: readonly string[] = []): System {
+  const models = protocolModels({ model, protocol }, { set: [], fault: [] }, { ...files, ...disk });
+  if ("diagnostics" in models) throw new Error(models.diagnostics.map(({ message }) => message).join("\n"));
+  return systemOf(protocol, models, liars);
+}
+
+export class RunningSystem {
+  /** What clients were answered, and what nodes said that is worth knowing. */
+  readonly said: string[] = [];
+  readonly system: System;
+  readonly folder = mkdtempSync(path.join(tmpdir(), "lockstep-system-"));
+  private readonly model: string;
+  private readonly nodes = new Map<string, ProcessNode>();
+  /** Who reaches whom. */
+  private readonly links = new Set<string>();
+  private readonly addresses: ReadonlyMap<string, Address>;
+  private readonly records: ClientRecords;
+  private readonly shell: Shell;
+
+  /** `model`: the file of the protocol's model; `dieAfter`: of a node, how many things it does. */
+  static async start(
+    protocol: Protocol,
+    model: string,
+    dieAfter: { readonly [node: string]: number } = {},
+    liars: readonly string[] = [],
+  ): Promise<RunningSystem> {
+    const system = systemWith(protocol, model, liars);
+    const free = await findFreeAddresses(system.nodes.length);
+    const addresses = new Map(system.nodes.map(({ me }, at) => [me.name as string, free[at] as Address]));
+    const running = new RunningSystem(protocol, model, system, addresses);
+    for (const name of addresses.keys()) await running.begin(name, dieAfter[name]);
+    await running.connected();
+    return running;
+  }
+
+  private constructor(protocol: Protocol, model: string, system: System, addresses: ReadonlyMap<string, Address>) {
+    this.model = model;
+    this.system = system;
+    this.addresses = addresses;
+    const { header } = system;
+    const fail = ({ failure }: Failure) => void this.said.push(failure);
+    this.records = must(ClientRecords.open({ folder: this.folder, continues: false, clients: [], header, fail }));
+    this.shell = createSystemShell(protocol, system, {
+      addresses,
+      key,
+      isRunning: this.isRunning,
+      tell: (line) => this.said.push(line),
+      log: (line) => this.records.add(line),
+      traceOf: (name) => this.records.traceOf(name),
+    });
+  }
+
+  /** For the first time or again; it dies after so many of the things that its steps do. */
+  async begin(name: string, dieAfter = Number.POSITIVE_INFINITY): Promise<void> {
+    let left = dieAfter;
+    const node = must(
+      await startNode(this.system, {
+        ...{ node: name, addresses: this.addresses, key, folder: path.join(this.folder, name) },
+        ...{ trace: path.join(this.folder, `${name}.jsonl`), waits: {} },
+        tell: (line) => this.hear(name, line),
+        crashPoint: () => left-- <= 0,
+      }),
+    );
+    this.nodes.set(name, node);
+    node.ended.then((failure) => {
+      if (this.nodes.get(name) === node) this.nodes.delete(name);
+      if (failure) this.said.push(`${name} has ended: ${failure.failure}`);
+    });
+  }
+
+  private hear(name: string, line: string): void {
+    const [, change, peer] = /^(reaches|has lost) (.*)$/.exec(line) ?? [];
+    if (change === "reaches") this.links.add(`${name} ${peer}`);
+    else if (change) this.links.delete(`${name} ${peer}`);
+    else if (!line.startsWith("listens")) this.said.push(`${name} ${line}`);
+  }
+
+  /** Until then, what nodes send each other is lost. */
+  async connected(): Promise<void> {
+    const isWhole = () => {
+      const running = [...this.nodes.keys()];
+      return running.every((one) => running.every((other) => one === other || this.links.has(`${one} ${other}`)));
+    };
+    while (!isWhole()) await new Promise((resolve) => setTimeout(resolve, 5));
+  }
+
+  isRunning = (name: string): boolean => this.nodes.has(name);
+
+  /** As `kill -9`. */
+  async kill(name: string): Promise<void> {
+    const node = this.nodes.get(name);
+    node?.crash();
+    await node?.ended;
+    // Clients notice it within a few turns of the event loop, however long those take.
+    for (let turn = 0; turn < 10; turn++) await new Promise((resolve) => setTimeout(resolve, 1));
+  }
+
+  /** A line as people write it; what came of it. */
+  async ask(line: string): Promise<string> {
+    const before = this.said.length;
+    const feedback = await this.shell.perform(line.split(" "));
+    const { lines, hint = [] } = feedback ?? { lines: ["no command"] };
+    return [...this.said.slice(before), ...lines, hint].flat().join("\n");
+  }
+
+  /** Ends it, and holds the trace of it all against the model, with these settings. */
+  async verdict(settings?: string): Promise<string> {
+    this.shell.close();
+    for (const node of [...this.nodes.values()]) {
+      node.stop();
+      await node.ended;
+    }
+    this.records.close();
+    const processes = this.system.nodes.flatMap(({ me }) => Object.values<string>(me.names));
+    const traces = processes.map((name) => path.join(this.folder, `${name}.jsonl`));
+    const whole = path.join(this.folder, "trace.jsonl");
+    must(await mergeTraces([...this.records.files, ...traces], whole));
+    return verdictOf(hold(this.model, readFileSync(whole, "utf8"), settings === undefined ? {} : { settings }));
+  }
+
+  remove(): void {
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+}
+
+function must<Value>(value: Value | Failure): Value {
+  if (isFailure(value)) throw new Error(`${value.failure} ${value.hint ?? ""}`);
+  return value;
+}

@@ -1,0 +1,43 @@
+/**
+ * Two-phase commit, each of whose nodes dies before each single thing that it does once, and comes back with what was synced.
+ * Whenever that is, everybody decides, and decides the same; and the traces are a behaviour of the model.
+ */
+import { afterEach, expect, it } from "vitest";
+import type { Protocol } from "../../../../src/index.ts";
+import twoPhaseCommit from "../../../../src/protocols/two-phase-commit/index.ts";
+import { isSampled } from "../../../sample.ts";
+import { RunningSystem } from "./running-system.ts";
+
+let running: RunningSystem | undefined;
+afterEach(() => running?.remove());
+
+/** Its coordinator waits as long as it takes. */
+const patient: Protocol = {
+  ...twoPhaseCommit,
+  set: { Managers: 2 },
+  waits: { patience: [60_000, 60_000], inquiry: [50, 60] },
+};
+const nodes = ["coordinator", "r1", "r2"];
+const moments = ["coordinator", "r1"].flatMap((victim) =>
+  Array.from({ length: victim === "r1" ? 9 : 7 }, (_, done) => [victim, done] as const),
+);
+
+it.each(moments.filter((_, at) => isSampled(at, 4)))("%s dies after it has done %i things", async (victim, done) => {
+  running = await RunningSystem.start(patient, "models/two-phase-commit.spec", { [victim]: done });
+  const outcomes = new Map<string, string | undefined>();
+  let hasDied = false;
+  const isOpen = () => nodes.some((node) => !/^(Committed|Aborted)$/.test(outcomes.get(node) ?? ""));
+  while (isOpen())
+    for (const node of nodes) {
+      if (!running.isRunning(node)) {
+        hasDied = true;
+        await running.begin(node);
+      }
+      const said = await running.ask(`${node === "coordinator" ? "outcome" : "prepare"} ${node}`);
+      outcomes.set(node, /outcome="(\w+)"/.exec(said)?.[1]);
+    }
+  expect([hasDied, new Set(outcomes.values()).size]).toEqual([true, 1]);
+  // Nobody refuses, and a coordinator that comes back has committed, or aborts.
+  if (victim === "r1") expect(outcomes.get("r1")).toBe("Committed");
+  expect(await running.verdict()).toBe("accepted");
+});

@@ -1,0 +1,42 @@
+/** Runs `history` in-process on a text, and writes small histories in each format. */
+
+import { main } from "../../../../src/apps/cli/main.ts";
+import type { Host } from "../../../../src/node/host.ts";
+import { createFakeHost, type FakeHost, type FakeSettings } from "../../apps/cli/fake-host.ts";
+
+export interface HistoryRun {
+  readonly exit: number;
+  /** Both streams, with each run of white space as one space. */
+  readonly text: string;
+  readonly output: string;
+  readonly files: FakeHost["files"];
+}
+
+export async function runHistory(
+  content: string | Uint8Array,
+  options: readonly string[] = [],
+  more: FakeSettings & { readonly files?: Record<string, string>; readonly host?: Partial<Host> } = {},
+): Promise<HistoryRun> {
+  const files = new Map<string, string | Uint8Array>([["h", content], ...Object.entries(more.files ?? {})]);
+  const host = { ...createFakeHost(files, more), ...more.host };
+  const exit = await main(["history", "h", ...options], host);
+  const textOf = (written: FakeHost["written"]) => written.map(({ text }) => text).join("");
+  const output = textOf(host.written.filter(({ stream }) => stream === "output"));
+  return { exit, text: textOf(host.written).replace(/\s+/g, " "), output, files };
+}
+
+/** An operation in EDN, invoked and completed: `op("read", "nil", "3")`. By default, the completion repeats the value. */
+export const op = (f: string, value: string, result = value, process: string | number = 0): string =>
+  event("invoke", f, value, process) + event("ok", f, result, process);
+
+export const event = (type: string, f: string, value: string, process: string | number = 0, more = ""): string =>
+  `{:process ${process}, :type :${type}, :f :${f}, :value ${value}${more}}\n`;
+
+/** Operations in the format of traces, one after the other: each is the JSON text of a call, and of its result if it has one. */
+export const calls = (...operations: readonly (readonly [call: string, result?: string])[]): string =>
+  operations
+    .map(([call, result], id) => {
+      const about = `"client":"c","id":${id}`;
+      return `{"operation":"invoke",${about},"call":${call}}\n{"operation":"ok",${about}${result ? `,"result":${result}` : ""}}\n`;
+    })
+    .join("");

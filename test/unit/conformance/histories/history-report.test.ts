@@ -1,0 +1,140 @@
+/** The timeline is a picture that browsers read, with every operation in it and nothing outside; texts keep their width. */
+
+import { describe, expect, it } from "vitest";
+import { checkHistory, firstValue, type Operation } from "../../../../src/conformance/index.ts";
+import { type HistoryAccount, historyText, historyTimeline } from "../../../../src/output/report/conform/index.ts";
+import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
+import { type Element, readXml } from "../../output/report/xml.ts";
+import { objectNames, objectOf, specified } from "./objects.ts";
+import { createHistory, smallShape } from "./random-history.ts";
+
+const all = (element: Element, name: string): readonly Element[] => [
+  ...(element.name === name ? [element] : []),
+  ...element.children.flatMap((child) => all(child, name)),
+];
+
+const accountOf = (operations: readonly Operation[], object: (typeof objectNames)[number]): HistoryAccount => ({
+  path: "a <&> b.jsonl",
+  object,
+  events: 2 * operations.length,
+  result: checkHistory(operations, { object: objectOf(object, operations) }),
+  seconds: 0,
+});
+
+const histories = objectNames.flatMap((object) =>
+  Array.from({ length: 12 }, (_, seed) => ({
+    object,
+    operations: createHistory(seed + 1, smallShape(object, seed + 1)),
+  })),
+);
+
+describe("a timeline", () => {
+  it("has a bar for each operation that is placed or open, inside the picture, and points in their order", () => {
+    for (const { object, operations } of histories) {
+      const account = accountOf(operations, object);
+      const { result } = account;
+      const picture = readXml(historyTimeline(account));
+      const [width, height] = [Number(picture.attributes.width), Number(picture.attributes.height)];
+      const violation = result.partitions[0]?.violation;
+      const placed = violation?.order ?? result.partitions[0]?.order ?? [];
+      const bars = all(picture, "g");
+      expect(bars).toHaveLength(placed.length + (violation?.unplaced.length ?? 0));
+      const rectangles = [...bars.flatMap((bar) => all(bar, "rect")), ...all(picture, "circle")];
+      for (const { attributes } of rectangles) {
+        const [x, y] = [Number(attributes.x ?? attributes.cx), Number(attributes.y ?? attributes.cy)];
+        expect(x).toBeGreaterThan(0);
+        expect(y).toBeGreaterThan(0);
+        expect(x + Number(attributes.width ?? 0)).toBeLessThanOrEqual(width);
+        expect(y + Number(attributes.height ?? 0)).toBeLessThanOrEqual(height);
+      }
+      const places = all(picture, "circle").map((dot) => Number(dot.attributes.cx));
+      expect(places).toHaveLength(placed.length);
+      for (const [at, place] of places.entries()) {
+        expect(place).toBeGreaterThan(places[at - 1] ?? 0);
+        // Each point lies between the begin and the end of its operation.
+        const bar = all(bars[at] as Element, "rect")[0]?.attributes;
+        expect(place).toBeGreaterThan(Number(bar?.x));
+        expect(place).toBeLessThan(Number(bar?.x) + Number(bar?.width));
+      }
+    }
+  });
+
+  it("marks what can't be placed by more than a colour", () => {
+    const { operations, object } = histories.find(
+      (item) => accountOf(item.operations, item.object).result.verdict === "violated",
+    ) as (typeof histories)[number];
+    const picture = readXml(historyTimeline(accountOf(operations, object)));
+    expect(all(picture, "text").filter((item) => item.text.startsWith("✗ "))).toHaveLength(2); // And the legend.
+  });
+
+  it("stays small for long histories", () => {
+    const operations = createHistory(1, { ...smallShape("register", 1), operations: 3000, lies: 0 });
+    const picture = historyTimeline(accountOf(operations, "register"));
+    expect(picture.length).toBeLessThan(40_000);
+    expect(picture).toContain("later operations are not drawn");
+  });
+});
+
+describe("the text", () => {
+  it("keeps the width of the terminal", () => {
+    for (const { object, operations } of histories) {
+      for (const width of [60, 80, 120]) {
+        const lines = historyText(accountOf(operations, object), createPaint(false), width).split("\n");
+        for (const line of lines) expect(displayWidth(line), line).toBeLessThanOrEqual(width);
+      }
+    }
+  });
+});
+
+describe("what every first read sees, and nobody wrote", () => {
+  type Called = readonly [name: string, key: string, value?: string];
+  /** One after the other; a read's value is its result. */
+  const history = (...calls: readonly Called[]): readonly Operation[] =>
+    calls.map(([name, key, value], at) => ({
+      client: "c1",
+      call: name === "get" ? { name, key } : { name, key, ...(value === undefined ? {} : { value }) },
+      ...(name === "get" ? { result: value ?? null } : {}),
+      outcome: "ok",
+      begin: 2 * at,
+      end: 2 * at + 1,
+      firstLine: at,
+    }));
+  const hint = (...calls: readonly Called[]) => firstValue(history(...calls), specified("kv"));
+
+  it("is probably there from the beginning", () => {
+    expect(hint(["get", "x", ""], ["get", "y", ""], ["put", "x", "a"], ["get", "x", "a"])).toEqual({
+      value: "",
+      explains: true,
+    });
+    expect(hint(["put", "z", "a"], ["get", "z", "a"], ["get", "x", "0"])).toEqual({ value: "0", explains: true });
+  });
+
+  it("and may not be all that is wrong", () => {
+    expect(hint(["get", "x", ""], ["put", "x", "a"], ["get", "x", ""])).toEqual({ value: "", explains: false });
+  });
+
+  it.each<readonly [string, readonly Called[]]>([
+    [
+      "they see different values",
+      [
+        ["get", "x", ""],
+        ["get", "y", "b"],
+      ],
+    ],
+    [
+      "they see nothing",
+      [
+        ["get", "x"],
+        ["get", "y", "b"],
+      ],
+    ],
+    [
+      "it was written",
+      [
+        ["put", "x", "b"],
+        ["put", "x", "c"],
+        ["get", "x", "b"],
+      ],
+    ],
+  ])("is no hint when %s", (_what, calls) => expect(hint(...calls)).toBeUndefined());
+});

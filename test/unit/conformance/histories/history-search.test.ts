@@ -1,0 +1,217 @@
+/** The search for linearizations agrees with trying every order, on random histories of every object. */
+
+import { describe, expect, it } from "vitest";
+import {
+  checkHistory,
+  HistoryCheck,
+  locateViolation,
+  type Operation,
+  prefixOf,
+} from "../../../../src/conformance/index.ts";
+import { explainable } from "./history-oracle.ts";
+import { type ObjectName, objectNames, objectOf, specified } from "./objects.ts";
+import { createHistory, type Shape, smallShape } from "./random-history.ts";
+
+const runs = process.env.LOCKSTEP_FULL ? 20_000 : 600;
+
+describe("a random history", () => {
+  for (const object of objectNames) {
+    it(`of a ${object} gets the verdict and the longest prefix of the slow way`, { timeout: 120_000 }, () => {
+      let wrong = 0;
+      for (let seed = 1; seed <= runs; seed++) {
+        const operations = createHistory(seed, smallShape(object, seed));
+        const answered = operations.filter((operation) => operation.outcome === "ok").length;
+        const best = explainable(operations, object);
+        const result = checkHistory(operations, { object: objectOf(object, operations) });
+        const reached = result.partitions.reduce((sum, item) => sum + item.reached, 0);
+        expect({ seed, verdict: result.verdict, reached }).toEqual({
+          seed,
+          verdict: best === answered ? "linearizable" : "violated",
+          reached: best,
+        });
+        if (best < answered) wrong++;
+      }
+      // Neither nearly all right nor nearly all wrong, or the comparison says little.
+      expect(wrong).toBeGreaterThan(runs / 8);
+      expect(wrong).toBeLessThan((7 * runs) / 8);
+    });
+  }
+});
+
+describe("operations in a chain", () => {
+  it.each(objectNames)("of a %s take effect in their order, as in the slow way", (object) => {
+    let changed = 0;
+    for (let seed = 1; seed <= runs; seed++) {
+      // On a coarse clock, a client's operations overlap, and only the chain orders them.
+      const free = createHistory(seed, smallShape(object, seed)).map((operation) => ({
+        ...operation,
+        begin: 6 * Math.floor(operation.begin / 6),
+        end: 6 * Math.floor(operation.end / 6) + 5,
+      }));
+      const chained = free.map((operation) =>
+        operation.outcome === "ok" ? { ...operation, chain: Number(operation.client.slice(1)) } : operation,
+      );
+      const answered = free.filter(({ outcome }) => outcome === "ok").length;
+      const holds = explainable(chained, object) === answered;
+      const { verdict } = checkHistory(chained, { object: objectOf(object, chained) });
+      expect({ seed, verdict }).toEqual({ seed, verdict: holds ? "linearizable" : "violated" });
+      if (holds !== (explainable(free, object) === answered)) changed++;
+    }
+    expect(changed).toBeGreaterThan(0);
+  });
+});
+
+describe("the explanation of a violation", () => {
+  it.each(objectNames)(
+    "of a %s that bisection finds is the first completion that the slow way cannot explain",
+    (object) => {
+      let located = 0;
+      for (let seed = 1; seed <= runs / 4; seed++) {
+        const operations = createHistory(seed, smallShape(object, seed)).filter(({ outcome }) => outcome !== "fail");
+        const result = checkHistory(operations, { object: objectOf(object, operations) });
+        const partitions = result.partitions.map((one) => ({
+          ...one,
+          violation: one.violation && { ...one.violation, exact: false },
+        }));
+        const violation = locateViolation({ ...result, partitions }, operations, specified(object).objectFor)
+          .partitions[0]?.violation;
+        if (!violation?.exact) continue;
+        const holdsUpTo = (place: number) => {
+          const prefix = prefixOf({ operations, events: 0 }, place).operations;
+          return explainable(prefix, object) === prefix.filter(({ outcome }) => outcome === "ok").length;
+        };
+        const { end } = violation.operation;
+        expect([seed, holdsUpTo(end), holdsUpTo(end + 1)]).toEqual([seed, true, false]);
+        located++;
+      }
+      expect(located).toBeGreaterThan(5);
+    },
+  );
+
+  it.each([
+    [
+      "lock",
+      ["acquire", "release", "acquire", "acquire"],
+      ["the holder is c", "there is no holder", "the holder is c"],
+    ],
+    ["kv", ["put", "delete", "get"], ["the value is 1", "there is no value"]],
+  ] as const)("shows the empty state of a %s", (object, names, states) => {
+    const operations = names.map(
+      (name, at): Operation => ({
+        client: "c",
+        call: { name, key: "x", ...(name === "put" && { value: 1 }) },
+        ...(name === "get" && { result: 1 }),
+        outcome: "ok",
+        begin: 2 * at,
+        end: 2 * at + 1,
+        firstLine: at + 1,
+      }),
+    );
+    const { partitions } = checkHistory(operations, { object: objectOf(object, operations) });
+    expect(partitions[0]?.violation?.order.map(({ state }) => state)).toEqual(states);
+  });
+});
+
+const long = (object: ObjectName, changes: Partial<Shape> = {}): Shape => ({
+  object,
+  clients: 6,
+  operations: 2000,
+  values: 5,
+  pending: 0.01,
+  failing: 0.02,
+  lies: 0,
+  ...changes,
+});
+
+describe("a long history", () => {
+  it.each(objectNames.map((name) => [name]))("of a %s that really happened is linearizable", (object) => {
+    const shape = long(object, { unique: object === "queue" });
+    const operations = createHistory(7, shape);
+    // The interpreter would come to the same verdict, without shortcuts and much later.
+    expect(objectOf(object, operations).narrow).toBeDefined();
+    const result = checkHistory(operations, { object: objectOf(object, operations), maxConfigurations: 1_000_000 });
+    expect(result.verdict).toBe("linearizable");
+  });
+
+  it("with an answer that nobody can have had fails there", () => {
+    const operations = createHistory(3, long("register", { pending: 0.002 }));
+    const at = operations.findLastIndex((operation) => operation.call.name === "read" && operation.outcome === "ok");
+    const lie: Operation = { ...(operations[at] as Operation), result: 99 };
+    operations[at] = lie;
+    const { verdict, partitions } = checkHistory(operations, { object: objectOf("register", operations) });
+    expect(verdict).toBe("violated");
+    expect(partitions[0]?.violation?.exact).toBe(true);
+    expect(partitions[0]?.violation?.operation).toBe(lie);
+    expect(partitions[0]?.violation?.unplaced[0]?.reasons).not.toEqual([]);
+  });
+
+  it("that fails far behind many pending operations is given up at once, and says how sure its prefix is", () => {
+    const operations = createHistory(3, long("register", { pending: 0.02 }));
+    const at = operations.findLastIndex((operation) => operation.call.name === "read" && operation.outcome === "ok");
+    operations[at] = { ...(operations[at] as Operation), result: 99 };
+    const { verdict, partitions } = checkHistory(operations, {
+      object: objectOf("register", operations),
+      maxConfigurations: 10,
+    });
+    expect(verdict).toBe("violated");
+    expect(partitions[0]?.violation?.exact).toBe(false);
+    expect(partitions[0]?.violation?.order.length).toBeGreaterThan(1000);
+  });
+
+  it("of many keys is checked key by key, and an easy violation shows in spite of a hard key", () => {
+    const hard = createHistory(1, {
+      ...long("queue"),
+      clients: 40,
+      operations: 400,
+      values: 2,
+      pending: 0,
+      keys: ["hard"],
+    });
+    const keyed = hard.map((operation) => ({ ...operation, call: { ...operation.call, key: "hard" } }));
+    const after = 10_000;
+    const common = { client: "other", outcome: "ok", firstLine: 1 } as const;
+    const easy: Operation[] = [
+      { ...common, call: { name: "enqueue", key: "easy", value: 1 }, begin: after, end: after + 1 },
+      { ...common, call: { name: "dequeue", key: "easy" }, result: 2, begin: after + 2, end: after + 3 },
+    ];
+    const all = [...keyed, ...easy];
+    const check = new HistoryCheck(all, { object: objectOf("queue", all) });
+    check.advance(3000);
+    expect(check.verdict).toBe("violated");
+    const found = check.result().partitions.find((item) => item.violation);
+    expect(found?.key).toBe("easy");
+  });
+
+  it("of several keys gives each of them its order", () => {
+    const operations = createHistory(5, long("kv", { keys: ["x", "y", "z"], operations: 900 }));
+    const { verdict, partitions } = checkHistory(operations, { object: objectOf("kv", operations) });
+    expect(verdict).toBe("linearizable");
+    expect(partitions.map((item) => item.key).sort()).toEqual(["x", "y", "z"]);
+    for (const { key, order } of partitions) expect(order.every((operation) => operation.call.key === key)).toBe(true);
+  });
+});
+
+describe("limits", () => {
+  const operations = createHistory(2, long("queue", { clients: 20, values: 2, pending: 0, lies: 3 }));
+
+  it("on configurations are kept exactly and give no verdict", () => {
+    const result = checkHistory(operations, { object: objectOf("queue", operations), maxConfigurations: 50 });
+    expect(result.verdict).toBe("unknown");
+    expect(result.configurations).toBe(50);
+  });
+
+  it("on time are the caller's", () => {
+    let looks = 0;
+    const result = checkHistory(operations, { object: objectOf("queue", operations) }, () => looks++ < 1);
+    expect(looks).toBeLessThanOrEqual(2);
+    expect(result.configurations).toBeGreaterThan(0);
+  });
+
+  it("an interrupted check goes on where it was", () => {
+    const right = createHistory(9, long("register", { operations: 300 }));
+    const check = new HistoryCheck(right, { object: objectOf("register", right) });
+    while (!check.finished) check.advance(7);
+    const whole = checkHistory(right, { object: objectOf("register", right) });
+    expect(check.result()).toEqual(whole);
+  });
+});

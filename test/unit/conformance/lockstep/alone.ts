@@ -1,0 +1,110 @@
+/**
+ * The code without any model: every state that its nodes can come to on a network that keeps messages, with crashes between any
+ * two things that a step does. It shares nothing with the search, which has to have been in all of these states, too.
+ */
+import { isDeepStrictEqual } from "node:util";
+import type { Me, Processes } from "../../../../src/index.ts";
+
+interface Node {
+  /** Nothing while it is down. */
+  readonly memory: unknown;
+  readonly disk: object;
+  readonly timers: readonly object[];
+}
+
+export interface Together {
+  readonly nodes: readonly Node[];
+  /** What was sent: `Ready r1 coordinator`. */
+  readonly sent: readonly string[];
+  readonly crashes: number;
+}
+
+interface Actions {
+  readonly [kind: string]: readonly string[];
+}
+
+const list = (some: unknown): readonly unknown[] => (some === undefined ? [] : [some].flat());
+const sorted = (texts: readonly string[]) => [...new Set(texts)].sort();
+
+/** Equal for equal data, in whatever order the fields stand. */
+export const textOf = (data: unknown): string =>
+  JSON.stringify(data, (_key, part) =>
+    typeof part === "object" && part !== null && !Array.isArray(part)
+      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : part,
+  );
+
+/** `actions`: what may come to a node at any moment, by kind. */
+export function statesAlone(
+  processes: Processes,
+  kinds: { readonly [kind: string]: readonly string[] },
+  actions: Actions,
+  mostCrashes: number,
+): readonly Together[] {
+  const all = Object.entries(kinds).flatMap(([kind, names]) =>
+    names.map((name) => ({ kind, process: processes[kind]!, me: { name, nodes: kinds } as unknown as Me })),
+  );
+  const known = new Map<string, Together>();
+  const add = (state: Together) => {
+    const text = textOf(state);
+    if (!known.has(text)) known.set(text, state);
+  };
+
+  const take = (before: Together, at: number, node: Node, input: { readonly type: string }) => {
+    const { process, me } = all[at]!;
+    const changed = (after: Node) => ({ ...before, sent, nodes: before.nodes.with(at, after) });
+    const crash = () => {
+      if (before.crashes < mostCrashes)
+        add({ ...changed({ memory: undefined, disk, timers: [] }), crashes: before.crashes + 1 });
+    };
+    let { memory, disk, timers } = node;
+    let { sent } = before;
+    for (const step of list(process.step(memory, input, me)) as readonly Record<string, unknown>[]) {
+      memory = step.state ?? memory;
+      if (step.store) {
+        disk = { ...disk, ...step.store };
+        crash();
+      }
+      for (const { type, to } of list(step.send) as readonly { type: string; to: unknown }[])
+        for (const receiver of list(to)) {
+          sent = sorted([...sent, `${type} ${me.name} ${receiver}`]);
+          crash();
+        }
+      for (const { after, ...timer } of list(step.later) as readonly { type: string; after: unknown }[])
+        if (!Object.values(actions).flat().includes(timer.type))
+          timers = [...timers.filter((other) => !isDeepStrictEqual(other, timer)), ...(after === null ? [] : [timer])];
+    }
+    const isIdle = isDeepStrictEqual({ sent, memory, disk, timers }, { sent: before.sent, ...node });
+    if (!isIdle || input.type === "restart") add(changed({ memory, disk, timers }));
+  };
+
+  add({
+    nodes: all.map(({ process, me }) => ({ memory: process.recover({}, me), disk: {}, timers: [] })),
+    sent: [],
+    crashes: 0,
+  });
+  // A map goes on to what is added meanwhile.
+  for (const state of known.values())
+    for (const [at, node] of state.nodes.entries()) {
+      const { kind, process, me } = all[at]!;
+      const { disk, timers } = node;
+      if (node.memory === undefined) {
+        take(state, at, { memory: process.recover(disk, me), disk, timers }, { type: "restart" });
+        continue;
+      }
+      if (state.crashes < mostCrashes)
+        add({
+          ...state,
+          crashes: state.crashes + 1,
+          nodes: state.nodes.with(at, { memory: undefined, disk, timers: [] }),
+        });
+      for (const message of state.sent) {
+        const [type, from, to] = message.split(" ");
+        if (to === me.name) take(state, at, node, { type, from } as { type: string });
+      }
+      for (const type of actions[kind] ?? []) take(state, at, node, { type });
+      for (const timer of timers)
+        take(state, at, { ...node, timers: timers.filter((other) => other !== timer) }, timer as { type: string });
+    }
+  return [...known.values()];
+}

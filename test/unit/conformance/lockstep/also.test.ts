@@ -1,0 +1,78 @@
+/** Nodes that are several processes of the model at once: one memory, one disk, messages to each of their names. */
+import { expect, it, vi } from "vitest";
+import { lockstep, type Process } from "../../../../src/index.ts";
+import { machine } from "./election.ts";
+import { failureOf } from "./failure.ts";
+import { node } from "./paxos.ts";
+
+vi.setConfig({ testTimeout: 60_000 });
+
+type Steps = Exclude<ReturnType<Process["step"]>, readonly unknown[]>;
+type Send = { readonly type: string; readonly to: string | readonly string[] };
+
+/** Whatever the node sends to itself, it does at once, in the same step. */
+const selfSufficient = (process: Process): Process => ({
+  ...process,
+  step(state, input, me) {
+    const step = process.step(state, input, me) as Steps;
+    const own = Object.values(me.names);
+    const sent = (step?.send === undefined ? [] : [step.send].flat()) as readonly Send[];
+    const others = sent.map((one) => ({ ...one, to: [one.to].flat().filter((name) => !own.includes(name)) }));
+    let all = step && { ...step, send: others as unknown[] };
+    for (const { to, ...message } of sent)
+      for (const name of [to].flat().filter((one) => own.includes(one))) {
+        const from = message.type === "Ask" ? me.names.Candidate : me.names.Voter;
+        const next = this.step(all?.state ?? state, { ...message, from, to: name }, me) as Steps;
+        if (!next) continue;
+        all = {
+          state: next.state ?? all?.state,
+          store: { ...all?.store, ...next.store },
+          send: [...(all?.send ?? []), ...((next.send ?? []) as unknown[])],
+        };
+      }
+    return all;
+  },
+});
+
+it("follows proposers, acceptors and learners in one", async () => {
+  const set = { Proposers: 1, Learners: 1 };
+  expect(await lockstep("models/paxos.spec", { Proposer: node }, { set })).toMatchObject({ pairs: 183, never: [] });
+});
+
+it("finds an acceptor that forgets what it has promised", async () => {
+  const forgetful: Process = {
+    ...node,
+    step: (state, input, me) => node.step(input.type === "Accept" ? { ...state, promised: 0 } : state, input, me),
+  };
+  const set = { Acceptors: 2, Learners: 1 };
+  expect(await failureOf("models/paxos.spec", { Proposer: forgetful }, { set })).toContain("msg.number ≥ promised");
+});
+
+it.each([
+  ["by the network", machine],
+  ["at once", selfSufficient(machine)],
+])("follows candidates that ask themselves %s", async (_how, process) => {
+  const { never } = await lockstep("election.spec", { Candidate: process }, { set: { Voters: 2 } });
+  expect(never).toEqual([]);
+});
+
+it("finds a vote that is not written, with a node whose processes fail together", async () => {
+  const set = { Voters: 2, "crash.total": 2 };
+  expect((await lockstep("election.spec", { Candidate: machine }, { set })).pairs).toBe(494);
+  const forgetful: Process = {
+    ...machine,
+    step(state, input, me) {
+      const step = machine.step(state, input, me) as Steps;
+      return input.type === "Ask" && step ? { ...step, store: {} } : step;
+    },
+  };
+  expect(await failureOf("election.spec", { Candidate: forgetful }, { set })).toMatch(/v1.vote on disk +None +Some/);
+});
+
+it("says why a node can't be so", async () => {
+  const fail = (also: readonly string[], set = {}) =>
+    failureOf("election.spec", { Candidate: { ...machine, also } }, { set });
+  expect(await fail(["Voters"])).toBe("Election has no process Voters; did you mean Voter?");
+  expect(await fail(["Voter", "Voter"])).toContain("Voter has code twice");
+  expect(await fail(["Voter"], { "crash.total": 1 })).toContain('say { set: { "crash.total": 2 } }');
+});

@@ -1,0 +1,72 @@
+/**
+ * No state is missed: the search has been wherever the code can come without any model. There it has as many messages in flight,
+ * or more, since what a crash has kept from being sent is late in the model.
+ *
+ * That is why there are fewer pairs than states of the code alone. A timer that runs out without any effect leads nowhere new
+ * either, as whatever may happen without it may happen with it; a search that goes on there has 6,361 pairs in place of 4,891
+ * with three managers and two crashes.
+ */
+import { expect, it } from "vitest";
+import { jobsOf } from "../../../../src/api/internal/jobs.ts";
+import { files } from "../../../../src/api/model-file.ts";
+import { createMachine } from "../../../../src/checker/interpreter/index.ts";
+import { Calls } from "../../../../src/conformance/lockstep/code/calls.ts";
+import { nodesOf } from "../../../../src/conformance/lockstep/code/membership.ts";
+import { CodeNode } from "../../../../src/conformance/lockstep/code/node.ts";
+import { Values } from "../../../../src/conformance/lockstep/code/values.ts";
+import { ModelSide } from "../../../../src/conformance/lockstep/model-side.ts";
+import type { StatePair } from "../../../../src/conformance/lockstep/pairs.ts";
+import { Successors } from "../../../../src/conformance/lockstep/successors.ts";
+import { statesAlone, textOf } from "./alone.ts";
+import { coordinator, manager } from "./two-phase-commit.ts";
+
+const processes = { Coordinator: coordinator, ResourceManager: manager };
+
+/** All pairs. */
+function pairsOf(set: { readonly [name: string]: number }): readonly StatePair[] {
+  const selected = jobsOf("models/two-phase-commit.spec", { config: "recovers", set }, files);
+  if ("diagnostics" in selected) throw new Error(selected.diagnostics[0]?.message);
+  const [{ model }] = selected.jobs;
+  const values = new Values();
+  const nodes = nodesOf(model, processes).map(
+    (one) => new CodeNode(processes[one.code as keyof typeof processes], one, model, values),
+  );
+  const side = new ModelSide(createMachine(model), nodes);
+  const successors = new Successors({ nodes, model: side, unbounded: () => undefined, values, calls: new Calls() });
+  const known = new Map<string, StatePair>();
+  const add = (pair: StatePair) => {
+    const key = [...pair.nodes.map(({ id }) => id), ...pair.states.map((state) => side.sight.key(state))].join("\n");
+    if (!known.has(key)) known.set(key, pair);
+  };
+  for (const pair of successors.first() as readonly StatePair[]) add(pair);
+  for (const pair of known.values())
+    for (const successor of successors.of(pair)) if (successor.kind === "pair") add(successor.pair);
+  return [...known.values()];
+}
+
+it.each([
+  [0, 51, 51],
+  [1, 301, 261],
+])("has been wherever the code can come, with %i crashes", (crashes, alone, together) => {
+  const states = statesAlone(
+    processes,
+    { Coordinator: ["coordinator"], ResourceManager: ["r1", "r2"] },
+    { Coordinator: ["abort", "commit"], ResourceManager: ["prepare", "chooseToAbort"] },
+    crashes,
+  );
+  const pairs = pairsOf({ Managers: 2, "crash.total": crashes });
+  const sentBy = new Map<string, (readonly string[])[]>();
+  for (const {
+    nodes,
+    states: [state],
+  } of pairs) {
+    const key = textOf(nodes.map(({ memory, disk, timers }) => ({ memory, disk, timers })));
+    const sent = state!.envelopes(0).map(({ envelope: { message, from, to } }) => `${message.name} ${from} ${to}`);
+    sentBy.set(key, [...(sentBy.get(key) ?? []), sent]);
+  }
+  const missed = states.filter(
+    ({ nodes, sent }) => !sentBy.get(textOf(nodes))?.some((found) => sent.every((one) => found.includes(one))),
+  );
+  expect(missed).toEqual([]);
+  expect([states.length, pairs.length]).toEqual([alone, together]);
+});

@@ -1,0 +1,130 @@
+/** The lock server against its model, as anybody would do it; then with mistakes, each of which is found and told. */
+import { expect, it } from "vitest";
+import { lockstep, type Process } from "../../../../src/index.ts";
+import { failureOf } from "./failure.ts";
+import { server } from "./lock.ts";
+
+it("does only what lock.spec can", async () => {
+  const report = await lockstep(new URL("lock.spec", import.meta.url), { Server: server });
+  expect(report).toEqual({ pairs: 129, steps: 131, cut: 0, unsent: 10, never: [] });
+  // As `check types` writes it.
+  expect(await lockstep({ file: "lock.spec" }, { Server: server }, { set: { Clients: 1 } })).toMatchObject({
+    pairs: 30,
+  });
+});
+
+/** The server with its steps changed. */
+const changed = (change: (step: ReturnType<Process["step"]>, type: string) => unknown): Process => ({
+  ...server,
+  step: (state, input, me) => change(server.step(state, input, me), input.type) as ReturnType<Process["step"]>,
+});
+const cardOf = (process: Process) => failureOf("lock.spec", { Server: process });
+
+it("is caught when it forgets to write", async () => {
+  const forgetful = changed((step) => ({ ...step, store: undefined }));
+  expect(await cardOf(forgetful)).toBe(`✗ the code does what the model can't    2 steps, shortest
+  #  who     what happens              model       what changed, messages
+  1  c1      by itself                 ask         phase: Idle → Waiting
+                                                   c1 ─Request→ server
+  2  server  receives Request from c1  on Request  holder: None → Some(c1)
+                                                   server ─Grant→ c1
+  differ
+    variable               the code  the model
+    server.holder on disk  None      Some(c1)
+  code   if the model is right: \`step\` of Server has to \`store\` holder with Request, before anything
+         is sent
+  model  if the code is right: holder need not survive a crash: \`volatile\` in place of \`durable
+         holder\` (line 13)
+✗ Server against Lock for Clients=2, crash ≤ 1, network ≤ 4: does what it can't
+  6 pairs · 0 steps of the code`);
+});
+
+it("is caught when it answers before it has written", async () => {
+  const hasty = changed((step) =>
+    step && "send" in step ? [{ send: step.send }, { ...step, send: undefined }] : step,
+  );
+  expect(await cardOf(hasty)).toBe(`✗ the code does what the model can't    2 steps, shortest
+  #  who     what happens                model               what changed, messages
+  1  c1      by itself                   ask                 phase: Idle → Waiting
+                                                             c1 ─Request→ server
+  2  server  receives Request from c1,   on Request · crash  server ─Grant→ c1
+               crashes after 1 of 2
+               writes and messages
+  differ
+    variable       the code  the model
+    server.holder  None      Some(c1)
+  code   if the model is right: \`step\` of Server has to \`store\` holder with Request, before anything
+         is sent
+  model  if the code is right: holder need not survive a crash: \`volatile\` in place of \`durable
+         holder\` (line 13)
+✗ Server against Lock for Clients=2, crash ≤ 1, network ≤ 4: does what it can't
+  7 pairs · 1 step of the code`);
+});
+
+it("is caught when it ignores a message", async () => {
+  const deaf = changed((step, type) => (type === "Release" ? undefined : step));
+  expect(await cardOf(deaf)).toBe(`✗ the code does what the model can't    5 steps, shortest
+  #  who     what happens                model       what changed, messages
+  1  c1      by itself                   ask         phase: Idle → Waiting
+                                                     c1 ─Request→ server
+  2  server  receives Request from c1    on Request  holder: None → Some(c1)
+                                                     server ─Grant→ c1
+  3  c1      receives Grant from server  on Grant    phase: Waiting → Holding
+  4  c1      by itself                   release     phase: Holding → Idle
+                                                     c1 ─Release→ server
+  5  server  receives Release from c1    on Release
+  could  on Release: holder: Some(c1) → None
+  differ
+    variable       the code  the model
+    server.holder  Some(c1)  None
+  code   if the model is right: \`step\` of Server has to make server.holder None with Release
+  model  if the code is right: on Release has to make it Some(c1) (line 23)
+✗ Server against Lock for Clients=2, crash ≤ 1, network ≤ 4: does what it can't
+  45 pairs · 20 steps of the code`);
+});
+
+it("is told so when it is no function, with the call", async () => {
+  let calls = 0;
+  const counting = changed((step) => (step ? { ...step, state: { holder: null, calls: calls++ } } : step));
+  expect(await cardOf(counting)).toMatch(
+    /server is no function: .*\n {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)\n/s,
+  );
+  const careless: Process = {
+    ...server,
+    step(state, input) {
+      if (input.type === "Request") state.holder = input.from;
+      return { state };
+    },
+  };
+  expect(await cardOf(careless)).toMatch(
+    /server changes its arguments, .* {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)/s,
+  );
+  const throwing = changed((step, type) => (type === "Request" ? [""].at(1)!.length : step));
+  expect(await cardOf(throwing)).toContain("server throws TypeError");
+  expect(await cardOf({ ...server, recover: async () => ({}) })).toContain("is a promise");
+});
+
+it("says what it can't be held against", async () => {
+  const fail = (processes: object, model = "lock.spec") => failureOf(model, processes as { Server: Process });
+  expect(await fail({ Sever: server })).toBe("Lock has no process Sever; did you mean Server?");
+  expect(await fail({ Server: { step: server.step } })).toBe("the code of Server has no function `recover`");
+  expect(await fail({ Server: { ...server, timers: [] } })).toContain("has `timers`, which is not supported");
+  expect(await failureOf("lock.spec", { Server: server }, { retry: 2 } as object)).toContain("no option `retry`");
+  expect(await fail({ Server: server }, "look.spec")).toContain("there is no model look.spec");
+});
+
+it("is shown a value that the model does not have", async () => {
+  expect(await cardOf({ ...server, recover: () => ({ holder: "c7" }) })).toMatch(
+    /server.holder +"c7" where the model has c1, c2 +None/,
+  );
+});
+
+it("is inconclusive when there are more pairs than it may look at", async () => {
+  expect(await failureOf("lock.spec", { Server: server }, { pairs: 20 })).toContain("inconclusive");
+  expect((await lockstep("lock.spec", { Server: server }, { pairs: 20, partial: true })).pairs).toBeGreaterThan(19);
+});
+
+it("fails at the line of the test", async () => {
+  const failed = await lockstep("lock.spec", { Sever: server }).catch((error: Error) => error);
+  expect((failed as Error).stack).toMatch(/^Error: Lock has no process Sever.*\n +at .*lock\.test\.ts:\d+:\d+/);
+});

@@ -1,0 +1,74 @@
+/** Networks of all kinds: queues that wait, and those that drop what has no room. */
+import { expect, it } from "vitest";
+import { check, lockstep, type Process, type Processes } from "../../../../src/index.ts";
+import { failureOf } from "./failure.ts";
+
+/** Takes a task only when it has none: the others are gone. */
+const worker: Process = {
+  recover: (disk) => ({ task: null, finished: 0, ...disk }),
+  step({ task, finished }, { type, number }) {
+    const keep = (state: object) => ({ state, store: state });
+    if (type === "Task" && task === null) return keep({ task: number, finished });
+    return type === "finish" && task !== null ? keep({ task: null, finished: task }) : undefined;
+  },
+};
+
+it("finds a message that is taken from its queue and forgotten, where the model lets it wait", async () => {
+  const card = await failureOf("queue.spec", { Worker: worker });
+  expect(card).toContain("task = None is false");
+  expect(card).toContain("on Task has to say what becomes of it here");
+});
+
+it("follows it where messages may be lost", async () => {
+  expect((await lockstep("queue.spec", { Worker: worker }, { set: { "loss.total": 2 } })).never).toEqual([]);
+});
+
+const bell: Process = {
+  recover: (disk) => ({ rung: 0, present: [], ...disk }),
+  step({ rung, present }, { type, from }, { nodes }) {
+    const keep = (state: object) => ({ state, store: state });
+    if (type === "ring" && rung < 2)
+      return { ...keep({ rung: rung + 1, present }), send: { type: "Call", to: nodes.Guest } };
+    return type === "Here" ? keep({ rung, present: [...new Set([...present, from])].sort() }) : undefined;
+  },
+};
+const guest: Process = {
+  recover: ({ awake = false }) => ({ awake }),
+  step: (_state, { type, from }) =>
+    type === "Call" ? { state: { awake: true }, store: { awake: true }, send: { type: "Here", to: from } } : undefined,
+};
+
+it("goes every way in which a network drops what has no room, beside another one", async () => {
+  const { states } = await check(new URL("bell.spec", import.meta.url));
+  const together: readonly Processes[] = [{ Bell: bell }, { Bell: bell, Guest: guest }];
+  for (const processes of together)
+    expect(await lockstep("bell.spec", processes)).toMatchObject({ pairs: states, cut: 0, never: [] });
+});
+
+it("keeps an older message when the code crashes before sending its like, which the model drops", async () => {
+  const Wall: Process = {
+    recover: ({ asked = false }) => ({ asked }),
+    step: (_state, { type, from }) =>
+      type === "Ask"
+        ? { state: { asked: true }, store: { asked: true }, send: { type: "Answer", to: from } }
+        : undefined,
+  };
+  const { states } = await check(new URL("echo.spec", import.meta.url));
+  expect((await lockstep("echo.spec", { Wall })).pairs).toBe(states);
+});
+
+it("lets code leave out a message that a set has already, and no other", async () => {
+  const greeting = (only: number) =>
+    lockstep("greeter.spec", {
+      Host: {
+        recover: ({ greetings = 0 }) => ({ greetings }),
+        step({ greetings }, { type }) {
+          if (type !== "greet" || greetings === 2) return undefined;
+          const state = { greetings: greetings + 1 };
+          return { state, store: state, send: state.greetings === only ? { type: "Hello", to: "guest" } : [] };
+        },
+      },
+    });
+  expect((await greeting(1)).pairs).toBe(3);
+  await expect(greeting(2)).rejects.toThrow("Hello");
+});

@@ -1,0 +1,111 @@
+/** The way to a parting is taken again: red until the code is repaired, and not silent when there is no such way any more. */
+import { expect, it } from "vitest";
+import { savedTestText } from "../../../../src/conformance/lockstep/saved-test.ts";
+import { lockstep, type Options, type Process, type Protocol } from "../../../../src/index.ts";
+import { server } from "./lock.ts";
+import { coordinator, manager } from "./two-phase-commit.ts";
+
+type Failure = Error & { readonly replay: readonly string[] };
+
+const failureOf = (protocol: Protocol, processes: Protocol["processes"], options?: Options): Promise<Failure> =>
+  lockstep(protocol, processes, options).then(
+    () => Object.assign(new Error("nothing was found"), { replay: [] }),
+    (error: Failure) => error,
+  );
+
+const lock: Protocol = { model: new URL("lock.spec", import.meta.url), processes: { Server: server } };
+/** The server with its steps changed. */
+const changed = (change: (step: ReturnType<Process["step"]>, type: string) => unknown): Process => ({
+  ...server,
+  step: (state, input, me) => change(server.step(state, input, me), input.type) as ReturnType<Process["step"]>,
+});
+const forgetful = changed((step) => ({ ...step, store: undefined }));
+const hasty = changed((step) => (step && "send" in step ? [{ send: step.send }, { ...step, send: undefined }] : step));
+const deaf = changed((step, type) => (type === "Release" ? undefined : step));
+
+it.each([
+  ["a message", forgetful, ["c1: ask", "server: Request from c1"]],
+  ["a crash inside of a step", hasty, ["c1: ask", "server: Request from c1, crash after 1"]],
+  [
+    "steps of the model",
+    deaf,
+    ["c1: ask", "server: Request from c1", "c1: on Grant from server", "c1: release", "server: Release from c1"],
+  ],
+])("leads to %s until the code is repaired", async (_what, wrong, way) => {
+  const { message, replay } = await failureOf(lock, { Server: wrong });
+  expect(replay).toEqual(way);
+  const again = await failureOf(lock, { Server: wrong }, { replay });
+  expect(again.replay).toEqual(way);
+  const card = (text: string) => text.slice(0, text.indexOf("✗ Server against"));
+  expect(card(again.message)).toBe(card(message));
+  expect((await lockstep(lock, {}, { replay })).pairs).toBe(1);
+});
+
+it("leads to where code waits for ever", async () => {
+  const goal = {
+    missing: (states: ReadonlyMap<string, object>) => JSON.stringify([...states]).match(/Open|Prepared/)?.[0],
+  };
+  const trusting: Process = {
+    ...manager,
+    step: (state, input, me) => {
+      const step = manager.step(state, input, me);
+      return step && { ...step, later: undefined };
+    },
+  };
+  const commit: Protocol = {
+    model: "models/two-phase-commit.spec",
+    config: "recovers",
+    set: { Managers: 1 },
+    processes: { Coordinator: coordinator, ResourceManager: manager },
+    goal,
+  };
+  const { replay } = await failureOf(commit, { ResourceManager: trusting });
+  expect((await failureOf(commit, { ResourceManager: trusting }, { replay })).message).toContain(
+    "does not come to its goal",
+  );
+  expect((await lockstep(commit, {}, { replay })).pairs).toBe(1);
+});
+
+it("says so when there is no such way any more", async () => {
+  const replay = ["c1: ask", "server: Request from c1", "c1: on Refuse from server"];
+  const { message } = await failureOf(lock, {}, { replay });
+  expect(message).toMatch(/^✗ what a saved way needs next can't happen any more: c1: on Refuse from server {4}2 steps/);
+  expect(message).toContain("could  c1: on Grant from server · c2: ask · server: crash");
+});
+
+it("is written as a test", () => {
+  const text = savedTestText({
+    runner: "node:test",
+    title: "the code does what the model can't",
+    card: "✗ a card */",
+    code: { definition: "./lock/index.js" },
+    programs: { Client: "node client.js" },
+    options: { set: { Clients: 2 } },
+    way: ["c1: ask"],
+  });
+  expect(text).toBe(`/**
+ * Saved by \`check lockstep\`. It is red until the code is repaired:
+ *
+ * ✗ a card * /
+ */
+import { lockstep, program } from "lockstep";
+import { test } from "node:test";
+import definition from "./lock/index.js";
+
+test("the code does what the model can't", () =>
+  lockstep(definition, { Client: program("node client.js") }, {
+    set: {"Clients":2},
+    replayFormat: "lockstep/replay/1",
+    replay: [
+      "c1: ask",
+    ],
+  }));
+`);
+});
+
+it("is ended by a signal, with its reason", async () => {
+  await expect(lockstep(lock, {}, { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");
+  const soon = new AbortController();
+  setTimeout(() => soon.abort("later"), 1);
+  await expect(lockstep(lock, {}, { signal: soon.signal })).rejects.toBe("later");
+});

@@ -1,0 +1,52 @@
+/**
+ * Code that grows for ever, on queues that lose messages: it is followed as far as the model's bounds go. Its commands are objects,
+ * its log has another name than the model's, and it writes one entry at a time.
+ */
+import { expect, it } from "vitest";
+import { lockstep, type Process, type Processes } from "../../../../src/index.ts";
+import { failureOf } from "./failure.ts";
+
+const shows = { log: (state: { readonly entries: readonly object[] }) => state.entries };
+const leader: Process = {
+  shows,
+  recover: ({ entries = [] }) => ({ entries, waiting: false }),
+  step(state, { type, command }, { nodes }) {
+    if (type === "Done") return { state: { ...state, waiting: false } };
+    if (type !== "write" || state.waiting) return undefined;
+    return {
+      state: { entries: [...state.entries, command], waiting: true },
+      append: { entries: [command] },
+      send: { type: "Append", command, to: nodes.Follower },
+    };
+  },
+};
+const follower: Process = {
+  shows,
+  recover: ({ entries = [] }) => ({ entries }),
+  step: ({ entries }, { type, command, from }) =>
+    type === "Append"
+      ? { state: { entries: [...entries, command] }, append: { entries: [command] }, send: { type: "Done", to: from } }
+      : undefined,
+};
+const options = { values: { Command: (n: number) => ({ key: "x", value: n }) } };
+
+it("follows code on queues, through losses and crashes, as far as the bounds go", async () => {
+  const both = { Leader: leader, Follower: follower };
+  const report = await lockstep("replicated-log.spec", both, options);
+  // As many as the model has states: the code does all that it can.
+  expect(report).toEqual({ pairs: 151, steps: 143, cut: 60, unsent: 0, never: [] });
+  const alone: readonly Processes[] = [{ Leader: leader }, { Follower: follower }];
+  for (const one of alone) expect((await lockstep("replicated-log.spec", one, options)).pairs).toBe(151);
+});
+
+it("finds what is wrong although the bounds are near", async () => {
+  const forgetful: Process = {
+    ...leader,
+    step(state, input, me) {
+      const step = leader.step(state, input, me);
+      return state.entries.length === 2 && step && "append" in step ? { ...step, append: {} } : step;
+    },
+  };
+  const card = await failureOf("replicated-log.spec", { Leader: forgetful, Follower: follower }, options);
+  expect(card).toContain("leader.log");
+});

@@ -1,0 +1,43 @@
+/** A crash in the middle of a step, and a node that is back at once: the model has lost, or repeats, what was not sent. */
+import { expect, it } from "vitest";
+import { check, lockstep, type Process } from "../../../../src/index.ts";
+import { failureOf } from "./failure.ts";
+
+const finished = { type: "Finished", to: "monitor" };
+const node: Process = {
+  recover: ({ done = false }) => ({ done, closed: done }),
+  step({ done }, { type }) {
+    if (type === "restart") return done ? { send: finished } : undefined;
+    return type === "finish" && !done
+      ? { state: { done: true, closed: true }, store: { done: true }, send: finished }
+      : undefined;
+  },
+};
+
+const crashes = { "crash.total": 1, "restart.total": 0 };
+const restarts = { "crash.total": 0, "restart.total": 2 };
+
+it("recovers as the model does", async () => {
+  const { states } = await check(new URL("restart.spec", import.meta.url));
+  expect(await lockstep("restart.spec", { Node: node }, { set: crashes })).toMatchObject({ pairs: states, unsent: 0 });
+});
+
+it("is back at once where the model has `fault restart`", async () => {
+  expect(await lockstep("restart.spec", { Node: node }, { set: restarts })).toMatchObject({ unsent: 0, never: [] });
+});
+
+it.each([
+  [crashes, "finish · crash"],
+  [restarts, "n.closed  False     True"],
+])("finds memory that is not recovered, with %o", async (set, found) => {
+  const forgetful: Process = { ...node, recover: ({ done = false }) => ({ done, closed: false }) };
+  expect(await failureOf("restart.spec", { Node: forgetful }, { set })).toContain(found);
+});
+
+it("finds a step that a restart leaves half done", async () => {
+  const silent: Process = {
+    ...node,
+    step: (state, input, me) => (input.type === "restart" ? undefined : node.step(state, input, me)),
+  };
+  expect(await failureOf("restart.spec", { Node: silent }, { set: restarts })).toMatch(/messages in flight/);
+});

@@ -1,0 +1,85 @@
+/**
+ * Where the model looks the same to a node, it can do the same: what the search takes for granted, tried in states of many
+ * models. A step that depends on something that the view leaves out shows here.
+ */
+import { readdirSync } from "node:fs";
+import { expect, it } from "vitest";
+import { jobsOf } from "../../../../src/api/internal/jobs.ts";
+import { files } from "../../../../src/api/model-file.ts";
+import { createMachine, type Machine, type State } from "../../../../src/checker/interpreter/index.ts";
+import { withoutGhosts } from "../../../../src/conformance/index.ts";
+import { comparedVariables } from "../../../../src/conformance/lockstep/code/compared-fields.ts";
+import { isOfCode, NodeView } from "../../../../src/conformance/lockstep/memo/view.ts";
+import { isFull } from "../../../sample.ts";
+
+const mostStates = isFull ? 400 : 40;
+const models = readdirSync("models").filter((file) => file.endsWith(".spec"));
+
+function machineOf(file: string): Machine | undefined {
+  const found = jobsOf(`models/${file}`, {}, files);
+  return "jobs" in found ? createMachine(withoutGhosts(found.jobs[0].model)) : undefined;
+}
+
+function statesOf(machine: Machine): readonly State[] {
+  const states = [...machine.initialStates().states.slice(0, 5)];
+  const known = new Set(states.map((state) => machine.key(state)));
+  for (let at = 0; at < states.length && states.length < mostStates; at++)
+    for (const { target } of machine.expand(states[at]!).steps) {
+      const key = machine.key(target);
+      if (!known.has(key)) states.push(target);
+      known.add(key);
+    }
+  return states;
+}
+
+type IsMeant = typeof isOfCode;
+
+/** What a node can do by itself, and with which effects. */
+function deedsOf(machine: Machine, state: State, name: string, kind: string, isMeant: IsMeant): string {
+  const { actions, variables } = machine.model;
+  const all = (of: State) =>
+    variables.flatMap((variable) =>
+      (variable.process?.members ?? [undefined]).map((member) => machine.show(of.get(variable, member))),
+    );
+  const before = all(state);
+  return actions
+    .filter((action) => action.process?.name === kind && action.kind !== "handler" && isMeant(action))
+    .flatMap((action) => {
+      const { steps, cut } = machine.take(state, { action, self: name });
+      const effects = steps.map(({ label, target, sent }) => {
+        const changes = all(target).flatMap((value, at) => (value === before[at] ? [] : [`${at}: ${value}`]));
+        const texts = sent.map(({ envelope, dropped }) => `${envelope.message.name}>${envelope.to} ${dropped}`);
+        return `${label.parameters.map(({ value }) => machine.show(value)).join()} ${changes.join()} ${texts.join()}`;
+      });
+      return [`${action.name} ${cut}`, ...effects];
+    })
+    .join("\n");
+}
+
+it.each<[string, IsMeant]>([
+  ["all actions", () => true],
+  ["those of the code", isOfCode],
+])("holds in all models, of %s", { timeout: 60_000 }, (_which, isMeant) => {
+  let compared = 0;
+  for (const file of models) {
+    const machine = machineOf(file);
+    if (!machine) continue;
+    const states = statesOf(machine);
+    for (const { name: kind, members } of machine.model.processes)
+      for (const name of members) {
+        const view = new NodeView(machine, { name, parts: [{ name, kind: { name: kind } }] }, isMeant);
+        const shown = comparedVariables(machine.model, kind);
+        const known = new Map<string, string>();
+        for (const state of states) {
+          const text = view.textOf(state);
+          if (text === undefined) continue;
+          const key = `${text}\n${shown.map((variable) => machine.show(state.get(variable, name))).join()}`;
+          const deeds = deedsOf(machine, state, name, kind, isMeant);
+          if (known.has(key)) compared++;
+          expect(known.get(key) ?? deeds, `${name} of ${file}`).toBe(deeds);
+          known.set(key, deeds);
+        }
+      }
+  }
+  expect(compared).toBeGreaterThan(1000);
+});

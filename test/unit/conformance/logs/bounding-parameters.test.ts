@@ -1,0 +1,23 @@
+/** What a log may make larger: parameters that only bound what is explored, and none that a process goes by. */
+import { expect, it } from "vitest";
+import { boundingParameters } from "../../../../src/conformance/index.ts";
+import { parse } from "../../../../src/language/syntax/index.ts";
+
+const model = (start: string) => `model Lease
+param Most = 2
+param Lent = 3
+state asked: 0..Most = 0
+process Server as server {
+  volatile timer lease: 0..Lent
+  action lend when asked < 2 { ${start}; asked += 1 }
+}
+`;
+
+it.each([
+  ["start lease", ["Most"]],
+  ["start lease at 2", ["Most", "Lent"]],
+  ["start lease at Lent", ["Most"]],
+])("%s: only %j", (start, bounding) => {
+  const unit = parse({ path: "lease.spec", text: model(start) }).value?.units[0];
+  expect([...boundingParameters(unit!)]).toEqual(bounding);
+});

@@ -1,0 +1,123 @@
+/**
+ * Logs of correct runs in which many send to one, with names and arguments only: nothing says whose message it was. They are
+ * accepted after few places, whatever orders them, and whatever else is left out.
+ */
+import { describe, expect, it } from "vitest";
+import type { HeaderLine, TraceLine } from "../../../../src/base/log/index.ts";
+import { createRandom } from "../../../../src/conformance/simulation/random.ts";
+import { isFull, isSampled } from "../../../sample.ts";
+import { election, twoPhase } from "./crowds.ts";
+import { hold, isEvent, isHeader, tell, textOf, verdictOf } from "./logs.ts";
+import { randomRun } from "./random-run.ts";
+
+const seeds = Array.from({ length: isFull ? 4 : 1 }, (_none, at) => at + 1);
+const orders: readonly HeaderLine["order"][] = [["vc"], ["ts"], ["lines"], ["vc", "ts"], []];
+/** What was sent stays there, so that the same message can be received again. */
+const asSet = (model: string) => model.replace("network unordered capacity 200 overflow block", "network set");
+
+const protocols: readonly (readonly [string, string, string])[] = [
+  ["two-phase commit", twoPhase, "Managers"],
+  ["two-phase commit over a set", asSet(twoPhase), "Managers"],
+  ["an election", election, "Servers"],
+  ["an election over a set", asSet(election), "Servers"],
+];
+
+/** Decisions come soon once they are possible, and messages that change nothing are rare, but there. */
+const rates: Readonly<Record<string, number>> = { commit: 30, win: 30, again: 0.4, "on Vote": 0.3 };
+const run = (model: string, parameter: string, members: number, seed: number): readonly TraceLine[] =>
+  randomRun({
+    model,
+    constants: { [parameter]: members },
+    seed,
+    steps: 7 * members,
+    weight: ({ action }) => {
+      if (action.name === "abort" || action.name === "lose") return seed % 2 === 0 ? 0.05 : 0.003;
+      if (action.name === "on Ready") return action.body.length === 0 ? 0.02 : 0.5;
+      return rates[action.name] ?? 1;
+    },
+  });
+
+describe.each(protocols.filter((_, at) => isSampled(at, 4)))(
+  "%s with 16 members",
+  { timeout: 120_000 },
+  (_name, model, parameter) => {
+    it.each(seeds)("run %i is accepted with names and arguments only", (seed) => {
+      const lines = run(model, parameter, 16, seed);
+      for (const order of orders) {
+        const outcome = hold(model, textOf(tell(lines, { namesOnly: true, order })), { limits: { places: 10_000 } });
+        expect(`${order.join()}: ${verdictOf(outcome)}`).toBe(`${order.join()}: accepted`);
+      }
+    });
+  },
+);
+
+describe("a run is accepted, whatever is left out", { timeout: 120_000 }, () => {
+  const parts = ["action", "args", "set", "msg"] as const;
+
+  it.each(
+    seeds.flatMap((seed) =>
+      protocols.filter((_, at) => isSampled(at, 2)).map((protocol) => [protocol[0], seed, protocol] as const),
+    ),
+  )("%s, run %i", (_name, seed, [, model, parameter]) => {
+    const members = 2 + (seed % 2);
+    const lines = run(model, parameter, members, seed);
+    for (let bits = 0; bits < 2 ** parts.length; bits++) {
+      const gone = parts.filter((_part, at) => (bits >> at) & 1);
+      const order = orders[(bits + seed) % orders.length] ?? [];
+      const less = tell(lines, { order }).map((line): TraceLine => {
+        if (isHeader(line)) {
+          const { variables, args, msg } = line.logged;
+          const logged = {
+            variables: gone.includes("set") ? [] : variables,
+            args: args && !gone.includes("args"),
+            msg: msg && !gone.includes("msg"),
+          };
+          return { ...line, logged: { ...line.logged, ...logged } };
+        }
+        if (!isEvent(line)) return line;
+        return Object.fromEntries(
+          Object.entries(line).filter(([part]) => !gone.some((other) => other === part)),
+        ) as unknown as TraceLine;
+      });
+      const verdict = verdictOf(hold(model, textOf(less), { limits: { places: 2000 } }));
+      const words = `without ${gone.join()}, ordered by ${order.join()}: ${verdict}`;
+      // Who says neither what happened nor what was received may have to wait for an answer.
+      const isVague = gone.includes("action") && gone.includes("msg");
+      expect(words).toMatch(isVague ? /: (accepted|unknown)$/ : /: accepted$/);
+    }
+  });
+});
+
+describe("following one node where no more can come for it", { timeout: 120_000 }, () => {
+  /** An action that is nobody's, and never possible: so that all orders are searched. */
+  const inAllOrders = (model: string) => `${model}state never: 0..1 = 0\naction spy when never = 1 { never := 0 }\n`;
+
+  it("decides as searching all orders does, of right logs and of wrong ones", () => {
+    const verdicts: Record<string, number> = {};
+    for (let seed = 1; seed <= (isFull ? 300 : 15); seed++) {
+      const random = createRandom(seed);
+      const model = random.chance(0.5) ? twoPhase : asSet(twoPhase);
+      const order = random.pick(orders);
+      const lines = [...tell(run(model, "Managers", 2, seed), { namesOnly: true, order })].slice(0, -1);
+      const cut = lines.slice(0, random.between(4, 12));
+      const events = cut.filter(isEvent);
+      // Another action of the same node, or the same one twice.
+      const changed = random.pick(events);
+      const others = events.filter(({ node, action }) => node === changed.node && action !== changed.action);
+      const names = [null, ...others.map(({ action }) => action), "abort", "again", "commit"];
+      const wrong = random.chance(0.7) ? random.pick(names) : changed.action;
+      const told = cut.map((line) => (line === changed ? { ...changed, action: wrong } : line));
+      const end = Object.fromEntries(
+        ["coordinator", "r1", "r2"].map((node) => [node, events.filter((one) => one.node === node).length]),
+      );
+      const text = textOf([...told, { end }]);
+      const [one, all] = [hold(model, text), hold(inAllOrders(model), text)];
+      const words = verdictOf(one);
+      expect(`${seed}: ${words}`).toBe(`${seed}: ${verdictOf(all)}`);
+      expect(one.kind === "held" && one.conformance.notLocal).toBeUndefined();
+      expect(all.kind === "held" && all.conformance.notLocal).toContain("spy");
+      verdicts[words] = (verdicts[words] ?? 0) + 1;
+    }
+    expect(Object.keys(verdicts).sort()).toEqual(["accepted", "rejected"]);
+  });
+});

@@ -1,0 +1,69 @@
+/** Along the paths of real logs, and of damaged copies of those paths, incremental evaluation agrees with the interpreter. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { createMachine, equal } from "../../../../src/checker/interpreter/index.ts";
+import { conform } from "../../../../src/conformance/index.ts";
+import { isSameEnvelope } from "../../../../src/conformance/logs/code-steps.ts";
+import { rolled } from "../../../fuzz/soundness/dice.ts";
+import { isFull } from "../../../sample.ts";
+import { compareAlong, mixed } from "../../checker/interpreter/incremental-comparison.ts";
+import { requestOf, simulated, textOf } from "./logs.ts";
+
+/** The states of the whole model, with its ghosts, that explain a log. */
+function pathOf(model: string, log: string) {
+  const outcome = conform({ ...requestOf(`models/${model}.spec`, log), remembered: Infinity });
+  if (outcome.kind !== "held") throw new Error(`the log was ${outcome.kind}`);
+  const { fitted, recent, path: report } = outcome.conformance;
+  const machine = createMachine(fitted.whole);
+  const [start] = recent;
+  const path = machine
+    .initialStates()
+    .states.filter((state) => {
+      const liars = fitted.whole.byzantine?.variable;
+      return !liars || equal(state.get(liars), start!.state.get(liars));
+    })
+    .slice(0, 1);
+  for (const { label } of recent.slice(1).flatMap(({ via }) => via?.steps ?? [])) {
+    const { self, parameters, envelope, picks } = label;
+    const { steps } = machine.take(path.at(-1)!, {
+      action: fitted.whole.actions.find(({ id }) => id === label.action.id)!,
+      self,
+      parameters: new Map(parameters.map(({ name, value }) => [name, value])),
+      ...(envelope && { envelope: (other) => isSameEnvelope(other, envelope), forgeries: [envelope] }),
+    });
+    path.push(steps.find((step) => picks.every(({ value }, at) => equal(value, step.label.picks[at]!.value)))!.target);
+  }
+  expect(path.length).toBe(report.states);
+  return { machine, path };
+}
+
+function compareOn(model: string, log: string): void {
+  const { machine, path } = pathOf(model, log);
+  const changes = rolled(
+    (dice) => {
+      const damaged = path.flatMap((state) =>
+        dice.chance(15) ? [mixed(machine, state, dice.one(path), dice), state] : state,
+      );
+      return compareAlong(machine, damaged, dice, model);
+    },
+    1,
+    0,
+  );
+  expect(changes).toBeGreaterThan(0);
+}
+
+const bundled = isFull ? ["raft-duplication", "raft", "raft-calm", "raft-restarts"] : ["raft-duplication"];
+
+it.each(bundled)("on the bundled log %s", { timeout: 120_000 }, (name) => {
+  compareOn("raft", readFileSync(`test/fixtures/logs/${name}.jsonl`, "utf8"));
+});
+
+it.runIf(isFull).each([
+  ["zab", "zab"],
+  ["multi-paxos", "multi-paxos-service"],
+  ["pbft", "pbft"],
+  ["key-value-store", "key-value-store"],
+])("on a simulated run of %s", { timeout: 600_000 }, async (name, model) => {
+  const { default: protocol } = await import(`../../../../src/protocols/${name}/index.ts`);
+  compareOn(model, textOf(simulated(protocol, 1)));
+});

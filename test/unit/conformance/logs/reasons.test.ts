@@ -1,0 +1,274 @@
+/**
+ * What is said of a log besides its verdict: the reason that helps, also where a message has other fields, where a silent
+ * step leads away from the truth, where a handler has several versions, and where the log begins beyond the model's bounds.
+ */
+import { describe, expect, it } from "vitest";
+import { conformanceText } from "../../../../src/output/report/conform/index.ts";
+import { createPaint } from "../../../../src/output/report/index.ts";
+import { type Asked, hold, verdictOf } from "./logs.ts";
+
+const header = (model: string, nodes: readonly string[], more: object = {}) =>
+  JSON.stringify({
+    trace: "lockstep/1",
+    model,
+    constants: {},
+    nodes,
+    logged: { variables: [], args: true, msg: false, pre: false, faults: true },
+    order: ["lines"],
+    ...more,
+  });
+
+/** Events without numbers get them; the end is counted. */
+function log(first: string, events: readonly object[]): string {
+  const counts: Record<string, number> = Object.fromEntries(
+    (JSON.parse(first) as { nodes: string[] }).nodes.map((node) => [node, 0]),
+  );
+  const lines = events.map((event) => {
+    if (!("node" in event) || "fault" in event) return JSON.stringify(event);
+    const node = String(event.node);
+    counts[node] = (counts[node] ?? 0) + 1;
+    return JSON.stringify({ i: counts[node], ...event });
+  });
+  return [first, ...lines, JSON.stringify({ end: counts }), ""].join("\n");
+}
+
+function told(model: string, text: string, asked: Asked = {}): string {
+  const outcome = hold(model, text, asked);
+  if (outcome.kind === "refused") return outcome.diagnostics.map(({ message }) => message).join("\n");
+  const account = { path: "run.jsonl", conformance: outcome.conformance, mapping: asked.mapping ?? {} };
+  return conformanceText(account, createPaint(false), 200);
+}
+
+const lease = `model Lease
+message Ask { request: 0..9 } from Client to Server
+message Granted { request: 0..9, lease: 0..9 } from Server to Client
+message Release { lease: 0..9 } from Client to Server
+network unordered capacity 4 overflow block
+process Server as server {
+  durable lease: 0..9 = 0
+  on Ask from client { lease += 1; send Granted { request: msg.request, lease: lease } to client }
+  on Release when msg.lease = lease { lease := 0 }
+  on Release when msg.lease ≠ lease {}
+}
+process Client as c[1..2] {
+  durable lease: 0..9 = 0
+  durable request: 0..9 = 0
+  action ask { request += 1; send Ask { request } to server }
+  on Granted when msg.request = request { lease := msg.lease }
+  action release when lease > 0 { send Release { lease } to server; lease := 0 }
+}
+terminal when True
+`;
+const nodes = ["server", "c1", "c2"];
+const granted = (fields: object) => ({
+  received: { message: "Granted", from: "server", to: "c1", fields },
+});
+
+describe("a message that is not there", () => {
+  const until = [
+    { node: "c1", action: "ask" },
+    { node: "server", action: "on Ask" },
+  ];
+  const grant = (fields: object) =>
+    log(header("Lease", nodes), [...until, { node: "c1", action: "on Granted", msg: granted(fields) }]);
+
+  it("is held against the one that comes nearest", () => {
+    const text = told(lease, grant({ request: 1, lease: 7 }));
+    expect(text).toContain("The model can take this step, with differences:");
+    expect(text).toContain("log    Granted {request: 1, lease: 7} from server to c1");
+    expect(text).toContain("model  Granted {request: 1, lease: 1} from server to c1");
+    expect(text).not.toContain("no Granted to c1");
+  });
+
+  it("and what stands against that one is said, too", () => {
+    const behind = log(header("Lease", nodes), [
+      ...until,
+      { node: "c1", action: "ask" },
+      { node: "c1", action: "on Granted", msg: granted({ request: 2, lease: 1 }) },
+    ]);
+    const text = told(lease, behind);
+    expect(text).toContain("There is no Granted {request: 2, lease: 1} from server to c1. The nearest:");
+    expect(text).toContain("Granted {request: 1, lease: 1} from server to c1");
+    expect(text).toContain("c1: on Granted is refused: msg.request = request is false");
+  });
+
+  it("is just not there when nothing of its name is", () => {
+    const none = log(header("Lease", nodes), [{ node: "c1", action: "on Granted", msg: granted({ request: 1 }) }]);
+    expect(told(lease, none)).toContain("c1: on Granted is refused: no Granted to c1");
+  });
+
+  it("is there, and the clock knows of nobody who sent it", () => {
+    const clocks = log(header("Lease", nodes, { order: ["vc"] }), [
+      { node: "c1", action: "ask", vc: { c1: 1 } },
+      { node: "server", action: "on Ask", vc: { server: 1, c1: 1 } },
+      { node: "c1", action: "on Granted", msg: granted({ request: 1, lease: 1 }), vc: { c1: 2 } },
+    ]);
+    expect(told(lease, clocks)).toContain("knows of no event that sent it");
+  });
+});
+
+it("tells the difference, and not what a silent step made of the place", () => {
+  const model = `model Pass
+message Token { q: 0..99 } from Node to Node
+network unordered capacity 4 overflow block
+process Node as n[1..2] {
+  durable hold: Option<0..99> = Some(9)
+  action pass(next in Node) when hold ≠ None ∧ next ≠ self { send Token { q: hold.value } to next; hold := None }
+  action putBack when hold ≠ None { hold := None }
+  on Token { hold := Some(msg.q) }
+}
+terminal when True
+`;
+  const pass = (q: number) =>
+    log(header("Pass", ["n1", "n2"], { logged: { variables: [], args: true, msg: true, pre: false, faults: true } }), [
+      {
+        node: "n1",
+        action: "pass",
+        args: { next: "n2" },
+        msg: { sent: [{ message: "Token", from: "n1", to: "n2", fields: { q } }] },
+      },
+    ]);
+  const mapping = { silent: { putBack: "nobody logs it" } };
+  expect(verdictOf(hold(model, pass(9), { mapping }))).toBe("accepted");
+  const text = told(model, pass(10), { mapping });
+  expect(text).toContain("log    Token {q: 10} from n1 to n2");
+  expect(text).toContain("model  Token {q: 9} from n1 to n2");
+  expect(text).not.toContain("hold ≠ None is false");
+});
+
+describe("a handler is exercised", () => {
+  const run = (late: boolean) =>
+    log(header("Lease", nodes), [
+      { node: "c1", action: "ask" },
+      { node: "server", action: "on Ask" },
+      { node: "c1", action: "on Granted" },
+      ...(late
+        ? [
+            { node: "c2", action: "ask" },
+            { node: "server", action: "on Ask" },
+          ]
+        : []),
+      { node: "c1", action: "release" },
+      { node: "server", action: "on Release" },
+    ]);
+
+  it("when each of its versions was", () => {
+    expect(told(lease, run(false))).toContain("never exercised: Server.on Release when msg.lease ≠ lease");
+    expect(told(lease, run(true))).toContain("never exercised: Server.on Release when msg.lease = lease");
+  });
+
+  it("or not at all", () => {
+    expect(told(lease, log(header("Lease", nodes), [{ node: "c1", action: "ask" }]))).toContain(
+      "never exercised: Server.on Ask, Server.on Release, Client.on Granted, Client.release",
+    );
+  });
+});
+
+describe("a log that begins beyond the model's bounds", () => {
+  const model = (fields: string) => `model Tiny
+param Most = 3
+param Start = 1
+process P as p { durable x: 0..99 = 0
+  ${fields}
+  action up { x := 1 } }
+terminal when True
+`;
+  const lines = (start: number) =>
+    log(header("Tiny", ["p"], { constants: { Start: start } }), [{ node: "p", action: "up" }]);
+
+  it.each([
+    "durable y: 0..Most = Start",
+    "ghost y: 0..Most = Start",
+    "durable y: Seq<0..9, Most> = [1, 2, 3, 4, 5]",
+    "durable y: Set<0..Most> = {0, Start}",
+  ])("%s", (fields) => {
+    expect(verdictOf(hold(model(fields), lines(5)))).toBe("accepted");
+  });
+
+  it("or has no beginning at all", () => {
+    expect(told(model("durable y: 0..Most = Start"), lines(-5))).toBe(
+      "Tiny has no initial state with the log's constants, Start = -5: y becomes -5, outside 0..3",
+    );
+  });
+});
+
+it("names those who wait once for each that they wait for", () => {
+  const model = `model Wait
+process P as p[1..5] { durable x: 0..9 = 0  action up when x < 1 { x += 1 } }
+terminal when True
+`;
+  const names = ["p1", "p2", "p3", "p4", "p5"];
+  const events = ["p1", "p1", "p2", "p3", "p4", "p5"].map((node) => ({ node, action: "up" }));
+  expect(told(model, log(header("Wait", names), events))).toContain("p2, p3, p4 and p5 wait for p1");
+});
+
+describe("events without a name", () => {
+  const known = header("Lease", nodes, {
+    logged: { variables: ["lease", "request"], args: true, msg: false, pre: false, faults: true },
+  });
+  const run = (last: object) =>
+    log(known, [
+      { node: "c1", set: { request: 1 } },
+      { node: "server", action: null, set: { lease: 1 } },
+      { node: "c1", set: { lease: 1 } },
+      { node: "c1", ...last },
+    ]);
+
+  it("are whatever step of their node changes what they say", () => {
+    expect(verdictOf(hold(lease, run({ set: { lease: 0 } })))).toBe("accepted");
+    expect(verdictOf(hold(lease, run({ set: { request: 2 } })))).toBe("accepted");
+    expect(verdictOf(hold(lease, run({ set: { lease: 5 } })))).toBe("rejected");
+    expect(verdictOf(hold(lease, run({ set: { request: 2, lease: 0 } })))).toBe("rejected");
+    expect(verdictOf(hold(lease, run({})))).toBe("rejected");
+  });
+
+  it("are the steps with such arguments and messages", () => {
+    const steps = `model Steps
+process P as p { durable x: 0..9 = 0
+  action up(more in 1..3) { x += more }
+  action down(less in 1..3, twice in Bool) { x -= less } }
+terminal when True
+`;
+    const event = (args: object, x: number) =>
+      log(header("Steps", ["p"]), [
+        { node: "p", args: { more: 3 }, set: { x: 3 } },
+        { node: "p", args, set: { x } },
+      ]);
+    expect(verdictOf(hold(steps, event({ less: 1 }, 2)))).toBe("accepted");
+    expect(verdictOf(hold(steps, event({ twice: true }, 4)))).toBe("rejected");
+    expect(told(steps, event({ often: true }, 4))).toContain("`often` is no parameter of any action of P");
+  });
+
+  it("are no events when they have a field that events don't", () => {
+    const wrong = run({ actoin: "release" });
+    expect(told(lease, wrong)).toContain("as far as it can be read");
+  });
+});
+
+describe("a gap without an end", () => {
+  const model = `model Down
+process P as p[1..2] {
+  durable x: 0..99 = 0
+  volatile y: 0..99 = 0
+  action up { x += 1; y += 1 }
+}
+fault crash { total: 1 }
+terminal when True
+`;
+  const first = header("Down", ["p1", "p2"], {
+    logged: { variables: ["x", "y"], args: true, msg: false, pre: false, faults: ["crash", "restart"] },
+  });
+  const up = (node: string, i: number, y = i) => JSON.stringify({ node, i, action: "up", set: { x: i, y } });
+  const run = (...lines: readonly string[]) => [first, ...lines, '{"end":{"p1":2,"p2":2}}', ""].join("\n");
+  const gap = '{"gap":"p1","from":2}';
+
+  it("may hide a crash of its node", () => {
+    expect(verdictOf(hold(model, run(up("p1", 1), gap, up("p1", 3, 1), up("p2", 1), up("p2", 2))))).toBe("accepted");
+  });
+
+  it("and none of another node, or later: the header says that those have lines", () => {
+    const other = run(up("p1", 1), gap, up("p1", 3), up("p2", 1), up("p2", 2, 1));
+    expect(verdictOf(hold(model, other, { limits: { gap: 2 } }))).not.toBe("accepted");
+    expect(told(model, other, { limits: { gap: 2 } })).not.toContain("without a line in the log");
+  });
+});

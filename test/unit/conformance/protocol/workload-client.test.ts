@@ -1,0 +1,83 @@
+/** A client does one operation after the other, says what it knows of each, and goes on under another name when it knows nothing. */
+import { describe, expect, it } from "vitest";
+import {
+  type ClientMove,
+  type ClientSettings,
+  OperationDraw,
+  type TypedData,
+  WorkloadClient,
+} from "../../../../src/conformance/protocol/runtime/index.ts";
+
+const randomOf = (...values: readonly number[]) => {
+  let at = 0;
+  return () => values[at++ % values.length] ?? 0;
+};
+const settings: Omit<ClientSettings, "workload"> = {
+  name: "client",
+  object: "lock",
+  operations: 3,
+  nodes: { Server: ["a", "b"] },
+  everybody: ["a", "b"],
+  random: randomOf(0.9),
+  fresh: randomOf(1, 2, 3),
+};
+/** It asks twice. */
+function* asking({ kind }: { readonly kind: string }): Generator<unknown, unknown, TypedData | undefined> {
+  for (const to of ["a", "b"]) {
+    const answer = yield { to, request: { type: kind }, within: 100 };
+    if (answer) return answer.granted;
+  }
+  return undefined;
+}
+const linesOf = ({ told }: ClientMove) => told.map(({ operation, client, id }) => `${operation} ${client} ${id}`);
+
+describe("a client of a workload", () => {
+  it("asks, asks again, and tells when its operation begins and ends", () => {
+    const client = new WorkloadClient({ ...settings, workload: asking as never });
+    const first = client.begin();
+    expect(first).toMatchObject({ ask: { to: "a", message: { type: "acquire", from: "client" } }, within: 100 });
+    expect(linesOf(first)).toEqual(["invoke client 1"]);
+    expect(client.giveUp()).toMatchObject({ told: [], ask: { to: "b" } });
+    const end = client.hear({ to: "client", message: { type: "answer", from: "b", granted: true } });
+    expect(end).toEqual({ told: [{ operation: "ok", client: "client", id: 1, result: true }] });
+    // Who has the lock gives it back.
+    expect(client.begin()).toMatchObject({ ask: { message: { type: "release" } } });
+  });
+
+  it("is somebody else after an operation of which nobody knows whether it has happened", () => {
+    const client = new WorkloadClient({ ...settings, workload: asking as never });
+    client.begin();
+    client.giveUp();
+    expect(linesOf(client.giveUp())).toEqual(["info client 1"]);
+    expect(linesOf(client.begin())).toEqual(["invoke client.2 1"]);
+    expect(client.hear({ to: "client", message: { type: "answer", from: "b", granted: true } })).toBeUndefined();
+  });
+
+  it("has done nothing when it has asked nobody", () => {
+    const client = new WorkloadClient({ ...settings, operations: 1, workload: (() => [][Symbol.iterator]()) as never });
+    expect([client.begin(), client.isDone]).toEqual([{ told: [] }, true]);
+  });
+
+  it("asks a node by the name of any process that it is", () => {
+    const nodes = { Proposer: ["a", "b"], Learner: ["l1", "l2"] };
+    const workload = (() => [{ to: "l2", request: { type: "get" }, within: 1 }].values()) as never;
+    expect(new WorkloadClient({ ...settings, nodes, workload }).begin()).toMatchObject({ ask: { to: "l2" } });
+  });
+
+  it("says what is wrong with what a workload yields", () => {
+    const yielding = (ask: unknown) => new WorkloadClient({ ...settings, workload: (() => [ask].values()) as never });
+    expect(() => yielding({ request: { type: "get" } }).begin()).toThrow("which has no `within`");
+    expect(() => yielding({ request: {}, within: 1 }).begin()).toThrow("whose `request` has no `type`");
+    expect(() => yielding({ to: "c", request: { type: "get" }, within: 1 }).begin()).toThrow("and there are a, b");
+  });
+});
+
+describe("operations of an object", () => {
+  it("write each value once, and compare with what was seen", () => {
+    const draw = new OperationDraw("kv", randomOf(0, 0, 0, 0.99), randomOf(7));
+    const get = draw.next();
+    expect(get).toEqual({ kind: "get", key: "x" });
+    draw.ended(get, 3);
+    expect(draw.next()).toEqual({ kind: "cas", key: "x", expected: 3, value: 7 });
+  });
+});

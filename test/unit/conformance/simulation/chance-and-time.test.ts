@@ -1,0 +1,43 @@
+/** What simulated runs stand on: numbers that stay the same for ever, and time that runs forwards. */
+import { describe, expect, it } from "vitest";
+import { Agenda } from "../../../../src/conformance/simulation/agenda.ts";
+import { createRandom } from "../../../../src/conformance/simulation/random.ts";
+
+describe("random numbers", () => {
+  const draw = (seed: number) => {
+    const random = createRandom(seed);
+    return Array.from({ length: 6 }, () => random.between(0, 99));
+  };
+
+  it("are those of their seed, in every version: a seed in a report must repeat the run", () => {
+    expect(draw(1)).toEqual([13, 76, 16, 53, 45, 8]);
+    expect(draw(2 ** 40 + 1)).not.toEqual(draw(1));
+  });
+
+  it("are spread evenly", () => {
+    const random = createRandom(7);
+    const counts = Array.from({ length: 10 }, () => 0);
+    for (let count = 0; count < 10_000; count++) counts[random.between(0, 9)]! += 1;
+    for (const count of counts) expect(Math.abs(count - 1000)).toBeLessThan(120);
+  });
+
+  it("of a fork do not depend on what is drawn elsewhere", () => {
+    const [one, other] = [createRandom(3), createRandom(3)];
+    const [fork, same] = [one.fork(), other.fork()];
+    other.between(0, 9);
+    expect(fork.between(0, 1e9)).toBe(same.between(0, 1e9));
+  });
+});
+
+it("the agenda goes by time, then by the order of entry", () => {
+  const agenda = new Agenda();
+  const random = createRandom(5);
+  const happened: (readonly [number, number])[] = [];
+  for (let entered = 0; entered < 500; entered++)
+    agenda.after(random.between(0, 40), () => void happened.push([agenda.now, entered]));
+  while (agenda.proceed(30));
+  expect(happened.every(([time]) => time <= 30)).toBe(true);
+  const sorted = [...happened].sort(([time, entered], [other, later]) => time - other || entered - later);
+  expect(happened).toEqual(sorted);
+  expect(agenda.proceed(30)).toBe(false);
+});

@@ -1,0 +1,113 @@
+/** A run is the same for its seed each time, ends where a rule is broken, and is told with what it needs only. */
+import { describe, expect, it } from "vitest";
+import type { Process, Protocol } from "../../../../src/index.ts";
+import { register } from "./register.ts";
+import { broken, runs, simulatorIn } from "./simulators.ts";
+
+/** Two nodes that count together: each tells the other, again and again, until it hears of it. */
+const counter: Process = {
+  recover: (disk) => ({ count: 0, heard: 0, ...disk }),
+  step(state, { type, from, count: told }, { peers }) {
+    const later = { type: "again", after: "retry" };
+    if (type === "start" || type === "restart") return { later };
+    if (type === "up" && state.count < 3) return add(state, state.count + 1);
+    if (type === "again") return { send: { type: "Count", to: peers, count: state.count }, later };
+    if (type === "Count" && told > state.count) return add(state, told);
+    return type === "Count" && from ? { state: { ...state, heard: told } } : undefined;
+  },
+};
+const add = (state: object, count: number) => ({ state: { ...state, count }, store: { count } });
+const counting: Protocol = {
+  model: "count.spec",
+  processes: { Node: counter },
+  waits: { retry: [20, 40] },
+  goal: {
+    missing: (states) => (new Set([...states.values()].map(({ count }) => count)).size > 1 ? "they differ" : undefined),
+  },
+};
+const but = (changes: Partial<Process>): Protocol => ({ ...counting, processes: { Node: { ...counter, ...changes } } });
+
+describe("a run", () => {
+  it("is the same for its seed each time", () => {
+    const traceOf = (seed: number) => {
+      const lines: string[] = [];
+      simulatorIn(register).run(seed, (line) => lines.push(line));
+      return lines.join("\n");
+    };
+    expect(traceOf(7)).toBe(traceOf(7));
+    expect(traceOf(7)).not.toBe(traceOf(8));
+  });
+
+  it("gives nodes what may come at any moment, where no workload says what they are asked", async () => {
+    const { failure, steps } = await runs(counting, 20);
+    expect(failure).toBeUndefined();
+    expect(steps).toBeGreaterThan(1000);
+  });
+
+  it("ends when the code waits for ever", () => {
+    const step: Process["step"] = (state, input, me) =>
+      input.type === "restart" ? undefined : counter.step(state, input, me);
+    expect(broken(but({ step }), 40)).toBe("goal: they differ");
+  });
+
+  it("ends when a property does not hold", () => {
+    const properties = () => ({
+      Small: (states: ReadonlyMap<string, { count: number }>) =>
+        [...states.values()].some(({ count }) => count > 2) ? "somebody counts to 3" : undefined,
+    });
+    expect(broken({ ...counting, properties }, 20)).toBe("Small: somebody counts to 3");
+  });
+
+  it("tells what the code does wrong by itself", () => {
+    const step =
+      (part: object | undefined): Process["step"] =>
+      (_state, { type }) =>
+        type === "start" ? part : undefined;
+    expect(broken(but({ step: () => ({ sent: {} }) as object }), 1)).toContain("has `sent`; a step has state, store");
+    expect(broken(but({ step: step({ later: { type: "again", after: "soon" } }) }), 1)).toContain(
+      "`waits` does not say how long that is: it has retry",
+    );
+    const restless: Process["step"] = () => ({ later: { type: "again", after: 0 } });
+    expect(broken(but({ step: restless }), 1)).toContain("takes 2000 steps at once");
+    const hasty = () => {
+      throw new Error("not yet");
+    };
+    expect(broken(but({ recover: hasty }), 1)).toContain("throws Error: not yet");
+  });
+});
+
+describe("a failing run", () => {
+  it("is told with the faults that it needs, and no others", async () => {
+    const forgetful: Process["step"] = (state, input, me) => {
+      const step = counter.step(state, input, me);
+      return step && { ...step, store: undefined };
+    };
+    const properties = () => {
+      const most = new Map<string, number>();
+      return {
+        Grows: (states: ReadonlyMap<string, { count: number }>) => {
+          for (const [name, { count }] of states) {
+            if (count < (most.get(name) ?? 0)) return `${name} has ${count} again`;
+            most.set(name, count);
+          }
+          return undefined;
+        },
+      };
+    };
+    const { failure } = await runs({ ...but({ step: forgetful }), properties }, 20);
+    expect(failure).toMatchObject({ violation: { rule: "Grows" }, account: { run: { needed: ["1 crash"] } } });
+    expect(JSON.stringify(failure?.account)).toContain("comes back");
+  });
+});
+
+it("judges histories only with parameters that promise them", () => {
+  const deaf: Protocol = {
+    ...register,
+    *workload({ kind }) {
+      yield { request: { type: "read" }, within: 1 };
+      return kind === "read" ? "never written" : true;
+    },
+  };
+  expect(broken({ ...deaf, linearizable: ({ Replicas }) => Replicas > 1 }, 1)).toContain("no order");
+  expect(broken({ ...deaf, linearizable: ({ Replicas }) => Replicas === 1 }, 1)).toBe("nothing was found");
+});

@@ -1,0 +1,42 @@
+/** Simulated runs of the protocols in this folder, without the command line. */
+
+import { objectOfProtocol } from "../../../../src/api/internal/objects.ts";
+import { prepareRuns, protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
+import { files } from "../../../../src/api/model-file.ts";
+import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
+import { type CampaignResult, runSeeds, type Simulator } from "../../../../src/conformance/simulation/index.ts";
+import type { Scene } from "../../../../src/conformance/simulation/run.ts";
+import { sceneOf } from "../../../../src/conformance/simulation/scene.ts";
+import type { Protocol } from "../../../../src/index.ts";
+import { disk } from "../../../../src/node/host.ts";
+import { pathOfModel } from "../../../../src/node/model-path.ts";
+
+const reach = { ...files, ...disk };
+
+export const modelPathOf = ({ model }: Protocol): string =>
+  pathOfModel(model, import.meta.filename, reach) ?? "no model";
+
+export function sceneIn(protocol: Protocol): Scene {
+  const models = protocolModels({ model: modelPathOf(protocol), protocol }, { set: [], fault: [] }, reach);
+  if ("diagnostics" in models) throw new Error(models.diagnostics.map(({ message }) => message).join("\n"));
+  return sceneOf(protocol, { ...models, specification: objectOfProtocol({ protocol }, reach)?.value });
+}
+
+export function simulatorIn(protocol: Protocol): Simulator {
+  const prepared = prepareRuns({ model: modelPathOf(protocol), protocol }, { set: [], fault: [] }, reach);
+  if ("diagnostics" in prepared) throw new Error(prepared.diagnostics.map(({ message }) => message).join("\n"));
+  return prepared.simulator;
+}
+
+export const runs = (protocol: Protocol, seeds: number): Promise<CampaignResult> =>
+  runSeeds(simulatorIn(protocol), { from: 1, seeds, runner: pollingRunner() });
+
+/** The rule that the first failing seed breaks, with what is wrong. */
+export function broken(protocol: Protocol, seeds: number): string {
+  const simulator = simulatorIn(protocol);
+  for (let seed = 1; seed <= seeds; seed++) {
+    const { violation } = simulator.run(seed);
+    if (violation) return `${violation.rule}: ${violation.why}`;
+  }
+  return "nothing was found";
+}

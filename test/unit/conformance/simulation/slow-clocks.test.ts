@@ -1,0 +1,41 @@
+/** Clocks that are slow, and nodes that are paused while time passes: in simulated runs, and in their traces. */
+import type { Process, Protocol } from "lockstep";
+import { expect, it } from "vitest";
+import { hold, simulated, textOf, verdictOf } from "../logs/logs.ts";
+import { broken, modelPathOf, simulatorIn } from "./simulators.ts";
+
+const alarm = (after: number): Process => ({
+  recover: () => ({ phase: "Unset" }),
+  inputs: () => [],
+  step: (_state, { type }) =>
+    type === "start" ? { state: { phase: "Waiting" }, later: { type: "alarm", after } } : { state: { phase: "Rung" } },
+});
+const alarms: Protocol = { model: "alarm.spec", processes: { Early: alarm(100), Late: alarm(200) }, contract: {} };
+const properties: Protocol["properties"] = () => ({
+  order: (states) =>
+    states.get("late")?.phase === "Rung" && states.get("early").phase !== "Rung" ? "late" : undefined,
+});
+
+it.each([
+  [1.1, 1, "order: late"],
+  [0.9, 1, "nothing was found"],
+  [1.1, 0, "nothing was found"],
+])("with a clockDrift of %d and %d ticks of drift in the model: %s", (clockDrift, total, found) => {
+  expect(broken({ ...alarms, properties, clockDrift, runs: { "drift.total": total } }, 20)).toBe(found);
+});
+
+it("says that drift is not simulated when nobody says how much", () => {
+  expect(simulatorIn(alarms).missing).toEqual(["fault drift"]);
+});
+
+const slow = { faults: [], drift: { early: 2 } };
+const paused = { faults: [{ kind: "pause", at: 50, lasts: 300, whom: ["early"] }] } as const;
+
+it.each([
+  ["a slow clock that the model allows", "accepted", slow, 1],
+  ["a slow clock that it does not", "rejected", slow, 0],
+  ["a pause", "accepted", paused, 0],
+])("the trace of %s is %s", (_what, verdict, plan, total) => {
+  const trace = textOf(simulated(alarms, 1, plan));
+  expect(verdictOf(hold(modelPathOf(alarms), trace, { settings: `drift.total = ${total}` }))).toBe(verdict);
+});

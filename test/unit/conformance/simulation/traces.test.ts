@@ -1,0 +1,53 @@
+/** What is logged of a simulated run is a behaviour of the model, whatever has failed; or it tells what the code did wrong. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import type { Process, Protocol } from "../../../../src/index.ts";
+import { isFull } from "../../../sample.ts";
+import { server, workload } from "../lockstep/lock.ts";
+import { hold, verdictOf } from "../logs/logs.ts";
+import { register, replica } from "./register.ts";
+import { modelPathOf, simulatorIn } from "./simulators.ts";
+
+function verdicts(protocol: Protocol, seeds: readonly number[]): readonly string[] {
+  const simulator = simulatorIn(protocol);
+  const model = readFileSync(modelPathOf(protocol), "utf8");
+  return seeds.map((seed) => {
+    const lines: string[] = [];
+    simulator.run(seed, (line) => lines.push(`${line}\n`));
+    return verdictOf(hold(model, lines.join("")));
+  });
+}
+
+it("the traces of runs with faults are behaviours of the model", { timeout: 30_000 }, () => {
+  expect(new Set(verdicts(register, isFull ? [1, 2, 3, 4, 5, 6] : [3, 5, 8]))).toEqual(new Set(["accepted"]));
+});
+
+const forgetful = (code: Process): Process => ({
+  ...code,
+  step: (...given) => {
+    const step = code.step(...given);
+    return step && !Array.isArray(step) ? { ...step, store: undefined } : step;
+  },
+});
+
+it("the trace of a replica that does not store what it is told is none", { timeout: 30_000 }, () => {
+  expect(verdicts({ ...register, processes: { Replica: forgetful(replica) } }, [3, 4, 5, 6, 7])).toContain("rejected");
+});
+
+it("clients of a workload are processes of the model, as many as there were", () => {
+  const lock = (code: Process): Protocol => ({
+    ...{ model: "../lockstep/lock.spec", processes: { Server: code } },
+    ...{ workload, object: "lock" },
+  });
+  expect(verdicts(lock(server), [1, 3])).toEqual(["accepted", "accepted"]);
+  expect(verdicts(lock(forgetful(server)), [1])).toEqual(["rejected"]);
+});
+
+it("a node that crashes again before its first step has not been back", () => {
+  const simulator = simulatorIn(register);
+  const restarts: string[] = [];
+  for (let seed = 1; seed <= 60; seed++)
+    simulator.run(seed, (line) => line.includes('"restart"') && restarts.push(line));
+  expect(restarts.length).toBeGreaterThan(50);
+  expect(restarts.filter((line) => !line.includes('"set"'))).toEqual([]);
+});

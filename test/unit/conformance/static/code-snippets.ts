@@ -1,0 +1,48 @@
+/** Holds snippets of code against a model with one durable variable, for tests: `x` is durable, `y` is not. */
+
+import { positionAt } from "../../../../src/base/source/index.ts";
+import { checkCode } from "../../../../src/conformance/static/check-code.ts";
+import { usualNames, type Vocabulary } from "../../../../src/conformance/static/names.ts";
+import { modelOf } from "../../language/ir/program.ts";
+
+const spec = `model Tiny
+message M from P to P
+process Client as c { volatile x: 0..1 = 0  action rest { x := 0 } }
+process P as p[1..2] {
+  durable x: 0..1 = 0
+  durable z: 0..1 = 0
+  volatile y: 0..1 = 0
+  action act { x := 1; z := 1; y := 1 }
+  on M { y := 0 }
+}
+`;
+
+const model = modelOf(spec);
+
+/** What is found about trace points, as `rule line: message`. */
+export function judgePoints(code: string, names: Partial<Vocabulary> = {}): readonly string[] {
+  const source = { path: "snippet.ts", text: code };
+  const { findings } = checkCode([{ source, isChecked: true }], model, { ...usualNames, ...names });
+  return findings.flatMap(({ rule, span, message }) =>
+    span?.source === source ? [`${rule} ${positionAt(source, span.start).line}: ${message}`] : [],
+  );
+}
+
+/** Each finding as `rule line: message`; what is found about trace points is left out. */
+export function judge(code: string, names: Partial<Vocabulary> = {}): readonly string[] {
+  const source = { path: "snippet.ts", text: code };
+  const report = checkCode([{ source, isChecked: true }], model, { ...usualNames, ...names });
+  return [...report.mistakes, ...report.durability.diagnostics].map(({ rule, span }) =>
+    span ? `${rule} ${positionAt(span.source, span.start).line}` : rule,
+  );
+}
+
+/** Lines of the changes that the findings tell of, in order. */
+export function causes(code: string): readonly number[] {
+  const source = { path: "snippet.ts", text: code };
+  const { durability } = checkCode([{ source, isChecked: true }], model, usualNames);
+  const places = durability.diagnostics.flatMap(({ related = [] }) =>
+    related.flatMap(({ span, message }) => (/ changes?$/.test(message) ? [positionAt(source, span.start).line] : [])),
+  );
+  return [...new Set(places)].sort((one, other) => one - other);
+}

@@ -1,0 +1,96 @@
+/** `linearizable(ops)` says what `check history` says, in both evaluators; and the comparison shows mistakes planted in it. */
+
+import { describe, expect, it } from "vitest";
+import type * as ir from "../../../../../src/language/ir/index.ts";
+import { isFull, isSampled } from "../../../../sample.ts";
+import { compare } from "../../../checker/engine/differential.ts";
+import { compareReduced } from "../../../checker/engine/symmetry/comparison.ts";
+import { plantIn } from "../../../conformance/logs/variant.ts";
+import { Judges } from "./both-judges.ts";
+import { freeClients, modelFrom, subjects } from "./free-clients.ts";
+
+describe.each(subjects.filter((_, at) => isSampled(at, 2)))("$object", (subject) => {
+  const seeds = isFull ? (subject.file.startsWith("spec") ? 1000 : 200) : 3;
+  it(`has the verdicts of \`check history\` on ${seeds} random histories`, () => {
+    const judges = new Judges(subject);
+    let right = 0;
+    for (let seed = 1; seed <= seeds; seed++) if (judges.judge(seed, seed % 50 === 1)) right++;
+    // Neither nearly all right nor nearly all wrong, or the comparison says little.
+    if (isFull) expect(Math.min(right, seeds - right)).toBeGreaterThan(seeds / 8);
+  });
+
+  it.runIf(isFull)("is the same in the engine", () => {
+    // So small that ranges and capacities are passed.
+    const text = freeClients(subject, 2, "type Count = 0..2 type Token = 0..1").replace(/\b8\b/g, "1");
+    const small =
+      subject.object === "Registers" ? text.replace("Length = 2", "Length = 1").replace(", 2>", ", 1>") : text;
+    expect(compare(modelFrom(small), 300).difference).toBeUndefined();
+  });
+});
+
+it.runIf(isFull)("is the same in the engine where ways are too many to be numbered", () => {
+  const text = `use "lockstep/objects/register" model Wide
+    history ops: Register by Client with { Value = 0..999 }
+    process Client as c[1..4] {
+      action write(new in 1..2) when idle(ops, self) { invoke ops.write(new) }
+      action read when idle(ops, self) { invoke ops.read() }
+      action end when not idle(ops, self) { respond ops with Some(1) } }
+    invariant Linear: linearizable(ops)`;
+  expect(compare(modelFrom(text), 300).difference).toBeUndefined();
+});
+
+it.runIf(isFull)("is renamed with clients and values", async () => {
+  const text = `use "lockstep/objects/queue" model Atomic
+    type Value = symmetric v[1..2]
+    history ops: Queue by Client with { Capacity = 2 }
+    state items: Seq<Value, 2> = []
+    process Client as c[1..2] {
+      durable got: Option<Value> = None
+      action give(v in Value) when idle(ops, self) and len(items) < 2 { invoke ops.enqueue(v); append v to items }
+      action take when idle(ops, self) and items != [] { invoke ops.dequeue(); got := Some(head(items)); items := tail(items) }
+      action end when not idle(ops, self) { respond ops with got; got := None } }
+    invariant Linear: linearizable(ops)`;
+  const { differences, verdict, orbits, states } = await compareReduced(modelFrom(text), 6000);
+  expect({ differences, verdict }).toEqual({ differences: [], verdict: "holds" });
+  expect(orbits).toBeLessThan(states / 3);
+});
+
+const mistakes: readonly (readonly [what: string, file: string, replace: string, by: string])[] = [
+  ["one call too few takes effect", "monitor", "length: cardinality(clients)", "length: cardinality(clients) - 1"],
+  ["a call takes effect twice", "monitor", "terms.is(effectIn(one, anybody), 0)", "literalOf(true, span)"],
+  ["an answer needs no effect", "monitor", "caseIndex > 0", "true"],
+  ["any result will do", "monitor", 'comparison("=", result, answer, span)', "literalOf(true, span)"],
+  ["an effect outlives its answer", "monitor", "client, notYet)", "client, effectIn(one, client))"],
+  ["a call stays open", "monitor", "assignFor(open, client, closed, place),", ""],
+  ["a call changes nothing", "monitor", 'terms.field(after, "holds")', 'terms.field(one, "holds")'],
+  ["open calls have to take effect", "monitor", 'terms.sets("union", name, deeper)', "deeper"],
+  ["ways are dropped that follow from no kept one", "monitor", "next(all)", "next(closure)"],
+  ["`return` goes on", "perform", "return this.done(values);", "return rest(values);"],
+  ["`require` is passed over", "perform", "rest(values), this.impossible)", "rest(values), rest(values))"],
+  [
+    "a range that is left is an error",
+    "perform",
+    'if (value.kind !== "checked") return rest(value);',
+    "return rest(value);",
+  ],
+  ["a loop lacks its last turn", "perform", "turn > max", "turn >= max"],
+  ["a turn forgets the one before", "perform", "from(turn + 1, changed)", "from(turn + 1, values)"],
+  [
+    "the branches of an `if` are exchanged",
+    "perform",
+    "{ condition, then, otherwise }",
+    "{ condition, then: otherwise, otherwise: then }",
+  ],
+];
+
+describe.runIf(isFull)("a random history shows it when", () => {
+  it.each(mistakes)("%s", async (_what, file, replace, by) => {
+    const room = await plantIn<typeof ir>("ir", { file: `histories/${file}.ts`, replace, by });
+    const all = subjects
+      .filter(({ object }) => ["Register", "Counter", "Bank"].includes(object))
+      .map((subject) => new Judges(subject, room));
+    expect(() => {
+      for (let seed = 1; seed <= 200; seed++) for (const judges of all) judges.judge(seed);
+    }).toThrow(/^seed/);
+  });
+});

@@ -1,0 +1,339 @@
+/**
+ * Variants of models: what `model B from A` means, in one file and across files, and what is said when an edit does not fit.
+ * A variant is its base's text after the edits, so most cases compare it with that text, written out.
+ */
+import { describe, expect, it } from "vitest";
+import { type Diagnostic, positionAt } from "../../../../src/base/source/index.ts";
+import { link, lower, type Model, type Program } from "../../../../src/language/ir/index.ts";
+import { type File, parse, type Unit } from "../../../../src/language/syntax/index.ts";
+
+/** The program of the last of these files; files are called by their names. */
+function linked(files: Readonly<Record<string, string>>): { program: Program; told: readonly Diagnostic[] } {
+  const parsed = new Map<string, File>();
+  for (const [path, text] of Object.entries(files)) {
+    const { value, diagnostics } = parse({ path, text });
+    expect(diagnostics.map(({ message }) => message)).toEqual([]);
+    if (value) parsed.set(path, value);
+  }
+  const { value, diagnostics } = link(Object.keys(files).at(-1) ?? "", {
+    resolve: (use) => use,
+    load: (path) => (parsed.has(path) ? { file: parsed.get(path), failed: false } : undefined),
+  });
+  if (!value) throw new Error("the file is not there");
+  return { program: value, told: diagnostics };
+}
+
+const place = ({ span }: Pick<Diagnostic, "span">) =>
+  span ? `${span.source.path}:${positionAt(span.source, span.start).line}` : "";
+
+/** Every mistake with its place, the way out, and the second place. */
+const complaints = (told: readonly Diagnostic[]): readonly string[] =>
+  told.map((item) => {
+    const related = (item.related ?? []).map((other) => `${place(other)} ${other.message}`);
+    return [`${place(item)} ${item.message}`, ...(item.hint ? [item.hint] : []), ...related].join(" | ");
+  });
+
+function lastUnit({ units }: Program): Unit {
+  const unit = units.at(-1);
+  if (!unit) throw new Error("there is no model");
+  return unit;
+}
+
+/** The last model of the last file. */
+function modelIn(files: Readonly<Record<string, string>>): Model {
+  const { program, told } = linked(files);
+  const { value, diagnostics } = lower(program, lastUnit(program), []);
+  expect(complaints([...told, ...diagnostics])).toEqual([]);
+  if (!value) throw new Error("there is no model");
+  return value;
+}
+
+/** What a tree says, without its places and documentation. */
+const said = (unit: Unit): unknown =>
+  JSON.parse(JSON.stringify(unit.declarations, (key, value) => (/^(span|doc|cites)$/.test(key) ? undefined : value)));
+
+const base = `model Door
+param Most = 2
+type Way = In | Out
+message Knock from Guest to Porter
+message Open from Porter to Guest
+network unordered capacity 2 overflow block
+process Porter as porter {
+  volatile inside: 0..Most = 0
+  define isFull = inside = Most
+  on Knock from guest when ¬isFull { letIn(); reply Open }
+  on Knock when isFull { }
+  procedure letIn() { inside += 1 }
+  action count when isFull { }
+}
+process Guest as g[1..2] {
+  volatile way: Way = Out
+  volatile polite: Bool = True
+  action knock when way = Out { send Knock to porter }
+  on Open { way := In }
+}
+fault loss { total: 1 }
+fair weak Guest
+invariant NotTooMany: porter.inside ≤ Most
+invariant Few: porter.inside ≤ 2
+terminal when True
+check default { } expect holds
+run somebodyKnocks { g1.knock }
+`;
+
+/** The base after these edits by hand, called like the variant. */
+const edited = (...edits: readonly (readonly [from: string, to: string])[]) =>
+  edits
+    .reduce((text, [from, to]) => {
+      expect(text.split(from)).toHaveLength(2);
+      return text.replace(from, () => to);
+    }, base)
+    .replace("model Door", "model Other")
+    .replace(/^(check|run) .*\n/gm, "");
+
+describe("a variant is its base's text after the edits", () => {
+  const cases: Readonly<Record<string, readonly [variant: string, byHand: string]>> = {
+    "nothing changed: without checks and runs": ["", edited()],
+    "a parameter, a type, a field": [
+      `replace param Most = 3
+       process Porter { replace durable inside: 0..3 = 1 }
+       replace type Way = In | Out | Away`,
+      edited(
+        ["param Most = 2", "param Most = 3"],
+        ["volatile inside: 0..Most = 0", "durable inside: 0..3 = 1"],
+        ["In | Out\n", "In | Out | Away\n"],
+      ),
+    ],
+    "a field that becomes a definition": [
+      "process Guest { replace define polite = way = Out }",
+      edited(["volatile polite: Bool = True", "define polite = way = Out"]),
+    ],
+    "all handlers of a message by one": [
+      "process Porter { replace on Knock { letIn() } }",
+      edited(
+        ["  on Knock from guest when ¬isFull { letIn(); reply Open }\n", "  on Knock { letIn() }\n"],
+        ["  on Knock when isFull { }\n", ""],
+      ),
+    ],
+    "all handlers of a message by others": [
+      `process Porter {
+        replace on Knock from g when inside = 0 { letIn() }
+        replace on Knock from g when inside > 0 { reply Open }
+      }`,
+      edited(
+        ["on Knock from guest when ¬isFull { letIn(); reply Open }", "on Knock from g when inside = 0 { letIn() }"],
+        ["on Knock when isFull { }", "on Knock from g when inside > 0 { reply Open }"],
+      ),
+    ],
+    "what has another kind of name": [
+      `replace fault loss { total: 2 }
+       replace network fifo capacity 1 each overflow drop`,
+      edited(["total: 1", "total: 2"], ["unordered capacity 2 overflow block", "fifo capacity 1 each overflow drop"]),
+    ],
+    "parts left out": [
+      `remove Few because "it says nothing new"
+       remove fault loss because "a door loses nobody"
+       process Porter { remove count because "it does nothing" }`,
+      edited(
+        ["invariant Few: porter.inside ≤ 2\n", ""],
+        ["fault loss { total: 1 }\n", ""],
+        ["  action count when isFull { }\n", ""],
+      ),
+    ],
+    "what is new, behind the rest": [
+      `fair weak Porter
+       process Porter { action rest { } }
+       invariant More: True
+       check default { } expect holds`,
+      `${edited(["isFull { }\n}\n", "isFull { }\n  action rest { }\n}\n"])}fair weak Porter
+       invariant More: True
+       check default { } expect holds`,
+    ],
+  };
+  it.each(Object.entries(cases))("%s", (_, [variant, byHand]) => {
+    const { program, told } = linked({ "all.spec": `${base}model Other from Door\n${variant}` });
+    expect(complaints(told)).toEqual([]);
+    const written = linked({ "written.spec": byHand });
+    expect(said(lastUnit(program))).toEqual(said(lastUnit(written.program)));
+    const { value, diagnostics } = lower(program, lastUnit(program), []);
+    expect(complaints(diagnostics)).toEqual([]);
+    expect(value?.name).toBe("Other");
+  });
+});
+
+describe("tasks", () => {
+  const tasks = `model Copy
+state x: 0..9 = 0
+process P as p {
+  task copy { step read { x := 1 } step write { x := 2 } }
+}
+`;
+  const stepsOf = (variant: string) => {
+    const model = modelIn({ "all.spec": `${tasks}model Other from Copy\n${variant}` });
+    return model.actions.map(({ name }) => name);
+  };
+
+  it("are opened again by their names", () => {
+    expect(stepsOf('process P { task copy { replace step read { x := 3 } remove write because "once" } }')).toEqual([
+      "read",
+    ]);
+    expect(stepsOf("process P { task copy { step sync { x := 3 } } }")).toEqual(["read", "write", "sync"]);
+    expect(stepsOf("process P { task other { step sync { x := 3 } } }")).toEqual(["read", "write", "sync"]);
+    expect(stepsOf("process P { replace task copy { step all { x := 3 } } }")).toEqual(["all"]);
+  });
+});
+
+describe("across files", () => {
+  const door = { "door.spec": base };
+
+  it("keeps the places of inherited text", () => {
+    const model = modelIn({ ...door, "other.spec": 'use "door.spec"\nmodel Other from Door\ninvariant More: True' });
+    expect(model.properties.map(({ name, span }) => `${name} ${place({ span })}`)).toEqual([
+      "NotTooMany door.spec:23",
+      "Few door.spec:24",
+      "More other.spec:3",
+    ]);
+  });
+
+  it("knows variants of variants, and why something was removed, also on the way", () => {
+    const model = modelIn({
+      ...door,
+      "first.spec": `use "door.spec"
+model First from Door
+process Porter { remove count because "it does nothing" }
+replace invariant Few: True`,
+      "second.spec": `use "first.spec"
+model Second from First
+remove Few because "it says nothing"
+process Porter { replace define isFull = inside = 1  action rest { } }`,
+    });
+    expect(model.actions.map(({ name }) => name)).toContain("rest");
+    expect(model.properties.map(({ name }) => name)).toEqual(["NotTooMany"]);
+    expect(model.removed.map(({ name, model: from, because }) => `${name} of ${from}: ${because}`)).toEqual([
+      "Porter.count of Door: it does nothing",
+      "Few of First: it says nothing",
+    ]);
+  });
+
+  it("satisfies the theories of its base, and refines what it refines; properties keep their sources", () => {
+    const model = modelIn({
+      "theory.spec": "theory Bounded\nstate level: 0..9\naxiom Low: level < 9",
+      "light.spec": "model Light\nstate on: Bool = False\naction turn { on := ¬on }",
+      "lamp.spec": `use "theory.spec"
+use "light.spec"
+model Lamp
+  cites "A book", "p. 1"
+state power: 0..3 = 0
+action up when power = 0 { power := 3 }
+action down when power = 3 { power := 0 }
+satisfies Bounded with { level = power }
+refines Light with { on = power > 0 }
+invariant Own: power ≠ 1`,
+      "dimmer.spec": `use "lamp.spec"
+model Dimmer from Lamp
+  cites "Another book"
+replace action up when power = 0 { power := 2 }
+replace action down when power = 2 { power := 0 }
+invariant New: power ≠ 3`,
+    });
+    const rows = model.properties.map(({ name, theory, kind, cites }) => [theory ?? kind, name, cites[0]?.texts[0]]);
+    expect(rows).toEqual([
+      ["Bounded", "Low", undefined],
+      ["refinement", "Light", undefined],
+      ["invariant", "Own", "A book"],
+      ["invariant", "New", "Another book"],
+    ]);
+  });
+});
+
+describe("an edit that does not fit", () => {
+  const cases: Readonly<Record<string, readonly [variant: string, ...complaints: string[]]>> = {
+    "something misspelt": [
+      `model Other from Door
+process Porter { replace procedure letInn() { } }
+remove Fw because "it is old"
+process Portr { }`,
+      "b.spec:4 Door has no `Fw` to remove | did you mean `Few`?",
+      "b.spec:3 Door's Porter has no `letInn` to replace | did you mean `letIn`?",
+      "b.spec:5 Door has no process `Portr` to open again | did you mean `Porter`?",
+    ],
+    "a change that is not marked": [
+      `model Other from Door
+process Porter {
+  procedure letIn() { }
+  on Knock { }
+}
+process Guest as h[1..3] { }`,
+      "b.spec:4 Door's Porter has `letIn` already | write `replace` to change it | a.spec:12 here",
+      "b.spec:5 Door's Porter has `on Knock` already | write `replace` to change it | a.spec:10 here",
+      "b.spec:7 Door has `Guest` already | `process Guest { … }`, without `as`, opens it again; `replace` puts another one in its place | a.spec:15 here",
+    ],
+    "something of a process outside of it": [
+      "model Other from Door\nreplace define isFull = True",
+      "b.spec:3 Door has no `isFull` to replace | it is in Porter: write `process Porter { … }` around the change",
+    ],
+    "something changed twice": [
+      'model Other from Door\nreplace param Most = 1\nremove Most because "it is enough"',
+      "b.spec:4 `Most` is changed twice | b.spec:3 first here",
+    ],
+    "what is not inherited, or has no name": [
+      "model Other from Door\nreplace check default { } expect holds\nreplace fair weak Guest",
+      "b.spec:3 there is no check to replace | write it without `replace`: those of Door are not inherited",
+      "b.spec:4 `fair` has no name by which it could be replaced | leave out `replace`: it is added to those of the base",
+    ],
+    "a base that is not there": ["model Other from Dor", "b.spec:2 there is no model `Dor` | did you mean `Door`?"],
+    "a base that is a theory": [
+      "theory Calm\nmodel Other from Calm",
+      "b.spec:3 `Calm` is a theory, and only models have variants | a model says `satisfies Calm`",
+    ],
+    "a circle": ["model Other from Third\nmodel Third from Other", "b.spec:3 `Other` is a variant of itself"],
+  };
+  it.each(Object.entries(cases))("%s", (_, [variant, ...expected]) => {
+    const { told } = linked({ "a.spec": base, "b.spec": `use "a.spec"\n${variant}` });
+    expect(complaints(told)).toEqual(expected);
+  });
+
+  it("is no mistake when it changes nothing, but a warning", () => {
+    const variant = `use "a.spec"
+model Other from Door
+process Porter {
+  replace define isFull = (inside = Most)
+  /// As before.
+  replace procedure letIn() {
+    inside += 1
+  }
+}`;
+    const { program, told } = linked({ "a.spec": base, "b.spec": variant });
+    expect(complaints(told)).toEqual([]);
+    const warnings = program.variants.get("Other")?.warnings ?? [];
+    expect(complaints(warnings)).toEqual(["b.spec:6 this is what Door says too; nothing is changed"]);
+  });
+});
+
+describe("text of the base that no longer fits", () => {
+  const cases: Readonly<Record<string, readonly [variant: string, complaint: string]>> = {
+    "because a type has other cases": [
+      "replace type Way = Inside | Out",
+      "a.spec:19 `In` is not declared | b.spec:3 `Way` is replaced here",
+    ],
+    "because something is not there any more": [
+      'process Porter { remove letIn because "nobody gets in" }',
+      "a.spec:10 there is no procedure `letIn` | declare it with `procedure` | b.spec:3 `letIn` is removed here",
+    ],
+    "because a name has another meaning now": [
+      "process Porter { define guest = 1 }",
+      "a.spec:10 `guest` already is a definition | choose another name: nothing is shadowed | b.spec:3 `guest` is new here",
+    ],
+  };
+  it.each(Object.entries(cases))("%s", (_, [variant, expected]) => {
+    const { program, told } = linked({ "a.spec": base, "b.spec": `use "a.spec"\nmodel Other from Door\n${variant}` });
+    expect(complaints([...told, ...lower(program, lastUnit(program), []).diagnostics])).toEqual([expected]);
+  });
+
+  it("is not blamed on the variant where the variant itself is wrong", () => {
+    const variant = 'use "a.spec"\nmodel Other from Door\ninvariant New: porter.outside = 1';
+    const { program } = linked({ "a.spec": base, "b.spec": variant });
+    const [first] = lower(program, lastUnit(program), []).diagnostics;
+    expect(first?.related).toBeUndefined();
+  });
+});

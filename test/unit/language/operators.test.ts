@@ -1,0 +1,109 @@
+/**
+ * Every operator of the syntax is known wherever the type checker can't ask for it: to the models on which both evaluators are
+ * compared, to the random models, to the editors, and to the reference.
+ */
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { parse } from "../../../src/language/syntax/index.ts";
+import { type OperatorName, operatorSpelt, operators } from "../../../src/language/syntax/lexer/operators.ts";
+import { scopeOf } from "../../e2e/editors/textmate.ts";
+import { textOf, twinOf } from "../../fuzz/reference/twin-model.ts";
+import { modelOf } from "../../fuzz/soundness/whole-model.ts";
+import { constructs } from "../checker/engine/constructs.ts";
+
+/** Speak about behaviours: no evaluator gives them a value in a state. */
+const ofBehaviours: ReadonlySet<OperatorName> = new Set<OperatorName>(["always", "eventually", "leadsto", "until"]);
+
+const executed = operators.map(({ name }) => name);
+const ofStates = executed.filter((name) => !ofBehaviours.has(name));
+
+/** Random models hold an operator sooner or later. */
+const mostModels = 400;
+
+/** The operators in expressions of the model: `=` in `state x = 1` is none. */
+function operatorsIn(text: string): ReadonlySet<OperatorName> {
+  const found = new Set<OperatorName>();
+  const visit = (part: unknown): void => {
+    if (typeof part !== "object" || part === null) return;
+    if ("symbol" in part && "kind" in part) {
+      const operator = operatorSpelt(String(part.symbol));
+      if (operator) found.add(operator.name);
+    }
+    for (const [name, inner] of Object.entries(part)) if (name !== "span") visit(inner);
+  };
+  visit(parse({ path: "model.spec", text }));
+  return found;
+}
+
+/** Those of `wanted` that none of the texts has; no more texts are made than are needed. */
+function missing(wanted: readonly OperatorName[], textNumber: (number: number) => string | undefined): OperatorName[] {
+  let left = [...wanted];
+  for (let number = 0; left.length > 0; number++) {
+    const text = textNumber(number);
+    if (text === undefined) break;
+    const found = operatorsIn(text);
+    left = left.filter((name) => !found.has(name));
+  }
+  return left;
+}
+
+const random = (make: (run: number) => string) => (run: number) => (run < mostModels ? make(run) : undefined);
+
+describe("every operator", () => {
+  it("is in the models on which the engine is compared with the interpreter", () => {
+    expect(missing(ofStates, (number) => constructs[number]?.[1])).toEqual([]);
+  });
+
+  it("is in the random models of test/fuzz/soundness", () => {
+    expect(
+      missing(
+        ofStates,
+        random((run) => modelOf(1, run)),
+      ),
+    ).toEqual([]);
+  });
+
+  it("is in the random models of test/fuzz/reference, which know its meaning", () => {
+    expect(
+      missing(
+        executed,
+        random((run) => textOf(twinOf(1, run))),
+      ),
+    ).toEqual([]);
+  });
+
+  it("has a colour in editors, in every spelling", () => {
+    const spellings = operators.flatMap(({ ascii, unicode }) => [ascii, ...unicode]);
+    const unknown = spellings.filter((sign) => !scopeOf(`x ${sign} y`, sign)?.startsWith("keyword.operator"));
+    expect(unknown).toEqual([]);
+  });
+});
+
+describe("the reference", () => {
+  const [, section = ""] = /^## Symbols and words\n(.*?)^## /ms.exec(readFileSync("docs/language.md", "utf8")) ?? [];
+  const codeIn = (text: string): readonly string[] =>
+    [...text.matchAll(/`([^`]+)`/g)].flatMap(([, code = ""]) => code.replaceAll("\\|", "|").split(/\s+/));
+
+  it("has a row for every operator with a symbol", () => {
+    const rows = new Set(section.split("\n").flatMap((line) => (line.startsWith("|") ? codeIn(line) : [])));
+    const symbols = operators.filter(({ unicode }) => unicode.length > 0);
+    expect(symbols.flatMap(({ ascii, unicode }) => [ascii, ...unicode]).filter((sign) => !rows.has(sign))).toEqual([]);
+  });
+
+  it("says how tightly every infix operator binds", () => {
+    const infix = operators.filter(({ level }) => level !== undefined);
+    const [, order = ""] = /From loose to tight: (.*?)\.\s/s.exec(section) ?? [];
+    const levels = order.split(/\s·\s/).map(codeIn);
+    const ofInfix = levels.filter((signs) => infix.some(({ ascii }) => signs.includes(ascii)));
+    const levelIn = (sign: string) => 1 + ofInfix.findIndex((signs) => signs.includes(sign));
+    expect(Object.fromEntries(infix.map(({ ascii }) => [ascii, levelIn(ascii)]))).toEqual(
+      Object.fromEntries(infix.map(({ ascii, level }) => [ascii, level])),
+    );
+  });
+
+  it("says which words are reserved", () => {
+    const [, list = ""] = /Reserved are (`[^`]+`)/.exec(section) ?? [];
+    const words = operators.map(({ ascii }) => ascii).filter((ascii) => /^[a-z]+$/.test(ascii));
+    expect(words.filter((word) => !codeIn(list).includes(word))).toEqual([]);
+  });
+});

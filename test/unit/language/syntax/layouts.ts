@@ -1,0 +1,208 @@
+/**
+ * Random formulas with lists in them, and random layouts of their text, as people write them: lists behind `:` or on lines
+ * of their own, operators at either end of a line, brackets that close anywhere, comments in between.
+ */
+import type { Expression } from "../../../../src/language/syntax/tree.ts";
+import { Dice } from "../../../fuzz/soundness/dice.ts";
+import { nowhere, parenthesise } from "./arbitrary-expressions.ts";
+
+type Junction = Extract<Expression, { kind: "junction" }>;
+
+/** Chances that repeat: thousands of formulas need a faster source than fast-check's. */
+export function seeded(seed: number): Dice {
+  let state = seed >>> 0;
+  return new Dice((most) => {
+    state = (state + 0x6d2b79f5) >>> 0;
+    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
+    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
+    return Math.floor((((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32) * most);
+  });
+}
+
+const span = nowhere;
+const named = (text: string): Expression => ({ kind: "name", name: text, span });
+const binder = { name: { text: "x", span }, symbol: "∈", domain: named("S") };
+
+function raw(dice: Dice, depth: number): Expression {
+  const sub = () => raw(dice, depth - 1);
+  /** Where nothing outside can follow. */
+  const whole = () => parenthesise(sub(), 0, true);
+  const several = (least: number, make = sub) => Array.from({ length: dice.between(least, 3) }, make);
+  const leaf = () => named(dice.one(["a", "b", "c", "done", "名字"]));
+  const junction = (leading: boolean): Expression => {
+    const operator = dice.one(["and", "or"] as const);
+    const symbol = dice.chance(20) ? operator : operator === "and" ? "∧" : "∨";
+    return { kind: "junction", operator, symbol, leading, items: several(leading ? 1 : 2), span };
+  };
+  const binary = (): Expression => {
+    const [operator, symbol] = dice.one([
+      ["implies", "→"],
+      ["implies", "=>"],
+      ["iff", "⇔"],
+      ["leadsto", "⇝"],
+      ["until", "until"],
+      ["=", "="],
+      ["+", "+"],
+    ] as const);
+    return { kind: "binary", operator, symbol, left: sub(), right: sub(), span };
+  };
+  if (depth === 0) return leaf();
+  return dice.made<Expression>(
+    [
+      [2, leaf],
+      [8, () => junction(true)],
+      [4, () => junction(false)],
+      [4, binary],
+      [1, () => ({ kind: "unary", operator: "not", symbol: "¬", operand: sub(), span })],
+      [1, () => ({ kind: "unary", operator: "always", symbol: "□", operand: sub(), span })],
+      [3, () => ({ kind: "quantifier", quantifier: "forall", symbol: "∀", binders: [binder], body: whole(), span })],
+      [1, () => ({ kind: "choose", binder, where: whole(), span })],
+      [2, () => ({ kind: "if", condition: whole(), then: whole(), otherwise: whole(), span })],
+      [1, () => ({ kind: "set", items: several(0, whole), span })],
+      [1, () => ({ kind: "call", callee: named("f"), arguments: several(1, whole), span })],
+      [
+        1,
+        () => ({
+          kind: "match",
+          subject: leaf(),
+          arms: ["A", "B"].map((text) => ({ pattern: { name: { text, span }, span }, value: whole() })),
+          span,
+        }),
+      ],
+    ],
+    leaf,
+  );
+}
+
+/** Any formula, with parentheses where it needs them. */
+export const formula = (dice: Dice): Expression => parenthesise(raw(dice, dice.between(1, 4)), 0, true);
+
+/** The list around a place, unless brackets lie between, and how far right of its sign everything has to stand. */
+interface Around {
+  readonly list?: Junction["operator"];
+  readonly floor: number;
+}
+
+class Page {
+  text = "";
+
+  constructor(private readonly dice: Dice) {}
+
+  get column(): number {
+    return this.text.length - this.text.lastIndexOf("\n") - 1;
+  }
+
+  /** Perhaps a new line, which starts in `column` or somewhat further right. */
+  private breaks(column: number, chance = 25, further = 4): boolean {
+    if (!this.dice.chance(chance)) return false;
+    this.line(column + this.dice.between(0, further));
+    return true;
+  }
+
+  private line(column: number): void {
+    if (this.dice.chance(10)) this.text += "  // ∧ note";
+    if (this.dice.chance(5)) this.text += `\n${" ".repeat(this.dice.between(0, 20))}// ∨ own line`;
+    if (this.dice.chance(5)) this.text += "\n";
+    this.text += `\n${" ".repeat(column)}`;
+  }
+
+  private put(...pieces: string[]): void {
+    this.text += pieces.join("");
+  }
+
+  private bullets({ symbol, operator, items }: Junction, around: Around): void {
+    // Two lists with the same sign less than three columns apart are one where a line moves by two.
+    this.breaks(around.floor + 2, 30);
+    const { column } = this;
+    items.forEach((item, index) => {
+      if (index > 0) this.line(column);
+      this.put(symbol, " ".repeat(this.dice.between(1, 2)));
+      this.breaks(column + 1, 10);
+      this.write(item, { list: operator, floor: column + 1 });
+    });
+  }
+
+  /** `sign`, at the end of its line, within one, or at the start of one no further left than `start`. */
+  private sign(sign: string, start: number, around: Around, operator?: string): void {
+    // `∨` stands no further right than an `∧` that it continues.
+    const free = operator === undefined || operator !== around.list;
+    if (free && this.breaks(start, 25, operator === "or" ? 0 : 4)) this.put(sign, " ");
+    else {
+      this.put(" ", sign);
+      if (!this.breaks(around.floor, 10)) this.put(" ");
+    }
+  }
+
+  /** Inside brackets columns start anew; what follows them has to stand right of the list around again. */
+  private inside(
+    open: string,
+    items: readonly Expression[],
+    close: string,
+    around: Around,
+    heads?: readonly string[],
+  ): void {
+    this.put(open);
+    items.forEach((item, index) => {
+      if (index > 0) this.put(", ");
+      this.breaks(0, 20);
+      this.put(heads?.[index] ?? "");
+      this.write(item, { floor: 0 });
+    });
+    if (this.column < around.floor) this.line(around.floor);
+    else this.breaks(around.floor, 20);
+    this.put(close);
+  }
+
+  write(e: Expression, around: Around): void {
+    const start = this.column;
+    if (e.kind === "name") this.put(e.name);
+    else if (e.kind === "paren") this.inside("(", [e.inner], ")", around);
+    else if (e.kind === "set") this.inside("{", e.items, "}", around);
+    else if (e.kind === "call") this.inside("f(", e.arguments, ")", around);
+    else if (e.kind === "match") {
+      this.put("match ");
+      this.write(e.subject, around);
+      const values = e.arms.map(({ value }) => value);
+      this.inside(" {", values, "}", around, ["A: ", "B: "]);
+    } else if (e.kind === "unary") {
+      this.put(e.symbol, " ");
+      this.write(e.operand, around);
+    } else if (e.kind === "binary") {
+      this.write(e.left, around);
+      this.sign(e.symbol, start, around);
+      this.write(e.right, around);
+    } else if (e.kind === "junction") {
+      if (e.leading) this.bullets(e, around);
+      else {
+        e.items.forEach((item, index) => {
+          if (index > 0) this.sign(e.symbol, start, around, e.operator);
+          this.write(item, around);
+        });
+      }
+    } else if (e.kind === "quantifier") {
+      this.put("∀ x ∈ S:");
+      if (!this.breaks(around.floor + 2)) this.put(" ");
+      this.write(e.body, around);
+    } else if (e.kind === "choose" && e.where) {
+      this.put("choose x ∈ S where ");
+      this.write(e.where, around);
+    } else if (e.kind === "if") {
+      this.put("if ");
+      this.write(e.condition, around);
+      if (!this.breaks(around.floor)) this.put(" ");
+      this.put("then ");
+      this.write(e.then, around);
+      if (!this.breaks(around.floor)) this.put(" ");
+      this.put("else ");
+      this.write(e.otherwise, around);
+    } else throw new Error(`no layout for ${e.kind}`);
+  }
+}
+
+/** A model with `e` as its invariant, laid out by chance. */
+export function layOut(dice: Dice, e: Expression): string {
+  const page = new Page(dice);
+  page.text = dice.chance(30) ? "model M\ninvariant I: " : `model M\ninvariant I:\n${" ".repeat(dice.between(0, 8))}`;
+  page.write(e, { floor: 0 });
+  return `${page.text}\n`;
+}

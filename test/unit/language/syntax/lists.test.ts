@@ -1,0 +1,346 @@
+/**
+ * Lists of `∧` and `∨` group by column: a formula means what its layout shows, still does when it is formatted or moved as
+ * a whole, and a line that slips by a column or two gets an error or a deprecation warning unless nothing changes.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { describe, expect, it } from "vitest";
+import { positionAt } from "../../../../src/base/source/index.ts";
+import { type File, parse, print } from "../../../../src/language/syntax/index.ts";
+import type { Expression } from "../../../../src/language/syntax/tree.ts";
+import { complaintsOf, parseCleanly, source, withoutPlaces } from "./compare.ts";
+import { formula, layOut, seeded } from "./layouts.ts";
+
+const count = process.env.LOCKSTEP_FULL ? 6_000 : 150;
+
+const formulaIn = (file: File | undefined): Expression | undefined => {
+  const [property] = file?.units[0]?.declarations ?? [];
+  return property?.kind === "property" ? property.formula : undefined;
+};
+const formulaOf = (text: string) => formulaIn(parse(source(text)).value);
+
+/** What a formula means: without parentheses, spellings and the difference between `a ∧ b` and a list of both. */
+function meaning(node: unknown): unknown {
+  if (Array.isArray(node)) return node.map(meaning);
+  if (typeof node !== "object" || node === null) return node;
+  const e = node as Expression;
+  if (e.kind === "paren") return meaning(e.inner);
+  if (e.kind === "junction") {
+    const items = e.items.map(meaning).flatMap((item) => {
+      const inner = item as { operator?: string; items?: unknown[] };
+      return inner.operator === e.operator && inner.items ? inner.items : [item];
+    });
+    return items.length === 1 ? items[0] : { operator: e.operator, items };
+  }
+  const parts = Object.entries(node).filter(([key]) => key !== "span" && key !== "symbol");
+  return Object.fromEntries(parts.map(([key, value]) => [key, meaning(value)]));
+}
+
+/** Fails with the text that was misread; vitest's own comparison takes longer than all the parsing. */
+function demandSame(found: unknown, meant: unknown, seed: number, text: string): void {
+  if (!isDeepStrictEqual(found, meant)) expect(found, `${seed}: ${text}`).toEqual(meant);
+}
+
+describe("random formulas with lists", () => {
+  it(`are read as they are laid out, ${count} of them, also after fmt`, () => {
+    for (let seed = 0; seed < count; seed++) {
+      const dice = seeded(seed);
+      const meant = formula(dice);
+      const text = layOut(dice, meant);
+      const tree = parseCleanly(text);
+      demandSame(withoutPlaces(formulaIn(tree)), withoutPlaces(meant), seed, text);
+      for (const spelling of [undefined, "ascii", "unicode"] as const) {
+        const printed = print(tree, { spelling });
+        const again = parseCleanly(printed);
+        demandSame(meaning(formulaIn(again)), meaning(meant), seed, printed);
+        demandSame(print(again, { spelling }), printed, seed, text);
+      }
+    }
+  }, 1_200_000);
+
+  it("mean the same when they are moved as a whole", () => {
+    for (let seed = 0; seed < count; seed++) {
+      const dice = seeded(seed);
+      const meant = formula(dice);
+      const by = dice.one(["  ", "       ", "\t", "\t\t"]);
+      const [head, behind, text] = layOut(dice, meant).split(/(?<=I:)(\n|)/, 3);
+      // A first line behind `:` keeps its column.
+      const start = behind === "" ? " ".repeat("invariant I:".length) : "";
+      const moved = `${head}\n${by}${start}${text?.replaceAll("\n", `\n${by}`)}`;
+      demandSame(withoutPlaces(formulaOf(moved)), withoutPlaces(meant), seed, moved);
+    }
+  }, 600_000);
+
+  it("mean the same or are reported when one line moves by one or two columns", () => {
+    const seen = { same: 0, refused: 0, unread: 0 };
+    for (let seed = 0; seed < count; seed++) {
+      const dice = seeded(seed);
+      const meant = formula(dice);
+      const isPrinted = !dice.chance(50);
+      const laidOut = layOut(dice, meant);
+      const tree = parse(source(laidOut));
+      // Now and then a random layout is one that is refused as it stands: there is nothing to move.
+      if (tree.diagnostics.length > 0 || !tree.value || tree.value.deprecations) {
+        seen.unread++;
+        continue;
+      }
+      const text = isPrinted ? print(tree.value) : laidOut;
+      const lines = text.split("\n");
+      const movable = lines.flatMap((line, index) => (index > 1 && /^ *[^/ ]/.test(line) ? [index] : []));
+      if (movable.length === 0) continue;
+      const at = dice.one(movable);
+      const line = lines[at] ?? "";
+      const by = dice.one([-2, -1, 1, 2]);
+      lines[at] = by > 0 ? " ".repeat(by) + line : line.replace(/^ {1,2}/, (space) => space.slice(-by));
+      const moved = parse(source(lines.join("\n")));
+      const diagnostics = [...moved.diagnostics, ...(moved.value?.deprecations ?? [])];
+      seen[diagnostics.length > 0 ? "refused" : "same"]++;
+      if (diagnostics.length === 0) {
+        demandSame(meaning(formulaOf(lines.join("\n"))), meaning(meant), seed, lines.join("\n"));
+      }
+    }
+    expect(seen.refused).toBeGreaterThan(count / 10);
+    expect(seen.unread).toBeLessThanOrEqual(count / 100);
+  }, 600_000);
+});
+
+/** The formula of `text`, whose lines stand below each other as they do here, or what is said about it. */
+function reading(text: string): string {
+  const lines = text.split("\n").map((line) => line.replace(/^ {6}/, ""));
+  const whole = `model M\ninvariant I:${lines.join("\n")}\n`;
+  const complaints = complaintsOf(whole);
+  if (complaints.length > 0) return complaints.join("\n");
+  const [warning] = parseCleanly(whole).deprecations ?? [];
+  if (warning?.span) {
+    const { line, column } = positionAt(warning.span.source, warning.span.start);
+    const read = /as `(.*)`\. /.exec(warning.hint ?? "")?.[1];
+    // What `fmt` writes has that meaning by today's rules.
+    const formatted = parseCleanly(print(parseCleanly(whole)));
+    expect(formatted.deprecations).toBeUndefined();
+    expect(meaning(formulaIn(formatted))).toEqual(meaning(formulaOf(`model M\ninvariant I: ${read}`)));
+    return `${line}:${column} ${warning.message.replace("deprecated grouping: ", "")} | read as ${read}`;
+  }
+  const bare = JSON.stringify(meaning(formulaOf(whole)));
+  const same = (other: string) => JSON.stringify(meaning(formulaOf(`model M\ninvariant I: ${other}`))) === bare;
+  return readings.find(same) ?? bare;
+}
+
+const readings = [
+  "a ∧ (b ⇒ c) ∧ d",
+  "(∀ x ∈ S: p(x)) ∧ q",
+  "∀ x ∈ S: (p(x) ∧ q)",
+  "(a ∨ b) ∧ c",
+  "(if a then b else c) ∧ d",
+  "(match m { A: a, B: b ∧ c }) ∧ d",
+  "(a ∧ b) ⇒ c",
+  "a ∧ b",
+  "a ∧ (b ∨ c)",
+  "a ⇒ (b ⇒ c)",
+  "f(a ∧ b, {c ∨ d}) ∧ a",
+  "¬(a ∧ b)",
+  "a = (b ∧ c)",
+];
+
+describe("a list", () => {
+  it.each([
+    [
+      `
+      ∧ a
+      ∧ b ⇒ c
+      ∧ d`,
+      "a ∧ (b ⇒ c) ∧ d",
+    ],
+    [
+      `
+      ∧ ∀ x ∈ S: p(x)
+      ∧ q`,
+      "(∀ x ∈ S: p(x)) ∧ q",
+    ],
+    [
+      `
+      ∧ ∨ a
+        ∨ b
+      ∧ c`,
+      "(a ∨ b) ∧ c",
+    ],
+    [
+      `
+      and or a
+          or b
+      and c`,
+      "(a ∨ b) ∧ c",
+    ],
+    [
+      `
+      ∧ if a then b else c
+      ∧ d`,
+      "(if a then b else c) ∧ d",
+    ],
+    [
+      `
+      ∧ match m { A: a,
+        B: b ∧ c }
+      ∧ d`,
+      "(match m { A: a, B: b ∧ c }) ∧ d",
+    ],
+    [
+      `
+      (∧ a
+       ∧ b)
+      ⇒ c`,
+      "(a ∧ b) ⇒ c",
+    ],
+    [
+      `
+      ∀ x ∈ S:
+        p(x)
+      ∧ q`,
+      "∀ x ∈ S: (p(x) ∧ q)",
+    ],
+    [
+      `
+      ∧ f(∧ a
+          ∧ b, {
+   ∨ c
+   ∨ d })
+      ∧ a`,
+      "f(a ∧ b, {c ∨ d}) ∧ a",
+    ],
+    [
+      ` ¬∧ a
+                    ∧ b`,
+      "¬(a ∧ b)",
+    ],
+    [
+      ` a = ∧ b
+                       ∧ c`,
+      "a = (b ∧ c)",
+    ],
+    [
+      `
+      ∧ a    // here
+  // and here
+
+      ∧ ∨ b
+          // and further in
+        ∨ c`,
+      "a ∧ (b ∨ c)",
+    ],
+    [
+      `
+      \t∧ a\r
+      \t∧ ∨ b\r
+      \t  ∨ c`,
+      "a ∧ (b ∨ c)",
+    ],
+    [" ∧ a ∧ b", "a ∧ b"],
+    [" a ⇒ b ⇒ c", "a ⇒ (b ⇒ c)"],
+  ])("%s", (text, meant) => {
+    expect(reading(text)).toBe(meant);
+  });
+
+  it.each([
+    [
+      "one column off",
+      `
+      ∧ ∀ x ∈ S: p(x)
+       ∧ q`,
+      "4:2 this `∧` is not in the column of its list | read as ∀ x ∈ S: p(x) ∧ q",
+    ],
+    [
+      "pasted behind a colon",
+      ` ∧ a
+         ∧ b`,
+      "3:4 this `∧` stands in column 4, the list's in column 14 | read as a ∧ b",
+    ],
+    [
+      "with another operator below",
+      `
+      ∧ a
+      ∧ b
+      ⇒ c`,
+      "5:1 `⇒` follows the list above | read as a ∧ b ⇒ c",
+    ],
+    [
+      "that is none",
+      `
+      a ∨ b
+      ∧ c`,
+      "4:1 `∧` begins a line, but continues only `b` | read as a ∨ (b ∧ c)",
+    ],
+    [
+      "below a quantifier",
+      `
+      ∀ x ∈ S: p(x)
+      ∧ q`,
+      "4:1 `∧` begins a line, but continues only `p(x)` | read as ∀ x ∈ S: p(x) ∧ q",
+    ],
+    [
+      "below a choice",
+      `
+      a = choose x in S where p(x)
+      ∧ q`,
+      "4:1 `∧` begins a line, but continues only `p(x)` | read as a = choose x in S where p(x) ∧ q",
+    ],
+    [
+      "of which one operator seems to continue a part",
+      `
+      a
+      ∧ b
+        ∨ c`,
+      "5:3 `∨` begins a line, but continues more than the line above | read as (a ∧ b) ∨ c",
+    ],
+    [
+      "with an item that stands left of it",
+      `
+        ∧ a =
+      b
+        ∧ c`,
+      "4:1 this belongs to the item of the `∧` above, but does not stand right of that `∧` | read as a = b ∧ c",
+    ],
+    [
+      "with half an item",
+      `
+      ∧ a ⇒
+      ∧ b`,
+      "3:3 this list is not laid out in columns | read as a ⇒ b",
+    ],
+    [
+      "indented with spaces and tabs",
+      `
+          ∧ a
+      \t∧ b`,
+      "4:2 how this line stands to the `∧` above depends on how wide a tab is | read as a ∧ b",
+    ],
+  ])("%s is deprecated", (_, text, complaint) => {
+    expect(reading(text)).toBe(complaint);
+  });
+});
+
+describe("`⇒ ⇔ ⇝ until` have no order among each other", () => {
+  const message = "side by side need parentheses: languages differ in which comes first";
+
+  it.each([
+    ["a ⇒ b ⇝ c", "(a ⇒ b) ⇝ c"],
+    ["a => b <=> c", "(a => b) <=> c"],
+    ["a ⇔ b until c ⇒ d", "a ⇔ (b until (c ⇒ d))"],
+  ])("%s is deprecated", (text, read) => {
+    expect(reading(` ${text}`)).toContain(`${message} | read as ${read}`);
+  });
+
+  it("is refused where they never had one", () => {
+    const [complaint, ...others] = complaintsOf("model M\nassume a ⇝ b until c");
+    expect(others).toEqual([]);
+    expect(complaint).toContain(message);
+    expect(complaint).toContain("write `(a ⇝ b) until c` or `a ⇝ (b until c)`");
+  });
+});
+
+it("a list that neither today's nor the earlier rules read is refused", () => {
+  expect(reading(" ¬∧ a\n   ∧ b")).toMatch(/^3:4 misleading-layout: this `∧` stands in column 4/);
+});
+
+it("a deprecated expression does not change how the next one is read", () => {
+  const file = parseCleanly("model M\ninvariant I:\n  ∧ a ⇒ b\n  ∧ c\nassume a ⇒ b ⇔ c");
+  expect(file.deprecations).toHaveLength(1);
+  expect(meaning(formulaIn(file))).toEqual(meaning(formulaOf("model M\ninvariant I: (a ⇒ b) ∧ c")));
+});

@@ -1,0 +1,41 @@
+/** The work before states are visited grows with the text, and not with its square: counted, not timed. */
+import { execFileSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import path from "node:path";
+import { build } from "esbuild";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { isSampled } from "../../sample.ts";
+import { texts } from "./texts.ts";
+
+const root = path.resolve(import.meta.dirname, "../../..");
+const folder = path.join(root, `node_modules/.cache/work-${process.pid}`);
+const names = Object.keys(texts).filter((_, at) => isSampled(at, 5));
+const counts = new Map<string, readonly number[]>();
+
+beforeAll(async () => {
+  await build({
+    entryPoints: ["count", "prepare"].map((name) => path.join(import.meta.dirname, `${name}.ts`)),
+    outdir: folder,
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    packages: "external",
+    logLevel: "silent",
+  });
+  // Optimised code does not count its calls, and when it takes over differs from run to run.
+  const output = execFileSync(process.execPath, ["--no-opt", path.join(folder, "count.js"), ...names], {
+    encoding: "utf8",
+  });
+  for (const line of output.trim().split("\n")) {
+    const { name, work } = JSON.parse(line) as { readonly name: string; readonly work: readonly number[] };
+    counts.set(name, work);
+  }
+}, 120_000);
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+it.each(names)("%s", (name) => {
+  const [few = 0, more = 0, most = 0] = counts.get(name) ?? [];
+  expect(more).toBeGreaterThan(few);
+  // Twice as many more take twice as much more; of the square, four times.
+  expect((most - more) / (more - few)).toBeLessThan(2.3);
+});

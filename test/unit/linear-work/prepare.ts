@@ -1,0 +1,10 @@
+/** Everything that happens before states are visited: reading, lowering, compiling, and what properties need. */
+import { checkModel } from "../../../src/checker/checker/check-model.ts";
+import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import { modelIn } from "../../fuzz/soundness/examine.ts";
+import { createFakeHost } from "../apps/cli/fake-host.ts";
+import { usualRequest } from "../checker/explore/liveness/check.ts";
+
+export async function prepare(text: string): Promise<void> {
+  await checkModel(createMachine(modelIn(text)), { ...usualRequest, maxStates: 2 }, createFakeHost(new Map()));
+}

@@ -1,0 +1,79 @@
+/**
+ * `byzantine-generals.spec` makes the calls of OM(m) in turn, and the code all at once, so the two can't go in lock-step. They are
+ * compared by whole behaviours: told the same lies, loyal generals send the same messages and decide the same.
+ */
+import { effectsOf, type Process } from "lockstep";
+import { expect, it } from "vitest";
+import type { Machine, State, Step } from "../../../src/checker/interpreter/index.ts";
+import { nodesOf } from "../../../src/conformance/lockstep/index.ts";
+import { createRandom } from "../../../src/conformance/simulation/random.ts";
+import generals from "../../../src/protocols/byzantine-generals/index.ts";
+import { machineOf } from "../../e2e/models/model.ts";
+import { isFull } from "../../sample.ts";
+
+type Choose = <Item>(items: readonly Item[]) => readonly Item[];
+type Letter = { readonly type: string; readonly from: string; readonly to: string; readonly [field: string]: unknown };
+
+/** Generals act in one order only: what is left to choose is what traitors say, or that they say nothing. */
+function* behaviours(machine: Machine, state: State, choose: Choose): Generator<readonly Step[]> {
+  const { steps } = machine.expand(state);
+  if (steps.length === 0) yield [];
+  else
+    for (const step of choose(steps.filter(({ label }) => label.self === steps[0]!.label.self)))
+      for (const rest of behaviours(machine, step.target, choose)) yield [step, ...rest];
+}
+
+/** Each round ends when all of its letters have come. */
+function battle({ model }: Machine, traitors: readonly string[], order: unknown, lies: readonly Letter[]) {
+  const code = generals.processes.General as Process;
+  const loyal = nodesOf(model, generals.processes).flatMap(({ me }) => (traitors.includes(me.name) ? [] : [me]));
+  const states = new Map(loyal.map((me) => [me.name, code.recover({}, me)]));
+  const toAll = (type: string) => loyal.map(({ name }): Letter => ({ type, order, from: "client", to: name }));
+  const rounds = [[...toAll("begin"), ...lies], ...loyal.map(() => toAll("endRound"))];
+  for (const letters of rounds)
+    for (const { to: from, ...input } of letters) {
+      const me = loyal.find(({ name }) => name === from)!;
+      const steps = [code.step(states.get(from), input, me) ?? []].flat();
+      states.set(from, steps[0]?.state ?? states.get(from));
+      for (const one of effectsOf({ steps }).sent)
+        if (one.type === "Oral" && states.has(one.to)) letters.push({ ...one, from });
+    }
+  return { states, told: rounds.flat().filter(({ type }) => type === "Oral") };
+}
+
+function compare(machine: Machine, steps: readonly Step[]): void {
+  const words = (state: State, name: string, owner?: string): readonly string[] =>
+    machine.show(state.get(machine.model.variables.find((one) => one.name === name)!, owner)).match(/\w+/g) ?? [];
+  const heard = steps.flatMap(({ label: { envelope }, target }) => {
+    if (!envelope) return [];
+    const { from, to, fields } = envelope;
+    return [{ type: "Oral", from, to, call: words(target, "calls").slice(1), order: machine.show(fields.get(0)!) }];
+  });
+  const end = steps.at(-1)!.target;
+  const traitors = words(end, "byzantine");
+  const lies = heard.filter(({ from }) => traitors.includes(from));
+  const { states, told } = battle(machine, traitors, words(end, "order")[0], lies);
+  const texts = (letters: readonly Letter[]) => letters.map(({ call, to, order }) => `${call} ${to} ${order}`).sort();
+  expect(texts(told)).toEqual(texts(heard));
+  for (const [name, { decision }] of states)
+    if (name !== "g1") expect(["Some", decision]).toEqual(words(end, "decision", name));
+}
+
+function compared(config: string, choose: Choose, times = 1): number {
+  const machine = machineOf("models/byzantine-generals.spec", { config });
+  const { states } = machine.initialStates();
+  const starts = Array.from({ length: times }, () => choose(states)).flat();
+  const all = starts.flatMap((state) => [...behaviours(machine, state, choose)]);
+  for (const steps of all) compare(machine, steps);
+  return all.length;
+}
+
+it("three generals do what the model does, whatever a traitor says", { timeout: 60_000 }, () => {
+  expect(compared("three", (all) => all)).toBe(32);
+});
+
+it.runIf(isFull)("so do four; and seven in OM(2), with lies at random", { timeout: 120_000 }, () => {
+  const random = createRandom(1);
+  expect(compared("default", (all) => all)).toBe(110);
+  expect(compared("deep", (all) => [random.pick(all)], 3)).toBe(3);
+});

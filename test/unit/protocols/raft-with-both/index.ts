@@ -1,0 +1,46 @@
+/**
+ * Raft with snapshots and changes of membership at once, for `check simulate` and `check cluster`. No model has both: that of
+ * snapshots gives it names, messages and faults, and neither lock-step nor traces are for it. All servers are founders.
+ */
+import type { Protocol } from "lockstep";
+import { contractOf } from "../../../../src/protocols/raft/contract.ts";
+import { dues as raftDues } from "../../../../src/protocols/raft/dues.ts";
+import { core, serverOf } from "../../../../src/protocols/raft/server.ts";
+import { timingOf } from "../../../../src/protocols/raft/timing.ts";
+import { properties, withSnapshotDues } from "../../../../src/protocols/raft-compaction/contract.ts";
+import compaction from "../../../../src/protocols/raft-compaction/index.ts";
+import { withSnapshots } from "../../../../src/protocols/raft-compaction/snapshots.ts";
+import { withMembershipDues } from "../../../../src/protocols/raft-membership/contract.ts";
+import membership from "../../../../src/protocols/raft-membership/index.ts";
+import { withMembership } from "../../../../src/protocols/raft-membership/server.ts";
+
+const dues = withMembershipDues(withSnapshotDues(raftDues));
+const { goal, workload, waits } = membership;
+
+const both: Protocol = {
+  ...compaction,
+  runs: { ...compaction.runs, Servers: 4 },
+  processes: { Server: serverOf(withMembership(withSnapshots(core))) },
+  contract: {
+    ...compaction.contract,
+    ...membership.contract,
+    ...contractOf(dues),
+    "§5.1: a snapshot has the latest configuration among the entries that it stands for": ({
+      me,
+      before,
+      input,
+      after,
+    }) => {
+      if (input?.type !== "takeSnapshot") return undefined;
+      const gone = [before.snapshot, ...before.log.slice(0, before.log.length - after.log.length)];
+      const due = gone.findLast((one) => one?.configuration)?.configuration ?? null;
+      return (after.snapshot?.configuration ?? null) === due ? undefined : `${me.name} does not keep ${due}`;
+    },
+  },
+  goal,
+  workload,
+  waits,
+  timing: timingOf(dues, waits),
+  properties: (parameters) => ({ ...membership.properties!(parameters), ...properties() }),
+};
+export default both;

@@ -1,0 +1,32 @@
+/** How the Byzantine generals are tried. */
+import { mistakes } from "../../../../src/protocols/byzantine-generals/mistakes.ts";
+import type { Subject } from "../subject.ts";
+
+const four = { Generals: 4, "restart.total": 0 };
+
+export const byzantineGenerals: Subject = {
+  code: ["calls.ts", "general.ts"],
+  searches: [
+    [{ "byzantine.who": "{g3}" }, 78],
+    [{}, 704],
+    [{ ...four, M: 2, "byzantine.who": "{g1, g3, g4}", "byzantine.forges": "{Oral}" }, 502],
+    [{ ...four, "byzantine.who": "{g4}" }, 554],
+  ],
+  seeds: 600,
+  runs: [{ Generals: 7, M: 2 }],
+  cluster: {
+    // No round ends, however slow the machine is; and so no traitor, who may be silent.
+    options: ["--wait", "round=3600000"],
+    script: "begin order=Attack g1; begin g2; kill g1; kill g2; start g1; start g2; begin order=Retreat g1; run",
+    // The commander remembers its first order, and ignores the second.
+    answers: /^g1 ignored it.*^Attack$/ms,
+    exit: 3,
+  },
+  mistakes,
+  explained: {
+    "calls.ts takesPart: drop operand 2": {
+      kind: "missed",
+      why: "a call below OM(0) fits into no message of the model, and the traitor names none: only the folder's test does",
+    },
+  },
+};

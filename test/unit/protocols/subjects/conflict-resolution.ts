@@ -1,0 +1,27 @@
+/** How conflict resolution is tried. */
+import { mistakes } from "../../../../src/protocols/conflict-resolution/mistakes.ts";
+import type { Subject } from "../subject.ts";
+
+export const conflictResolution: Subject = {
+  code: ["replica.ts", "policies.ts", "version-vector.ts"],
+  searches: [
+    [{ Writes: 1 }, 148],
+    [{}, 1636],
+    [{ policy: "LastWrite", "restart.total": 0 }, 377],
+    [{ policy: "FirstWrite", "restart.total": 0 }, 308],
+    [{ policy: "Custom", "restart.total": 0 }, 360],
+  ],
+  further: [{ Replicas: 3, Writes: 1, "restart.total": 0 }],
+  seeds: 1500,
+  runs: [{ policy: "LastWrite" }, { policy: "FirstWrite" }, { policy: "Custom" }],
+  cluster: {
+    options: ["--nodes", "2"],
+    // Nobody but n1 can have heard of the write when it is killed.
+    script: [
+      "kill n2; ann: write sequence=1 value=tea n1; kill n1; start n1; ann: read sequence=2 n1",
+      "start n2; run",
+    ].join("; "),
+    answers: /^n1: holds sequence=2 values=\["tea"\]/m,
+  },
+  mistakes,
+};

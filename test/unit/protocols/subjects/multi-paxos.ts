@@ -1,0 +1,30 @@
+/** How Multi-Paxos is tried. */
+import { mistakes } from "../../../../src/protocols/multi-paxos/mistakes.ts";
+import { equivalent, type Subject } from "../subject.ts";
+
+const calm = { "restart.total": 0 };
+
+export const multiPaxos: Subject = {
+  code: ["acceptor.ts", "learner.ts", "node.ts", "proposer.ts", "state.ts", "store.ts"],
+  // Majorities; crashes; rivals and catching up; gaps.
+  searches: [
+    [{ ...calm, Servers: 1, Acceptors: 3 }, 171],
+    [{ Servers: 1, Rounds: 2 }, 125],
+    [calm, 224],
+    [{ ...calm, Slots: 2, Window: 2, Commands: 1, News: 0 }, 1583],
+  ],
+  seeds: 150,
+  runs: [
+    { Servers: 5, Acceptors: 5, Window: 2, Batch: 2 },
+    { Window: 1, Batch: 1 },
+  ],
+  bounds: { 2: { Slots: 64, Commands: 64 }, 3: { Slots: 16, Commands: 16 } },
+  cluster: {
+    script: "put kept yes; load 4 2; kill p1; load 4 2; kill p2; kill p3; start p1; start p3; get kept",
+    answers: /^"?yes"?$/m,
+  },
+  mistakes,
+  explained: {
+    "proposer.ts proposer.Promise: shift boundary 1": equivalent("in a slot, proposals of one number have one value"),
+  },
+};

@@ -1,0 +1,23 @@
+/** How multi-primary replication is tried. */
+import { mistakes } from "../../../../src/protocols/multi-primary/mistakes.ts";
+import { equivalent, type Subject } from "../subject.ts";
+
+export const multiPrimary: Subject = {
+  code: ["database.ts", "primary.ts", "write-log.ts"],
+  searches: [
+    [{ Writes: 1 }, 81],
+    [{ Writes: 1, Waits: true, "restart.total": 1 }, 924],
+    [{}, 2033],
+  ],
+  seeds: 100,
+  runs: [{ Waits: true }],
+  cluster: {
+    options: ["--nodes", "2", "--set", "Waits=True"],
+    script: "put kept yes; load 4 2; kill p1; kill p2; start p1; start p2; get kept",
+    answers: /^yes$/m,
+  },
+  mistakes,
+  explained: {
+    "write-log.ts emptyLog: drop field 4": equivalent("it only goes to `extended`, which makes `full` anew"),
+  },
+};

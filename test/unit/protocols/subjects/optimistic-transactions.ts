@@ -1,0 +1,22 @@
+/** How optimistic transactions are tried. */
+import { mistakes } from "../../../../src/protocols/optimistic-transactions/mistakes.ts";
+import type { Subject } from "../subject.ts";
+
+const all = (command: string) => ["c1", "s1", "s2"].map((node) => `${command} ${node}`).join("; ");
+
+export const optimisticTransactions: Subject = {
+  code: ["coordinator.ts", "store.ts", "transaction.ts", "pages.ts"],
+  searches: [
+    [{ Coordinators: 1, Stores: 1, Pages: 1 }, 200],
+    [{ "restart.total": 0 }, 652],
+    [{ Coordinators: 1, Stores: 1, Pages: 1, Attempts: 2, "restart.total": 0 }, 677],
+    [{ Coordinators: 1 }, 476],
+  ],
+  seeds: 700,
+  cluster: {
+    options: ["--set", "Coordinators=1", "--set", "Stores=2", "--wait", "patience=600000"],
+    script: `load 10 3; put x kept; ${all("kill")}; ${all("start")}; get x; get y`,
+    answers: /^kept$/m,
+  },
+  mistakes,
+};

@@ -1,0 +1,27 @@
+/** How the PN-counter is tried. */
+import { mistakes } from "../../../../src/protocols/pn-counter/mistakes.ts";
+import type { Subject } from "../subject.ts";
+
+export const pnCounter: Subject = {
+  code: ["replica.ts", "counter.ts"],
+  searches: [
+    [{ MaxCount: 1 }, 228],
+    [{}, 1732],
+  ],
+  further: [
+    { Guarded: true, InFlight: 2, "restart.total": 0 },
+    { Replicas: 3, MaxCount: 1, "restart.total": 0 },
+  ],
+  seeds: 150,
+  runs: [{ Guarded: true }],
+  cluster: {
+    options: ["--nodes", "2"],
+    // Nobody but n1 can have heard of the updates when it is killed; the second one is asked for twice.
+    script: [
+      "kill n2; ann: increment sequence=1 amount=7 n1; ann: decrement sequence=2 amount=2 n1; kill n1; start n1",
+      "ann: decrement sequence=2 amount=2 n1; ann: read sequence=3 n1; start n2; run",
+    ].join("; "),
+    answers: /^n1: counted sequence=3 value=5\b/m,
+  },
+  mistakes,
+};

@@ -1,0 +1,26 @@
+/** How quorum replication is tried. */
+import { mistakes } from "../../../../src/protocols/quorum-replication/mistakes.ts";
+import type { Subject } from "../subject.ts";
+
+export const quorumReplication: Subject = {
+  code: ["coordinator.ts", "replica.ts"],
+  // One operation; majorities and repair; late messages; rivals, with R + W ≤ N; two kinds of repair in the background; crashes.
+  searches: [
+    [{ Replicas: 2, Operations: 1 }, 89],
+    [{}, 680],
+    [{ Replicas: 1, InFlight: 2 }, 190],
+    [{ Replicas: 2, Coordinators: 2, reads: "One", writes: "One" }, 2541],
+    [{ Replicas: 2, reads: "One", writes: "All", AwaitsRepair: false }, 117],
+    [{ Replicas: 2, reads: "All", writes: "One" }, 181],
+    [{ Replicas: 2, "restart.total": 1 }, 695],
+  ],
+  seeds: 100,
+  runs: [{ reads: "One", writes: "All" }, { reads: "All", writes: "One" }, { Replicas: 4 }],
+  cluster: {
+    options: ["--set", "Coordinators=1"],
+    // Of the two that are asked in the end, one has never heard of the write.
+    script: "load 9 2; kill r3; write tea; kill r1; kill r2; kill c1; start c1; start r2; start r3; read",
+    answers: /^"?tea"?$/m,
+  },
+  mistakes,
+};

@@ -1,0 +1,50 @@
+/** How Raft with snapshots is tried. */
+
+import type { ServerState } from "../../../../src/protocols/raft/types.ts";
+import { mistakes } from "../../../../src/protocols/raft-compaction/mistakes.ts";
+import type { Subject } from "../subject.ts";
+import { inTurn, overwritten, parts } from "./raft-bounds.ts";
+
+const leads = (s1: ServerState) => inTurn(s1) && s1.commitIndex <= 1;
+const acknowledges = (s2: ServerState) =>
+  inTurn(s2) && s2.currentTerm <= 1 && s2.log.length <= 1 && s2.commitIndex === 0;
+
+export const raftCompaction: Subject = {
+  code: ["snapshots.ts", "../raft/log.ts"],
+  searches: [
+    [{ Servers: 2, "restart.total": 1 }, 234],
+    // s3 lags behind: with a crash; with an entry beyond the snapshot; as a candidate of the next term.
+    [{ "restart.total": 1 }, 384, parts(leads, acknowledges, (s3) => !s3.votedFor && s3.log.length === 0)],
+    [{ MaxLog: 2 }, 761, parts(leads, acknowledges, (s3) => !s3.votedFor)],
+    [
+      { MaxElections: 2, "loss.total": 0 },
+      123,
+      parts(leads, acknowledges, (s3) => s3.log.length === 0 && (!s3.votedFor || s3.currentTerm === 2)),
+    ],
+    [{ MaxLog: 2, MaxElections: 2, "loss.total": 0 }, 386, overwritten(1)],
+    // s3 has applied more than the snapshot stands for, and s1 has not heard of it.
+    [
+      { MaxLog: 2 },
+      214,
+      parts(
+        (s1) => inTurn(s1) && s1.matchIndex.s3 === 0,
+        (s2) => inTurn(s2) && s2.log.length !== 1 && s2.commitIndex === 0,
+        (s3) => !s3.votedFor && s3.log.length !== 1 && !s3.snapshot,
+      ),
+    ],
+  ],
+  seeds: 150,
+  bounds: { 1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16 }, 2: { MaxTerm: 4, MaxLog: 64 }, 3: { MaxLog: 32 } },
+  cluster: {
+    // s3 has missed everything, and is needed for a majority.
+    script: "kill s3; put kept 4711; load 10 1; kill s1; kill s2; start s2; start s3; get kept",
+    answers: /^4711$/m,
+  },
+  mistakes,
+  explained: {
+    "snapshots.ts snapshotOf: drop field 4": {
+      kind: "missed",
+      why: "it shows only where the members change, too: see raft-with-both.test.ts",
+    },
+  },
+};

@@ -1,0 +1,41 @@
+/** How Raft with changes of membership is tried. */
+import { mistakes } from "../../../../src/protocols/raft-membership/mistakes.ts";
+import type { Subject } from "../subject.ts";
+import { overwritten, parts } from "./raft-bounds.ts";
+
+const joint = { method: "JointConsensus" };
+const room = (MaxTerm: number, MaxLog: number) => ({
+  MaxTerm,
+  MaxLog,
+  Values: MaxLog,
+  MaxElections: 99,
+  MaxChanges: 99,
+});
+
+export const raftMembership: Subject = {
+  code: ["changes.ts", "server.ts"],
+  searches: [
+    [{ MaxLog: 1 }, 104],
+    [{ Founders: 1, "loss.total": 0 }, 192],
+    [{ ...joint, "loss.total": 0 }, 422],
+    [
+      { ...joint, MaxLog: 1, MaxElections: 2, "restart.total": 1 },
+      931,
+      parts(
+        () => true,
+        (s2) => s2.role === "Follower",
+      ),
+    ],
+    [{ ...joint, Servers: 3, Founders: 3, MaxLog: 1, MaxElections: 2, "loss.total": 0 }, 710, overwritten(0)],
+  ],
+  seeds: 100,
+  runs: [{ ...joint, Servers: 5 }, { "crash.total": 1 }],
+  bounds: { 1: room(16, 16), 2: room(32, 64), 3: room(16, 32) },
+  cluster: {
+    // The only founder leads, so it is the one to ask. After the next two writes it has handed over, and never comes back.
+    options: ["--nodes", "3", "--set", "Founders=1", "--set", "method=JointConsensus"],
+    script: 'put x 4711; reconfigure members=["s2","s3"] s1; put y 1; put y 2; kill s1; kill s2; start s2; get x',
+    answers: /^4711$/m,
+  },
+  mistakes,
+};

@@ -1,0 +1,50 @@
+/** How Raft is tried. */
+import { mistakes } from "../../../../src/protocols/raft/mistakes.ts";
+import { equivalent, type Subject } from "../subject.ts";
+import { overwritten, parts } from "./raft-bounds.ts";
+
+const calm = { "restart.total": 0, "loss.total": 0 };
+
+export const raft: Subject = {
+  // `log.ts` is mutated with snapshots, which most of it is for.
+  code: ["commitment.ts", "election.ts", "replication.ts", "server.ts", "state.ts", "store.ts"],
+  searches: [
+    [{ MaxElections: 1 }, 298],
+    [{}, 2008],
+    [{ MaxLog: 2, InFlight: 2, MaxElections: 1, ...calm }, 2015],
+    [{ Servers: 3, MaxTerm: 3, MaxElections: 3, ...calm }, 481, overwritten(0)],
+    // Requests for votes overtake each other.
+    [
+      { InFlight: 2, ...calm },
+      28,
+      parts(
+        (s1) => s1.role !== "Leader",
+        (s2) => s2.role === "Follower",
+      ),
+    ],
+  ],
+  further: [{ InFlight: 2, "loss.total": 0 }, { Servers: 3 }],
+  seeds: 100,
+  // Of three servers, one that votes makes a leader: no candidate collects votes.
+  runs: [{ Servers: 5 }, { "crash.total": 1 }],
+  bounds: {
+    1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16, Values: 16 },
+    2: { MaxTerm: 4, MaxElections: 4, MaxLog: 64, Values: 64 },
+    3: { MaxLog: 32, Values: 32 },
+  },
+  cluster: {
+    script: "load 20 2; put x 4711; kill s1; kill s2; kill s3; start s1; start s2; get x",
+    answers: /^4711$/m,
+  },
+  mistakes,
+  explained: {
+    "commitment.ts commitment.apply: drop early return 2": {
+      kind: "missed",
+      why: "only with changes of membership are there entries without a command",
+    },
+    "commitment.ts advanceCommitIndex: shift boundary 2": equivalent(
+      "it looks again at an entry that is committed already, and nothing is taken back",
+    ),
+  },
+  mindsEveryEffect: true,
+};

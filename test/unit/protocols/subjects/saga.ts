@@ -1,0 +1,25 @@
+/** How sagas are tried. */
+import { mistakes } from "../../../../src/protocols/saga/mistakes.ts";
+import { equivalent, type Subject } from "../subject.ts";
+
+export const saga: Subject = {
+  code: ["coordinator.ts", "log.ts", "service.ts"],
+  searches: [
+    [{ Sagas: 1 }, 265],
+    [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 4595],
+    [{}, 15168],
+  ],
+  seeds: 2000,
+  cluster: {
+    options: ["--set", "Sagas=2", "--set", "Steps=2", "--set", "Places=1", "--wait", "deadline=600000"],
+    // The coordinator is killed as it compensates. Each `run` holds the ends against the seats.
+    script: "kill t2; beginSaga saga1; abortSaga saga1; kill saga1; start saga1; start t2; run; kill t1; start t1; run",
+    answers: /^(saga1 Aborted, saga2 \w+)$[\s\S]*^\1$/m,
+  },
+  mistakes,
+  explained: {
+    "coordinator.ts coordinator.step.Refuse: drop operand 1": equivalent(
+      "while a saga runs, earlier services have it as Done and never refuse it, and later ones have not been asked",
+    ),
+  },
+};

@@ -1,0 +1,22 @@
+/** How two-phase commit is tried. */
+import { mistakes } from "../../../../src/protocols/two-phase-commit/mistakes.ts";
+import type { Explained, Subject } from "../subject.ts";
+
+const ofInputs: Explained = { kind: "missed", why: "it says what may come from outside: no step of a node differs" };
+
+export const twoPhaseCommit: Subject = {
+  code: ["coordinator.ts", "resource-manager.ts"],
+  searches: [
+    [{ Managers: 2 }, 704],
+    [{}, 5215],
+  ],
+  seeds: 500,
+  cluster: {
+    options: ["--wait", "patience=600000"],
+    script: "prepare r1; prepare r2; prepare r3; run; kill coordinator; start coordinator; outcome coordinator",
+    answers: /^coordinator: outcome outcome="Committed"$/m,
+  },
+  mistakes,
+  explained: { "coordinator.ts coordinator: drop field 7": ofInputs },
+  mindsEveryEffect: true,
+};

@@ -1,0 +1,22 @@
+/** How vector clocks are tried. */
+import { mistakes } from "../../../../src/protocols/vector-clocks/mistakes.ts";
+import { equivalent, type Subject } from "../subject.ts";
+
+export const vectorClocks: Subject = {
+  code: ["site.ts", "vector.ts"],
+  // Crashes; a conflict and its end; news at second hand.
+  searches: [
+    [{ Events: 2, "restart.total": 1 }, 120],
+    [{}, 919],
+    [{ Sites: 3, Events: 3 }, 421],
+  ],
+  seeds: 100,
+  cluster: {
+    options: ["--nodes", "2"],
+    // Nobody but n1 can have heard of the update when it is killed.
+    script: "kill n2; ann: update content=tea n1; kill n1; start n1; bob: read n1",
+    answers: /^n1: holds .*"tea".* bob$/m,
+  },
+  mistakes,
+  explained: { "vector.ts join: drop field 2": equivalent("every caller's first vector has an entry for each site") },
+};

@@ -1,0 +1,135 @@
+/**
+ * What every protocol goes through: lock-step to the end, simulated runs and their traces, real processes, planted mistakes and
+ * some mutants. Each has a test file of its own, so that they run side by side.
+ */
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { promisify } from "node:util";
+import { Range } from "immutable";
+import { lockstep, type Protocol, simulate } from "lockstep";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { main } from "../../../src/apps/cli/main.ts";
+import { disk } from "../../../src/node/host.ts";
+import { isCaught, verdictsOfTraces } from "../../fuzz/mutation/catchers.ts";
+import { load, loadEdited } from "../../fuzz/mutation/load.ts";
+import { mutantsOf, sampleOf } from "../../fuzz/mutation/mutants.ts";
+import { isFull } from "../../sample.ts";
+import { createFakeHost } from "../apps/cli/fake-host.ts";
+import { bundleProgram } from "../conformance/cluster/program.ts";
+import { hold, verdictOf } from "../conformance/logs/logs.ts";
+import { modelPathOf, simulatorIn } from "../conformance/simulation/simulators.ts";
+import type { Settings, Subject } from "./subject.ts";
+import { explained, subjects } from "./subjects.ts";
+
+const root = path.resolve(import.meta.dirname, "../../..");
+/** Every line of a trace is explained. The model's invariants, which its own checks decide, are sampled more thinly than usual. */
+const limits = { work: 300_000 };
+/** Nodes use no certificates, and Node would read them at each start. */
+const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+const sample = <Item>(items: readonly Item[]): readonly Item[] => (isFull ? items : items.slice(0, 1));
+const search = (protocol: Protocol, [set, , within = protocol.within]: Subject["searches"][number]) =>
+  lockstep({ ...protocol, within, set: { ...protocol.set, ...set } });
+
+/** The card of the first attempt that fails, in one line. */
+async function firstCard<Item>(items: readonly Item[], attempt: (item: Item) => Promise<unknown>): Promise<string> {
+  try {
+    for (const item of items) await attempt(item);
+    return "";
+  } catch (problem) {
+    return (problem as Error).message.replace(/\s+/g, " ");
+  }
+}
+
+function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds: Iterable<number>) {
+  for (const runs of clusters) {
+    const tried = { ...protocol, runs };
+    const simulator = simulatorIn(tried);
+    for (const seed of seeds) {
+      const { violation } = simulator.run(seed);
+      if (violation) return { tried, seed, text: `${violation.rule} ${violation.why}` };
+    }
+  }
+  return undefined;
+}
+
+export async function trial(name: string): Promise<void> {
+  const { searches, seeds, runs = [], traced = [1, 2, 3], bounds, cluster, mistakes } = subjects[name]!;
+  const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
+  const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
+
+  describe(name, { timeout: 300_000 }, () => {
+    // First: lock-step gives the code its data in other orders of fields, after which V8 runs it more slowly.
+    it("keeps its rules in simulated runs", async () => {
+      expect(seeds).toBeGreaterThanOrEqual(100);
+      for (const [at, runs] of sample(clusters).entries()) {
+        const tenths = at > 0 ? 1 : 11 - clusters.length;
+        const share = Math.ceil(isFull ? (seeds * tenths) / 10 : seeds / 50);
+        const { operations } = await simulate({ ...protocol, runs }, { seeds: share });
+        if (protocol.object) expect(operations).toBeGreaterThan(share);
+      }
+    });
+
+    it("does in lock-step only what its model can, and all of that", async () => {
+      const reports = [];
+      for (const one of sample(searches)) reports.push(await search(protocol, one));
+      expect(reports.map(({ pairs }) => pairs)).toEqual(sample(searches).map(([, pairs]) => pairs));
+      const never = reports.map(({ never }) => never).reduce((all, some) => all.filter((one) => some.includes(one)));
+      if (isFull) expect(never).toEqual([]);
+    });
+
+    it.runIf(isFull)("leaves traces that are behaviours of its model", () => {
+      expect([...verdictsOfTraces(protocol, traced, limits, bounds)]).toEqual(["accepted", "accepted", "accepted"]);
+    });
+
+    it.runIf(isFull)("runs as processes", async () => {
+      const folder = mkdtempSync(path.join(tmpdir(), "lockstep-trial-"));
+      onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+      const { file } = await bundleProgram();
+      const { options = [], script, answers, exit = 0 } = cluster;
+      const args = [file, "cluster", name, ...options, "--trace-dir", "run", "--do", script];
+      const { stdout, code = 0 } = await promisify(execFile)(process.execPath, args, { cwd: folder, env }).catch(
+        (ended) => ended,
+      );
+      expect([code, stdout]).toEqual([exit, expect.stringMatching(answers)]);
+      const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
+      expect(verdictOf(hold(modelPathOf(protocol), trace, { limits, mapping: { bounds: cluster.bounds } }))).toBe(
+        "accepted",
+      );
+      const history = ["history", path.join(folder, "run/clients.jsonl"), "--object", String(protocol.object)];
+      if (protocol.object)
+        expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);
+    });
+
+    it.each(sample(Object.entries(mistakes)))("is found out when %s", async (_what, mistake) => {
+      const { edits, processes, shows, by, lacks } = mistake;
+      const edited = edits ? await loadEdited(root, name, edits) : protocol;
+      const wrong = { ...edited, processes: { ...edited.processes, ...processes } };
+      const inLockStep = (tried: Protocol) => firstCard(searches.slice(mistake.search), (one) => search(tried, one));
+      if (by !== "simulation") {
+        const card = await inLockStep(wrong);
+        expect(card).toContain(mistake.isUndecided ? "undecided: reaches its goal" : "✗");
+        expect(card).toContain(shows);
+      }
+      if (by === "simulation" || (by === "both" && isFull)) {
+        const among = (tried: Iterable<number>) => firstViolation(wrong, clusters, tried);
+        const found = (mistake.seed && among([mistake.seed])) || among(Range(1, Math.max(seeds, 200) + 1));
+        expect(found, "a run that breaks a rule").toBeDefined();
+        // For its card a run is shortened, which takes hundreds of runs more.
+        if (by === "simulation" && !found!.text.includes(shows))
+          expect(await firstCard([found!], ({ tried, seed }) => simulate(tried, { seed, seeds: 1 }))).toContain(shows);
+      }
+      if (lacks !== undefined) expect(await inLockStep({ ...wrong, contract: {} })).toContain(lacks);
+    });
+
+    it.runIf(isFull)("has five of its mutants caught", async () => {
+      const hundred = sampleOf(mutantsOf(root, name), 100, 1);
+      // Explaining another mutant leaves these five as they are.
+      const five = Range(5, 101)
+        .map((count) => sampleOf(hundred, count, 1).filter((mutant) => !(mutant.name in explained)))
+        .find(({ length }) => length === 5);
+      for (const mutant of five!) expect(await isCaught(() => load(root, name, mutant), name), mutant.name).toBe(true);
+    });
+  });
+}
