@@ -67,10 +67,10 @@ const { outputFiles, metafile } = await build({
   },
   // What cores import gets a small part of its own this way, which the bundler of a user can take without the checker.
   stdin: {
-    contents: ["lockstep/definition/rules", "lockstep/definition/effects", "runtime/same-data"]
+    contents: ["definition/rules", "definition/effects", "runtime/same-data"]
       .map((name) => `export * from "./${name}.ts";`)
       .join(""),
-    resolveDir: "src",
+    resolveDir: "src/conformance/protocol",
   },
   outdir: folder,
   bundle: true,

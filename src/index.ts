@@ -9,7 +9,7 @@ export type { Mistake, ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
 export { type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
-export type { ModelEvent } from "./conformance/index.ts";
+export type { ModelEvent } from "./conformance/logs/index.ts";
 export {
   type Ask,
   type Call,
@@ -32,6 +32,6 @@ export {
   type Step,
   type Turn,
   type Workload,
-} from "./conformance/lockstep/index.ts";
+} from "./conformance/protocol/definition/index.ts";
 export { isSame, type PersistentMap, persistentMap } from "./conformance/protocol/runtime/index.ts";
 export type { CheckItem } from "./output/report/index.ts";

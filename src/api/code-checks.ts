@@ -1,5 +1,7 @@
 /** What `lockstep` and `simulate` share: their limits, and the `checks` of their results and errors. */
-import type { CodeWarning, Stop } from "../conformance/lockstep/index.ts";
+
+import type { Stop } from "../conformance/lockstep/index.ts";
+import type { CodeWarning } from "../conformance/protocol/definition/index.ts";
 import { stoppedWhileLoading } from "../output/report/conform/index.ts";
 import { type Checked, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";

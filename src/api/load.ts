@@ -1,7 +1,7 @@
 /** `load("lock.spec")`: a model for those who write tools of their own: where it starts, how it goes on, and why not otherwise. */
 
 import { createMachine } from "../checker/interpreter/index.ts";
-import { explainEvent, type ModelEvent } from "../conformance/index.ts";
+import { explainEvent, type ModelEvent } from "../conformance/logs/index.ts";
 import { reasonLines } from "../output/report/conform/index.ts";
 import { callerOf } from "./caller.ts";
 import type { ModelOptions } from "./internal/jobs.ts";

@@ -2,15 +2,9 @@
  * `lockstep("lock.spec", { Server: server })`: holds code against a model, in every state that the two can be in together. It
  * rejects with the card of the first step that the model can't do, at the line that has called it.
  */
-import {
-  type Loose,
-  type Model,
-  type Options,
-  type ProcessesOf,
-  type Protocol,
-  problemWithReplayFormat,
-  type Report,
-} from "../conformance/lockstep/index.ts";
+
+import { problemWithReplayFormat } from "../conformance/lockstep/index.ts";
+import type { Loose, Model, Options, ProcessesOf, Protocol, Report } from "../conformance/protocol/definition/index.ts";
 import { comparisonText } from "../output/report/conform/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";

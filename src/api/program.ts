@@ -1,6 +1,6 @@
 /** `program("python3 server.py")`: a process whose code is a program, in any language. */
 import { dirname, resolve } from "node:path";
-import type { Process } from "../conformance/lockstep/index.ts";
+import type { Process } from "../conformance/protocol/definition/index.ts";
 import { programIn } from "../node/program.ts";
 import { callerOf, errorAt } from "./caller.ts";
 

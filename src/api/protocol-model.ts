@@ -1,6 +1,6 @@
 /** What functions of the library that take a protocol have in common: where its model lies. */
 import { resolve } from "node:path";
-import { type Protocol, problemWithDefinition } from "../conformance/lockstep/index.ts";
+import { type Protocol, problemWithDefinition } from "../conformance/protocol/definition/index.ts";
 import { fileOfModel, pathOfProtocolModel } from "../node/model-path.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";

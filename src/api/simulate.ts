@@ -1,5 +1,5 @@
 /** `simulate(protocol)`: simulated runs as a test, which fails with what led to a broken rule. */
-import type { CodeWarning, Options, Protocol } from "../conformance/lockstep/index.ts";
+import type { CodeWarning, Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds } from "../conformance/simulation/index.ts";
 import { simulatedChecks, simulatedRunsText } from "../output/report/conform/index.ts";
 import { allHold, printableLines } from "../output/report/index.ts";

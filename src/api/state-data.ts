@@ -6,8 +6,8 @@
 import type { Json, MessageView, Variables } from "../base/log/index.ts";
 import type { Trace } from "../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../checker/interpreter/index.ts";
-import { Misread } from "../conformance/index.ts";
 import { Values } from "../conformance/lockstep/index.ts";
+import { Misread } from "../conformance/logs/index.ts";
 import type { Field, Model, Variable } from "../language/ir/index.ts";
 
 /** A state as plain data: numbers, names, lists and objects, as in a log. */

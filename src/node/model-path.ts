@@ -4,7 +4,7 @@
  */
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Model, Protocol } from "../conformance/lockstep/index.ts";
+import type { Model, Protocol } from "../conformance/protocol/definition/index.ts";
 import type { Host } from "./host.ts";
 import { shortest } from "./whereabouts.ts";
 

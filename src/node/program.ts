@@ -1,5 +1,7 @@
 /** The code of a process as a program: what a command means, where it runs, and how long it may take to answer. */
-import { type Process, programProcess } from "../conformance/lockstep/index.ts";
+
+import { programProcess } from "../conformance/lockstep/index.ts";
+import type { Process } from "../conformance/protocol/definition/index.ts";
 import { Coprocess } from "./coprocess.ts";
 
 /** Enough to start on a busy computer; who takes longer is taken to hang. */

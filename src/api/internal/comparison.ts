@@ -5,11 +5,11 @@ import {
   type CodeAndModel,
   compareWithModel,
   type PartingScene,
-  type Protocol,
   problemWithMessages,
   problemWithPlay,
   type Stop,
 } from "../../conformance/lockstep/index.ts";
+import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { Complaint } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../node/files.ts";
 import { type ComparisonResult, comparisonResult } from "../../output/report/conform/index.ts";

@@ -4,7 +4,7 @@
  */
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
-import { type Protocol, problemWithDefinition } from "../../conformance/lockstep/index.ts";
+import { type Protocol, problemWithDefinition } from "../../conformance/protocol/definition/index.ts";
 import type { Host } from "../../node/host.ts";
 import { fileOfModel, pathOfProtocolModel } from "../../node/model-path.ts";
 import { importOwn, ownProtocol, ownProtocols } from "../../node/own-modules.ts";

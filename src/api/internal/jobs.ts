@@ -2,7 +2,7 @@
 
 import { type Diagnostic, worthTelling } from "../../base/source/index.ts";
 import { type Job, selectJobs } from "../../checker/checker/index.ts";
-import { boundingParameters } from "../../conformance/index.ts";
+import { boundingParameters } from "../../conformance/logs/index.ts";
 import { link } from "../../language/ir/index.ts";
 import { namesIn } from "../../language/syntax/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";

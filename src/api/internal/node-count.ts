@@ -1,7 +1,7 @@
 /** `--nodes N` in the words of a model: the values of its parameters with which it has so many. */
 
 import { type Diagnostic, mistakesOfSize, type RuleId } from "../../base/source/index.ts";
-import type { Protocol } from "../../conformance/lockstep/index.ts";
+import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { type Model, settingName } from "../../language/ir/index.ts";
 import { namesIn, type Unit } from "../../language/syntax/index.ts";
 import { parseSettings } from "./settings.ts";

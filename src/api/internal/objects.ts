@@ -1,14 +1,9 @@
 /** The object that somebody names: one of the package's files, or a file of their own. */
 
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
-import {
-  likelyObject,
-  type Operation,
-  objectByValues,
-  type Specification,
-  specificationOf,
-} from "../../conformance/index.ts";
-import type { Protocol } from "../../conformance/lockstep/index.ts";
+import type { Operation, Specification } from "../../conformance/histories/index.ts";
+import { likelyObject, objectByValues, specificationOf } from "../../conformance/histories/objects/index.ts";
+import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { link, objectsIn } from "../../language/ir/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";
 import { pathOfModel } from "../../node/model-path.ts";

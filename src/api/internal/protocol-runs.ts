@@ -4,8 +4,8 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { boundingParameters } from "../../conformance/index.ts";
 import { problemWithLiars, problemWithMessages, problemWithPlay } from "../../conformance/lockstep/index.ts";
+import { boundingParameters } from "../../conformance/logs/index.ts";
 import { hasRules, type Models, type Simulator, simulatorOf } from "../../conformance/simulation/index.ts";
 import { link, type Model } from "../../language/ir/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";

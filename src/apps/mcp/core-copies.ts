@@ -7,7 +7,7 @@ import { compileFunction } from "node:vm";
 import type { createJiti } from "jiti";
 import { defaultOf } from "../../api/internal/definition.ts";
 import { applyEdits, type SourceEdit } from "../../base/source/index.ts";
-import type { Protocol } from "../../conformance/lockstep/index.ts";
+import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { readSource } from "../../node/files.ts";
 import type { Host } from "../../node/host.ts";
 import { isOwn } from "../../node/own-modules.ts";

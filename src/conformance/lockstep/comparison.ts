@@ -2,8 +2,8 @@
 
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { withoutBounds, withoutGhosts } from "../index.ts";
-import type { Protocol } from "../protocol/definition/protocol.ts";
+import { withoutBounds, withoutGhosts } from "../logs/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import { accountOfParting, briefAccountOfParting, type PartingAccount } from "./account.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { nodesOf } from "./code/membership.ts";

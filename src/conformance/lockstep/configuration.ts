@@ -2,9 +2,8 @@
 
 import { closest } from "../../base/source/index.ts";
 import type { Fault, Model } from "../../language/ir/index.ts";
-import { optionalParts } from "../protocol/definition/parts.ts";
-import type { Processes } from "../protocol/definition/process.ts";
-import type { Goal, Protocol } from "../protocol/definition/protocol.ts";
+import type { Goal, Processes, Protocol } from "../protocol/definition/index.ts";
+import { optionalParts } from "../protocol/definition/index.ts";
 
 /** What befalls a node, and so all of its processes. */
 const together: ReadonlySet<Fault["kind"]> = new Set(["crash", "restart", "pause", "byzantine"]);

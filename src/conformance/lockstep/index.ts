@@ -1,12 +1,5 @@
 /** Anybody's code beside anybody's model, in every state that the two can be in together. */
 
-export { type Effects, effectsOf } from "../protocol/definition/effects.ts";
-export { clientObjectOf } from "../protocol/definition/object.ts";
-export { problemWithDefinition } from "../protocol/definition/parts.ts";
-export type * from "../protocol/definition/process.ts";
-export type * from "../protocol/definition/protocol.ts";
-export { type Rules, rules, type Turn } from "../protocol/definition/rules.ts";
-export type { Loose, Model, ProcessesOf } from "../protocol/definition/typed-model.ts";
 export { accountOfParting, briefAccountOfParting, type PartingAccount } from "./account.ts";
 export { isActiveStep } from "./activity.ts";
 export { calmStory } from "./calm-story.ts";

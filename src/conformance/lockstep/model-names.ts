@@ -1,6 +1,6 @@
 /** The names that a model has for what the nodes of a kind do: for the traces of simulated runs and processes. */
 import type { Model } from "../../language/ir/index.ts";
-import type { Me } from "../protocol/definition/process.ts";
+import type { Me } from "../protocol/definition/index.ts";
 import type { ModelNames } from "../protocol/runtime/index.ts";
 import { comparedVariables } from "./code/compared-fields.ts";
 

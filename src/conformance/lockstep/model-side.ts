@@ -5,7 +5,7 @@
 
 import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
-import { isAsked, otherParameters } from "../index.ts";
+import { isAsked, otherParameters } from "../logs/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { Deed, Input } from "./code/node.ts";
 import { widenedDeed, widenedEnvelope, widenedState } from "./code/widening.ts";

@@ -1,6 +1,6 @@
 /** What comes of something that happens in a pair: another pair, the end of what the model allows, or where the two part. */
 import type { State } from "../../checker/interpreter/index.ts";
-import type { Protocol } from "../protocol/definition/protocol.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import { Complaint, complaintOf } from "../protocol/runtime/index.ts";
 import type { Calls } from "./code/calls.ts";
 import { cargoAfter } from "./code/cargo.ts";

@@ -5,7 +5,7 @@
 
 import { closest } from "../../base/source/index.ts";
 import type { Field, Model, ProcessKind } from "../../language/ir/index.ts";
-import { type Meanings, Misread, readFields } from "../index.ts";
+import { type Meanings, Misread, readFields } from "../logs/index.ts";
 import { Complaint, fieldsSeen, type Projections, type TypedData } from "../protocol/runtime/index.ts";
 
 /** What the code of a node says that may come at any moment. */

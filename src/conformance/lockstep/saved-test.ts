@@ -2,7 +2,7 @@
  * A parting as a test of the user's own project: the same call of `lockstep`, which takes one way only. It runs under vitest and
  * `node --test`, takes milliseconds, and is red until the code is repaired.
  */
-import type { Options } from "../protocol/definition/process.ts";
+import type { Options } from "../protocol/definition/index.ts";
 
 export interface SavedTest {
   readonly runner: "vitest" | "node:test";

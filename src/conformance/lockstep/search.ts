@@ -3,8 +3,7 @@
  * code that none of them can follow, or that does not keep the contract, ends the search; the way there is a shortest one.
  */
 
-import type { Report } from "../protocol/definition/process.ts";
-import type { Protocol } from "../protocol/definition/protocol.ts";
+import type { Protocol, Report } from "../protocol/definition/index.ts";
 import { Complaint } from "../protocol/runtime/index.ts";
 import { isActiveStep } from "./activity.ts";
 import { Calls } from "./code/calls.ts";

@@ -6,7 +6,7 @@
 
 import { cached } from "../../base/source/index.ts";
 import type { Envelope } from "../../checker/interpreter/index.ts";
-import type { Goal, Protocol } from "../protocol/definition/protocol.ts";
+import type { Goal, Protocol } from "../protocol/definition/index.ts";
 import { Complaint } from "../protocol/runtime/index.ts";
 import { ArrivingInputs } from "./code/cargo.ts";
 import type { Input } from "./code/node.ts";

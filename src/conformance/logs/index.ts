@@ -14,7 +14,7 @@ export type { Mismatch } from "./matcher.ts";
 export { boundingParameters } from "./model/bounds.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
 export { type Ignored, isIgnored, type Mapping as TraceMapping, readMapping } from "./model/mapping.ts";
-export { eachRead, eachStatement } from "./model/reads.ts";
+export { eachRead, eachStatement, variablesOf } from "./model/reads.ts";
 export { mappingTypes } from "./model/type-writer.ts";
 export { blankOf, type Meanings, Misread, misread, modelValue, readFields } from "./model-value.ts";
 export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";

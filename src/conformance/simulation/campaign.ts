@@ -1,5 +1,7 @@
 /** Many runs, one for each seed, until one breaks a rule or a limit is reached. It sums up what the runs have shown. */
-import type { CodeWarning, Pausable, Runner, Stop } from "../lockstep/index.ts";
+
+import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
+import type { CodeWarning } from "../protocol/definition/index.ts";
 import type { Attempt, SimulatedFailure, SimulationScope, Simulator } from "./simulator.ts";
 
 export interface Campaign {

@@ -5,7 +5,7 @@
 
 import type { EventLine, Json, TraceLine } from "../../base/log/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import type { Protocol } from "../lockstep/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import { headerOf, type Models } from "./scene.ts";
 
 /** If the model can't have so many clients, there are only nodes in its header. */

@@ -1,7 +1,7 @@
 /** The clients of a run: they do what the protocol's workload says until it gets calm, each under names of its own. */
 
 import type { OperationLine } from "../../base/log/index.ts";
-import type { Protocol } from "../lockstep/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import { type ClientMove, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
 import type { Agenda } from "./agenda.ts";
 import type { Random } from "./random.ts";

@@ -2,7 +2,7 @@
  * When nothing fails any more, a client asks for what the protocol's goal requests, one after the other, each again and again until
  * it is answered. Lock-step asks in the same way, where no time passes.
  */
-import type { Protocol } from "../lockstep/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import type { Outgoing, Self, TypedData } from "../protocol/runtime/index.ts";
 import type { Agenda } from "./agenda.ts";
 import { judged } from "./referee.ts";

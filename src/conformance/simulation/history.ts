@@ -2,7 +2,13 @@
 
 import type { OperationLine } from "../../base/log/index.ts";
 import { assert } from "../../base/source/index.ts";
-import { checkHistory, type HistoryResult, historyOfLines, type Operation, type Specification } from "../index.ts";
+import {
+  checkHistory,
+  type HistoryResult,
+  historyOfLines,
+  type Operation,
+  type Specification,
+} from "../histories/index.ts";
 
 /** An operation that began or ended, and which occurrence that was. */
 export interface TimedOperation {

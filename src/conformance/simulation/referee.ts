@@ -1,5 +1,5 @@
 /** Holds every step of a run to the rules of its protocol, and remembers the first one that is broken. */
-import type { Call, Me, Protocol } from "../lockstep/index.ts";
+import type { Call, Me, Protocol } from "../protocol/definition/index.ts";
 import { Complaint, type Self, type StepCall } from "../protocol/runtime/index.ts";
 
 export interface BrokenRule {

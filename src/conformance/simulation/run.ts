@@ -4,16 +4,9 @@
  */
 
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
-import type { Specification } from "../index.ts";
-import {
-  clientObjectOf,
-  corrupted,
-  type Me,
-  type Pausable,
-  type Protocol,
-  processesOf,
-  runToEnd,
-} from "../lockstep/index.ts";
+import type { Specification } from "../histories/index.ts";
+import { corrupted, type Pausable, processesOf, runToEnd } from "../lockstep/index.ts";
+import { clientObjectOf, type Me, type Protocol } from "../protocol/definition/index.ts";
 import {
   Complaint,
   isSame,

@@ -3,7 +3,7 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model, ProcessKind } from "../../language/ir/index.ts";
-import { type Specification, withoutBounds, withoutGhosts } from "../index.ts";
+import type { Specification } from "../histories/index.ts";
 import {
   actionInputs,
   askersOf,
@@ -14,13 +14,14 @@ import {
   ModelSide,
   modelNamesOf,
   nodesOf,
-  type Protocol,
   parametersOf,
   processesOf,
   sendersOf,
   traceHeaderOf,
   Values,
 } from "../lockstep/index.ts";
+import { withoutBounds, withoutGhosts } from "../logs/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
 import type { Code, TypedData } from "../protocol/runtime/index.ts";
 import { hazardsOf } from "./hazards.ts";
 import { createRandom } from "./random.ts";

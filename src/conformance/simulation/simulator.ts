@@ -3,15 +3,14 @@ import {
   abandonPrograms,
   accountOfParting,
   briefAccountOfParting,
-  type CodeWarning,
   guardProtocol,
   hasSilentProgram,
   type PartingAccount,
   type Pausable,
-  type Protocol,
   parametersOf,
   runToEnd,
 } from "../lockstep/index.ts";
+import type { CodeWarning, Protocol } from "../protocol/definition/index.ts";
 import { accountOfRun, type RunAccount } from "./account.ts";
 import { castClients } from "./cast.ts";
 import { type BrokenRule, judged } from "./referee.ts";

@@ -5,14 +5,11 @@
 
 import { messageText, shower } from "../../checker/counterexample/index.ts";
 import {
-  type Call,
   Calls,
   type CodeNode,
-  effectsOf,
   isActiveStep,
   type Parting,
   type Pausable,
-  type Protocol,
   parametersOf,
   type Share,
   type Sides,
@@ -20,6 +17,7 @@ import {
   type Successor,
   Successors,
 } from "../lockstep/index.ts";
+import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { Complaint, dataText, waitOf } from "../protocol/runtime/index.ts";
 import { drawOdds, type Odds, oddsOf, withoutFaults } from "./odds.ts";
 import { createRandom, type Random } from "./random.ts";

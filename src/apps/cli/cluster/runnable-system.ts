@@ -18,13 +18,8 @@ import {
   startNode,
   systemOf,
 } from "../../../conformance/cluster/index.ts";
-import {
-  conspiraciesOf,
-  endProgram,
-  nodesOf,
-  type Protocol,
-  problemWithCode,
-} from "../../../conformance/lockstep/index.ts";
+import { conspiraciesOf, endProgram, nodesOf, problemWithCode } from "../../../conformance/lockstep/index.ts";
+import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
 import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Host } from "../../../node/host.ts";

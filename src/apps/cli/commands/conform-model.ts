@@ -4,7 +4,7 @@ import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { Watch } from "../../../checker/checker/index.ts";
 import { Ended } from "../../../checker/explore/index.ts";
-import { type ConformanceRequest, readMapping } from "../../../conformance/index.ts";
+import { type ConformanceRequest, readMapping } from "../../../conformance/logs/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
 import { createLibrary } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";

@@ -5,7 +5,7 @@
 
 import { Watch } from "../../../checker/checker/index.ts";
 import { Ended } from "../../../checker/explore/index.ts";
-import { type Conformance, type ConformanceOutcome, conform, defaultLimits } from "../../../conformance/index.ts";
+import { type Conformance, type ConformanceOutcome, conform, defaultLimits } from "../../../conformance/logs/index.ts";
 import { openInput } from "../../../node/open-input.ts";
 import { conformanceJson, conformanceText, logChecks, stoppedOutcome } from "../../../output/report/conform/index.ts";
 import {

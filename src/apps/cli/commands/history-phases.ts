@@ -8,19 +8,17 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { Watch } from "../../../checker/checker/index.ts";
 import { Ended } from "../../../checker/explore/index.ts";
 import {
-  type ByteSource,
   type Datum,
   datumOf,
   firstValue,
   HistoryCheck,
   type HistoryOptions,
-  InputError,
   locateViolation,
-  parseJson,
   prepareHistory,
   type Reading,
   readHistory,
-} from "../../../conformance/index.ts";
+} from "../../../conformance/histories/index.ts";
+import { type ByteSource, InputError, parseJson } from "../../../conformance/input/index.ts";
 import type { Host } from "../../../node/host.ts";
 import { openInput } from "../../../node/open-input.ts";
 import type { HistoryAccount } from "../../../output/report/conform/index.ts";

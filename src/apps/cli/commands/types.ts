@@ -2,8 +2,8 @@
 
 import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { mappingTypes } from "../../../conformance/index.ts";
 import { kindTypes } from "../../../conformance/lockstep/index.ts";
+import { mappingTypes } from "../../../conformance/logs/index.ts";
 import { configurations, link, lower, standardOf } from "../../../language/ir/index.ts";
 import { createLibrary, saveText } from "../../../node/files.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";

@@ -2,7 +2,8 @@
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Processes, Protocol, Stop } from "../../../conformance/lockstep/index.ts";
+import type { Stop } from "../../../conformance/lockstep/index.ts";
+import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
 import type { Host } from "../../../node/host.ts";
 import { programIn } from "../../../node/program.ts";
 import { stoppedWhileLoading } from "../../../output/report/conform/index.ts";

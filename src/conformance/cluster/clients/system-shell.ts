@@ -4,7 +4,7 @@
  */
 
 import type { Json } from "../../../base/log/index.ts";
-import type { Protocol } from "../../lockstep/index.ts";
+import type { Protocol } from "../../protocol/definition/index.ts";
 import { Complaint, type ObjectOperation, type Outgoing, type TypedData } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";

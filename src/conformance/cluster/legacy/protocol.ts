@@ -4,7 +4,7 @@
  */
 
 import type { Json } from "../../../base/log/index.ts";
-import type { Protocol } from "../../lockstep/index.ts";
+import type { Protocol } from "../../protocol/definition/index.ts";
 import type { DiskData, Wait } from "../../protocol/runtime/index.ts";
 
 export interface LegacyProtocol {

@@ -3,17 +3,15 @@ import { randomInt } from "node:crypto";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
-  clientObjectOf,
   corrupted,
-  type Me,
   modelNamesOf,
   nodesOf,
   OutsideInputs,
-  type Protocol,
   processesOf,
   sendersOf,
   traceHeaderOf,
 } from "../../lockstep/index.ts";
+import { clientObjectOf, type Me, type Protocol } from "../../protocol/definition/index.ts";
 import type { ClientObject, Code, ModelNames, TypedData, Wait } from "../../protocol/runtime/index.ts";
 import { type Codec, codecOf } from "./encoding.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import type { Call, Protocol } from "../../protocol/definition/protocol.ts";
+import type { Call, Protocol } from "../../protocol/definition/index.ts";
 import { Complaint, dataText } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Deed, Input, NodeState } from "./node.ts";
 

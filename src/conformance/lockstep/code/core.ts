@@ -5,7 +5,7 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import type { Me, Processes, Step } from "../../protocol/definition/process.ts";
+import type { Me, Processes, Step } from "../../protocol/definition/index.ts";
 import {
   complaintOf,
   dataText,

@@ -2,7 +2,7 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
-import type { Protocol } from "../../protocol/definition/protocol.ts";
+import type { Protocol } from "../../protocol/definition/index.ts";
 import { complaintOf, dataText } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content } from "./sender.ts";

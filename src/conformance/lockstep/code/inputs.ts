@@ -11,7 +11,7 @@ import {
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
-import { type AskedAction, Misread } from "../../index.ts";
+import { type AskedAction, Misread } from "../../logs/index.ts";
 import { dataText, type TypedData } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";

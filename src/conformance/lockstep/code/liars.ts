@@ -1,7 +1,7 @@
 /** Where code runs without its model, a byzantine node is a second core that lies. The model says who may be one. */
 import { createMachine, type ImmutableSet } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import type { Protocol } from "../../protocol/definition/protocol.ts";
+import type { Protocol } from "../../protocol/definition/index.ts";
 import type { Code, ModelNames, Self, TypedData } from "../../protocol/runtime/index.ts";
 import { nodesOf } from "./membership.ts";
 

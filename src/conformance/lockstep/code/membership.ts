@@ -1,6 +1,6 @@
 /** Who the nodes are: each is one process of the model, or with `also` the n-th of several kinds, with one memory and one disk. */
 import type { Model } from "../../../language/ir/index.ts";
-import type { Me, Processes } from "../../protocol/definition/process.ts";
+import type { Me, Processes } from "../../protocol/definition/index.ts";
 
 export interface Membership {
   /** Under which name its code was given. */

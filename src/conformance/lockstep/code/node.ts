@@ -6,8 +6,8 @@
 import { cached } from "../../../base/source/index.ts";
 import { type Envelope, equal, is, type Value } from "../../../checker/interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind } from "../../../language/ir/index.ts";
-import { type AskedAction, Misread } from "../../index.ts";
-import type { Me, Processes, Step } from "../../protocol/definition/process.ts";
+import { type AskedAction, Misread } from "../../logs/index.ts";
+import type { Me, Processes, Step } from "../../protocol/definition/index.ts";
 import {
   Complaint,
   dataText,

@@ -3,7 +3,7 @@
  * The state travels with the question, so that there is nothing that the program has to remember.
  */
 
-import type { Process } from "../../protocol/definition/process.ts";
+import type { Process } from "../../protocol/definition/index.ts";
 import { Complaint, isRecord, partsOfStep, stepsOf } from "../../protocol/runtime/index.ts";
 import { asProgramCall } from "../purity/interception.ts";
 import { parseAnswer, questionText } from "./program-json.ts";

@@ -2,7 +2,7 @@
 
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Message, Model } from "../../../language/ir/index.ts";
-import { Misread } from "../../index.ts";
+import { Misread } from "../../logs/index.ts";
 import { Complaint, dataText, fieldsSeen, type StepPart } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";

@@ -1,6 +1,6 @@
 /** What steps do to the timers of their node. */
 
-import type { Step } from "../../protocol/definition/process.ts";
+import type { Step } from "../../protocol/definition/index.ts";
 import { dataText, partsOfStep, type TypedData } from "../../protocol/runtime/index.ts";
 import type { CodeNode } from "./node.ts";
 

@@ -12,8 +12,8 @@ import {
   type Variant,
 } from "../../../checker/interpreter/index.ts";
 import type { Field, Type } from "../../../language/ir/index.ts";
-import { type Meanings, misread, modelValue, readFields } from "../../index.ts";
-import type { Options } from "../../protocol/definition/process.ts";
+import { type Meanings, misread, modelValue, readFields } from "../../logs/index.ts";
+import type { Options } from "../../protocol/definition/index.ts";
 import { dataText, type Projections } from "../../protocol/runtime/index.ts";
 import { Variants } from "../purity/variants.ts";
 import { Payloads } from "./payloads.ts";

@@ -9,7 +9,7 @@ import {
   type Value,
 } from "../../../checker/interpreter/index.ts";
 import type { Model, Type } from "../../../language/ir/index.ts";
-import { blankOf } from "../../index.ts";
+import { blankOf } from "../../logs/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import { comparedFields } from "./compared-fields.ts";
 import type { Deed } from "./node.ts";

@@ -4,7 +4,7 @@
  * has one continuation; equal states have equal keys.
  */
 
-import type { Goal } from "../../protocol/definition/protocol.ts";
+import type { Goal } from "../../protocol/definition/index.ts";
 import { type Complaint, complaintOf, dataText } from "../../protocol/runtime/index.ts";
 import type { Breach } from "../code/calls.ts";
 import type { Input } from "../code/node.ts";

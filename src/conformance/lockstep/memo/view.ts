@@ -7,7 +7,7 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope, Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Action, Message, Network, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement } from "../../index.ts";
+import { eachRead, eachStatement } from "../../logs/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { Actor } from "../model/adversary.ts";
 

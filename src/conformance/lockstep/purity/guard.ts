@@ -3,8 +3,7 @@
  * return a promise, read a clock or a random source, start a timer, or keep state of its own.
  */
 
-import type { CodeWarning, Processes } from "../../protocol/definition/process.ts";
-import type { Protocol } from "../../protocol/definition/protocol.ts";
+import type { CodeWarning, Processes, Protocol } from "../../protocol/definition/index.ts";
 import { NoFunction, refuseDeferred } from "../../protocol/runtime/index.ts";
 import { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
 import { exactText } from "./exact-text.ts";

@@ -4,8 +4,8 @@
  * Replacing them for each call would be slow, so the hooks are installed by the first call of user code and removed in the next
  * microtask. Outside user code a hook only forwards to the original, so one that a module has captured stays harmless.
  */
-import type { CodeWarning } from "../../protocol/definition/process.ts";
-import { isLateUse } from "../../protocol/definition/rules.ts";
+import type { CodeWarning } from "../../protocol/definition/index.ts";
+import { isLateUse } from "../../protocol/definition/index.ts";
 import { builtin } from "./builtins.ts";
 import { framesAbove, isOfRuntime, siteOf, userFrame } from "./call-site.ts";
 import { currentSources, type Readings, type Source } from "./sources.ts";

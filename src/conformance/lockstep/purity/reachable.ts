@@ -4,7 +4,7 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import { effectsOf } from "../../protocol/definition/effects.ts";
+import { effectsOf } from "../../protocol/definition/index.ts";
 import { isSame, persistentMap } from "../../protocol/runtime/index.ts";
 import { builtin } from "./builtins.ts";
 import type { Inspector, Scope } from "./inspector.ts";

@@ -2,7 +2,8 @@
 
 import type { Json } from "../../../base/log/index.ts";
 import { cardinality, type Field, type Type } from "../../../language/ir/index.ts";
-import { isCalled, type Specification } from "../../index.ts";
+import type { Specification } from "../../histories/index.ts";
+import { isCalled } from "../../histories/objects/index.ts";
 import { type ArgumentSource, type ClientObject, objectKindOf } from "../runtime/index.ts";
 import type { Protocol } from "./protocol.ts";
 

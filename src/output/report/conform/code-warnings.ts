@@ -1,5 +1,5 @@
 /** The warnings of `lockstep` and `simulate` about code that calls a clock, a random source or a timer. */
-import type { CodeWarning } from "../../../conformance/lockstep/index.ts";
+import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 

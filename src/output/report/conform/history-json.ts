@@ -1,7 +1,7 @@
 /** What came of a history, for programs: one result with its keys, and the violation in full. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { jsonOf, type Operation, type PartitionResult } from "../../../conformance/index.ts";
+import { jsonOf, type Operation, type PartitionResult } from "../../../conformance/histories/index.ts";
 import { type Conclusion, checkItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/foreign.ts";
 import { jsonDiagnostic } from "../verdict/json.ts";

@@ -1,5 +1,6 @@
 /** The result of `history`, and the one verdict that follows from it. The exit code and every output use that verdict. */
-import type { FirstValue, HistoryResult, InputSummary } from "../../../conformance/index.ts";
+import type { FirstValue, HistoryResult } from "../../../conformance/histories/index.ts";
+import type { InputSummary } from "../../../conformance/input/index.ts";
 import type { CheckOutcome } from "../checks/checked.ts";
 
 /** A history with its verdict, and what is said about it. */

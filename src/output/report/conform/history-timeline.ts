@@ -4,7 +4,7 @@
  * what could be placed, what could not, what was open. Colours work on light and dark grounds, and nothing is said by colour
  * alone.
  */
-import { type Operation, type PartitionResult, shown } from "../../../conformance/index.ts";
+import { type Operation, type PartitionResult, shown } from "../../../conformance/histories/index.ts";
 import { escapeXml } from "../text/foreign.ts";
 import { linesText, objectTitle } from "./history.ts";
 import { type HistoryAccount, historyVerdict } from "./history-outcome.ts";

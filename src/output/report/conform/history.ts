@@ -10,7 +10,7 @@ import {
   type Operation,
   type PartitionResult,
   shown,
-} from "../../../conformance/index.ts";
+} from "../../../conformance/histories/index.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";

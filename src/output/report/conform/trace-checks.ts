@@ -2,7 +2,13 @@
  * The list of checks for a log: that it conforms to the model, each invariant along its path, the model's assertions, and what
  * `conform` does not evaluate. The exit code and every output are derived from this list.
  */
-import { type Conformance, type InvariantReport, isIgnored, type Stop, verdictOf } from "../../../conformance/index.ts";
+import {
+  type Conformance,
+  type InvariantReport,
+  isIgnored,
+  type Stop,
+  verdictOf,
+} from "../../../conformance/logs/index.ts";
 import type { Checked, CheckOutcome, CheckSubject } from "../checks/checked.ts";
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";

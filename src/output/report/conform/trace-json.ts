@@ -1,7 +1,7 @@
 /** What came of holding a log against a model, for programs: an entry of `results` in the JSON document. */
 
 import { positionAt, type Span } from "../../../base/source/index.ts";
-import { type BlockedEvent, type Conformance, verdictOf } from "../../../conformance/index.ts";
+import { type BlockedEvent, type Conformance, verdictOf } from "../../../conformance/logs/index.ts";
 import type { JsonResult } from "../verdict/json.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";

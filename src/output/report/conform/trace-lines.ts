@@ -9,7 +9,7 @@ import type {
   LogPosition,
   Stop,
   TraceMapping,
-} from "../../../conformance/index.ts";
+} from "../../../conformance/logs/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 
 export interface ConformanceAccount {

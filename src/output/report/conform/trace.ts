@@ -5,6 +5,7 @@
  */
 
 import type { Machine } from "../../../checker/interpreter/index.ts";
+import { showJson } from "../../../conformance/input/index.ts";
 import {
   allVariablesTold,
   type BlockedEvent,
@@ -13,9 +14,8 @@ import {
   type Prefix,
   type Rejection,
   type Remedy,
-  showJson,
   spanOfLine,
-} from "../../../conformance/index.ts";
+} from "../../../conformance/logs/index.ts";
 import { verdictMark, verdictTone } from "../checks/conclusion.ts";
 import { excerpt, place as placeText } from "../text/diagnostics.ts";
 import { count, plural } from "../text/numbers.ts";

@@ -1,5 +1,5 @@
 /** A history as a run: a lane for each client, a step for each call and answer, up to the answer that no order explains. */
-import type { PartitionResult } from "../../../conformance/index.ts";
+import type { PartitionResult } from "../../../conformance/histories/index.ts";
 import {
   anomalyWords,
   type HistoryAccount,

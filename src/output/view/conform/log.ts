@@ -5,14 +5,14 @@
 
 import { messageText, shower, stateAt } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
+import { showJson } from "../../../conformance/input/index.ts";
 import {
   type BlockedEvent,
   type Conformance,
   type LogPosition,
   type Prefix,
-  showJson,
   variablesOf,
-} from "../../../conformance/index.ts";
+} from "../../../conformance/logs/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
 import {
   type ConformanceAccount,

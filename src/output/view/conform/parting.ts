@@ -6,13 +6,13 @@
 import { sameEnvelope } from "../../../checker/counterexample/index.ts";
 import type { Envelope, ImmutableSet, Machine, State, Step } from "../../../checker/interpreter/index.ts";
 import {
-  type CodeWarning,
   calmStory,
   comparedFields,
   type Happening,
   type Parting,
   type PartingAccount,
 } from "../../../conformance/lockstep/index.ts";
+import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
 import { memoryValues } from "../../../conformance/simulation/index.ts";
 import { type ComparisonResult, comparisonWords, partingExtent, repairWords } from "../../report/conform/index.ts";
 import { type Checked, verdictTone } from "../../report/index.ts";

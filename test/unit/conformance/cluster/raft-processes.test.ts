@@ -8,7 +8,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { EventLine } from "../../../../src/base/log/index.ts";
 import { isFailure } from "../../../../src/conformance/cluster/index.ts";
-import { checkHistory, readHistory } from "../../../../src/conformance/index.ts";
+import { checkHistory, readHistory } from "../../../../src/conformance/histories/index.ts";
 import { isFull } from "../../../sample.ts";
 import { objectOf } from "../histories/objects.ts";
 import { mergeTraces } from "./merge-files.ts";

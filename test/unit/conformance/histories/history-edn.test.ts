@@ -2,7 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EdnError, EdnReader } from "../../../../src/conformance/histories/edn.ts";
-import { type Datum, InputError, inputLimits, readHistory, readLines } from "../../../../src/conformance/index.ts";
+import { type Datum, readHistory } from "../../../../src/conformance/histories/index.ts";
+import { InputError, inputLimits, readLines } from "../../../../src/conformance/input/index.ts";
 import { isFull } from "../../../sample.ts";
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

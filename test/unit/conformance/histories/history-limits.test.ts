@@ -1,6 +1,6 @@
 /** A time limit and an interrupt end `history` in each of its phases, and the result is never a pass. */
 import { describe, expect, it } from "vitest";
-import { ReadingStopped } from "../../../../src/conformance/index.ts";
+import { ReadingStopped } from "../../../../src/conformance/input/index.ts";
 import type { Host } from "../../../../src/node/host.ts";
 import { op, runHistory } from "./history-command.ts";
 

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "vitest";
+import type { Operation } from "../../../../src/conformance/histories/index.ts";
 import type * as Histories from "../../../../src/conformance/index.ts";
-import type { Operation } from "../../../../src/conformance/index.ts";
 import { isSampled } from "../../../sample.ts";
 import { type Mistake, plantIn } from "../logs/variant.ts";
 import { explainable } from "./history-oracle.ts";

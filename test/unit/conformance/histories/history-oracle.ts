@@ -3,7 +3,7 @@
  * object is. Only for histories of a few operations.
  */
 
-import type { Datum, Operation } from "../../../../src/conformance/index.ts";
+import type { Datum, Operation } from "../../../../src/conformance/histories/index.ts";
 import type { ObjectName } from "./objects.ts";
 
 /** The state after the operation, or `undefined` when its result is impossible in this state. */

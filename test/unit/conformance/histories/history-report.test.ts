@@ -1,7 +1,7 @@
 /** The timeline is a picture that browsers read, with every operation in it and nothing outside; texts keep their width. */
 
 import { describe, expect, it } from "vitest";
-import { checkHistory, firstValue, type Operation } from "../../../../src/conformance/index.ts";
+import { checkHistory, firstValue, type Operation } from "../../../../src/conformance/histories/index.ts";
 import { type HistoryAccount, historyText, historyTimeline } from "../../../../src/output/report/conform/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { type Element, readXml } from "../../output/report/xml.ts";

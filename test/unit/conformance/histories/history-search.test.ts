@@ -7,7 +7,7 @@ import {
   locateViolation,
   type Operation,
   prefixOf,
-} from "../../../../src/conformance/index.ts";
+} from "../../../../src/conformance/histories/index.ts";
 import { explainable } from "./history-oracle.ts";
 import { type ObjectName, objectNames, objectOf, specified } from "./objects.ts";
 import { createHistory, type Shape, smallShape } from "./random-history.ts";

@@ -6,7 +6,7 @@ import {
   locateViolation,
   type Operation,
   type SequentialObject,
-} from "../../../../src/conformance/index.ts";
+} from "../../../../src/conformance/histories/index.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 import { isFull } from "../../../sample.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";

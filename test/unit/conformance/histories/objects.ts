@@ -1,7 +1,7 @@
 /** The package's objects, as the tests of histories need them. */
 
 import { loadObject } from "../../../../src/api/internal/objects.ts";
-import type { Operation, SequentialObject, Specification } from "../../../../src/conformance/index.ts";
+import type { Operation, SequentialObject, Specification } from "../../../../src/conformance/histories/index.ts";
 import { type DeclaredObject, objectsIn } from "../../../../src/language/ir/index.ts";
 import { createLibrary } from "../../../../src/node/files.ts";
 import { disk } from "../../../../src/node/host.ts";

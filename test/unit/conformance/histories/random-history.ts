@@ -4,7 +4,7 @@
  * histories are wrong. The same seed gives the same history.
  */
 
-import type { Call, Datum, Operation } from "../../../../src/conformance/index.ts";
+import type { Call, Datum, Operation } from "../../../../src/conformance/histories/index.ts";
 import { createRandom, type Random } from "../../../../src/conformance/simulation/random.ts";
 import type { ObjectName } from "./objects.ts";
 

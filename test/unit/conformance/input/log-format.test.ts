@@ -1,6 +1,6 @@
 /** Logs as loggers write them: a right run is accepted, a wrong one rejected, and a doubtful line is an error. */
 import { describe, expect, it } from "vitest";
-import { verdictOf } from "../../../../src/conformance/index.ts";
+import { verdictOf } from "../../../../src/conformance/logs/index.ts";
 import { hold } from "../logs/logs.ts";
 
 const model = `model Relay

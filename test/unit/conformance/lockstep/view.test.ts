@@ -7,9 +7,9 @@ import { expect, it } from "vitest";
 import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { createMachine, type Machine, type State } from "../../../../src/checker/interpreter/index.ts";
-import { withoutGhosts } from "../../../../src/conformance/index.ts";
 import { comparedVariables } from "../../../../src/conformance/lockstep/code/compared-fields.ts";
 import { isOfCode, NodeView } from "../../../../src/conformance/lockstep/memo/view.ts";
+import { withoutGhosts } from "../../../../src/conformance/logs/index.ts";
 import { isFull } from "../../../sample.ts";
 
 const mostStates = isFull ? 400 : 40;

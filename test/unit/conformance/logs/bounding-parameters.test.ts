@@ -1,6 +1,6 @@
 /** What a log may make larger: parameters that only bound what is explored, and none that a process goes by. */
 import { expect, it } from "vitest";
-import { boundingParameters } from "../../../../src/conformance/index.ts";
+import { boundingParameters } from "../../../../src/conformance/logs/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 
 const model = (start: string) => `model Lease

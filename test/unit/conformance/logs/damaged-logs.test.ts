@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
-import { conform, readLines } from "../../../../src/conformance/index.ts";
+import { readLines } from "../../../../src/conformance/input/index.ts";
+import { conform } from "../../../../src/conformance/logs/index.ts";
 import { hold, requestOf, verdictOf } from "./logs.ts";
 
 const model = `model Counter

@@ -10,7 +10,7 @@ import {
   defaultLimits,
   type TraceMapping,
   verdictOf as verdictOfLog,
-} from "../../../../src/conformance/index.ts";
+} from "../../../../src/conformance/logs/index.ts";
 import { runOnce } from "../../../../src/conformance/simulation/run.ts";
 import type { RunPlan } from "../../../../src/conformance/simulation/run-plan.ts";
 import { drawnPlan } from "../../../../src/conformance/simulation/scene.ts";

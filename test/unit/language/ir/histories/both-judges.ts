@@ -18,12 +18,8 @@ import {
   type Variant,
   variant,
 } from "../../../../../src/checker/interpreter/index.ts";
-import {
-  checkHistory,
-  prepareHistory,
-  type Specification,
-  specificationOf,
-} from "../../../../../src/conformance/index.ts";
+import { checkHistory, prepareHistory, type Specification } from "../../../../../src/conformance/histories/index.ts";
+import { specificationOf } from "../../../../../src/conformance/histories/objects/index.ts";
 import { createRandom, type Random } from "../../../../../src/conformance/simulation/random.ts";
 import type * as ir from "../../../../../src/language/ir/index.ts";
 import { declarationOf, freeClients, modelFrom, type Subject } from "./free-clients.ts";

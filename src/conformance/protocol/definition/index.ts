@@ -1,0 +1,8 @@
+/** The definition of a protocol, as users write it: its types, the `rules` helper, and its validation. */
+export { type Effects, effectsOf } from "./effects.ts";
+export { clientObjectOf } from "./object.ts";
+export { optionalParts, problemWithDefinition } from "./parts.ts";
+export type * from "./process.ts";
+export type * from "./protocol.ts";
+export { isLateUse, type Rules, rules, type Turn } from "./rules.ts";
+export type { Loose, Model, ProcessesOf } from "./typed-model.ts";
