@@ -10,7 +10,7 @@ export class BracketScanner {
   /** The last character that is not white space. */
   private previous = comma;
 
-  /** `line`: where the value begins. */
+  /** `line` is the number of the line on which the value begins. */
   constructor(line: number) {
     this.line = line;
   }

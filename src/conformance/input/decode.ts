@@ -4,7 +4,7 @@ import { type ByteSource, blocksOf } from "./source.ts";
 
 export type Encoding = "utf-8" | "utf-16le" | "utf-16be";
 
-/** A piece that is not `valid` lies within one line, and has replacement characters. */
+/** A piece of decoded text. An invalid piece never spans lines, and contains replacement characters. */
 interface TextPiece {
   readonly text: string;
   readonly valid: boolean;
@@ -16,10 +16,10 @@ const sampleSize = 256;
 /** Formats that are recognised only to name them in the error. */
 const unsupported: readonly (readonly [signature: string, name: string, hint: string])[] = [
   ["\x1f\x8b", "still gzip data after decompression", "decompress it with `gzip -dc` first"],
-  ["\x28\xb5\x2f\xfd", "compressed with zstd", "pipe it through `zstd -dc`, and give `-` as the file"],
-  ["\xfd7zXZ\0", "compressed with xz", "pipe it through `xz -dc`, and give `-` as the file"],
-  ["BZh91AY&SY", "compressed with bzip2", "pipe it through `bzip2 -dc`, and give `-` as the file"],
-  ["PK\x03\x04", "a zip archive", "pipe it through `unzip -p`, and give `-` as the file"],
+  ["\x28\xb5\x2f\xfd", "compressed with zstd", "pipe it through `zstd -dc`, and pass `-` as the file name"],
+  ["\xfd7zXZ\0", "compressed with xz", "pipe it through `xz -dc`, and pass `-` as the file name"],
+  ["BZh91AY&SY", "compressed with bzip2", "pipe it through `bzip2 -dc`, and pass `-` as the file name"],
+  ["PK\x03\x04", "a zip archive", "pipe it through `unzip -p`, and pass `-` as the file name"],
   ["\xff\xfe\0\0", "UTF-32", "convert it to UTF-8"],
   ["\0\0\xfe\xff", "UTF-32", "convert it to UTF-8"],
 ];
@@ -52,7 +52,7 @@ function encodingOf(bytes: Uint8Array): Encoding {
   if (found) throw new InputError("not-text", `it is ${found[1]}`, found[2]);
   if (start.startsWith("\xff\xfe")) return "utf-16le";
   if (start.startsWith("\xfe\xff")) return "utf-16be";
-  // Without a byte order mark, UTF-16 shows in the zero byte of each ASCII character.
+  // Without a byte order mark, detect UTF-16 by the zero byte in each ASCII character.
   const zeros = (parity: number): number => sample.filter((byte, at) => byte === 0 && at % 2 === parity).length;
   const [even, odd] = [zeros(0), zeros(1)];
   const enough = Math.max(sample.length / 8, Math.min(4, sample.length / 2));

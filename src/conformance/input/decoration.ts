@@ -5,7 +5,10 @@ const controlSequence = /\x1b\[[0-9;?]{0,40}[A-Za-z]|^\x1e/g;
 
 const compose = String.raw`[\w][\w.-]{0,200} {1,200}\|(?: |$)`;
 const kubectl = String.raw`\[pod/[^\]\s]{1,400}\](?: |$)`;
-/** `--timestamps`, followed in the files of a container runtime by the stream and `F` for a full line. */
+/**
+ * The prefix added by `--timestamps`. In a container runtime's files it is followed by the stream name and `F` (a full
+ * line).
+ */
 const timestamp = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:\d\d)(?: std(?:out|err) F)?(?: |$)`;
 const prefix = new RegExp(`^(?:${compose}|${kubectl})?(?:${timestamp})?\ufeff?`);
 

@@ -1,4 +1,7 @@
-/** What a format of JSON records tells the reader, and how a record that a logger has wrapped in its own is found. */
+/**
+ * The interface between the JSON reader and a record format, and the unwrapping of records nested in a logger's own
+ * record.
+ */
 import type { Json } from "../../base/log/index.ts";
 import { timeInFields } from "./logged-time.ts";
 import { showJson } from "./numbers.ts";
@@ -7,9 +10,12 @@ import { isObject, type JsonObject, type ParsedJson, parseJson } from "./parse-j
 export interface JsonRecord {
   readonly value: JsonObject;
   readonly text: string;
-  /** Keys with several different values, such as a logger's `msg` beside the record's. `value` has the last one. */
+  /**
+   * Keys that occur several times with different values, such as a logger's `msg` and the record's. `value` has the
+   * last occurrence.
+   */
   readonly duplicates?: ReadonlyMap<string, readonly Json[]>;
-  /** It was found inside a field of another record. */
+  /** True if the record was found inside a field of another record. */
   readonly isWrapped?: boolean;
 }
 
@@ -23,16 +29,19 @@ export interface JsonFormat<T> {
   interpret(record: JsonRecord): Interpretation<T>;
   /** Whether text that is not JSON looks like part of a record of this format. */
   resembles(text: string): boolean;
-  /** What is wrong with skipping this object, in which no record was found. */
+  /** Called for an object in which no record was found. Returns an error if the object must not be skipped. */
   refuseSkip?(text: string, reason: string): { readonly problem: string; readonly hint?: string } | undefined;
 }
 
 /** Docker's `json-file` driver wraps a line in `log`; loggers put their argument in one of the others. */
 export const envelopeFields: readonly string[] = ["log", "msg", "message", "event", "MESSAGE", "payload", "trace"];
-/** A logger's envelope inside Docker's. */
+/** The maximum nesting: a logger's envelope inside Docker's. */
 const maxEnvelopes = 2;
 
-/** `unwrapped` is the text of the record if it was inside another, and `loggedAt` the time of that one. */
+/**
+ * Interprets a record, looking inside envelopes if necessary. For a wrapped record, `unwrapped` is its text and
+ * `loggedAt` is the envelope's time.
+ */
 export function interpretRecord<T>(
   format: JsonFormat<T>,
   parsed: ParsedJson,

@@ -1,7 +1,7 @@
 /**
- * Finds the JSON objects in a source: one per line, indented, concatenated, in arrays, behind prefixes and between other
- * output. A format says which objects are its own. Every line goes into the ledger, and a line that could be a damaged
- * record is reported, never skipped.
+ * Finds the JSON objects in a source: one per line, indented, concatenated, in arrays, after prefixes or mixed with
+ * other output. The format decides which objects are records. Every line is entered in the ledger, and a line that
+ * could be a damaged record is reported, never skipped.
  */
 import type { Json } from "../../base/log/index.ts";
 import { BracketScanner } from "./brackets.ts";
@@ -14,13 +14,16 @@ import { timeInPrefix } from "./logged-time.ts";
 import { type ParsedJson, parseJson } from "./parse-json.ts";
 import type { ByteSource } from "./source.ts";
 
-/** `line` is where the record begins. */
+/** A record or an error. `line` is the line on which the record begins. */
 export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
   | {
       readonly value: T;
-      /** It follows other text on its line or is wrapped in another record, so it may be only a quotation. */
+      /**
+       * True if the record follows other text on its line or is wrapped in another record, so it may be only a
+       * quotation.
+       */
       readonly embedded: boolean;
-      /** The time in the record that wraps it, or else in the prefix of its last line. */
+      /** The time in the enclosing record, or else the time in the prefix of the record's last line. */
       readonly loggedAt: Json | undefined;
     }
   | {
@@ -28,7 +31,7 @@ export type JsonEntry<T> = { readonly line: number; readonly text: string } & (
       readonly hint?: string;
       /** The input ends in the middle of this record. */
       readonly truncated?: true;
-      /** It is not JSON at all, unlike a record that the format refuses. */
+      /** The text is not valid JSON, as opposed to a well-formed record that the format rejects. */
       readonly malformed?: true;
     }
 );
@@ -47,7 +50,7 @@ export function* readJson<T>(open: ByteSource, format: JsonFormat<T>, ledger: Le
 interface OpenRecord {
   readonly scanner: BracketScanner;
   readonly lines: Line[];
-  /** It begins behind other text. */
+  /** True if the object begins after other text on its line. */
   readonly embedded: boolean;
   length: number;
 }
@@ -71,10 +74,10 @@ class RecordReader<T> {
   private record: OpenRecord | undefined;
   /** The outermost array that is open. Arrays inside it are flattened. */
   private array: { readonly line: number; depth: number; isEmpty: boolean } | undefined;
-  /** Records of the format were found behind a logger's prefix. */
+  /** True once a record has been found after a logger's prefix. */
   private hasPrefixes = false;
   private lastLine = 0;
-  /** The line that is being read, and the last one that had a record, with their prefixes. */
+  /** The current line and the last line that contained a record, including their prefixes. */
   private rawText = "";
   private rawRecordText = "";
 
@@ -141,7 +144,7 @@ class RecordReader<T> {
     }
   }
 
-  /** False if no array opens or closes here. */
+  /** Consumes an array bracket at `at`. Returns false if no array opens or closes there. */
   private readBracket({ text, number }: Line, at: number): boolean {
     if (!this.array && matchesAt(arrayStart, text, at)) this.array = { line: number, depth: 0, isEmpty: true };
     if (!this.array || (text[at] !== "[" && text[at] !== "]")) return false;
@@ -152,7 +155,10 @@ class RecordReader<T> {
     return true;
   }
 
-  /** Reads the object at `at`, behind text that begins at `prefix`. Returns its end, if the line can be read further. */
+  /**
+   * Reads the object at `at`; any text before it starts at `prefix`. Returns the object's end offset, or undefined if
+   * the rest of the line must not be read.
+   */
   private *readObject(line: Line, at: number, prefix = at): Generator<JsonEntry<T>, number | undefined> {
     const { text, number } = line;
     const embedded = prefix < at;
@@ -176,14 +182,14 @@ class RecordReader<T> {
     return at + source.length;
   }
 
-  /** Where an object begins behind a logger's own prefix, such as `12:00:01 INFO trace {…}`. */
+  /** Returns the offset of an object that follows a logger's prefix, as in `12:00:01 INFO trace {…}`. */
   private objectAfterText(text: string, at: number): number | undefined {
     const brace = this.array ? -1 : text.indexOf("{", at);
     if (brace < 0 || !matchesAt(objectStart, text, brace)) return undefined;
     return this.format.resembles(text.slice(at, brace)) ? undefined : brace;
   }
 
-  /** The rest of a line is not a record. */
+  /** Handles the rest of a line that is not a record: skips it, or reports it if it could be a damaged record. */
   private *readText(line: Line, at: number, isWholeLine: boolean): Generator<JsonEntry<T>> {
     const rest = line.text.slice(at);
     if (rest.startsWith("[")) new BracketScanner(line.number).scan(rest, 0);
@@ -194,7 +200,10 @@ class RecordReader<T> {
     else this.ledger.skip(skipReasons.text, line.number);
   }
 
-  /** Whether a line stops where the last record's line still had its prefix. Digits may differ, as in times. */
+  /**
+   * Whether a line was cut off inside its prefix, judging by the prefix of the last record. Digits may differ, as in
+   * timestamps.
+   */
   private endsInPrefix(raw: string, text: string): boolean {
     const length = this.rawRecordText.indexOf("{");
     if (length <= 0 || this.array || raw.trim() === "" || raw.startsWith("\x1b[0m")) return false;
@@ -257,7 +266,7 @@ class RecordReader<T> {
     this.rejectUpTo(lastLine);
   }
 
-  /** Enters the lines up to `last` that are not in the ledger yet as damaged. */
+  /** Marks all lines up to `last` that are not yet in the ledger as damaged. */
   private rejectUpTo(last: number): void {
     if (last > this.ledger.lines) this.ledger.reject(this.ledger.lines + 1, last);
   }

@@ -10,7 +10,7 @@ export const skipReasons = {
 export interface SkipCount {
   readonly reason: string;
   readonly lines: number;
-  /** Records and lines of text. More than `lines` where several records share a line. */
+  /** The number of records and text lines. Exceeds `lines` if several records share a line. */
   readonly entries: number;
   readonly firstLine: number;
 }
@@ -25,7 +25,7 @@ export interface InputSummary {
 }
 
 interface Tally {
-  /** A line with several records counts for the tally of the highest rank. */
+  /** A line with several records is counted in the highest-ranked of their tallies. */
   readonly rank: number;
   lines: number;
 }

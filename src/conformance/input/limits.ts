@@ -1,4 +1,4 @@
-/** The limits on logs and histories (docs/input.md), and the errors that end the reading of one. */
+/** Size limits for logs and histories (docs/input.md), and the errors that abort reading. */
 import type { Diagnostic, RuleId } from "../../base/source/index.ts";
 
 const mebibyte = 1024 * 1024;
@@ -19,7 +19,7 @@ export const inputLimits = {
 
 export const megabytes = (size: number): string => `${Math.round(size / mebibyte)} MB`;
 
-/** The input as a whole is refused. The message continues "cannot read FILE: ". */
+/** An error that rejects the whole input. The message is appended to "cannot read FILE: ". */
 export class InputError extends Error {
   override readonly name = "InputError";
   readonly rule: RuleId;

@@ -10,7 +10,7 @@ export interface Line {
   readonly text: string;
   /** False for a last line without a line end: it may have been cut off. */
   readonly terminated: boolean;
-  /** What is wrong with its encoding. */
+  /** Describes the line's encoding error, if it has one. */
   readonly problem?: string;
   /** The problem makes the whole line illegible, so that it could hide a record. */
   readonly illegible?: true;
@@ -62,7 +62,7 @@ function checkedLine(number: number, raw: string, terminated: boolean, isValid: 
   return isValid ? line : { ...line, problem: `this line is not ${encoding === "utf-8" ? "UTF-8" : "UTF-16"}` };
 }
 
-/** A second pass that runs ahead of the first to find where a long line ends, without keeping it. */
+/** A second pass that runs ahead of the first to find the end of a long line without storing it. */
 class Lookahead {
   private readonly pieces: ReturnType<typeof decodeText>;
   private position = 0;
@@ -71,7 +71,7 @@ class Lookahead {
     this.pieces = decodeText(open);
   }
 
-  /** Whether the line that is open after `position` pieces ends within `length` more characters. */
+  /** Whether the line that is unfinished after `position` pieces ends within `length` more characters. */
   endsWithin(position: number, length: number): boolean {
     let left = length;
     if (this.position > position) return true;

@@ -1,11 +1,11 @@
-/** Recognises the header of a log whose format is newer than the one that this version reads. */
+/** Detects a log header whose format version is newer than this release supports. */
 
-/** `format` is the field `trace` of a record. */
+/** Returns an error if `format`, the `trace` field of a record, names a newer format version. */
 export function newerLogProblem(format: unknown): { readonly problem: string; readonly hint: string } | undefined {
   const version = typeof format === "string" ? /^lockstep\/(\d+)$/.exec(format)?.[1] : undefined;
   if (version === undefined || Number(version) <= 1) return undefined;
   return {
-    problem: `this log has the format "${format}", and this version of Lockstep reads "lockstep/1"`,
-    hint: "use a newer Lockstep",
+    problem: `this log has the format "${format}", but this version of Lockstep reads only "lockstep/1"`,
+    hint: "upgrade Lockstep",
   };
 }

@@ -1,4 +1,4 @@
-/** The time that a logger or a container tool has put on a record: in a field, or in the text before it. */
+/** Extracts the timestamp that a logger or container tool added to a record, from a field or from the line prefix. */
 import type { Json } from "../../base/log/index.ts";
 import type { JsonObject } from "./parse-json.ts";
 
@@ -14,7 +14,7 @@ export function timeInFields(record: JsonObject): Json | undefined {
 const timestamp = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/;
 const maxPrefixLength = 2000;
 
-/** The first time in front of the first brace of a line, in ISO 8601. */
+/** Returns the first timestamp before the line's first brace, in ISO 8601 format. */
 export function timeInPrefix(line: string): string | undefined {
   if (line.startsWith("{")) return undefined;
   const [prefix = ""] = line.slice(0, maxPrefixLength).split("{", 1);

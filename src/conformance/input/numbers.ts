@@ -1,6 +1,6 @@
 /**
- * Integers of any size inside JSON values. One beyond 2^53 is `{"#bigint": "digits"}`, as in ITF: that is still JSON, is
- * equal only to the same integer, and differs from the string of its digits.
+ * Represents integers of any size inside JSON values. An integer beyond 2^53 is `{"#bigint": "digits"}`, as in ITF:
+ * this is still JSON, equals only the same integer, and differs from the string of its digits.
  */
 import type { Json } from "../../base/log/index.ts";
 
@@ -34,7 +34,9 @@ export function showJson(value: unknown): string {
 
 const isoTime = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))? ?(Z|[+-]\d\d(?::?\d\d)?)?$/i;
 
-/** A number as it is, or an ISO 8601 time as nanoseconds since 1970. A time without a zone is taken as UTC. */
+/**
+ * Returns a number unchanged, and converts an ISO 8601 time to nanoseconds since 1970. A time without a zone is UTC.
+ */
 export function parseTimestamp(value: Json | undefined): number | bigint | undefined {
   if (typeof value !== "string") return numericValue(value);
   const [, day, time, fraction = "", zone = "Z"] = isoTime.exec(value) ?? [];

@@ -13,15 +13,15 @@ export const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 export interface ParsedJson {
-  /** Of a key that occurs more than once, it has the last value. */
+  /** For a duplicate key, this contains the last value. */
   readonly value: Json;
-  /** The keys of the outermost object that have several different values, with all of them. */
+  /** The top-level keys that occur with several different values, each with all its values. */
   readonly duplicates?: ReadonlyMap<string, readonly Json[]>;
-  /** A key with several different values further inside. */
+  /** A key in a nested object that occurs with several different values. */
   readonly nestedDuplicate?: string;
 }
 
-/** The problem completes "this line …". */
+/** Parses `text`. On failure, `problem` completes the sentence "this line …". */
 export function parseJson(text: string): ParsedJson | { readonly problem: string } {
   let value: Json;
   try {
@@ -34,10 +34,10 @@ export function parseJson(text: string): ParsedJson | { readonly problem: string
   return keys === countKeyColons(text) ? { value } : parseExactly(text);
 }
 
-/** Added to the count of keys for a number that may have been rounded, so that the count matches no text. */
+/** Added to the key count for a number that may have been rounded, which forces a mismatch and thus an exact parse. */
 const rounded = 2 ** 32;
 
-/** Infinite if the value is nested too deeply. */
+/** Counts the keys in a value. Returns Infinity if the value is nested too deeply. */
 function countKeys(value: Json | undefined, depth: number): number {
   if (typeof value === "number") return Math.abs(value) > Number.MAX_SAFE_INTEGER ? rounded : 0;
   if (typeof value !== "object" || value === null) return 0;
@@ -48,7 +48,7 @@ function countKeys(value: Json | undefined, depth: number): number {
   return count;
 }
 
-/** At least the number of keys in the text: the colons that follow a quote or white space. */
+/** An upper bound on the number of keys in the text: counts the colons that follow a quote or white space. */
 function countKeyColons(text: string): number {
   let count = 0;
   for (let at = text.indexOf(":"); at >= 0; at = text.indexOf(":", at + 1))
@@ -56,7 +56,7 @@ function countKeyColons(text: string): number {
   return count;
 }
 
-/** The values of a duplicate key, while the text is parsed. */
+/** Collects the values of a duplicate key during parsing. */
 class Repeated {
   readonly values: Json[];
 
@@ -65,7 +65,7 @@ class Repeated {
   }
 }
 
-/** An exponent may not stand for more zeros than this. */
+/** The largest exponent that is expanded into digits. */
 const maxExponent = 1000;
 
 function parseExactly(text: string): ParsedJson | { readonly problem: string } {
@@ -83,7 +83,8 @@ function parseExactly(text: string): ParsedJson | { readonly problem: string } {
     }) as Json;
   } catch (error) {
     // The text is valid JSON. What remains is a huge exponent, or deep nesting in a value that `JSON.parse` dropped.
-    if (error instanceof RangeError) return { problem: "has a number or a nesting that is too large to read" };
+    if (error instanceof RangeError)
+      return { problem: "has a number that is too large or a value that is nested too deeply" };
     throw error;
   }
   if (repeated.size === 0) return { value };

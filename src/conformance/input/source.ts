@@ -1,4 +1,4 @@
-/** The bytes of a log or history, as every reader receives them. */
+/** The byte source from which logs and histories are read. */
 
 /** Each call starts a new pass, and every pass yields the same bytes. */
 export type ByteSource = () => Iterable<Uint8Array>;

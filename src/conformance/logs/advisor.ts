@@ -1,6 +1,6 @@
 /**
- * Which variable, if it were logged, would have saved most of the search: for each event with several explanations it is
- * asked which variables tell them apart. What would tell all of them apart saves everything that was tried in vain there.
+ * Suggests which variables to log to make the search cheaper. For each event that matches several model steps, it
+ * counts the alternatives that logging each variable would have ruled out.
  */
 
 import type { HeaderLine } from "../../base/log/index.ts";
@@ -11,13 +11,13 @@ import type { LogPosition } from "./log-position.ts";
 import type { Moves } from "./moves.ts";
 
 export interface Advice {
-  /** Events of the accepted path with more than one explanation. */
+  /** The number of events on the accepted path that have more than one explanation. */
   readonly ambiguous: number;
-  /** Explanations beside the one that was taken, all together. */
+  /** The total number of alternative explanations, excluding the chosen ones. */
   readonly others: number;
-  /** Unlogged variables, best first, with how many of those explanations each would have excluded. */
+  /** Unlogged variables, best first, each with the number of alternatives that it would have ruled out. */
   readonly variables: readonly { readonly name: string; readonly excludes: number }[];
-  /** How many the message that was received would have excluded, where it is not logged. */
+  /** The number of alternatives that logging received messages would have ruled out. Zero if messages are logged. */
   readonly message: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * An input that is called like an action of the model asks for it, with these parameters. The model may have several values to
- * choose from, but who is asked to write one must not write another.
+ * Matches an input to the model action of the same name. Such an input requests that action with specific parameters:
+ * the model may allow several values, but a node that is asked to write one value must not write another.
  */
 
 import type { Variables } from "../../base/log/index.ts";
@@ -14,7 +14,10 @@ export interface AskedAction {
   readonly parameters: ReadonlyMap<string, Value>;
 }
 
-/** Parameters that the model has had to choose otherwise to come to where the code is. */
+/**
+ * Yields the parameters for which the model needed a value other than the requested one to reach the implementation's
+ * state.
+ */
 export function* otherParameters(steps: readonly Step[], asked: AskedAction) {
   const other = steps.find((step) => !isAsked(step, asked));
   for (const { name, value } of other?.label.parameters ?? []) {
@@ -24,12 +27,12 @@ export function* otherParameters(steps: readonly Step[], asked: AskedAction) {
   }
 }
 
-/** Whether it is another action, or this one with the parameters that were asked for. */
+/** True if the step is a different action, or is the requested action with the requested parameters. */
 export const isAsked = ({ label: { action, parameters } }: Step, asked: AskedAction): boolean =>
   action.name !== asked.name ||
   parameters.every(({ name, value }) => equal(asked.parameters.get(name) ?? value, value));
 
-/** Numbers that were asked for, and lie beyond the type of their parameter: it may be a bound that has to grow. */
+/** Yields a range error for each requested integer outside its parameter's type, since a bound may have to grow. */
 export function* beyondTheirTypes(action: Action, self: string, asked: AskedAction | undefined): Generator<Refusal> {
   if (action.name !== asked?.name) return;
   for (const { local, domain } of action.parameters) {
@@ -44,7 +47,7 @@ export function* beyondTheirTypes(action: Action, self: string, asked: AskedActi
   }
 }
 
-/** What is told under the names of an action's parameters. */
+/** Reads the arguments that are named after the action's parameters. Throws `Misread` if a value has the wrong type. */
 export function parametersTold(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {
   const told = action.parameters.flatMap(({ local: { name, type } }) => {
     const given = args[name];
@@ -53,7 +56,10 @@ export function parametersTold(values: ValueReader, action: Action, args: Variab
   return new Map(told);
 }
 
-/** The same of what code was given, which may mean something else by these names. */
+/**
+ * Like `loggedParameters`, but ignores arguments of the wrong type: an implementation may use the same names for
+ * something else.
+ */
 export function parametersMeant(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {
   const meant = Object.entries(args).flatMap(([name, given]) => {
     try {

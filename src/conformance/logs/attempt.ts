@@ -1,4 +1,4 @@
-/** One search through a log, with everything that it stands on. Anything it assumes beyond the log is a parameter. */
+/** Sets up one search through a log. Any assumptions beyond the log's contents are passed in as parameters. */
 import type { Endable } from "../../checker/explore/index.ts";
 import { ImmutableMap, type List, type Machine } from "../../checker/interpreter/index.ts";
 import type { Program } from "../../language/ir/index.ts";
@@ -24,59 +24,65 @@ import { ValueReader } from "./values.ts";
 export interface ConformanceRequest {
   readonly program: Program;
   readonly unit: Unit;
-  /** Of the command line: for parameters that the header does not have, and for faults. */
+  /** Command-line settings, for faults and for parameters that the header does not set. */
   readonly settings: readonly Setting[];
   readonly path: string;
   readonly open: ByteSource;
   readonly mapping: Mapping;
   readonly limits: Limits;
   readonly advise: boolean;
-  /** Whether to try what would make a rejected log acceptable. */
+  /** Whether to search for changes that would make a rejected log pass. */
   readonly seekRemedies: boolean;
-  /** So many moves are remembered for a picture. */
+  /** The number of recent moves to keep for a diagram. */
   readonly remembered?: number;
-  /** Called regularly in every phase. It throws `Ended` when the time is up. */
+  /** Called regularly in every phase. Throws when the time limit has been reached. */
   readonly checkpoint?: (() => void) | undefined;
-  /** Runs the whole check, and can end it at any point: on an interrupt, or where no checkpoint is reached in time. */
+  /** Runs the whole check and can cancel it at any point: on an interrupt, or if no checkpoint is reached in time. */
   readonly endable?: Endable;
 }
 
 export interface Limits {
-  /** Places that a search looks at. */
+  /** The maximum number of search nodes to visit. */
   readonly places: number;
-  /** Evaluations for the invariants along the whole path. Without it, they are evaluated in every state. */
+  /**
+   * The maximum number of evaluations for invariants along the whole path. If undefined, invariants are evaluated in
+   * every state.
+   */
   readonly work?: number | undefined;
-  /** Without `work`: evaluations of one invariant in one state, after which it is given up. */
+  /** Used if `work` is undefined: the number of evaluations after which one invariant is abandoned in one state. */
   readonly workPerState: number;
-  /** Combinations of values that are tried for one action in one state. */
+  /** The maximum number of parameter combinations to try for one action in one state. */
   readonly instances: number;
-  /** Events that a gap without an end stands for. */
+  /** The maximum number of missing events in an open-ended gap. */
   readonly gap: number;
 }
 
 export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, instances: 3_000_000, gap: 8 };
 
-/** One search, with everything that it used. */
+/** The result of one search, with the objects that it used. */
 export interface LogSearch {
   readonly moves: Moves;
   readonly machine: Machine;
   readonly values: ValueReader;
   readonly result: SearchResult;
-  /** The last places that are certain. */
+  /** The most recent committed search nodes. */
   readonly certain: readonly LogPosition[];
   readonly local: boolean;
 }
 
-/** A search that has not begun. */
+/** A search that is ready to run. */
 export interface PreparedSearch {
-  /** Where it begins, unless it has several initial states to choose from. */
+  /** The initial search node, or undefined if there are several. */
   readonly onlyStart: LogPosition | undefined;
   run(): LogSearch;
-  /** What is known after `run` was ended. */
+  /** Returns the partial result after `run` was cancelled. */
   partial(): LogSearch;
 }
 
-/** One search through the log; `onCertain` gets the places of the path, in order. */
+/**
+ * Prepares a search through the log. `onCommit` receives the search nodes of the path in order, once they can no longer
+ * be backtracked.
+ */
 export function prepareSearch(
   request: Pick<ConformanceRequest, "open" | "mapping" | "limits" | "checkpoint">,
   survey: Survey,

@@ -1,4 +1,7 @@
-/** Byzantine processes in a log. They have no events: what is sent to them vanishes, and what comes from them is forged. */
+/**
+ * Handles Byzantine processes in a log. They have no events: messages sent to them vanish, and messages from them are
+ * forged.
+ */
 import { ImmutableSet, type State } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { LoggedMessage } from "./message-views.ts";
@@ -10,10 +13,16 @@ export const byzantineIn = ({ byzantine }: Model, state: State): ImmutableSet<st
 export const isForged = (model: Model, state: State, { message, from }: LoggedMessage): boolean =>
   byzantineIn(model, state).has(from) && model.byzantine?.forges.includes(message) === true;
 
-/** The initial states in which those are byzantine whom the header names; all of them, if it does not say. */
+/**
+ * Filters the initial states to those whose Byzantine set is the one named in the header. Keeps all of them if the
+ * header names none.
+ */
 export function startsWith(model: Model, states: readonly State[], named?: readonly string[]): readonly State[] {
   if (!named) return states;
   const found = states.filter((state) => byzantineIn(model, state).equals(ImmutableSet(named)));
   if (found.length > 0) return found;
-  throw new NoStart(undefined, `no \`fault byzantine\` allows {${named.join(", ")}}, whom the header calls byzantine`);
+  throw new NoStart(
+    undefined,
+    `the header declares {${named.join(", ")}} as byzantine, but no \`fault byzantine\` allows this set`,
+  );
 }

@@ -1,4 +1,4 @@
-/** Puts checkpoints, at which a time limit is noticed, into reading the log. */
+/** Wraps a byte source so that the time limit is checked for every chunk read. */
 import type { ByteSource } from "../input/index.ts";
 
 export function withCheckpoints(open: ByteSource, checkpoint: (() => void) | undefined): ByteSource {

@@ -1,6 +1,7 @@
 /**
- * Events that are steps of code, which has no names for what the model does: a message is taken by its handler, and up to three
- * more actions of the node follow, as few as possible. Lock-step finds the model's part of a step in the same way.
+ * Matches events from an implementation that does not name model actions. Such an event corresponds to the handler of
+ * the received message, followed by as few further actions of the same node as possible (at most three). Lock-step
+ * matches implementation steps to model steps in the same way.
  */
 
 import type { EventLine } from "../../base/log/index.ts";
@@ -10,22 +11,25 @@ import { type AskedAction, beyondTheirTypes, isAsked } from "./asked-action.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import { guessesOf, isLikely, isWorthGuessing, manyValues, tooManyValues } from "./model/guesses.ts";
 
-/** The steps that explain an event, one after the other, and where they lead. */
+/** A sequence of model steps that explains an event, and the state that it reaches. */
 export interface Explanation {
   readonly steps: readonly Step[];
   readonly target: State;
 }
 
-/** What may follow as a part of the same event. */
+/** Describes the follow-up actions that may be part of the same event. */
 export interface Further {
   readonly actions: readonly Action[];
-  /** The network has the message still, which may have come without any effect. */
+  /** The network never discards the received message, so the delivery may have had no effect. */
   readonly isFree: boolean;
-  /** Nothing has changed or was sent: where the model can't take the message, nothing has happened. */
+  /**
+   * A message was received, but nothing changed and nothing was sent. If the model cannot handle the message, the event
+   * is a no-op.
+   */
   readonly isIdle: boolean;
-  /** The model has variables that no line tells of, and what comes later may depend on them. */
+  /** The process has variables that are not logged, and later events may depend on them. */
   readonly hidesSome: boolean;
-  /** The node has died amidst the step: only what it sent is known, and the model may have gone further. */
+  /** The node crashed during the step. Only its sent messages are known, and the model may have progressed further. */
   readonly isCut?: boolean;
 }
 
@@ -35,7 +39,7 @@ interface ToldStep {
   readonly set: EventLine["set"];
   readonly sent: readonly unknown[] | undefined;
   readonly received: Message | undefined;
-  /** Variables that the node mentions whenever they change. */
+  /** The variables that the node logs whenever they change. */
   readonly told: ReadonlySet<string> | undefined;
 }
 
@@ -54,22 +58,25 @@ export function furtherOf(model: Model, kind: ProcessKind, { set = {}, sent = []
 interface Opened {
   readonly self: string;
   readonly start: State;
-  /** How the message can be taken. */
+  /** The ways in which the model can handle the received message. */
   readonly opened: readonly Explanation[];
   readonly sent: readonly LoggedMessage[] | undefined;
   readonly received: LoggedMessage | undefined;
   readonly isNews: (envelope: Envelope) => boolean;
-  /** Takes what stands against further steps: it may be a bound that has to grow. */
+  /** Collects the reasons why follow-up steps failed, since a bound may have to grow. */
   readonly refusals: Refusal[];
-  /** What the input has asked for. */
+  /** The action that the input requested. */
   readonly asked: AskedAction | undefined;
-  /** Arguments of the input, for parameters that are called alike. */
+  /** The input's arguments that have the same names as the action's parameters. */
   readonly parametersOf: (action: Action) => ReadonlyMap<string, Value>;
-  /** Whether what the event does not mention is as before. On the way to the end it need not be, but most often is. */
+  /**
+   * Whether the variables that the event does not mention are unchanged. This usually holds in intermediate states too,
+   * but it need not.
+   */
   readonly isCalm: (target: State) => boolean;
 }
 
-/** Whether the network has such a message for ever: code may send it again, which makes no difference. */
+/** Tests whether the network retains such a message forever, in which case resending it has no effect. */
 export type Keeps = (wanted: Envelope | Pick<LoggedMessage, "message" | "fits">) => boolean;
 
 export const keptIn =
@@ -91,7 +98,7 @@ export const isSameEnvelope = (one: Envelope, other: Envelope): boolean =>
 
 type Agreeing = (some: readonly Explanation[]) => readonly Explanation[];
 
-/** The ways that agree with what is told. */
+/** Returns the step sequences that are consistent with the logged event. */
 export function followCode(
   machine: Machine,
   further: Further,
@@ -106,7 +113,7 @@ export function followCode(
     const guessed = follow(machine, { ...further, actions }, { ...opened, refusals: [] }, agreeing, manyValues);
     if (guessed.length > 0) return guessed;
   }
-  // With all values of all parameters, and whatever they change, there may be many thousands of ways.
+  // Without pruning by parameter values and changed variables, there may be many thousands of sequences.
   const all = { ...opened, isCalm: () => true };
   const found = isCut ? [] : follow(machine, further, hidesSome ? all : opened, agreeing);
   return found.length > 0 ? found : follow(machine, further, { ...all, parametersOf: () => new Map() }, agreeing);
@@ -145,7 +152,7 @@ function follow(
           .map((step): Explanation => ({ steps: [...steps, step], target: step.target }));
       }),
     );
-    // The key of a state is as long as all its logs.
+    // Skip deduplication if possible: a state's key grows with the logs that the state contains.
     layer = next.length < 2 ? next : [...new Map(next.map((way) => [machine.key(way.target), way])).values()];
   }
   if (found.length === 0) for (const action of actions) refused.push(...beyondTheirTypes(action, self, asked));

@@ -1,4 +1,6 @@
-/** What a step has otherwise than the log: values before and after it, what did not change, and what was sent. */
+/**
+ * Compares a model step with a logged event: values before and after the step, unchanged variables, and sent messages.
+ */
 
 import type { Json } from "../../base/log/index.ts";
 import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
@@ -9,27 +11,27 @@ import type { LoggedMessage } from "./message-views.ts";
 import type { ValueReader } from "./values.ts";
 
 export interface Difference {
-  /** `log`, or `sent`. */
+  /** A variable name, or `sent` for the sent messages. */
   readonly name: string;
   readonly when: "before" | "after";
   readonly logged: string;
   readonly model: string;
 }
 
-/** Variables whose values are not compared. */
+/** Variables that are excluded from the comparison. */
 export interface Overlooked {
   readonly variables: ReadonlySet<string>;
 }
 
-/** Values of one process, as the log and the model have them. */
+/** Compares the logged variables of one process with their values in the model. */
 export class Comparison {
   private readonly values: ValueReader;
   private readonly self: string;
   private readonly overlooked: ReadonlySet<string>;
-  /** Texts cost more than the comparison. */
+  /** Formats a value, or returns "" if no explanation is needed: formatting costs more than comparing. */
   private readonly show: (value: Value) => string;
 
-  /** `explained`: whether anybody reads what differs. */
+  /** If `explained` is false, the values in the returned differences are not formatted. */
   constructor(
     machine: Machine,
     values: ValueReader,
@@ -43,7 +45,7 @@ export class Comparison {
     this.overlooked = overlooked?.variables ?? new Set();
   }
 
-  /** What is told is compared with `state`; deltas are to `before`. */
+  /** Compares logged values with `state`. Values logged as deltas are relative to `before`. */
   told(
     values: readonly (readonly [Variable, Json])[],
     before: State,
@@ -70,8 +72,10 @@ export class Comparison {
 }
 
 /**
- * In any order: a broadcast of the model has the order of its members. It makes no difference to send what the network `keeps`, nor to
- * send twice what `isForEver`; `isCut`: more of them may not have left. Without `show`, nobody reads what differs.
+ * Compares the logged sent messages with those that the steps send, ignoring order (a model broadcasts in member
+ * order). Sending a message that the network already retains has no effect, nor does sending a permanent message twice.
+ * If the step was interrupted by a crash, the log may lack some messages. Without `show`, the difference is not
+ * formatted.
  */
 export function compareSent(
   sent: readonly LoggedMessage[] | undefined,
@@ -86,7 +90,7 @@ export function compareSent(
   const lasting = all.filter(isForEver);
   const isAgain = (envelope: Envelope, at: number) =>
     isForEver(envelope) && all.findIndex((other) => isSameEnvelope(other, envelope)) < at;
-  // What a line leaves out may be anything, and is rather something new.
+  // Omitted fields of a logged message match anything, so prefer to match it with a new message.
   const rest = all.filter((envelope, at) => !keeps(envelope) && !isAgain(envelope, at));
   const strange = sent.filter((message) => {
     const found = rest.findIndex(message.fits);
@@ -95,6 +99,6 @@ export function compareSent(
   });
   if (strange.length === 0 && (rest.length === 0 || isCut)) return [];
   if (!show) return [{ name: "sent", when: "after", logged: "", model: "" }];
-  const logged = strange.map(({ text }) => text()).join(", ") || "nothing more";
-  return [{ name: "sent", when: "after", logged, model: rest.map(show).join(", ") || "nothing more" }];
+  const logged = strange.map(({ text }) => text()).join(", ") || "no other message";
+  return [{ name: "sent", when: "after", logged, model: rest.map(show).join(", ") || "no other message" }];
 }

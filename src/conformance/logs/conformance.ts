@@ -1,7 +1,7 @@
 /**
- * Trace validation: is what a running system has logged a behaviour of its model? In goes a model, a log and a mapping;
- * out comes a verdict with its reasons. `rejected` only when every way to explain the log was tried; a budget that was
- * reached makes it `unknown`.
+ * Trace validation: checks that the log of a running system is a behaviour of its model. Takes a model, a log and a
+ * mapping, and returns a verdict with its reasons. The verdict is `rejected` only if every possible explanation of the
+ * log was tried, and `unknown` if a limit was reached first.
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
@@ -27,7 +27,7 @@ import { TooFewMembers } from "./values.ts";
 export function conform(request: ConformanceRequest): ConformanceOutcome {
   const progress = new Progress(new Damage(request.path));
   const endable: Endable = request.endable ?? ((work) => work());
-  // The machines in the outcome are used for the report, which must not be ended.
+  // The report uses the machines in the outcome, so their checkpoints must stop throwing once the check is over.
   let isRunning = true;
   const checkpoint =
     request.checkpoint &&
@@ -57,9 +57,9 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
   const diagnostics = [...strange, ...fitter.diagnostics];
   if (diagnostics.length > 0) return { kind: "refused", diagnostics: [...damage.diagnostics, ...diagnostics] };
 
-  /** Messages of model errors, with how often the bounds were made larger because of them. */
+  /** For each model error message, how often the bounds were enlarged because of it. */
   const errors = new Map<string, number>();
-  /** By place in the model: what was wrong there before any bound was made larger. */
+  /** For each source offset in the model, the first error there, before any bound was enlarged. */
   const first = new Map<number, string>();
   for (;;) {
     progress.phase = "fitting";
@@ -91,12 +91,12 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
   }
 }
 
-/** What one round of fitting works with. */
+/** The inputs of one round of fitting the model to the log. */
 interface Round {
   readonly request: ConformanceRequest;
   readonly survey: Survey;
   readonly fitted: FittedModel;
-  /** Model errors that no bound is to blame for, by their messages. */
+  /** The messages of model errors that are not caused by a bound. */
   readonly real: ReadonlySet<string>;
   readonly progress: Progress;
 }
@@ -117,7 +117,7 @@ function decide(round: Round): ConformanceOutcome {
   return { kind: "held", conformance: progress.conformance(finished) };
 }
 
-/** A search in `searched`, and the invariants along the path that it finds. */
+/** Searches the model `searched` for a path that matches the log, and checks the invariants along that path. */
 function follow({ request, survey, fitted, real, progress }: Round, searched = fitted): FinishedPass {
   const path = new PathCheck(fitted, request, survey.events, real);
   const advisor = request.advise ? new Advisor(survey.header, fitted.lean) : undefined;
@@ -145,7 +145,8 @@ function follow({ request, survey, fitted, real, progress }: Round, searched = f
   progress.begin(pass);
   const attempt = search.run();
   progress.phase = "invariants";
-  // No move is certain. Unless the log is empty, neither is the initial state, if there are several.
+  // No move was committed. If there are several initial states, the initial state is unknown too, unless the log is
+  // empty.
   const start = first ? (attempt.result.last ?? search.onlyStart) : undefined;
   if (start) path.start(start.state);
   path.finish();
@@ -153,9 +154,9 @@ function follow({ request, survey, fitted, real, progress }: Round, searched = f
 }
 
 /**
- * Where no line tells of copies that the network has made, there may be any number of them, and no search comes to an end that
- * tries them one by one. Without any, it does; and when it fails also where every message may come again and again, copies are no
- * excuse.
+ * Handles message duplication that is not logged. There may be any number of duplicates, so a search that tries them
+ * one by one never terminates. Search without duplicates first. If that fails, and so does a search in which every
+ * message can be redelivered indefinitely, then duplicates cannot explain the log.
  */
 function followWithCopies(round: Round): FinishedPass {
   const { request, survey, fitted, real, progress } = round;
@@ -179,7 +180,7 @@ function noStart(
   first: ReadonlyMap<number, string>,
 ): Diagnostic {
   const constants = Object.entries(header.constants).map(([name, value]) => `${name} = ${showJson(value)}`);
-  const given = constants.length === 0 ? "" : ` with the log's constants, ${constants.join(", ")}`;
+  const given = constants.length === 0 ? "" : ` with the log's constants (${constants.join(", ")})`;
   return {
     rule: "trace-header",
     message: `${whole.name} has no initial state${given}: ${(failure && first.get(failure.span.start)) ?? message}`,
@@ -192,7 +193,7 @@ function otherModel({ unit }: ConformanceRequest, { header }: Survey): readonly 
   return [
     {
       rule: "trace-header",
-      message: `the log is about a model \`${header.model}\`, and this one is \`${unit.name.text}\``,
+      message: `the log was recorded for model \`${header.model}\`, but this model is \`${unit.name.text}\``,
     },
   ];
 }
@@ -217,5 +218,8 @@ function unknownNodes(
             found: named.join(", "),
           },
         ];
-  return [...complain(strange, "the model has no"), ...complain(silent, "the log's nodes lack")];
+  return [
+    ...complain(strange, "the model has no node named"),
+    ...complain(silent, "the log's list of nodes is missing"),
+  ];
 }

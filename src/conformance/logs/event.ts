@@ -1,4 +1,7 @@
-/** One event in one state, without a log around it: the steps of the model that explain it, or why there are none. */
+/**
+ * Matches a single event in a given state, outside any log. Returns the model steps that explain the event, or the
+ * reasons why none does.
+ */
 
 import type { EventLine, HeaderLine, MessageView, Variables } from "../../base/log/index.ts";
 import type { Machine, State } from "../../checker/interpreter/index.ts";
@@ -6,13 +9,13 @@ import { Matcher, type Matches } from "./matcher.ts";
 import { type BlockedEvent, worthShowing } from "./rejection.ts";
 import { ValueReader } from "./values.ts";
 
-/** What a line of a log tells of an event, without its number and clocks. What is left out may be anything. */
+/** A logged event without its sequence number and clocks. An omitted field matches anything. */
 export interface ModelEvent {
   readonly node: string;
-  /** `timeout`, `on Vote`, `crash`; any step of the node without. */
+  /** The step label, such as `timeout`, `on Vote` or `crash`. If omitted, any step of the node matches. */
   readonly action?: string;
   readonly args?: Variables;
-  /** Variables afterwards. */
+  /** The values of variables after the event. */
   readonly set?: Variables;
   readonly msg?: { readonly received?: MessageView; readonly sent?: readonly MessageView[] };
 }
@@ -20,7 +23,7 @@ export interface ModelEvent {
 type EventExplanation = Pick<Matches, "explanations"> &
   Pick<BlockedEvent, "problem" | "nearest" | "refusals" | "mismatches">;
 
-/** Members of interchangeable types have the names that the model gives them. */
+/** Explains one event. Members of symmetric types must use the names that the model gives them. */
 export function explainEvent(machine: Machine, state: State, told: ModelEvent): EventExplanation {
   const { model } = machine;
   const nodes = model.processes.flatMap(({ members }) => members);

@@ -1,6 +1,7 @@
 /**
- * Invariants that only restate the model's limits on faults, such as "a majority is up". A log may have more faults than the
- * model is explored with. Such an invariant then stops applying, which is no fault of the system that wrote the log.
+ * Detects invariants that only restate the model's fault limits, such as "a majority is up". A log may contain more
+ * faults than the model is explored with. Such an invariant then no longer applies, which is not a bug in the logged
+ * system.
  */
 import type { State, Step } from "../../checker/interpreter/index.ts";
 import type { Model, Property, Variable } from "../../language/ir/index.ts";
@@ -8,19 +9,22 @@ import { looksFurther, variablesOf } from "./model/reads.ts";
 
 const environment = new Set<Variable["role"]>(["up", "paused", "byzantine", "side", "budget"]);
 
-/** Whether a property reads nothing but the state of faults: no variable of the system, no message, no enabled action. */
+/** Whether a property reads only fault state: no system variables, no messages and no enabledness of actions. */
 export function isAboutFaultsOnly({ formula }: Property): boolean {
   const reads = [...variablesOf(formula)];
   return reads.length > 0 && reads.every(({ role }) => environment.has(role)) && !looksFurther(formula);
 }
 
-/** The faults that change what such a property reads, with the variable that marks an affected process, and its value. */
+/**
+ * The fault kinds that affect such properties, each with the role of the variable that marks an affected process, and
+ * that variable's value.
+ */
 const marks: Readonly<Record<string, readonly [Variable["role"], boolean]>> = {
   crash: ["up", false],
   pause: ["paused", true],
 };
 
-/** Follows a path, and notices when it has more faults than the model declares. */
+/** Tracks the faults along a path, and detects when they exceed the limits that the model declares. */
 export class FaultBudgets {
   isExceeded = false;
   private readonly variables: readonly Variable[];

@@ -1,9 +1,12 @@
-/** 106 bits of a text, for sets of millions of texts: two different texts of one search practically never share them. */
+/**
+ * Computes a 106-bit fingerprint of a string, for sets of millions of strings. Collisions within one search are
+ * negligible.
+ */
 export function fingerprint(text: string): string {
   return `${hash(text, 0x9e3779b9)}${hash(text, 0x7f4a7c15)}`;
 }
 
-/** After MurmurHash3's mixing of two 32-bit halves; 53 bits, in base 36. */
+/** A 53-bit hash in base 36, computed in two 32-bit halves with MurmurHash3-style mixing. */
 function hash(text: string, seed: number): string {
   let low = 0xdeadbeef ^ seed;
   let high = 0x41c6ce57 ^ seed;

@@ -1,4 +1,4 @@
-/** Trace validation: a log of a running system against a model. */
+/** Trace validation: checks the log of a running system against a model. */
 
 export type { Advice } from "./advisor.ts";
 export { type AskedAction, isAsked, otherParameters } from "./asked-action.ts";

@@ -1,16 +1,19 @@
-/** A machine whose single steps can neither outlast the time limit nor fill the memory with the values of their parameters. */
+/**
+ * Wraps the interpreter so that a single step can neither exceed the time limit nor exhaust memory by enumerating
+ * parameter values.
+ */
 import { createMachine, type Machine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 
 const workBetweenCheckpoints = 4096;
 
-/** Trying an action would list more than `maxInstances` combinations of values. */
+/** Thrown if trying an action would enumerate more than `maxInstances` combinations of values. */
 export class TooManyInstances extends Error {}
 
 export function limitedMachine(model: Model, checkpoint: (() => void) | undefined, maxInstances = Infinity): Machine {
   let work = 0;
   let instances = 0;
-  /** The action that is being tried. */
+  /** The name of the action that is being tried. */
   let action: string | undefined;
   const evaluated = () => {
     if (++work % workBetweenCheckpoints === 0) checkpoint?.();

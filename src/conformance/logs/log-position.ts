@@ -1,42 +1,47 @@
-/** Where a search stands in a log: how far each node has come, and the state of the model that explains it. */
+/**
+ * The nodes of the log search. Each records how much of every node's log has been matched, and the model state reached.
+ */
 import type { ImmutableMap, List, State, Step } from "../../checker/interpreter/index.ts";
 import type { Item } from "./log/items.ts";
 
-/** One event, silent step or missing event of a log, as the model's steps explain it. */
+/**
+ * An edge of the search: a logged event or fault, a missing event or a silent step, with the model steps that explain
+ * it.
+ */
 export interface Move {
   readonly kind: "event" | "fault" | "gap" | "silent";
-  /** Whose: a place in the header's list; nobody's for what the environment does. */
+  /** The node's index in the header's list, or undefined for a step of the environment. */
   readonly node: number | undefined;
   readonly item?: Item;
   readonly steps: readonly Step[];
-  /** The states that other explanations of the same event would have led to: for the advisor. */
+  /** The states that alternative explanations of the same event would have reached. Used by the advisor. */
   readonly others?: readonly State[];
 }
 
 export interface LogPosition {
   readonly state: State;
-  /** Items of each node that are explained. */
+  /** For each node, the number of items matched. */
   readonly positions: readonly number[];
-  /** The number of each node's last event. */
+  /** For each node, the sequence number of its last matched event. */
   readonly reached: readonly number[];
-  /** Events explained inside of the gap at which a node stands. */
+  /** For each node, the number of events assumed so far inside its current gap. */
   readonly within: readonly number[];
-  /** Silent steps since the last event. */
+  /** The number of silent steps since the last event. */
   readonly silent: number;
-  /** Faults that no line tells of, by kind. */
+  /** The number of unlogged faults assumed, by kind. */
   readonly faults: ImmutableMap<string, number>;
-  /** Messages on their way: for each, the numbers of its sender's events that sent it. */
+  /** For each in-flight message, the sequence numbers of the sender's events that sent it. */
   readonly sends: ImmutableMap<string, List<number>>;
-  /** Moves that led here from the start. */
+  /** The number of moves from the initial state. */
   readonly depth: number;
-  /** Events explained so far, gaps not counted. */
+  /** The number of events matched so far, excluding gaps. */
   readonly explained: number;
   readonly via?: Move;
-  /** Cut off where there is no way back. */
+  /** The parent search node. Cleared once the search can no longer backtrack past this node. */
   before?: LogPosition;
 }
 
-/** The places on the way to `place`, from the first that is kept. */
+/** Returns the search nodes on the path to `searchNode`, starting after the oldest retained ancestor. */
 export function movesTo(place: LogPosition): readonly LogPosition[] {
   const places: LogPosition[] = [];
   for (let at: LogPosition | undefined = place; at?.before; at = at.before) places.push(at);
