@@ -1,4 +1,4 @@
-/** Coverage for people and programs: every gap with its source line marked, and how much of the source was covered. */
+/** Formats coverage as text and JSON: the totals, and each gap with its source line highlighted. */
 import { positionAt, type Source } from "../../base/source/index.ts";
 import type { Coverage, CoveredPoint, Gap } from "../../checker/counterexample/index.ts";
 import { excerpt, place } from "./text/diagnostics.ts";
@@ -9,11 +9,14 @@ const mostShown = 50;
 
 interface LineCoverage {
   readonly source: Source;
-  /** By line, from 1: how often something that starts there was evaluated. Lines without code are absent. */
+  /**
+   * Evaluation counts by 1-based line number: the highest count of any point that starts on the line. Lines without
+   * code are absent.
+   */
   readonly lines: ReadonlyMap<number, number>;
 }
 
-/** Lines of each file in which something starts. */
+/** Groups coverage points by file and by the line on which they start. */
 export function lineCoverage(points: readonly CoveredPoint[]): readonly LineCoverage[] {
   const files = new Map<Source, Map<number, number>>();
   for (const { span, count: times } of points) {
@@ -37,7 +40,7 @@ interface CoverageTotals {
   readonly lines: Part;
   /** Expressions and statements. */
   readonly parts: Part;
-  /** Expressions that can be true. */
+  /** Boolean expressions. One is covered if it was true at least once. */
   readonly conditions: Part;
 }
 
@@ -52,20 +55,20 @@ function coverageTotals({ points }: Coverage): CoverageTotals {
   };
 }
 
-/** What it says, before that is laid out. */
+/** The wording of the coverage report without layout, shared by the terminal and the web UI. */
 export function coverageWords(coverage: Coverage) {
   const totals = coverageTotals(coverage);
   const of = ({ covered, all }: Part): string => `${count(covered)} of ${count(all)}`;
   const { gaps, states, isPartial } = coverage;
   return {
-    summary: `${of(totals.lines)} lines, ${of(totals.parts)} parts, ${of(totals.conditions)} conditions true`,
+    summary: `${of(totals.lines)} lines, ${of(totals.parts)} expressions and statements, ${of(totals.conditions)} conditions true`,
     caveat:
-      isPartial && gaps.length > 0 && `only ${plural(states, "state")} looked at: there is more that may be covered`,
+      isPartial && gaps.length > 0 && `only ${plural(states, "state")} explored: a complete search may cover more`,
     gaps: gaps.map((gap) => ({ ...gap, message: remark(gap) })),
   };
 }
 
-/** Several lines without a newline at the end. */
+/** Formats the coverage report for the terminal, without a trailing newline. */
 export function coverageText(coverage: Coverage, paint: Paint, width: number): string {
   const { summary, caveat, gaps } = coverageWords(coverage);
   const lines = [paint.strong(`coverage: ${summary}`)];
@@ -88,7 +91,7 @@ function extent({ span }: Gap): string {
   return last > positionAt(span.source, span.start).line ? ` (to line ${last})` : "";
 }
 
-/** The `coverage` of a JSON result. */
+/** Builds the `coverage` field of a JSON result. */
 export function coverageJson(coverage: Coverage): Readonly<Record<string, unknown>> {
   return {
     states: coverage.states,

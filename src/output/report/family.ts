@@ -1,6 +1,6 @@
 /**
- * What became of the members of a family: a line for each where they are few, and otherwise how many came to each verdict,
- * with an example. Of a member it keeps only that line, since there may be thousands.
+ * Summarizes the results of a family of configurations. A small family gets one line per member; a large one gets a
+ * count and examples per verdict. Only one row per member is kept, because there may be thousands.
  */
 
 import { type Diagnostic, positionAt } from "../../base/source/index.ts";
@@ -15,7 +15,10 @@ import { outcomeText, verdictText } from "./verdict/expectation.ts";
 import { jsonDiagnostic } from "./verdict/json.ts";
 import { boundTexts, limitTexts, missedText } from "./verdict/verdict-line.ts";
 
-/** Up to so many members have a line each; of more, so many are named for a verdict that was not expected. */
+/**
+ * `lines`: the largest family that gets one line per member. `unexpected`: in larger families, how many members are
+ * listed for each unexpected verdict.
+ */
 const most = { lines: 12, unexpected: 5 };
 
 interface Row {
@@ -25,15 +28,18 @@ interface Row {
 }
 
 export class FamilySummary {
-  /** Why some members were not checked. */
+  /** The limit that left some members unchecked, if any. */
   limit: "time" | "memory" | "interrupted" | undefined;
-  /** Those that every member has: that some table never takes an action is the point of trying all. */
+  /**
+   * The warnings common to all members. Others are dropped: it is normal that an individual member never takes some
+   * action, for example.
+   */
   warnings: readonly Diagnostic[] = [];
   readonly #family: Family;
   readonly #rows: Row[] = [];
   readonly #total = { states: 0, cut: 0, collision: 0, retraced: 0, seconds: 0 };
   #first: JobResult | undefined;
-  /** Those that all members have in common. */
+  /** The bounds common to all members. */
   #bounds: readonly string[] = [];
 
   constructor(family: Family) {
@@ -120,13 +126,13 @@ export class FamilySummary {
     return lines.join("\n");
   }
 
-  /** What it says, before that is laid out. */
+  /** The wording of the summary without layout, shared by the terminal and the web UI. */
   words() {
     const { states, cut, seconds, retraced } = this.#total;
     const cuts = cut > 0 ? ` (within bounds: ${plural(cut, "step")} cut)` : "";
     const isSure = this.#rows.every(({ found }) => found.startsWith("violates"));
-    const spared = retraced > 0 ? ` · ${count(retraced)} refuted by the run of another member` : "";
-    const size = `${plural(states, "state")} in all${cuts}${spared} · ${duration(seconds)}${isSure ? "" : missedText(this.#total)}`;
+    const spared = retraced > 0 ? ` · ${count(retraced)} refuted by another member's counterexample` : "";
+    const size = `${plural(states, "state")} in total${cuts}${spared} · ${duration(seconds)}${isSure ? "" : missedText(this.#total)}`;
     const job = this.#first?.job;
     const notes: readonly Footnote[] = job ? [...(isSure ? [] : wantedNotes(job)), ...modelNotes(job.model)] : [];
     const left = this.#left > 0 ? this.#leftText : undefined;
@@ -145,7 +151,7 @@ export class FamilySummary {
       : `${name} is inconclusive for ${count(others + this.#left)} of ${all}${bounds}`;
   }
 
-  /** As an item of `families` in the JSON document; each member is one of `results`. */
+  /** Builds an item of `families` in the JSON document. The members themselves are listed in `results`. */
   json(): object {
     const { path, configuration, members } = this.#family;
     const { source, start } = configuration.span;
@@ -170,6 +176,6 @@ export class FamilySummary {
     if (this.#left === 0) return warned;
     const cause = this.limit === "interrupted" ? "interrupt" : undefined;
     const place = configuration.span;
-    return [{ suite, file, name: "the other members", place, verdict: "undecided", reason: this.#leftText, cause }];
+    return [{ suite, file, name: "remaining members", place, verdict: "undecided", reason: this.#leftText, cause }];
   }
 }

@@ -1,4 +1,4 @@
-/** What people read: diagnostics, verdicts, counterexample cards; and JSON for programs. */
+/** Formats results: diagnostics, verdicts and counterexamples as text, and JSON, JUnit, SARIF and lcov for tools. */
 
 export {
   type Checked,

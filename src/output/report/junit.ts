@@ -1,7 +1,7 @@
 /**
- * Checks as JUnit's XML, which CI servers show as a list of tests: one suite for each suite, one case for each check. What
- * failed is a failure; what is wrong with the input, or undecided, is an error: neither is ever shown as a success.
- * The elements are those of the Ant task's schema that Jenkins, GitLab and GitHub's reporters read.
+ * Formats checks as JUnit XML, which CI servers display as a list of tests, with one test case per check. A violation
+ * is a `failure`. An input error or an undecided check is an `error`, so that neither appears as a success. The
+ * elements follow the schema of the Ant JUnit task, which Jenkins, GitLab and GitHub reporters read.
  */
 import { type Checked, fileOf, lineOf } from "./checks/checked.ts";
 import { isProblem, ruleOfProblem } from "./checks/conclusion.ts";

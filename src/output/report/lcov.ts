@@ -1,13 +1,13 @@
 /**
- * Coverage as lcov's tracefiles say it (geninfo(1)): one record for every file. Functions are actions and defines; lines
- * count what starts in them; conditions are branches with two ways, true and false.
+ * Formats coverage as an lcov tracefile (see geninfo(1)), with one record per file. Actions and defines are reported as
+ * functions, and each condition as two branches, true and false. A line counts the points that start on it.
  */
 import { positionAt } from "../../base/source/index.ts";
 import type { Coverage, CoveredPoint } from "../../checker/counterexample/index.ts";
 import { lineCoverage } from "./coverage.ts";
 import { printable } from "./text/foreign.ts";
 
-/** `name` is that of the configuration. */
+/** Returns the tracefile. `name` is the name of the configuration, and becomes the test name. */
 export function lcovText(name: string, coverage: Coverage): string {
   const test = name.replace(/\W+/g, "_").replace(/_$/, "");
   return lineCoverage(coverage.points)
@@ -23,7 +23,7 @@ export function lcovText(name: string, coverage: Coverage): string {
 
 const lineOf = ({ span }: CoveredPoint): number => positionAt(span.source, span.start).line;
 
-/** Functions are known by name: those with the same one get their line. */
+/** lcov identifies functions by name, so duplicate names get their line number as a suffix. */
 function functionRecords(points: readonly CoveredPoint[]): readonly string[] {
   const functions = points.filter(({ kind }) => kind === "action" || kind === "define");
   const named = functions.map((point) => {

@@ -1,4 +1,7 @@
-/** What stands under a verdict, so that it never looks like more than it is: what was not looked at, or not decided. */
+/**
+ * Builds the notes printed under a verdict. They state what was not checked or not decided, so that a verdict never
+ * appears to prove more than it does.
+ */
 import type { Job, JobResult } from "../../checker/checker/index.ts";
 import { type Verdict, verdictKind } from "../../checker/counterexample/index.ts";
 import { type Model, namedOrders } from "../../language/ir/index.ts";
@@ -13,7 +16,7 @@ export interface Footnote {
   readonly style: "faint" | "warning" | "bad";
 }
 
-/** As far as it decides what is news. */
+/** The options of the run that decide which notes are worth printing. */
 export interface NoteRequest {
   readonly only?: readonly string[];
   readonly symmetry?: string;
@@ -27,16 +30,18 @@ export const footnoteLines = (notes: readonly Footnote[], paint: Paint, width: n
 
 export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteRequest): readonly Footnote[] {
   const { job, verdict, simulation, expectation } = result;
-  // That only the expected violation was looked for is news where there is none.
+  // If the expected violation was found, there is no need to mention that the other properties were skipped.
   const isAskedFor = verdict.findings.length > 0 && only.length === 0 && !job.configuration.checks;
-  // Who asks for symmetry wants to know why there is none; who does not, has JSON.
+  // Explain why symmetry was not used only if the user asked for it. The JSON output always has the reasons.
   const refused = symmetry === "auto" ? (verdict.symmetry?.refused ?? []) : [];
   return [
     ...(simulation ? simulationTexts(job.model, simulation).map(faint) : []),
     ...(isAskedFor ? [] : wantedNotes(job)),
     ...openNotes(verdict),
     ...memoryNotes(verdict),
-    ...refused.map(({ type, reason }) => faint(`no symmetry${type === undefined ? "" : ` of ${type}`}: ${reason}`)),
+    ...refused.map(({ type, reason }) =>
+      faint(`symmetry not used${type === undefined ? "" : ` for ${type}`}: ${reason}`),
+    ),
     ...modelNotes(job.model),
     ...(expectation || job.wanted ? [] : nothingStated(job.model, verdict)),
     ...scenarioNotes(result),
@@ -45,41 +50,44 @@ export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteRequ
 
 export const wantedNotes = ({ wanted }: Job): readonly Footnote[] =>
   wanted
-    ? [faint(`looked at only: ${wanted.join(", ")}${wanted.includes("deadlock") ? "" : " (not at deadlock)"}`)]
+    ? [faint(`checked only: ${wanted.join(", ")}${wanted.includes("deadlock") ? "" : " (no deadlock check)"}`)]
     : [];
 
-/** Properties that what bounds cut could decide, or that are too large. */
+/**
+ * Lists the properties that are undecided because they depend on steps cut by bounds, or because their formula is too
+ * large.
+ */
 function openNotes({ limit, properties }: Verdict): readonly Footnote[] {
   const open = properties.filter(({ verdict }) => verdict === "unknown");
   if ((limit !== "bounds" && limit !== "formula") || open.length === 0) return [];
-  return [warning(`open: ${open.map(({ name }) => name).join(", ")}`)];
+  return [warning(`undecided: ${open.map(({ name }) => name).join(", ")}`)];
 }
 
 function memoryNotes({ limit, outOfMemoryAt }: Verdict): readonly Footnote[] {
-  const advice = "`--memory` sets how much the search may use";
+  const advice = "use `--memory` to raise the memory limit of the search";
   if (outOfMemoryAt === undefined) return limit === "memory" ? [warning(advice)] : [];
   const restart = `memory ran out after ${plural(outOfMemoryAt, "state")}, and the search restarted without recording the graph for liveness`;
   return [(limit === undefined ? faint : warning)(`${restart}; ${advice}`)];
 }
 
 /**
- * What runs in the order of names although it should have none, each axiom that the model says it does not satisfy, and each
- * part that a variant leaves out.
+ * Notes about the model itself: unordered loops and rounds that run in name order, axioms that the model exempts itself
+ * from, and parts that a variant removes.
  */
 export function modelNotes(model: Model): readonly Footnote[] {
   const loops = namedOrders(model).map(({ what, span }) => `${what} (${lineName(span, model.path)})`);
   return [
-    ...(loops.length === 0 ? [] : [`in the order of names, with too many others to compare: ${loops.join(", ")}`]),
+    ...(loops.length === 0 ? [] : [`run in name order only (too many orders to compare): ${loops.join(", ")}`]),
     ...model.exceptions.map((item) => `except ${item.axiom} of ${item.theory}: ${item.because}`),
     ...model.removed.map((item) => `without ${item.name} of ${item.model}: ${item.because}`),
   ].map(warning);
 }
 
-/** Says of a model that holds without stating anything what that means. */
+/** Explains what "holds" means for a model that declares no properties. */
 function nothingStated(model: Model, verdict: Verdict): readonly Footnote[] {
   const stated = [model.properties, model.behaviours.properties, model.runs, model.exceptions];
   if (verdictKind(verdict) !== "holds" || stated.some((items) => items.length > 0)) return [];
-  return [faint("it states nothing: deadlocks, model errors and assertions are looked for")];
+  return [faint("the model declares no properties: only deadlocks, model errors and assertions were checked")];
 }
 
 function scenarioNotes({ job, runs }: JobResult): readonly Footnote[] {
@@ -87,5 +95,5 @@ function scenarioNotes({ job, runs }: JobResult): readonly Footnote[] {
   if (failed > 0) return [{ text: `${failed} of ${plural(runs.length, "scenario")} failed`, style: "bad" }];
   if (runs.length > 0) return [faint(`${plural(runs.length, "scenario")} passed`)];
   if (job.runsLeftOut === 0) return [];
-  return [faint(`${plural(job.runsLeftOut, "scenario")} left out: written for the file's own settings`)];
+  return [faint(`${plural(job.runsLeftOut, "scenario")} skipped: scenarios run only with the file's default settings`)];
 }

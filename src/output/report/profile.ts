@@ -1,6 +1,7 @@
 /**
- * A profile for people and for programs: which actions were enabled how often and led where, how large variables are and
- * how many values they have had, what the properties cost. Times are shares of all that was measured.
+ * Formats a profile as text and JSON: how often each action was enabled and how many new states it found, the size and
+ * number of distinct values of each variable, and the cost of each property. Times are shares of the total measured
+ * time.
  */
 
 import { positionAt } from "../../base/source/index.ts";
@@ -11,7 +12,7 @@ import { count, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
 
-/** `Server.timeout`; with its line where several have this name. */
+/** Returns a name such as `Server.timeout`, with the line number appended if several actions share it. */
 export function qualifiedName(action: Action, model: Model): string {
   const name = ({ process, name: own }: Action) => (process ? `${process.name}.${own}` : own);
   const isAmbiguous = model.actions.some((other) => other !== action && name(other) === name(action));
@@ -27,12 +28,13 @@ function timeOf({ actions, properties, storing }: Profile): number {
   return [...actions, ...properties].reduce((sum, { seconds }) => sum + seconds, storing);
 }
 
-/** Several lines without a newline at the end. */
+/** Formats the profile for the terminal, without a trailing newline. */
 export function profileText(model: Model, profile: Profile, paint: Paint, width: number): string {
   const time = timeOf(profile);
   const share = (seconds: number): string => (time === 0 ? "–" : `${((100 * seconds) / time).toFixed(1)}%`);
   const lines = [paint.strong(`profile of ${plural(profile.states, "state")}, one worker`)];
-  if (profile.limit) lines.push(`  ${paint.warning(`the figures are those of a part: ${limitTexts[profile.limit]}`)}`);
+  if (profile.limit)
+    lines.push(`  ${paint.warning(`the profile covers only part of the state space: ${limitTexts[profile.limit]}`)}`);
   const head = (...cells: string[]): FigureRow => ({ cells, paint: paint.faint });
   const section = (rows: readonly FigureRow[]): void => {
     if (rows.length > 1) lines.push("", ...figureTable(rows, width, "  "));
@@ -47,13 +49,13 @@ export function profileText(model: Model, profile: Profile, paint: Paint, width:
         { cells: [qualifiedName(action, model), ...figures], paint: found.fired === 0 ? paint.warning : undefined },
       ];
     }),
-    { cells: ["(storing the states)", "", "", "", share(profile.storing)], paint: paint.faint },
+    { cells: ["(storing states)", "", "", "", share(profile.storing)], paint: paint.faint },
   ]);
   section([
     head("variable", "bits", "distinct values"),
     ...model.variables.flatMap((variable, at) => partRow(variableName(variable), profile.variables[at], paint)),
     ...model.networks.flatMap((network, at) => partRow(networkName(network, model), profile.networks[at], paint)),
-    head("(a packed state)", count(32 * profile.wordCount), ""),
+    head("(packed state)", count(32 * profile.wordCount), ""),
   ]);
   section([
     head("property", "evaluated", "time"),
@@ -67,11 +69,11 @@ export function profileText(model: Model, profile: Profile, paint: Paint, width:
 function partRow(name: string, part: PartProfile | undefined, paint: Paint): readonly FigureRow[] {
   if (!part || (part.bits === 0 && part.distinct === 1)) return [];
   const bits = part.members > 1 ? `${part.members}×${count(part.bits / part.members)}` : count(part.bits);
-  const distinct = part.distinct === undefined ? "very many" : count(part.distinct);
+  const distinct = part.distinct === undefined ? "too many to count" : count(part.distinct);
   return [{ cells: [name, bits, distinct], paint: part.distinct === 1 ? paint.warning : undefined }];
 }
 
-/** The `profile` of a JSON result. */
+/** Builds the `profile` field of a JSON result. */
 export function profileJson(model: Model, profile: Profile): Readonly<Record<string, unknown>> {
   const time = timeOf(profile);
   const share = (seconds: number): number | null => (time === 0 ? null : Number((seconds / time).toFixed(4)));

@@ -1,6 +1,6 @@
 /**
- * How far a search is. On a terminal one line is written over and over; into a pipe a plain line goes out now and then,
- * so that a log shows life without drowning in it.
+ * Displays the progress of a search. On a terminal, a single line is redrawn in place. In a pipe, a plain line is
+ * written occasionally, so that a log shows activity without being flooded.
  */
 import type { ProgressDisplay, ProgressFigures } from "../../checker/checker/index.ts";
 import { printable } from "./text/foreign.ts";
@@ -9,7 +9,7 @@ import type { Output } from "./text/output.ts";
 import { eraseLine } from "./text/paint.ts";
 import { crop } from "./text/width.ts";
 
-/** Plain lines come after 5, 10, 20, … seconds, at most a minute apart. */
+/** Creates the display. In a pipe, lines are written after 5, 10, 20, … seconds, and at most a minute apart. */
 export function createProgressLine(output: Output, title: string, now: () => number): ProgressDisplay {
   const start = now();
   let drawn = false;
@@ -41,6 +41,6 @@ function progressText(figures: ProgressFigures | string, seconds: number): strin
   if ("walks" in figures)
     return `${plural(figures.walks, "walk")}, ${plural(figures.steps, "step")}, ${count(figures.states)} distinct states`;
   const rate = seconds > 0 ? Math.round(figures.states / seconds) : 0;
-  // What matters most stands first: a narrow terminal cuts the end off.
+  // The most important numbers come first, because a narrow terminal truncates the line.
   return `${plural(figures.states, "state")}, ${count(rate)}/s, depth ${figures.depth}, ${count(figures.queue)} in the queue, ${plural(figures.transitions, "transition")}`;
 }

@@ -1,7 +1,7 @@
 /**
- * What did not pass as SARIF 2.1.0 (OASIS, 2020), which code hosts show beside the lines at fault. Passed checks are left
- * out: hosts show every result as an alert. Mistakes without a place are notifications of the run, because a result
- * without a location is refused by some hosts.
+ * Formats failed and undecided checks as SARIF 2.1.0 (OASIS, 2020), which code hosts display next to the offending
+ * lines. Passing checks are omitted, because hosts show every result as an alert. Errors without a location become tool
+ * execution notifications, because some hosts reject a result that has no location.
  */
 import { commandLinePath, positionAt } from "../../base/source/index.ts";
 import { type Checked, type CheckRule, describedRule, fileOf, type Location } from "./checks/checked.ts";
@@ -9,16 +9,19 @@ import { type Conclusion, type FailedCheck, isProblem, ruleOfProblem as ruleOf }
 import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
 import { jsonText } from "./text/foreign.ts";
 
-/** What a run says about itself. */
+/** Metadata about the run. */
 interface SarifRun {
   readonly version: string;
-  /** What was checked, in a word: hosts take two files of one category for the same analysis, and keep the later one. */
+  /**
+   * One word for what was checked. Hosts treat two files of the same category as the same analysis, and keep only the
+   * later one.
+   */
   readonly category: string;
   /** Reported as alerts of level `warning`. Under `--strict` they are among the checks instead. */
   readonly warnings?: readonly Checked[];
 }
 
-/** The program ended without a verdict. */
+/** The exit codes of runs that ended without a verdict. */
 const withoutVerdict: readonly ExitCode[] = [
   exitCodes.internal,
   exitCodes.interrupted,
@@ -64,7 +67,7 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
               logicalLocations: [{ fullyQualifiedName: `${check.suite}: ${check.name}` }],
             },
           ],
-          // The same finding in the next run, though lines have moved.
+          // Identifies the same finding in later runs, even if lines have moved.
           partialFingerprints: { "checkName/v1": `${ruleOf(check)} ${check.file} ${check.suite} ${check.name}` },
         })),
       },

@@ -1,4 +1,7 @@
-/** What a simulation did, as text and for JSON: how far its walks came, and which actions they never took. */
+/**
+ * Formats the statistics of a random simulation as text and JSON: the number and depth of walks, and the actions never
+ * taken.
+ */
 import type { Simulation } from "../../checker/checker/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { count, plural } from "./text/numbers.ts";
@@ -11,8 +14,8 @@ export function simulationTexts(model: Model, simulation: Simulation): readonly 
   const never = untaken(model, simulation);
   return [
     `${plural(walks, "random walk")} of at most ${plural(depth, "state")}, seed ${seed}`,
-    ...(found ? [`walk ${count(found.walk)} found it, in ${plural(found.steps, "step")}`] : []),
-    `actions taken: ${taken.length - never.length} of ${taken.length}${never.length === 0 ? "" : `; never: ${never.join(", ")}`}`,
+    ...(found ? [`violation found in walk ${count(found.walk)}, after ${plural(found.steps, "step")}`] : []),
+    `actions taken: ${taken.length - never.length} of ${taken.length}${never.length === 0 ? "" : `; never taken: ${never.join(", ")}`}`,
   ];
 }
 

@@ -1,4 +1,4 @@
-/** The table of `traceability.ts` for pages and programs: Markdown, HTML, JSON. */
+/** Formats the traceability table of `traceability.ts` as Markdown, HTML and JSON. */
 import type { Citation } from "../../language/ir/index.ts";
 import { escapeMarkdown, escapeMarkup, linkTo } from "./text/foreign.ts";
 import {
@@ -13,7 +13,7 @@ import {
   toldOf,
 } from "./traceability.ts";
 
-/** A row for each theory, and below it one for each of its axioms. */
+/** Returns a table with one row per theory, followed by one row for each of its axioms. */
 export function traceabilityMarkdown(theories: readonly TracedTheory[]): string {
   const cell = (lines: readonly string[]) => lines.map(escapeMarkdown).join("<br>");
   const rows = theories.flatMap((theory) => [
@@ -25,7 +25,7 @@ export function traceabilityMarkdown(theories: readonly TracedTheory[]): string 
     ],
     ...theory.axioms.map((axiom) => ["", cell(placesText(theory, axiom)), cell([axiom.name]), cell(modelsText(axiom))]),
   ]);
-  const header = ["theory", "from", "axiom", "models, and the verdict"];
+  const header = ["theory", "source", "axiom", "models and verdicts"];
   return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
@@ -48,7 +48,7 @@ export function traceabilityHtml(theories: readonly TracedTheory[]): string {
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<title>From the documents to the verdicts</title>
+<title>Traceability: sources, axioms and verdicts</title>
 <style>
 :root { color-scheme: light dark; font: 15px/1.45 system-ui, sans-serif }
 body { margin: 2rem auto; max-width: 72rem; padding: 0 1rem }
@@ -79,9 +79,9 @@ span::before { display: inline-block; width: 1.2em; text-indent: 0; content: "â€
 </style>
 </head>
 <body>
-<h1>From the documents to the verdicts</h1>
+<h1>Traceability: sources, axioms and verdicts</h1>
 <table>
-<thead><tr><th>theory</th><th>from</th><th>axiom</th><th>models, and the verdict</th></tr></thead>
+<thead><tr><th>theory</th><th>source</th><th>axiom</th><th>models and verdicts</th></tr></thead>
 <tbody>
 ${rows.join("\n")}
 </tbody>
@@ -94,7 +94,7 @@ ${rows.join("\n")}
 const toldOfSeveral = (models: readonly string[], claim: Claim): string =>
   models.length > 1 && claim.verdict.kind === "holds" ? "hold" : claimText(claim);
 
-/** As `theories` of the JSON document. */
+/** Builds the `theories` field of the JSON document. */
 export function traceabilityJson(theories: readonly TracedTheory[]): readonly object[] {
   return theories.map(({ name, path, line, cites, axioms, ...examples }) => ({
     file: path,
@@ -119,7 +119,7 @@ export function traceabilityJson(theories: readonly TracedTheory[]): readonly ob
   }));
 }
 
-/** What only the axiom cites. */
+/** Returns the citations of an axiom that its theory does not already have. */
 const placesText = (theory: TracedTheory, axiom: TracedAxiom): readonly string[] =>
   axiom.cites.filter((item) => !theory.cites.some((other) => same(item, other))).map(citationText);
 

@@ -1,7 +1,7 @@
 /**
- * The way from the documents to the verdicts: each axiom of a theory, where it stands in the literature, and what became of
- * it in the models that satisfy the theory. This file says what is known, and writes it for the terminal; as Markdown, HTML
- * and JSON it is written by `traceability-formats.ts`.
+ * The traceability table, which links the literature to verdicts: each axiom of a theory, its citations, and its
+ * verdict in each model that claims to satisfy the theory. This file defines the data and formats it for the terminal;
+ * `traceability-formats.ts` has Markdown, HTML and JSON.
  */
 import type { AxiomVerdict } from "../../checker/checker/index.ts";
 import type { Citation } from "../../language/ir/index.ts";
@@ -9,7 +9,7 @@ import { plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
 
-/** What became of an axiom in one model. */
+/** The verdict for one axiom in one model. */
 export interface Claim {
   readonly model: string;
   readonly path: string;
@@ -23,12 +23,12 @@ export interface TracedAxiom {
   readonly name: string;
   readonly form: "axiom" | "step axiom";
   readonly line: number;
-  /** Its own; those of its theory when it has none. */
+  /** The axiom's own citations, or those of its theory if it has none. */
   readonly cites: readonly Citation[];
   readonly claims: readonly Claim[];
 }
 
-/** A configuration that was checked, or why there can't be one. */
+/** A configuration that was checked, or the reason why no such configuration can exist. */
 export type Example =
   | { readonly model: string; readonly file: string; readonly config: string }
   | { readonly because: string };
@@ -38,10 +38,10 @@ export interface TracedTheory {
   readonly path: string;
   readonly line: number;
   readonly cites: readonly Citation[];
-  /** It keeps all axioms at once. */
+  /** A configuration that satisfies all axioms at once. */
   readonly satisfiedBy?: Example;
   readonly violatedBy?: Example;
-  /** Models that claim it too, and were not checked. */
+  /** Other models that claim the theory but were not checked. */
   readonly skipped: readonly string[];
   readonly axioms: readonly TracedAxiom[];
 }
@@ -49,17 +49,20 @@ export interface TracedTheory {
 const nameOf = ({ model, config }: Pick<Claim, "model" | "config">): string =>
   config === "default" ? model : `${model} (${config})`;
 
-/** What is said of the theory as a whole. */
+/** Returns the lines that describe the theory as a whole. */
 export function exampleLines({ satisfiedBy, violatedBy, skipped }: TracedTheory): readonly string[] {
   const text = (example: Example | undefined) =>
     !example ? "no model yet" : "because" in example ? `no model: ${example.because}` : nameOf(example);
-  const others = skipped.length > 0 ? [`left to --all: ${skipped.join(", ")}`] : [];
+  const others = skipped.length > 0 ? [`checked only with --all: ${skipped.join(", ")}`] : [];
   return [`satisfied by ${text(satisfiedBy)}`, `violated by ${text(violatedBy)}`, ...others];
 }
 
 export const citationText = ({ texts }: Citation): string => texts.join(" · ");
 
-/** `Paxos, Raft`, `PaxosProposeValue: violated in 7 steps, as expected`, `Raft excepted: elections may fail for ever`. */
+/**
+ * Formats a group, for example `Paxos, Raft`, `PaxosProposeValue: violated in 7 steps, as expected` or `Raft excepted:
+ * elections may fail forever`.
+ */
 export function toldOf({ models, claim }: ClaimGroup): string {
   const names = models.join(", ");
   if (claim.verdict.kind === "holds") return names;
@@ -68,13 +71,13 @@ export function toldOf({ models, claim }: ClaimGroup): string {
     : `${names}: ${claimText(claim)}`;
 }
 
-/** `holds`, `violated in 7 steps, as expected`, `excepted: …`. */
+/** Formats a verdict, for example `holds`, `violated in 7 steps, as expected` or `excepted: …`. */
 export function claimText({ verdict }: Claim): string {
   switch (verdict.kind) {
     case "holds":
       return "holds";
     case "trivial":
-      return "can't fail: as its symbols are mapped, no state makes it false";
+      return "holds trivially: with this mapping of its symbols, no state can make it false";
     case "violated": {
       const steps = verdict.steps === undefined ? "" : ` in ${plural(verdict.steps, "step")}`;
       return `violated${steps}${verdict.expected ? ", as expected" : ""}`;
@@ -88,7 +91,7 @@ export function claimText({ verdict }: Claim): string {
   }
 }
 
-/** Models of which the same is said, together. What nobody claims is left out. */
+/** Models that share a verdict. Models that do not claim the axiom are omitted. */
 interface ClaimGroup {
   readonly models: readonly string[];
   readonly claim: Claim;
@@ -133,7 +136,7 @@ function theoryText(theory: TracedTheory, paint: Paint, width: number): string {
   return lines.join("\n");
 }
 
-/** Nothing is said by colour alone. */
+/** Returns the symbol for a verdict, so that colour is never the only indication. */
 export function signOf({ verdict }: Claim): string {
   switch (verdict.kind) {
     case "holds":

@@ -56,7 +56,7 @@ export const fileOf = (place: Location): string => ("source" in place ? place.so
 export const lineOf = (place: Location): number =>
   "source" in place ? positionAt(place.source, place.start).line : place.line;
 
-/** The ways in which a check can fail, in addition to the rules of diagnostics. */
+/** The rules for failed checks. Diagnostics have their own table of rules. */
 const verdictRules = {
   safety: {
     exit: exitCodes.safety,
@@ -66,7 +66,7 @@ const verdictRules = {
   },
   unreached: {
     exit: exitCodes.safety,
-    title: "A state that should be reachable is not",
+    title: "An expected state is unreachable",
     explanation:
       "No state satisfies a `reachable` claim. Look for a guard that is too strict, a missing statement, or a bound that is too low.",
   },
@@ -78,7 +78,7 @@ const verdictRules = {
   },
   deadlock: {
     exit: exitCodes.deadlock,
-    title: "No step is possible, and the state is not terminal",
+    title: "Deadlock: no step is enabled in a non-terminal state",
     explanation:
       "The counterexample lists what blocks each action. Fix that, or add `terminal when …` if the model may stop there.",
   },
@@ -89,9 +89,9 @@ const verdictRules = {
   },
   "model-error": {
     exit: exitCodes.modelError,
-    title: "A value leaves its range, a capacity is exceeded, or a missing value is read",
+    title: "A value is out of range, a capacity is exceeded, or a missing value is read",
     explanation:
-      "The last step of the counterexample cannot be carried out. Guard the statement, widen the type or capacity, or cut the step off with `bound`.",
+      "The last step of the counterexample cannot be executed. Guard the statement, widen the type or capacity, or exclude the step with `bound`.",
   },
   inconclusive: {
     exit: exitCodes.inconclusive,
@@ -101,13 +101,13 @@ const verdictRules = {
   },
   expectation: {
     exit: exitCodes.missed,
-    title: "A verdict is not the one that the file expects",
+    title: "A verdict differs from the expected one",
     explanation:
       "The result of a `check` differs from its `expect` clause. Fix the model, or update the clause if it is out of date.",
   },
   stale: {
     exit: exitCodes.missed,
-    title: "A saved counterexample no longer is one",
+    title: "A saved counterexample is out of date",
     explanation:
       "The model has changed: the saved steps are no longer possible, or no longer end in the violation. Save a new counterexample with `--trace-out`, or delete the file if the bug is fixed.",
   },
@@ -135,7 +135,7 @@ const verdictRules = {
   },
   "broken-rule": {
     exit: exitCodes.safety,
-    title: "A simulated run breaks a rule of its protocol",
+    title: "A simulated run violates the protocol's requirements",
     explanation:
       "A run in virtual time violates a property, the contract, linearizability or the goal. Its seed reproduces it.",
   },
@@ -143,7 +143,7 @@ const verdictRules = {
     exit: exitCodes.safety,
     title: "A history is not linearizable",
     explanation:
-      "No order of the operations respects both real time and the sequential object. The message names the first operation that cannot be placed.",
+      "No order of the operations respects both real time and the sequential specification. The message names the first operation that cannot be linearized.",
   },
 } as const;
 
@@ -156,7 +156,7 @@ const isVerdictRule = (rule: CheckRule): rule is VerdictRule => Object.hasOwn(ve
 /** The title and the explanation of a rule of either kind. */
 export const describedRule = (rule: CheckRule): Rule => (isVerdictRule(rule) ? verdictRules[rule] : rules[rule]);
 
-/** The exit code of a run that has this item only. */
+/** Returns the exit code that a run would have if this were its only item. */
 export function exitCodeOf(check: CheckOutcome): ExitCode {
   switch (check.verdict) {
     case "holds":

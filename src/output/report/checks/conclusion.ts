@@ -1,6 +1,6 @@
 /**
- * Derives the overall verdict and the exit code from a list of checks. Every output (text, JSON, JUnit, SARIF, the web UI, MCP and
- * the library) takes them from here, so that none of them can report success beside an undecided item.
+ * Derives the overall verdict and the exit code from a list of checks. Every output (text, JSON, JUnit, SARIF, the web
+ * UI, MCP and the library) takes them from here, so that none of them can report success while an item is undecided.
  */
 
 import type { Paint } from "../text/paint.ts";
@@ -15,7 +15,10 @@ export interface Conclusion {
   readonly exit: ExitCode;
 }
 
-/** A list in which nothing was decided is undecided: a run that has checked nothing does not pass. */
+/**
+ * Combines checks into one verdict. If no check was requested, the result is undecided: a run that checked nothing does
+ * not pass.
+ */
 export function conclusionOf(given: readonly Checked[]): Conclusion {
   const checks = given.some(({ verdict }) => verdict !== "not requested") ? given : [...given, nothingChecked];
   const has = (wanted: Checked["verdict"]): boolean => checks.some(({ verdict }) => verdict === wanted);
@@ -89,7 +92,9 @@ export const checkItems = (checks: readonly Checked[]): readonly CheckItem[] =>
 /** An item that does not pass, and that JUnit and SARIF report as a problem. */
 export type FailedCheck = Checked & { readonly verdict: "violated" | "undecided" | "error"; readonly reason: string };
 
-/** An item that was left undecided by another item's violation is no problem of its own. */
+/**
+ * Whether to report an item as a problem. An item left undecided only because another item was violated does not count.
+ */
 export const isProblem = (check: Checked): check is FailedCheck =>
   exitCodeOf(check) !== exitCodes.holds && !(check.verdict === "undecided" && check.cause === "violation");
 

@@ -1,10 +1,13 @@
 /**
- * Exit codes. They are TLC's where TLC has one, because CI scripts in this field know them. One run has one code: the
- * worst of its results.
+ * The exit codes. They match TLC's wherever TLC has an equivalent, because existing CI scripts rely on those. A run
+ * exits with the most severe code among its results.
  */
 export const exitCodes = {
   holds: 0,
-  /** An expectation was missed, `fmt --check` would change a file, a replay went stale, a scenario failed. */
+  /**
+   * An expectation was not met, `fmt --check` would change a file, a saved counterexample is out of date, or a scenario
+   * failed.
+   */
   missed: 1,
   /** A limit was reached. */
   inconclusive: 3,
@@ -17,21 +20,21 @@ export const exitCodes = {
   internal: 70,
   modelError: 75,
   interrupted: 130,
-  /** A mistake in a file. */
+  /** An error in an input file. */
   input: 150,
-  /** A mistake on the command line, or a file that cannot be read. */
+  /** An error on the command line, or a file that cannot be read. */
   usage: 151,
 } as const;
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
-/** From fine to worst. */
+/** From least to most severe. */
 const order: readonly ExitCode[] = [0, 15, 3, 1, 10, 11, 13, 12, 14, 75, 150, 151, 130, 70];
 
 export function worst(codes: readonly ExitCode[]): ExitCode {
   return codes.reduce<ExitCode>((found, code) => (order.indexOf(code) > order.indexOf(found) ? code : found), 0);
 }
 
-/** Time, memory or the user's patience ended before there was a verdict. */
+/** The exit code of a run that hit a time or memory limit, or was interrupted, before reaching a verdict. */
 export const codeOfLimit = (limit: "time" | "memory" | "interrupted"): ExitCode =>
   limit === "interrupted" ? exitCodes.interrupted : exitCodes.inconclusive;

@@ -1,4 +1,4 @@
-/** The warnings of `lockstep` and `simulate` about code that calls a clock, a random source or a timer. */
+/** Formats the warnings of `compare` and `simulate` about code that uses a clock, a random source or a timer. */
 import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";

@@ -1,4 +1,4 @@
-/** The list of checks of a lock-step run: conformance to the model, the contract and the goal. */
+/** Builds the list of checks for a lock-step run: conformance to the model, the contract and the goal. */
 import type { ComparisonOutcome, PartingAccount } from "../../../conformance/lockstep/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { count, plural } from "../text/numbers.ts";
@@ -7,9 +7,9 @@ import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
 
 /** What a lock-step run was asked to decide, and what the search found. */
 export interface ComparisonFacts {
-  /** `my-lock`, or the processes that have code: `Server`. */
+  /** The name of the code: `my-lock`, or the implemented processes, such as `Server`. */
   readonly code: string;
-  /** `Lock`, `Lock (crashes)`. */
+  /** The name of the model and configuration: `Lock`, `Lock (crashes)`. */
   readonly name: string;
   readonly file: string;
   readonly figures: ComparisonOutcome;
@@ -17,12 +17,12 @@ export interface ComparisonFacts {
   readonly asked: {
     readonly contractRules: number;
     readonly hasGoal: boolean;
-    /** Whether the pairs up to the limit are all that is wanted. */
+    /** Whether the user accepts a search that stops at the limit on product states. */
     readonly isPartial: boolean;
     readonly isReplay: boolean;
     /** The deprecated `--progress`. */
     readonly progress?: number | undefined;
-    /** The sentence for a search that has reached its limit on pairs. It names the option that raises the limit. */
+    /** The message for a search that reached its limit on product states. It names the option that raises the limit. */
     readonly morePairs: string;
   };
 }
@@ -47,35 +47,34 @@ export function comparisonChecks(facts: ComparisonFacts): readonly Checked[] {
       ? { verdict: "violated", rule: rulesOf[account.kind], reason: account.title }
       : undefined;
   const searched = searchOutcome(facts);
-  const checks = [item(`does only what ${name} can`, violation("model", "call") ?? searched)];
-  if (asked.contractRules > 0) checks.push(item("keeps its contract", violation("contract") ?? searched));
+  const checks = [item(`conforms to ${name}`, violation("model", "call") ?? searched)];
+  if (asked.contractRules > 0) checks.push(item("satisfies its contract", violation("contract") ?? searched));
   if (asked.hasGoal && asked.progress !== 0)
     checks.push(item("reaches its goal", violation("goal") ?? goalOutcome(facts)));
   const omission = asked.hasGoal ? legacyGoalOmission(asked.progress) : undefined;
   if (omission) checks.push(item(omission.name, { verdict: "not requested", reason: omission.reason }));
   if (asked.isPartial && figures.isSearched && !figures.isComplete)
     checks.push(
-      item(`the pairs after the first ${count(figures.pairs)}`, {
+      item(`product states beyond the first ${count(figures.pairs)}`, {
         verdict: "not requested",
-        reason: "`partial` leaves them out",
+        reason: "`partial` excludes them",
       }),
     );
   return checks;
 }
 
-/** Of a claim about every step, which the search has not found violated. */
+/** The outcome of a claim about every step, given that the search did not find it violated. */
 function searchOutcome({ figures, account, asked }: ComparisonFacts): CheckOutcome {
   const { isSearched, isComplete, isActive, cut, stop } = figures;
   if (account && (!isSearched || account.kind === "call")) return afterViolation;
-  if (!isSearched)
-    return undecidedByStop(stop!, isComplete ? "while the calls were repeated to test their purity" : "");
+  if (!isSearched) return undecidedByStop(stop!, isComplete ? "while repeating calls to check that they are pure" : "");
   if (!isComplete && !asked.isPartial) return { verdict: "undecided", reason: asked.morePairs };
   if (isActive || asked.isReplay) return { verdict: "holds" };
   const reason = !isComplete
-    ? `the code takes no step in the first ${plural(figures.pairs, "pair")}`
+    ? `the code takes no step in the first ${plural(figures.pairs, "product state")}`
     : cut > 0
-      ? "no step of the code is within the bounds of the model, which have to be larger"
-      : "the code does nothing, whatever comes to it";
+      ? "every step of the code exceeds the model's bounds; raise the bounds"
+      : "the code does not react to any event";
   return { verdict: "undecided", reason };
 }
 
@@ -84,10 +83,13 @@ function goalOutcome(facts: ComparisonFacts): CheckOutcome {
   if (facts.account) return afterViolation;
   if (!isSearched) return undecidedByStop(stop!);
   if (stop && !goal.isFinished)
-    return undecidedByStop(stop, `during the goal check, after ${count(goal.reached)} of ${plural(pairs, "pair")}`);
+    return undecidedByStop(
+      stop,
+      `during the goal check, after ${count(goal.reached)} of ${plural(pairs, "product state")}`,
+    );
   if (goal.givenUp) {
     const steps = plural(goal.givenUp.standstill!.steps.length - 1, "step");
-    return { verdict: "undecided", reason: `a run without faults has not reached the goal within ${steps}` };
+    return { verdict: "undecided", reason: `a fault-free run did not reach the goal within ${steps}` };
   }
   return isComplete || facts.asked.isPartial
     ? { verdict: "holds" }

@@ -1,6 +1,6 @@
 /**
- * What came of holding anybody's code against a model, for people and for programs: the card of the first step that the model can't
- * do, how much was compared, within which bounds, and what was left out.
+ * Formats the result of checking code against a model in lock-step, as text and JSON: the counterexample, how much was
+ * compared, the bounds, and what was not compared.
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -23,11 +23,11 @@ export interface ComparisonResult extends ComparisonFacts {
   readonly model: Model;
   readonly configuration: string;
   readonly checks: readonly Checked[];
-  /** These two sum up `checks`. `limit`: what ended the search before everything was compared. */
+  /** `kind` and `limit` summarize `checks`. `limit` says what stopped the search before everything was compared. */
   readonly kind: "holds" | "violated" | "inconclusive";
   readonly limit?: string;
   readonly seconds?: number;
-  /** The command that shows this again. */
+  /** The command that reproduces this result. */
   readonly again?: string;
 }
 
@@ -42,11 +42,13 @@ export function comparisonResult(
   return { ...facts, checks, kind, ...(limit === undefined ? {} : { limit }) };
 }
 
-/** What it says, before that is laid out. The first note has the figures. */
+/**
+ * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
+ */
 export function comparisonWords(result: ComparisonResult) {
-  const { model, name, code, figures } = result;
+  const { model, figures } = result;
   const bounds = within(model, { cut: figures.cut });
-  const verdict = `${code} against ${name}${bounds === "" ? "" : ` for ${bounds}`}: ${verdictOf(result)}`;
+  const verdict = verdictOf(result, bounds === "" ? "" : ` for ${bounds}`);
   return { verdict, notes: notesOf(result) };
 }
 
@@ -66,36 +68,40 @@ export function comparisonText(result: ComparisonResult, paint: Paint, width: nu
 }
 
 const lapses: Readonly<Record<PartingAccount["kind"], string>> = {
-  model: "does what it can't",
-  contract: "does not keep its contract",
-  goal: "does not come to its goal",
-  call: "can't be compared",
+  model: "does not conform to",
+  contract: "violates its contract when checked against",
+  goal: "does not reach its goal when checked against",
+  call: "cannot be checked against",
 };
 
-function verdictOf({ kind, account, limit }: ComparisonResult): string {
-  if (account) return lapses[account.kind];
-  if (kind === "inconclusive") return `inconclusive: ${limit}; nothing bad found so far`;
-  return `does only what it can${limit === undefined ? "" : `, as far as was looked: ${limit}`}`;
+function verdictOf({ code, name, kind, account, limit }: ComparisonResult, scope: string): string {
+  if (account) return `${code} ${lapses[account.kind]} ${name}${scope}`;
+  if (kind === "inconclusive")
+    return `the check of ${code} against ${name} is inconclusive${scope}: ${limit}; no violation found so far`;
+  return `${code} conforms to ${name}${scope}${limit === undefined ? "" : ` (partial check: ${limit})`}`;
 }
 
 function notesOf({ kind, figures, seconds, model }: ComparisonResult): readonly string[] {
   const { pairs, steps, unsent, never } = figures;
   const time = seconds === undefined ? [] : [duration(seconds)];
-  const compared = [plural(pairs, "pair"), `${plural(steps, "step")} of the code`, ...time].join(" · ");
+  const compared = [plural(pairs, "product state"), `${plural(steps, "step")} of the code`, ...time].join(" · ");
   if (kind === "violated") return [compared];
   const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
-  const why = isLossy ? "the model may lose no more messages" : "the model has no `fault loss`";
-  const crashes = `${plural(unsent, "crash", "crashes")} between a write and a message: ${why}`;
+  const why = isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`";
+  const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send, because ${why}`;
   return [
     compared,
-    ...(figures.isNarrowed ? ["not compared: states of these sizes that `within` of the definition leaves out"] : []),
+    ...(figures.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
     ...(never.length === 0 || !figures.isSearched ? [] : [`never taken by the code: ${never.join(", ")}`]),
     ...legacyNotes(figures),
   ];
 }
 
-/** `{schema, exit, results, diagnostics}`, as for every checking command. */
+/**
+ * Builds the JSON document, `{schema, exit, results, diagnostics}`, which has the same shape for every checking
+ * command.
+ */
 export function comparisonJson(
   result: ComparisonResult | undefined,
   diagnostics: readonly Diagnostic[],

@@ -1,4 +1,4 @@
-/** The list of checks with which `history` ends. */
+/** Builds the list of checks for the `history` command. */
 import type { Checked } from "../checks/checked.ts";
 import { createPaint } from "../text/paint.ts";
 import { historyText, objectTitle } from "./history.ts";

@@ -1,4 +1,7 @@
-/** What came of a history, for programs: one result with its keys, and the violation in full. */
+/**
+ * Formats the result of a linearizability check as JSON: one result with an entry per key, including the full
+ * violation.
+ */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { jsonOf, type Operation, type PartitionResult } from "../../../conformance/histories/index.ts";

@@ -3,30 +3,32 @@ import type { FirstValue, HistoryResult } from "../../../conformance/histories/i
 import type { InputSummary } from "../../../conformance/input/index.ts";
 import type { CheckOutcome } from "../checks/checked.ts";
 
-/** A history with its verdict, and what is said about it. */
+/** The result of checking a history, with everything that the reports need. */
 export interface HistoryAccount {
   readonly path: string;
   readonly object: string;
-  /** Begins and ends. */
+  /** The number of invocations and responses. */
   readonly events: number;
   readonly result: HistoryResult;
   readonly seconds: number;
-  /** What the object may have held at first. */
+  /** The initial value that the object may have had. */
   readonly firstValue?: FirstValue;
-  /** What ended the search, or the explanation of a violation. */
+  /** The limit that stopped the search, or that stopped the explanation of a violation. */
   readonly limit?: string;
   readonly isInterrupted?: boolean;
-  /** With errors in the file: the history is the part before this line. */
+  /** Set if the file has errors: only the part before this line was checked. */
   readonly cutAt?: number;
   readonly input?: InputSummary;
-  /** What was assumed in reading the file. */
+  /** Assumptions made while reading the file. */
   readonly notes?: readonly string[];
 }
 
 export function historyOutcome({ result, limit, isInterrupted, cutAt }: HistoryAccount): CheckOutcome {
   if (result.verdict === "violated") {
     const violation = result.partitions.find((partition) => partition.violation)?.violation;
-    const culprit = violation ? `${violation.text} by ${violation.operation.client} fits nowhere: ` : "";
+    const culprit = violation
+      ? `${violation.text} by ${violation.operation.client} has no valid linearization point, so `
+      : "";
     return { verdict: "violated", rule: "rejected-history", reason: `${culprit}the history is not linearizable` };
   }
   if (result.verdict === "unknown")
@@ -38,7 +40,7 @@ export function historyOutcome({ result, limit, isInterrupted, cutAt }: HistoryA
   return { verdict: "holds" };
 }
 
-/** The verdict in the words of the search. */
+/** Returns the same verdict, using the verdict names of the linearizability search. */
 export function historyVerdict(account: HistoryAccount): HistoryResult["verdict"] {
   const { verdict } = historyOutcome(account);
   return verdict === "holds" ? "linearizable" : verdict === "violated" ? verdict : "unknown";

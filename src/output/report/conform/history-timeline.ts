@@ -1,15 +1,15 @@
 /**
- * A history as a picture (SVG): a row for each client, a bar for each operation from its begin to its end, a dot where the
- * order that was found places it, and a line through the dots. Of a violation, the surroundings of where it fails are drawn:
- * what could be placed, what could not, what was open. Colours work on light and dark grounds, and nothing is said by colour
- * alone.
+ * Draws a history as an SVG timeline: one row per client, one bar per operation from invocation to response, and a line
+ * through the linearization points that were found. For a violation, it draws the operations around the failure: those
+ * that were linearized, the one that could not be, and those still in progress. The colours work on light and dark
+ * backgrounds, and colour is never the only indication.
  */
 import { type Operation, type PartitionResult, shown } from "../../../conformance/histories/index.ts";
 import { escapeXml } from "../text/foreign.ts";
 import { linesText, objectTitle } from "./history.ts";
 import { type HistoryAccount, historyVerdict } from "./history-outcome.ts";
 
-/** At most this many operations of an object are drawn: the last ones before a violation, else the first ones. */
+/** The maximum number of operations drawn per object: the last ones before a violation, or otherwise the first ones. */
 const mostDrawn = 40;
 const longestText = 26;
 export const mostSections = 12;
@@ -27,7 +27,7 @@ interface Bar {
   readonly operation: Operation;
   readonly text: string;
   readonly role: Role;
-  /** Its place in the order, from 0. */
+  /** The 0-based index in the linearization order. */
   readonly place?: number;
 }
 
@@ -50,7 +50,11 @@ export function historyTimeline(account: HistoryAccount): string {
     top += drawn.height;
     width = Math.max(width, drawn.width);
   }
-  const verdict = { linearizable: "is linearizable", violated: "is not linearizable", unknown: "is not decided" };
+  const verdict = {
+    linearizable: "is linearizable",
+    violated: "is not linearizable",
+    unknown: "was not shown to be linearizable",
+  };
   const title = `${path} ${verdict[historyVerdict(account)]} as a ${objectTitle(object)}`;
   const left = result.partitions.length - chosen.length;
   const more = violated || left === 0 ? "" : ` (${left} more keys are not drawn)`;
@@ -76,7 +80,7 @@ const style = `<style>
 @media (prefers-color-scheme: dark) { .ground { fill: #111827 } text { fill: #e5e7eb } .faint { fill: #9ca3af } .row { stroke: #374151 } .placed { fill: #1e3a8a } .open { fill: #78350f } .failed { fill: #7f1d1d } .outside { fill: #374151 } .dot, .number { fill: #93c5fd } .order { stroke: #93c5fd } }
 </style>`;
 
-/** What is drawn of one object. */
+/** Selects the operations to draw for one object. */
 export function sectionOf(partition: PartitionResult): Section {
   const { violation, order, key } = partition;
   const name = key === undefined ? "" : `key ${shown(key)}`;
@@ -100,7 +104,7 @@ export function sectionOf(partition: PartitionResult): Section {
   return { title: name, bars: [...shownPlaced, ...shownOpen], note };
 }
 
-/** Times are the begins and ends of what is drawn, one after the other: the distances between them mean nothing. */
+/** Draws one object. The time axis only orders invocations and responses; distances along it have no meaning. */
 function drawSection(
   section: Section,
   top: number,
@@ -137,7 +141,10 @@ function drawSection(
   return { text: lines.join("\n"), height: bottom - top + 26, width: right };
 }
 
-/** Each moment gets a place so far to the right that the texts of operations which end there fit into their bars. */
+/**
+ * Assigns each instant an x offset, far enough to the right that the labels of operations ending there fit in their
+ * bars.
+ */
 function stretch(bars: readonly Bar[], moments: readonly number[]): ReadonlyMap<number, number> {
   const places = new Map<number, number>();
   let at = 0;
@@ -152,7 +159,7 @@ function stretch(bars: readonly Bar[], moments: readonly number[]): ReadonlyMap<
   return places;
 }
 
-/** Long values keep their two ends: what tells them apart is often the last part. */
+/** Shortens a long label in the middle, because similar values often differ only at the end. */
 const inBar = (text: string): string =>
   text.length <= longestText ? text : `${text.slice(0, longestText - 10)}…${text.slice(-9)}`;
 const textWidth = (text: string): number => inBar(text).length * fontSize * 0.58 + 22;
@@ -161,21 +168,24 @@ function drawBar({ operation, text, role, place }: Bar, x: (time: number) => num
   const left = x(operation.begin);
   const right = x(operation.end);
   const top = rowTop + (rowHeight - barHeight) / 2;
-  const pending = Number.isFinite(operation.end) ? "" : ", never answered";
-  const about = `${text} by ${operation.client}, lines ${linesText(operation)}${pending}${place === undefined ? "" : `, number ${place + 1} in the order`}`;
+  const pending = Number.isFinite(operation.end) ? "" : ", no response";
+  const about = `${text} by ${operation.client}, lines ${linesText(operation)}${pending}${place === undefined ? "" : `, position ${place + 1} in the linearization`}`;
   const mark = role === "failed" ? "✗ " : "";
   const words = cut(mark + inBar(text) + (pending === "" ? "" : " …"), right - left - 8);
   return `<g><title>${escapeXml(about)}</title><rect class="bar ${role}" x="${left}" y="${top}" width="${right - left}" height="${barHeight}"/><text x="${left + 6}" y="${top + 17}">${escapeXml(words)}</text></g>`;
 }
 
-/** A point of each placed operation between its begin and its end, later than the points before it. */
+/**
+ * Draws a linearization point for each linearized operation, between its invocation and response, and after all earlier
+ * points.
+ */
 function drawOrder(
   bars: readonly Bar[],
   moments: readonly number[],
   x: (time: number) => number,
   y: (client: string) => number,
 ): string {
-  // The last begin before the point, and all points between it and the next moment.
+  // Group the points by the latest invocation so far. Each group is spread between that instant and the next.
   const groups = new Map<number, Bar[]>();
   let moment = Number.NEGATIVE_INFINITY;
   for (const bar of bars.filter((item) => item.place !== undefined)) {
@@ -204,11 +214,11 @@ const legendHeight = 40;
 function legend(top: number, violated: boolean): string {
   const entries: readonly (readonly [Role, string])[] = violated
     ? [
-        ["placed", "placed, with its number in the order"],
-        ["failed", "✗ can't be placed"],
-        ["open", "open, not placed"],
+        ["placed", "linearized, with its position"],
+        ["failed", "✗ cannot be linearized"],
+        ["open", "in progress, not linearized"],
       ]
-    : [["placed", "placed, with its number in the order"]];
+    : [["placed", "linearized, with its position"]];
   let at = margin;
   return entries
     .map(([role, text]) => {
