@@ -1,4 +1,4 @@
-/// A primary copies each write to two backups. They keep the newest.
+/// A primary copies each write to two backups. Each keeps the newest version.
 model Replica
 
 param Writes = 2
@@ -10,7 +10,7 @@ network unordered capacity 3 overflow drop
 
 process Primary as primary {
   durable written: Version = 0
-  durable confirmed: Version = 0  // what the client was told
+  durable confirmed: Version = 0  // acknowledged to the client
 
   action write when written < Writes {
     written += 1
@@ -21,7 +21,7 @@ process Primary as primary {
 
 process Backup as b[1..2] {
   durable value: Version = 0
-  volatile newest: Version = 0  // kept in memory
+  volatile newest: Version = 0  // lost in a crash
 
   on Copy {
     if msg.version > newest {

@@ -1,4 +1,4 @@
-/// Two clients want one lock. Who is refused tries again.
+/// Two clients compete for one lock, and retry when refused.
 model Retry
 
 message Request from Client to Server

@@ -1,14 +1,14 @@
 // @ts-check
 
 /**
- * The server: two functions of plain data. What `step` returns is done by whoever calls it: a test, or a socket and a file.
+ * The server, as two pure functions. `step` does no I/O: the test or the runtime applies the effects that it returns.
  * @type {import("lockstep").Process}
  */
 const server = {
-  /** What it knows when it begins, from what is on its disk: {} at first. */
+  /** Builds the in-memory state from the disk, which is {} on the first start. */
   recover: (disk) => ({ holder: disk.holder }),
 
-  /** What an input does: the new `state` in memory, what to `store`, what to `send`, in this order. Nothing: undefined. */
+  /** Handles one input. Returns the effects, applied in the order `state`, `store`, `send`; or undefined to ignore it. */
   step(state, input) {
     if (input.type === "Release") return { state: { holder: null }, store: { holder: null } };
     if (input.type !== "Request") return undefined;
@@ -21,88 +21,88 @@ const server = {
 /** @type {import("lockstep").Protocol} */
 export default {
   model: "lock.spec",
-  /** Who has no code, as the clients here, is played by the model. */
+  /** The code for each process type. The model runs the types without code, here the clients. */
   processes: { Server: server },
 
-  // Each of the following finds more, or finds it faster. What begins with // may be taken in as it stands.
+  // The remaining fields are optional. Each example works when you uncomment it.
 
-  // Within other bounds: one of the model's checks, and other values for its parameters and faults.
+  // Selects one of the model's checks, and overrides its parameters and fault budgets.
   // config: "default",
   // set: { Clients: 2, "crash.total": 2 },
 
-  // In simulated runs and clusters, which need not be small.
+  // Parameters for simulation and clusters, which can be larger than those of the exhaustive search.
   // runs: { Clients: 5 },
 
-  // Where the model has interchangeable values, what the n-th of them is in the code.
+  // Maps the n-th value of a symmetric type in the model to a value in the code.
   // values: { Value: (n) => ({ key: "x", value: n }) },
 
-  // Where a message between nodes holds more than the model's, what the model sees of it: `Copy: ({ data, ...seen }) => seen`.
+  // For messages with extra fields, returns the fields that the model sees: `Copy: ({ data, ...seen }) => seen`.
   // messages: {},
 
-  // What such a message holds when the model forges it.
+  // Supplies those extra fields when a Byzantine process in the model forges a message.
   // forgery: ({ type, ...seen }, overheard) => ({ ...seen, data: overheard(type)[0]?.data }),
 
-  // Which states of the code lock-step looks at, where it has far more than the model.
+  // Bounds the exhaustive search, for code that has far more states than the model.
   // within: (states) => states.get("server")?.holder !== "c3",
 
-  // How many pairs of a state of the code and those of the model are looked at, and whether so many are enough.
+  // The maximum number of product states (code and model) to explore, and whether reaching it counts as a pass.
   // pairs: 100_000,
   // partial: false,
 
-  // What each step owes, and why it does not keep it. Finds what no model misses: a needless write, an answer that nobody gets.
+  // Postconditions of every step; each returns an error message or undefined. Finds missing replies and redundant writes.
   // contract: {
-  //   "who asks is answered": ({ input, steps }) =>
-  //     input?.type === "Request" && !steps.some(({ send }) => send) ? `${input.from} hears nothing` : undefined,
+  //   "every request gets a reply": ({ input, steps }) =>
+  //     input?.type === "Request" && !steps.some(({ send }) => send) ? `${input.from} got no reply` : undefined,
   // },
 
-  // What it comes to when nothing fails any more. Finds code that waits for ever.
+  // The state that the system must reach once faults stop. Finds code that makes no progress.
   // goal: {
   //   requests: [{ type: "Request" }],
-  //   missing: (states) => (states.get("server").holder ? undefined : "nobody has the lock"),
+  //   missing: (states) => (states.get("server").holder ? undefined : "no client holds the lock"),
   // },
 
-  // What a client does in simulated runs and clusters, in place of the model's. Finds what only long runs show.
+  // Performs one client operation in simulation and clusters, instead of the model's clients. Finds bugs that need long runs.
   // *workload({ kind }, { nodes: { Server: [to] } }) {
   //   const answer = yield { to, request: { type: kind === "acquire" ? "Request" : "Release" }, within: 100 };
   //   return answer && answer.type === "Grant";
   // },
 
-  // Where the model has `fault byzantine`, what such nodes run in simulated runs and clusters.
+  // The code that Byzantine nodes run in simulation and clusters, if the model has `fault byzantine`.
   // liars: { Server: { recover: () => ({}), step: (_, { from }) => ({ send: { type: "Grant", to: from } }) } },
 
-  // What clients see of it: register, kv, queue, lock or counter. Finds histories that are not linearizable.
+  // The object that client histories must be linearizable for: register, kv, queue, lock or counter.
   // object: "lock",
 
-  // Where only some parameters of the model promise that.
+  // Restricts the linearizability check to some values of the model's parameters.
   // linearizable: ({ Clients }) => Clients < 10,
 
-  // Milliseconds of timers, by name: a step says `later: { type: "lease", after: "lease" }`, and `step` gets `{ type: "lease" }` then.
+  // Named timer durations in milliseconds. After `later: { type: "lease", after: "lease" }`, `step` receives `{ type: "lease" }`.
   // waits: { lease: [1000, 2000] },
 
-  // Where it assumes synchrony: after so many milliseconds, no fault of a simulated run holds anything up.
+  // For protocols that assume synchrony: the longest delay, in milliseconds, that a simulated fault may cause.
   // longestDelay: 500,
 
-  // Where the model has `fault drift`: in simulated runs, timers of a slow clock take up to a tenth longer.
+  // If the model has `fault drift`, simulated timers on a slow clock take up to 10% longer.
   // clockDrift: 0.1,
 
-  // What steps owe in time. Finds a retry that comes too early.
+  // Postconditions that can read the simulated clock. Finds bugs such as a retry that comes too early.
   // timing: (now) => {
   //   let last = -1;
   //   return {
-  //     "time does not go back": () => {
+  //     "time never goes backwards": () => {
   //       const before = last;
   //       last = now();
-  //       return last < before ? `${last} comes after ${before}` : undefined;
+  //       return last < before ? `time went from ${before} to ${last}` : undefined;
   //     },
   //   };
   // },
 
-  // What holds of all nodes together, in runs that are longer than the model's bounds.
+  // Invariants over the states of all nodes, checked in simulated runs beyond the model's bounds.
   // properties: () => ({
-  //   "a holder has a name": (states) => (states.get("server")?.holder === "" ? "it is empty" : undefined),
+  //   "the holder has a name": (states) => (states.get("server")?.holder === "" ? "the name is empty" : undefined),
   // }),
 
-  // What is on the wire and on the disk. JSON without it.
+  // How a cluster encodes messages and stored data. The default is JSON.
   // encoding: {
   //   encode: (value) => new TextEncoder().encode(JSON.stringify(value)),
   //   decode: (bytes) => JSON.parse(new TextDecoder().decode(bytes)),

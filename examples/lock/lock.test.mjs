@@ -2,4 +2,4 @@ import { test } from "node:test"; // or from "vitest"
 import { lockstep } from "lockstep";
 import protocol from "./index.mjs";
 
-test("the code does only what lock.spec can", () => lockstep(protocol));
+test("the code conforms to lock.spec", () => lockstep(protocol));

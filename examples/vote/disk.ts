@@ -1,4 +1,4 @@
-/** Keeps what a voter must not forget. */
+/** A voter's durable state. */
 export interface Kept {
   readonly term: number;
   readonly vote: string | undefined;
@@ -7,7 +7,7 @@ export interface Kept {
 export class Disk {
   private kept: Kept = { term: 0, vote: undefined };
 
-  /** Whole when the promise is fulfilled. */
+  /** Writes the state atomically. It is durable once the promise resolves. */
   async save(kept: Kept): Promise<void> {
     this.kept = await Promise.resolve(kept);
   }

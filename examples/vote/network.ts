@@ -7,7 +7,7 @@ export interface Network {
   post(to: string, message: Message): void;
 }
 
-/** Tells who watches which step a voter has taken. */
+/** Logs the model action that a voter has performed. */
 export interface Journal {
   step(action: string, args?: { readonly [name: string]: string }): void;
 }

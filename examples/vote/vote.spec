@@ -1,4 +1,4 @@
-/// One vote a term: whoever asks first gets it, and nobody forgets whom.
+/// Each voter grants one vote per term, to the first candidate that asks, and stores it durably.
 model OneVote
 
 param Voters = 2

@@ -1,6 +1,6 @@
 /**
- * A voter as somebody might write it who has never seen this project: a class with fields, promises, its own names. It
- * calls the model's `votedFor` `vote`.
+ * A voter written in a conventional style, without Lockstep's API: a class with mutable fields, promises and its own
+ * names. The field `vote` is the model's `votedFor`. This is the example for `check code`.
  */
 import type { Disk } from "./disk.ts";
 import type { Journal, Message, Network } from "./network.ts";
