@@ -1,6 +1,7 @@
 /**
- * One event against one state: which steps of the model explain it, and if none does, why not. Whatever the event tells
- * (parameters, the message received, messages sent, variables before and after) must agree; what it does not tell is free.
+ * Matches one event against one model state: finds the model steps that explain the event, or the reasons why none
+ * does. Everything that the event records (parameters, the received message, sent messages, variables before and after)
+ * must agree with the step; anything omitted is unconstrained.
  */
 
 import {
@@ -23,7 +24,7 @@ import { isIgnored, type Mapping } from "./model/mapping.ts";
 import { Misread } from "./model-value.ts";
 import type { ValueReader } from "./values.ts";
 
-/** A step that the model can take, and that is not the one which the log tells of. */
+/** A step sequence that the model can take but that differs from the logged event. */
 export interface Mismatch {
   readonly steps: readonly Step[];
   readonly differences: readonly Difference[];
@@ -33,32 +34,38 @@ export interface Matches {
   readonly explanations: readonly Explanation[];
   readonly mismatches: readonly Mismatch[];
   readonly refusals: readonly Refusal[];
-  /** What the log says was received is not there; these are, and can't be received either. Only when explained. */
+  /**
+   * Set if the logged received message is not in flight and the most similar in-flight messages cannot be received
+   * either. Computed only if an explanation was requested.
+   */
   readonly nearest?: { readonly logged: string; readonly model: readonly string[] };
-  /** Why nothing can explain it: the model has no such action, the log says something that is no value. */
+  /** Why no step can ever match, for example an unknown action or a logged value of the wrong type. */
   readonly problem?: string;
 }
 
-/** Whether this envelope can have been received by the event at hand, as far as clocks tell. */
+/** Whether the vector clocks allow the current event to have received this envelope. */
 type Received = (envelope: Envelope) => boolean;
 
 interface Told {
-  /** The model's actions, one after the other; several of a name are alternatives. None: the event is nothing to the model. */
+  /**
+   * The model actions to take, in order; actions that share a name are alternatives. Empty if the event is a no-op in
+   * the model.
+   */
   readonly sequence: readonly (readonly Action[])[];
   readonly args: Variables;
-  /** What a step of code was asked for. */
+  /** For an implementation step, the action that its input requested. */
   readonly asked?: AskedAction | undefined;
   readonly received?: MessageView;
   readonly sent?: readonly MessageView[];
   readonly set: readonly (readonly [Variable, Json])[];
   readonly pre: readonly (readonly [Variable, Json])[];
-  /** Logged whenever they change, and not mentioned. */
+  /** Variables that are logged whenever they change and that this event does not mention. */
   readonly unchanged: readonly Variable[];
-  /** Of a step of code: what may follow as a part of it. */
+  /** For an implementation step, the follow-up actions that may be part of it. */
   readonly further?: Further;
 }
 
-/** What a node does by itself, faults not among it. */
+/** The kinds of action that a node performs itself, as opposed to faults. */
 export const ownSteps: ReadonlySet<Action["kind"]> = new Set(["action", "step", "handler"]);
 
 const takes = (action: Action, name: string): boolean => action.parameters.some(({ local }) => local.name === name);
@@ -70,9 +77,9 @@ export class Matcher {
   private readonly mapping: Mapping;
   private readonly values: ValueReader;
   private readonly told = new WeakMap<Item, Told | { readonly problem: string }>();
-  /** Messages of the log as those of the model. */
+  /** Translates logged messages to model messages. */
   readonly views: MessageViews;
-  /** By node: variables of the model that are mentioned whenever they change. */
+  /** For each node, the model variables that it logs whenever they change. */
   private readonly logged: ReadonlyMap<string, ReadonlySet<string>>;
 
   constructor(machine: Machine, header: HeaderLine, mapping: Mapping, values: ValueReader) {
@@ -86,12 +93,12 @@ export class Matcher {
     this.logged = new Map(header.nodes.map((node) => [node, new Set(namesOf(node))]));
   }
 
-  /** The model's process for a node of the log. */
+  /** Returns the model process that corresponds to a node in the log. */
   member(node: string): string {
     return this.mapping.nodes?.[node] ?? node;
   }
 
-  /** The log's actions that the mapping speaks of. */
+  /** Returns the logged action names that the mapping covers. */
   mappedEvents(): ReadonlySet<string> {
     return new Set(Object.keys(this.mapping.events ?? {}));
   }
@@ -114,7 +121,7 @@ export class Matcher {
     }
   }
 
-  /** What an event with this name may be: the model's actions, of which it takes one or several. */
+  /** Returns the model actions that an event with this name may take. */
   actionsOf(node: string, name: string | null): readonly Action[] {
     const process = this.model.processes.find(({ members }) => members.includes(this.member(node)));
     const names = this.actionNames(name);
@@ -123,14 +130,16 @@ export class Matcher {
     );
   }
 
-  /** Messages of which an event may receive one. */
+  /** Returns the message types that the event may receive. */
   receivable(item: Extract<Item, { readonly kind: "event" }>): ReadonlySet<Message> {
     const told = this.read(item);
     const actions = "problem" in told ? [] : told.sequence.flat();
     return new Set(actions.flatMap(({ receives }) => (receives ? [receives.message] : [])));
   }
 
-  /** Whether an event may receive one of several messages: then more of them may come while others go on. */
+  /**
+   * Whether the event could receive one of several messages, so that more candidates may arrive as other nodes advance.
+   */
   isOpen(item: Item): boolean {
     if (item.kind === "gap") return true;
     const told = this.read(item);
@@ -183,7 +192,7 @@ export class Matcher {
       if (explained && pattern && ways.length === 0) {
         const there = new Set(before.flatMap(({ target }) => this.views.nearest(pattern, self, target)));
         if (there.size > 0) {
-          // That there is no such message says less than what would come of the one that is there.
+          // Showing what the closest message would do is more useful than saying that the logged one is missing.
           refusals.length = 0;
           nearest = { logged: pattern.text(), model: [...there].map((one) => this.views.show(one)) };
           others = follow((envelope) => there.has(envelope));
@@ -204,7 +213,8 @@ export class Matcher {
         if (differences.length > 0) mismatches.push({ steps: way.steps, differences });
         return differences.length === 0;
       });
-    // Where messages stay in the network, one that comes without any effect is still there. So is a lie.
+    // If the network retains messages, a message that is delivered without effect is still available. So is a forged
+    // one.
     const isKept =
       (isLie || told.further?.isFree === true) &&
       pattern !== undefined &&
@@ -240,14 +250,19 @@ export class Matcher {
       const model = this.views.show(envelope);
       const received: Difference =
         model === nearest.logged
-          ? { name: "vc", when: "after", logged: "knows of no event that sent it", model: `${model} is there` }
+          ? {
+              name: "vc",
+              when: "after",
+              logged: "includes no event that sent the message",
+              model: `${model} is in flight`,
+            }
           : { name: "received", when: "after", logged: nearest.logged, model };
       mismatches.push({ steps: way.steps, differences: [received, ...compare(way)] });
     }
     return { explanations, mismatches, refusals, ...(nearest && others.length === 0 ? { nearest } : {}) };
   }
 
-  // ------------------------------------------------------------------------------------------------- what is told
+  // ------------------------------------------------------------------------------------------------- parsing events
 
   private read(item: Extract<Item, { readonly kind: "event" | "fault" }>): Told | { readonly problem: string } {
     let told = this.told.get(item);
@@ -275,13 +290,13 @@ export class Matcher {
         const found = this.model.actions.filter(
           (action) => action.name === name && (action.process === undefined || action.process === kind),
         );
-        if (found.length === 0) throw new Misread(`\`${name}\` is no action of ${kind.name} in the model`);
+        if (found.length === 0) throw new Misread(`\`${name}\` is not an action of ${kind.name} in the model`);
         return found;
       }) ?? (isStep && !event.msg?.received ? [] : [this.anyStep(kind, event)]);
     for (const name of isStep ? [] : Object.keys(event.args ?? {}))
       if (sequence.length > 0 && !sequence.some((found) => found.some((action) => takes(action, name))))
         throw new Misread(
-          `\`${name}\` is no parameter of ${names ? `\`${names.join(", ")}\`` : `any action of ${kind.name}`}`,
+          `\`${name}\` is not a parameter of ${names ? `\`${names.join(", ")}\`` : `any action of ${kind.name}`}`,
         );
     const sent = event.msg?.sent ?? (logged.msg && (sequence.length > 0 || isStep) ? [] : undefined);
     return {
@@ -299,7 +314,7 @@ export class Matcher {
     return furtherOf(this.model, kind, { set, sent: msg?.sent, received, told: this.logged.get(node) });
   }
 
-  /** The model's names for an event; undefined when it has none: then it may be any. */
+  /** Returns the model action names for a logged action, or undefined if the event is unnamed and may be any action. */
   private actionNames(logged: EventLine["action"]): readonly string[] | undefined {
     if (logged === null || typeof logged === "object") return logged ?? undefined;
     const mapped = this.mapping.events?.[logged] ?? logged;
@@ -307,7 +322,10 @@ export class Matcher {
     return typeof mapped === "string" ? [mapped] : mapped;
   }
 
-  /** What an event without a name may be: a step of its node's own that takes such arguments and such a message. */
+  /**
+   * Returns the candidates for an unnamed event: the node's own actions that accept its arguments and its received
+   * message.
+   */
   private anyStep(kind: ProcessKind, { args = {}, msg }: EventLine): readonly Action[] {
     const own = this.model.actions.filter((action) => action.process === kind && ownSteps.has(action.kind));
     const names = Object.keys(args);
@@ -319,7 +337,7 @@ export class Matcher {
     );
   }
 
-  /** A crash or a restart: its own kind of action, whatever it is called. */
+  /** Parses a node fault such as a crash or restart. Model actions are selected by kind, not by name. */
   private readFault({ fault }: Extract<Item, { readonly kind: "fault" }>): Told {
     const kind = this.kindOf(fault.node);
     const actions = this.model.actions.filter((action) => action.kind === fault.fault && action.process === kind);
@@ -327,16 +345,17 @@ export class Matcher {
     const inPlace = !this.model.actions.some((action) => action.kind === "crash" && action.process === kind);
     const holdsUp = (fault.fault === "pause" || fault.fault === "resume") && actions.length === 0;
     const { logged } = this.header;
-    // Where the model has no crashes, one that changes nothing is a pause; `restart` says what is there afterwards.
+    // If the model has no crashes, a crash that changes nothing acts as a pause; the `restart` line gives the state
+    // afterwards.
     const isSpared = logged.steps === true && actions.length === 0 && (!restart || restart.set !== undefined);
-    // A model in which failing and coming back is one step takes it when the node is back.
+    // If the model treats crash and recovery as one step, that step is taken at the restart.
     const nothing =
       holdsUp ||
       isSpared ||
       (fault.fault === "crash" &&
         inPlace &&
         this.model.actions.some((action) => action.kind === "restart" && action.process === kind));
-    if (!nothing && actions.length === 0) throw new Misread(`the model has no ${fault.fault} of ${kind.name}`);
+    if (!nothing && actions.length === 0) throw new Misread(`the model has no ${fault.fault} fault for ${kind.name}`);
     const isStep = restart !== undefined && logged.steps === true;
     const sent = restart?.msg?.sent ?? (isStep && logged.msg ? [] : undefined);
     return {
@@ -348,14 +367,17 @@ export class Matcher {
     };
   }
 
-  /** `teller`: the node, if it mentions whatever has changed. */
+  /**
+   * Resolves logged variables. Pass `loggingNode` if that node logs every change, so that unmentioned variables must be
+   * unchanged.
+   */
   private variables(kind: ProcessKind, set: Variables, pre: Variables, teller?: string) {
     const find = (values: Variables) =>
       Object.entries(values).flatMap(([logged, json]): readonly (readonly [Variable, Json])[] => {
         const name = this.variableName(logged);
         if (name === undefined) return [];
         const variable = this.model.variables.find((one) => one.name === name && one.process === kind);
-        if (!variable) throw new Misread(`\`${logged}\` is no variable of ${kind.name} in the model`);
+        if (!variable) throw new Misread(`\`${logged}\` is not a variable of ${kind.name} in the model`);
         return [[variable, json]];
       });
     const told = find(set);
@@ -379,7 +401,7 @@ export class Matcher {
     return kind;
   }
 
-  /** The action that a step of code was asked for, if the model has it. */
+  /** Returns the action that an implementation step's input requested, if the model has it. */
   private asked(kind: ProcessKind, { input, args = {} }: EventLine): AskedAction | undefined {
     const action = this.model.actions.find(
       (one) => one.process === kind && one.kind === "action" && one.name === input,

@@ -1,6 +1,6 @@
 /**
- * Messages as a log tells of them, next to those of the model: which ones a line can mean, how they are shown, and which
- * message in flight comes nearest to one that is not there.
+ * Relates logged messages to model messages: which envelopes a logged message can match, how to format both, and which
+ * in-flight messages are closest to one that is missing.
  */
 
 import type { MessageView } from "../../base/log/index.ts";
@@ -11,13 +11,13 @@ import type { Mapping } from "./model/mapping.ts";
 import { Misread } from "./model-value.ts";
 import type { ValueReader } from "./values.ts";
 
-/** What a line says of one message; fields that it leaves out may have any value. */
+/** A pattern built from a logged message. Omitted fields match any value. */
 export interface LoggedMessage {
   readonly message: Message;
   readonly from: string;
   readonly fields: readonly (Value | undefined)[];
   fits(envelope: Envelope): boolean;
-  /** How many of the parts that are told it has otherwise. */
+  /** The number of logged parts (sender, receiver, fields) in which the envelope differs. */
   distance(envelope: Envelope): number;
   text(): string;
 }
@@ -43,16 +43,16 @@ export class MessageViews {
     return this.mapping.nodes?.[node] ?? node;
   }
 
-  /** Whether every field is told. */
+  /** Whether every field of the message is logged. */
   isWhole(view: MessageView): boolean {
     return this.messageOf(view)?.fields.every(({ name }) => view.fields[name] !== undefined) ?? false;
   }
 
   pattern(view: MessageView): LoggedMessage {
     const message = this.messageOf(view);
-    if (!message) throw new Misread(`\`${view.message}\` is no message of the model`);
+    if (!message) throw new Misread(`\`${view.message}\` is not a message in the model`);
     const strange = Object.keys(view.fields).find((told) => !message.fields.some(({ name }) => name === told));
-    if (strange !== undefined) throw new Misread(`\`${strange}\` is no field of ${message.name}`);
+    if (strange !== undefined) throw new Misread(`\`${strange}\` is not a field of ${message.name}`);
     const fields = message.fields.map(({ name, type }) => {
       const told = view.fields[name];
       return told === undefined ? undefined : this.values.read(type, told);
@@ -72,7 +72,7 @@ export class MessageViews {
     };
   }
 
-  /** Messages of that name on their way to `to` that have the fewest parts otherwise. */
+  /** Returns the in-flight messages of the same type, addressed to `to`, that differ least from the pattern. */
   nearest(pattern: LoggedMessage, to: string, state: State): readonly Envelope[] {
     const { message } = pattern;
     const there = state
@@ -83,7 +83,10 @@ export class MessageViews {
     return there.filter((envelope) => pattern.distance(envelope) === least);
   }
 
-  /** A message of the log as one of the model, when it is told whole and the model has it. */
+  /**
+   * Converts a logged message to an envelope. Returns undefined unless the model has the message and every field is
+   * logged and valid.
+   */
   envelope(view: MessageView): Envelope | undefined {
     const message = this.messageOf(view);
     if (!message || !this.isWhole(view)) return undefined;

@@ -1,7 +1,7 @@
 /**
- * Messages on their way, with the event that sent each: clocks tell which of them an event can have received, and which
- * one it most likely has. Copies that the log's faults speak of are made as soon as there is something to copy, which is
- * as good as any later moment.
+ * Tracks which event sent each in-flight message, so that vector clocks can determine which messages an event can have
+ * received and which it most likely did. Logged duplications are applied as soon as the original is sent, which is
+ * equivalent to applying them later.
  */
 
 import type { MessageView, VectorClock } from "../../base/log/index.ts";
@@ -18,15 +18,17 @@ import type { Matcher } from "./matcher.ts";
 
 type Sends = ImmutableMap<string, List<number>>;
 
-/** Receiving removes a message from its network, whatever else is there. */
+/** Whether the message's network is unordered: any message can be received, and receiving removes it. */
 export const unorderedNetwork = (model: Model, message: Message): boolean =>
   model.networks[message.network]?.discipline === "unordered";
 
-/** Equal for equal envelopes, different for different ones. */
+/** A string key that uniquely identifies an envelope's contents. */
 export const envelopeText = (machine: Machine, { message, from, to, fields }: Envelope): string =>
   `${message.name} ${from}>${to} ${machine.show(fields)}`;
 
-/** How often each message is in a list of the log's; those that the model does not have are left out. */
+/**
+ * Counts the occurrences of each message in a list of logged messages, ignoring those that do not convert to envelopes.
+ */
 export function envelopeTexts(matcher: Matcher, views: readonly MessageView[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const view of views) {
@@ -41,9 +43,9 @@ export function envelopeTexts(matcher: Matcher, views: readonly MessageView[]): 
 export class Messages {
   private readonly machine: Machine;
   private readonly duplication: Action | undefined;
-  /** Copies that the log tells of, by message. */
+  /** The number of logged duplications of each message. */
   private readonly copies: ReadonlyMap<string, number>;
-  /** Losses that the log tells of, by message. */
+  /** The number of logged losses of each message. */
   private readonly losses: ReadonlyMap<string, number>;
 
   constructor(machine: Machine, copies: ReadonlyMap<string, number>, losses: ReadonlyMap<string, number>) {
@@ -61,7 +63,10 @@ export class Messages {
     return this.machine.model;
   }
 
-  /** Whether an event with this clock can have received it: the message was sent by an event that it knows of. */
+  /**
+   * Whether an event with this clock can have received the message, that is, whether a send of it happened before the
+   * event.
+   */
   canReceive(envelope: Envelope, sends: Sends, nodeOf: ReadonlyMap<string, string>, clock: VectorClock): boolean {
     const sender = nodeOf.get(envelope.from);
     if (sender === undefined) return true;
@@ -69,14 +74,17 @@ export class Messages {
     return sends.get(this.textOf(envelope), List<number>()).some((number) => number <= known);
   }
 
-  /** When it was sent last, as far as the receiver can know; for choosing the likeliest first. */
+  /**
+   * Returns the number of the latest send of the message that is not after `known`, or -1. Used to try the likeliest
+   * message first.
+   */
   latest(envelope: Envelope, sends: Sends, known: number): number {
     return sends
       .get(this.textOf(envelope), List<number>())
       .reduce((best, number) => (number <= known ? Math.max(best, number) : best), -1);
   }
 
-  /** Whether all that are on their way may be those that the log calls lost. */
+  /** Whether the logged losses could account for every in-flight copy of the message. */
   probablyLost(envelope: Envelope, sends: Sends): boolean {
     const text = this.textOf(envelope);
     return sends.get(text, List<number>()).size <= (this.losses.get(text) ?? 0);
@@ -86,7 +94,10 @@ export class Messages {
     return sends.get(this.textOf(envelope), List<number>()).first() ?? -1;
   }
 
-  /** After some steps: what was received is gone, what was sent is there, with its copies. `number`: the sender's event. */
+  /**
+   * Updates `sends` for a sequence of steps: removes received messages, and adds sent ones with their logged
+   * duplicates. `number` is the sequence number of the sending event.
+   */
   follow(steps: readonly Step[], state: State, sends: Sends, number: number) {
     let [next, target] = [sends, state];
     const copied: Step[] = [];
@@ -119,7 +130,10 @@ export class Messages {
     }).steps[0];
   }
 
-  /** The oldest of its kind: all later receivers know of it too. An empty entry stays, so that copies are made once. */
+  /**
+   * Removes the oldest send, which loses nothing because all later receivers know of it too. An empty entry is kept so
+   * that duplicates are added only once.
+   */
   private without(envelope: Envelope, sends: Sends): Sends {
     return sends.update(this.textOf(envelope), List<number>(), (numbers) => numbers.shift());
   }

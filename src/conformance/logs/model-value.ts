@@ -1,7 +1,7 @@
 /**
- * From what a log says, or what code holds, to the value of the model that it stands for, led by the model's type. Both are
- * plain: numbers, names, lists, objects; code has collections of its library as well. Who reads them says what names mean.
- * Sizes and ranges are not looked at here: a value outside is equal to none of the model's.
+ * Converts a logged value or an implementation's value to a model value, guided by the model's type. The input is plain
+ * data (numbers, strings, arrays, objects) or, from an implementation, library collections. The caller decides what
+ * names refer to. Sizes and ranges are not checked: an out-of-range value simply equals no value in the model.
  */
 
 import { closest, unreachable } from "../../base/source/index.ts";
@@ -20,17 +20,17 @@ import {
 import { cardinality, type SymmetricType, type Type } from "../../language/ir/index.ts";
 import { showJson } from "../input/index.ts";
 
-/** This is no value of the type. Caught by who knows where it was said. */
+/** Thrown if a value does not fit its type. Callers catch it and add the value's location. */
 export class Misread extends Error {
-  override readonly name = "Misread";
+  override readonly name = "ConversionError";
 }
 
 export interface Meanings {
-  /** The process that a name stands for. */
+  /** Returns the process that a name refers to. */
   process(name: string): string;
-  /** The member of an interchangeable type that something stands for. */
+  /** Returns the member of a symmetric type that a value refers to. */
   member(type: SymmetricType, given: unknown): string;
-  /** Whether a field that is not there is None, where it may be. */
+  /** Whether a missing field of an option type is read as `None`. */
   readonly absentIsNone: boolean;
 }
 
@@ -39,8 +39,8 @@ export function modelValue(type: Type, given: unknown, meanings: Meanings): Valu
     case "bool":
       return typeof given === "boolean" ? given : misread(given, "true or false");
     case "int":
-      // Of the two zeros, the model has one.
-      return Number.isSafeInteger(given) ? (given as number) + 0 : misread(given, "a whole number");
+      // Adding 0 normalizes -0.
+      return Number.isSafeInteger(given) ? (given as number) + 0 : misread(given, "an integer");
     case "process": {
       const name = typeof given === "string" ? meanings.process(given) : undefined;
       if (name !== undefined && type.kinds.some(({ members }) => members.includes(name))) return name;
@@ -60,8 +60,8 @@ export function modelValue(type: Type, given: unknown, meanings: Meanings): Valu
         readFields(type.fields, given, meanings).map((value, at) => [type.fields[at]?.name ?? "", value]),
       );
     case "tuple": {
-      const items = itemsOf(given, `a list of ${type.items.length}`);
-      if (items.length !== type.items.length) return misread(given, `a list of ${type.items.length}`);
+      const items = itemsOf(given, `a list of length ${type.items.length}`);
+      if (items.length !== type.items.length) return misread(given, `a list of length ${type.items.length}`);
       return List(type.items.map((item, at) => modelValue(item, items[at], meanings)));
     }
     case "seq":
@@ -81,7 +81,10 @@ export function modelValue(type: Type, given: unknown, meanings: Meanings): Valu
 
 const blanks = new WeakMap<Type, ImmutableMap<Value, Value>>();
 
-/** A map from numbers or names to options may leave out what is None: code does not know which keys the model's bounds allow. */
+/**
+ * Returns the default entries of a map. A map from numbers or names to options may omit keys whose value is `None`,
+ * because an implementation does not know which keys the model's bounds allow.
+ */
 export function blankOf(type: Extract<Type, { kind: "map" }>): ImmutableMap<Value, Value> {
   const blank =
     blanks.get(type) ??
@@ -96,7 +99,7 @@ function keysOf(type: Type): readonly Value[] {
   return type.kind === "symmetric" ? type.members : [];
 }
 
-/** Values of these fields and no others: what the model does not know must not be dropped unseen. */
+/** Reads exactly these fields. An unknown field is an error, so that no data is dropped silently. */
 export function readFields(
   fields: readonly { readonly name: string; readonly type: Type }[],
   given: unknown,
@@ -117,7 +120,7 @@ function unknownField(strange: string, fields: readonly { readonly name: string 
   const problem = `there is no field \`${strange}\``;
   const meant = closest(strange, names);
   if (meant !== undefined) return `${problem}: did you mean \`${meant}\`?`;
-  return names.length === 0 ? problem : `${problem}, but ${names.map((name) => `\`${name}\``).join(", ")}`;
+  return names.length === 0 ? problem : `${problem}; the fields are ${names.map((name) => `\`${name}\``).join(", ")}`;
 }
 
 export const readItems = (item: Type, given: unknown, meanings: Meanings): readonly Value[] =>
@@ -166,7 +169,7 @@ function entriesOf(key: Type, given: unknown): readonly (readonly [unknown, unkn
   });
 }
 
-/** Keys of objects are texts. */
+/** Parses an object key, which is always a string. */
 function keyOf(type: Type, key: string): unknown {
   if (type.kind === "int") return Number(key);
   if (type.kind === "bool") return key === "true" ? true : key === "false" ? false : key;
@@ -178,5 +181,5 @@ const isRecord = (given: unknown): given is { readonly [name: string]: unknown }
 
 export function misread(given: unknown, expected: string): never {
   const text = given === undefined ? "nothing" : showJson(given);
-  throw new Misread(`${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model has ${expected}`);
+  throw new Misread(`found ${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model expects ${expected}`);
 }

@@ -1,7 +1,7 @@
 /**
- * What can come next in a log: for each node whose next event is not held up by others, the places that its explanations
- * lead to; and the silent steps that are allowed. What holds an event up are the clocks, times and lines that the header
- * promises, and nothing else.
+ * The successor function of the log search. For each node whose next event is ready, it computes the search nodes that
+ * the event's explanations lead to, and it computes the permitted silent steps. Only the orderings that the header
+ * declares (vector clocks, timestamps, line order) make an event wait.
  */
 
 import type { HeaderLine } from "../../base/log/index.ts";
@@ -19,23 +19,23 @@ import { checkBounds } from "./model/out-of-bounds.ts";
 import { messagesOf, type Outlook } from "./outlook.ts";
 import { canPutOffLosses, inTheWayOf } from "./queue-losses.ts";
 
-/** What is assumed about a log beyond what it tells: nothing, unless somebody asks what would make it acceptable. */
+/** Extra assumptions about a log. Empty except when searching for changes that would make a rejected log pass. */
 export interface Assumptions {
-  /** Events that are passed over, `node i`. */
+  /** Events to skip, as keys from `eventName`. */
   readonly ignored?: ReadonlySet<string>;
-  /** Values that are not compared, by event. */
+  /** For each event, the variables that are not compared. */
   readonly overlooked?: ReadonlyMap<string, Overlooked>;
-  /** Faults that may happen so often without a line, beside those that may anyway. */
+  /** The number of unlogged faults to allow, by kind, on top of the kinds that are allowed anyway. */
   readonly silent?: ReadonlyMap<string, number>;
 }
 
 export interface SilentSteps {
   readonly actions: readonly Action[];
-  /** Between two events. */
+  /** The maximum number of silent steps between two events. */
   readonly atMost: number;
-  /** Faults that no line tells of: how many there may be of each kind; without a number, any. */
+  /** The maximum number of unlogged faults of each kind; undefined means unlimited. */
   readonly faults: ReadonlyMap<string, number | undefined>;
-  /** Those of them that befall a node only while it stands in a gap without an end: elsewhere there is a line. */
+  /** The fault kinds that may affect a node only inside an open-ended gap, because they are logged everywhere else. */
   readonly inGaps: ReadonlySet<string>;
 }
 
@@ -47,15 +47,16 @@ interface Surroundings {
   readonly outlook: Outlook;
   readonly silent: SilentSteps;
   readonly assumptions: Assumptions;
-  /** How many events a gap without an end may stand for. */
+  /** The maximum number of missing events in an open-ended gap. */
   readonly gapAtMost: number;
-  /** Model errors that no bound is to blame for, by their messages. */
+  /** The messages of model errors that are not caused by a bound. */
   readonly real: ReadonlySet<string>;
 }
 
 /**
- * Which of several explanations comes first: the likeliest message; or the likeliest of those that change the node, or that
- * don't. A log that does not say what was received is explained at once by one of these, and by another only after ages.
+ * The heuristic for ordering explanations: by the likeliest message alone, or preferring those that change the node's
+ * state (`changing`) or those that do not (`idle`). If a log omits received messages, one heuristic may succeed at once
+ * while another takes very long.
  */
 export type Preference = "likeliest" | "changing" | "idle";
 
@@ -66,10 +67,10 @@ export class Moves {
   private readonly machine: Machine;
   private readonly nodes: readonly string[];
   private readonly nodeOf: ReadonlyMap<string, string>;
-  /** Budgets that stood in the way, in words. */
+  /** Descriptions of the limits that cut off part of the search. */
   readonly limits = new Set<string>();
 
-  /** Whether others may have to wait for what a silent step sends. */
+  /** Whether a silent step can send a message that another node may be waiting for. */
   private readonly silentSends: boolean;
   private readonly putsOffLosses: boolean;
 
@@ -93,7 +94,7 @@ export class Moves {
     return this.nodes.every((_name, node) => this.next(place, node) === undefined);
   }
 
-  /** Nodes whose next item has everything before it that must be, in the order of their lines. */
+  /** Returns the nodes whose next item has no unmatched predecessor, in line order. */
   ready(place: LogPosition): readonly number[] {
     const waiting = this.nodes.flatMap((_name, node) => {
       const item = this.next(place, node);
@@ -105,7 +106,7 @@ export class Moves {
       .map(({ node }) => node);
   }
 
-  /** The node that has to go first. */
+  /** Returns a node that must advance before this item can be matched, if there is one. */
   holding(place: LogPosition, node: number, item: Item): string | undefined {
     const { order } = this.around.header;
     const others = this.nodes.flatMap((name, other) => (other === node ? [] : [{ name, other }]));
@@ -125,8 +126,8 @@ export class Moves {
   }
 
   /**
-   * Whether an event can be explained now in all the ways in which it ever can, as far as others are concerned. The clocks
-   * say so, or nobody can send any more of what it may receive. Only where every action is local.
+   * Whether the progress of other nodes can no longer add explanations for this event, either because of the vector
+   * clocks or because no other node can still send a message that it may receive. Valid only if every action is local.
    */
   isSettled(place: LogPosition, node: number, item: Item): boolean {
     const { header, matcher, outlook } = this.around;
@@ -135,19 +136,19 @@ export class Moves {
     return !this.silentSends && !outlook.mayCome(matcher.receivable(item), place, node);
   }
 
-  /** Whether more explanations may come while other nodes go on. */
+  /** Whether more explanations may appear as other nodes advance. */
   isOpen(item: Item): boolean {
     return item.kind === "gap" || (!this.around.header.order.includes("vc") && this.around.matcher.isOpen(item));
   }
 
-  /** Places after the next item of `node`. */
+  /** Returns the search nodes reached by matching the next item of `node`. */
   explain(place: LogPosition, node: number, preference: Preference = "likeliest"): readonly LogPosition[] {
     const item = this.next(place, node);
     if (!item) return [];
     if (item.kind === "gap") return this.passGap(place, node, item);
     if (item.kind === "event" && this.around.assumptions.ignored?.has(eventName(item.event.node, item.event.i)))
       return [this.after(place, { kind: "event", node, item, steps: [] }, place.state, item.event.i, true)];
-    // Also a message that changes nothing has to leave its queue, or it would count as one more loss.
+    // Even a message that has no effect must leave its queue, or it would count as an extra loss.
     if (this.putsOffLosses && typeof inTheWayOf(item, place.state, this.around.matcher.views) === "object") return [];
     const { explanations } = this.match(place, item, false);
     const number = item.kind === "event" ? item.event.i : item.fault.i;
@@ -186,7 +187,9 @@ export class Moves {
     return [...known.values()];
   }
 
-  /** The message that the clock points at, else the one that has waited longest. */
+  /**
+   * Orders explanations by preference, then by message: the one that the vector clock indicates, or else the oldest.
+   */
   private inOrder<T extends { readonly steps: readonly Step[]; readonly target: State }>(
     ways: readonly T[],
     place: LogPosition,
@@ -229,7 +232,8 @@ export class Moves {
     const wanted = gap.to === undefined ? undefined : gap.to - gap.from + 1;
     const leave = wanted === undefined || done === wanted ? [this.leaveGap(place, node, gap, done)] : [];
     if (done === (wanted ?? this.around.gapAtMost)) {
-      if (wanted === undefined) this.limits.add(`a gap may stand for ${this.around.gapAtMost} events at most`);
+      if (wanted === undefined)
+        this.limits.add(`an open-ended gap is limited to ${this.around.gapAtMost} missing events`);
       return leave;
     }
     const self = this.around.matcher.member(this.nodes[node] ?? "");
@@ -273,7 +277,10 @@ export class Moves {
     return actions.length > 0 || faults.size > 0;
   }
 
-  /** Steps that no line tells of: of one node, when only that one is followed and they send nothing; else of everybody. */
+  /**
+   * Returns the search nodes reached by one unlogged step. If `node` is given and silent steps send nothing, the steps
+   * of other nodes are omitted.
+   */
   silent(place: LogPosition, node?: number): readonly LogPosition[] {
     const { actions, atMost, faults, inGaps } = this.around.silent;
     const self =
@@ -291,12 +298,14 @@ export class Moves {
       );
       if (steps.length === 0) continue;
       if (fault && this.spent(place, action.kind)) {
-        const where = inGaps.has(action.kind) ? "inside of gaps" : "without a line in the log";
-        this.limits.add(`${action.kind} may happen ${times(faults.get(action.kind) ?? 0)} ${where}`);
+        const where = inGaps.has(action.kind) ? "inside gaps" : "without being logged";
+        this.limits.add(`${action.kind} may happen at most ${times(faults.get(action.kind) ?? 0)} ${where}`);
         continue;
       }
       if (!fault && place.silent >= atMost) {
-        this.limits.add(`${atMost} silent steps may lie between two events; \`silentAtMost\` in a mapping allows more`);
+        this.limits.add(
+          `at most ${atMost} silent steps are allowed between two events; raise \`silentAtMost\` in the mapping to allow more`,
+        );
         continue;
       }
       for (const step of steps) {
@@ -311,7 +320,10 @@ export class Moves {
     return found;
   }
 
-  /** Of what the next events have in their way. All of that has to go, so one order is enough. */
+  /**
+   * Returns the loss of a message that blocks a ready event's queue. All such messages must be lost, so one order
+   * suffices.
+   */
   private losses(place: LogPosition, action: Action): readonly Step[] {
     const found = this.ready(place).map((node) =>
       inTheWayOf(this.next(place, node), place.state, this.around.matcher.views),
@@ -342,7 +354,10 @@ export class Moves {
     return attempt.steps;
   }
 
-  /** Steps that are too many to try are left out, so that the search can no longer reject the log. */
+  /**
+   * Skips an action that has too many instances to try, and records the limit so that the search can no longer reject
+   * the log.
+   */
   private withinLimit<T>(attempt: () => T, otherwise: (problem: string) => T): T {
     try {
       return attempt();

@@ -10,7 +10,7 @@ import type { Rejection } from "./rejection.ts";
 import type { Remedy } from "./remedies.ts";
 import type { SearchResult } from "./search.ts";
 
-/** `loading` is the caller's: it comes before `conform` is called. */
+/** The phases of a check. `loading` is handled by the caller, before `conform` is called. */
 export type ConformancePhase = "loading" | "reading" | "fitting" | "search" | "invariants" | "explanation" | "remedies";
 
 /** What ended a check early, and in which phase. */
@@ -19,45 +19,51 @@ export interface Stop {
   readonly phase: ConformancePhase;
 }
 
-/** What a log came to. */
+/** The full result of validating a log. */
 export interface Conformance {
   readonly survey: Survey;
   readonly damage: readonly Diagnostic[];
   readonly damageCount: number;
-  /** All of the log can be read, and it contradicts itself: that is a rejection, whatever the search says. */
+  /** The whole log is readable but contradicts itself. This means rejection, regardless of the search result. */
   readonly isContradictory: boolean;
   readonly fitted: FittedModel;
   readonly result: SearchResult;
   readonly path: PathReport;
-  /** Why all orders were searched; absent when one was proven to be enough. */
+  /** Why all interleavings had to be searched. Undefined if one order was proven sufficient. */
   readonly notLocal?: string;
   readonly advice?: Advice;
-  /** Unless it was accepted, or the check was stopped before the rejection was explained. */
+  /** Undefined if the log was accepted, or if the check was stopped before the rejection was explained. */
   readonly rejection?: Rejection;
   readonly remedies: readonly Remedy[];
-  /** The last places that are certain, up to where a property breaks: as many as are to be `remembered`, and the one before. */
+  /**
+   * The last committed search nodes, ending at the first violation if there is one: `movesToKeep` nodes plus their
+   * predecessor.
+   */
   readonly recent: readonly LogPosition[];
-  /** What the search stood on. */
+  /** The search that produced `result`. */
   readonly attempt: LogSearch;
   readonly stop?: Stop;
 }
 
 export type ConformanceOutcome =
   | { readonly kind: "held"; readonly conformance: Conformance }
-  /** The log is about something else, or can't be read at all. */
+  /** The log belongs to a different model or cannot be read at all. */
   | { readonly kind: "refused"; readonly diagnostics: readonly Diagnostic[] }
   /** The check was stopped before any search began. */
   | {
       readonly kind: "stopped";
       readonly stop: Stop;
-      /** What is wrong with the part of the log that was read. */
+      /** The errors in the part of the log that was read. */
       readonly diagnostics: readonly Diagnostic[];
       /** Known once the whole log has been read. */
       readonly events?: number;
       readonly isContradictory: boolean;
     };
 
-/** `damaged`: a part of the log cannot be read. That part may contradict the rest, or be what explains it. */
+/**
+ * Returns the overall verdict. `damaged` means that part of the log is unreadable; that part might contradict the rest
+ * or might explain it.
+ */
 export function verdictOf({ result, damageCount, isContradictory }: Conformance) {
   if (isContradictory) return "rejected";
   return result.verdict !== "unknown" && damageCount > 0 ? "damaged" : result.verdict;

@@ -1,7 +1,7 @@
 /**
- * What can still come: until which of its events a node may send a message of some kind. When nobody else can send any more
- * of what an event may receive, all that it can ever receive is there: its node can go on before all others, and when it
- * can't be explained now, it never will be.
+ * Computes, for each node and message type, the last event that may send it. Once no other node can send anything that
+ * an event may receive, all candidate messages are in flight. The event's node can then advance before all others, and
+ * if the event cannot be explained now, it never can.
  */
 
 import type { HeaderLine } from "../../base/log/index.ts";
@@ -12,12 +12,12 @@ import { ownSteps } from "./matcher.ts";
 import { eachStatement } from "./model/reads.ts";
 
 export class Outlook {
-  /** By node, in the header's order: the number of the last event that may send each message. */
+  /** For each node, in header order: the sequence number of the last event that may send each message type. */
   private readonly last: readonly ReadonlyMap<Message, number>[];
-  /** Messages may also come from what no event tells of: gaps, restarts. Then nothing is certain. */
+  /** True if unlogged steps (gaps, restarts) may send messages, in which case any message may still arrive. */
   private readonly isVague: boolean;
 
-  /** `actionsOf`: what an event with this name may be. */
+  /** `actionsOf` returns the model actions that an event with a given name may take. */
   constructor(
     { nodes }: HeaderLine,
     survey: Survey,
@@ -37,7 +37,7 @@ export class Outlook {
     });
   }
 
-  /** Whether another node may still send one of these. */
+  /** Whether another node may still send one of these message types. */
   mayCome(messages: ReadonlySet<Message>, { reached }: LogPosition, node: number): boolean {
     if (messages.size === 0) return false;
     if (this.isVague) return true;
@@ -48,7 +48,7 @@ export class Outlook {
   }
 }
 
-/** Messages that an action may send. */
+/** Returns the message types that an action may send. */
 export function messagesOf({ body }: Action): ReadonlySet<Message> {
   const sent = new Set<Message>();
   eachStatement(body, (statement) => {

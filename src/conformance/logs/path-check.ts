@@ -1,6 +1,6 @@
 /**
- * Replays the path that explains a log in the whole model, which has the ghosts and assertions that the search leaves out, and
- * evaluates every invariant and step invariant in every state. With a limit on the work, states are left out instead.
+ * Replays the path that explains a log in the full model, including the ghosts and assertions that the search omits,
+ * and evaluates every invariant and step invariant in every state. If the work is limited, some states are skipped.
  */
 
 import { assert } from "../../base/source/index.ts";
@@ -25,13 +25,13 @@ import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
 
 /** Why an invariant is not evaluated in later states. */
 interface Ending {
-  /** `assumption ended`: it is about faults only, and the log has more of them than the model declares. */
+  /** `assumption ended`: the invariant only constrains faults, and the log has more faults than the model declares. */
   readonly kind: "violated" | "assumption ended" | "given up";
-  /** After which move; undefined: at the start. */
+  /** The search node at which this happened, or undefined for the initial state. */
   readonly place: LogPosition | undefined;
-  /** Of a violation: the model error that its evaluation ran into. */
+  /** For a violation, the model error raised by evaluating the invariant, if any. */
   readonly failure?: Failure;
-  /** When it was given up: the work that it exceeded. */
+  /** For `given up`, the work limit that was exceeded. */
   readonly maxWork?: number;
 }
 
@@ -39,25 +39,25 @@ export interface InvariantReport {
   readonly property: Property;
   /** The number of states in which it was evaluated. */
   readonly states: number;
-  /** Evaluations that it has cost. */
+  /** The total work spent on it, in evaluations. */
   readonly work: number;
   readonly ending?: Ending;
 }
 
 export interface PathReport {
   readonly states: number;
-  /** Whether the replay reached the last state that the search was certain of. */
+  /** Whether the replay reached the last committed state of the search. */
   readonly isComplete: boolean;
-  /** The number of gaps in the log that the path has passed. */
+  /** The number of log gaps along the path. */
   readonly gaps: number;
   readonly invariants: readonly InvariantReport[];
   /** The first violation. */
   readonly broken?: Ending & { readonly property: Property };
-  /** An `assert` that fails on the way. The replay ends there. */
+  /** An `assert` that failed during the replay, which ends there. */
   readonly failed?: { readonly place: LogPosition; readonly failure: Failure };
-  /** Evaluations that the properties have cost. */
+  /** The total work spent on all properties, in evaluations. */
   readonly cost: number;
-  /** How often each action was taken, by its number: handlers of one message with different guards are several. */
+  /** How often each action was taken, by action id. Handlers of one message with different guards count separately. */
   readonly taken: ReadonlyMap<number, number>;
 }
 
@@ -65,15 +65,15 @@ interface Watched {
   readonly property: Property;
   states: number;
   ending?: Ending;
-  /** Evaluations that it has cost. */
+  /** The total work spent on it, in evaluations. */
   work: number;
-  /** Whether it was evaluated in the present state. */
+  /** Whether it was evaluated in the current state. */
   isCurrent: boolean;
 }
 
-/** Under a limit on the work, the start of the log gets the share of this many states at once. */
+/** Under a work limit, the budget of this many states is available from the start. */
 const headStart = 50;
-/** Under any limit on the work, an evaluation that has begun may cost this much. */
+/** Under any work limit, an evaluation that has started may use at least this much work. */
 const minWorkPerState = 10_000_000;
 
 export class PathCheck {
@@ -91,14 +91,14 @@ export class PathCheck {
   private readonly expected: number;
   private readonly real: ReadonlySet<string>;
   private state: State | undefined;
-  /** The move that led to `state`. */
+  /** The search node that led to `state`. */
   private place: LogPosition | undefined;
   private isComplete = false;
   private gaps = 0;
   private broken: PathReport["broken"];
   private failed: PathReport["failed"];
 
-  /** `expected`: about how many states the path will have. */
+  /** `expected` is the estimated number of states on the path. */
   constructor(
     fitted: FittedModel,
     { limits, checkpoint }: Pick<ConformanceRequest, "limits" | "checkpoint">,
@@ -120,7 +120,7 @@ export class PathCheck {
     return this.violatedIn !== undefined;
   }
 
-  /** `lean`: where the search starts. */
+  /** Starts the replay in the full-model state that corresponds to `lean`, the search's initial state. */
   start(lean: State): void {
     const state = initialStatesInBounds(this.machine, this.real).find((state) => this.same(lean, state));
     if (state) this.enter(state, undefined);
@@ -131,7 +131,7 @@ export class PathCheck {
     for (const step of place.via?.steps ?? []) this.take(step, place);
   }
 
-  /** The last state is checked even when the work is used up. */
+  /** Ends the replay. The last state is checked even if the work budget is exhausted. */
   finish(): void {
     if (!this.state) return;
     const maxWork = Math.max(this.limits.work ?? 0, minWorkPerState);
@@ -171,7 +171,7 @@ export class PathCheck {
     this.taken.set(action.id, (this.taken.get(action.id) ?? 0) + 1);
     if (!this.state) return;
     const own = this.fitted.whole.actions.find((one) => one.id === action.id);
-    assert(own, "the model with its ghosts has every action of the one without");
+    assert(own, "the full model has every action of the model without ghosts");
     const attempt = this.machine.take(this.state, {
       action: own,
       ...(self === undefined ? {} : { self }),
@@ -185,7 +185,7 @@ export class PathCheck {
       return;
     }
     const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
-    assert(failure, "the model with its ghosts can't follow a step of the one without");
+    assert(failure, "the full model cannot replay a step of the model without ghosts");
     if ((failure.rule === "range" || failure.rule === "capacity") && !this.real.has(failure.message))
       throw new OutOfBounds(failure);
     this.failed = { place, failure };
@@ -208,8 +208,9 @@ export class PathCheck {
   }
 
   /**
-   * Each invariant has its own share of `work`, spread over the path, so that an expensive one takes nothing from the others.
-   * With an allowance of 0, it still counts as evaluated in a state in which nothing that it reads has changed.
+   * Returns the work that an invariant may use in the current state. Each invariant has its own share of `work`, spread
+   * over the path, so an expensive one cannot starve the others. With an allowance of 0, it still counts as evaluated
+   * if nothing that it reads has changed.
    */
   private allowance(one: Watched, work: number): number {
     const { length } = this.watched;

@@ -1,6 +1,6 @@
 /**
- * What a check of a log has found so far. A time limit or an interrupt can end the check at any point without unwinding it, so
- * each result is stored here as soon as it is known, and the outcome is built from here.
+ * Holds the results of a log check so far. A time limit or an interrupt can terminate the check at any point without
+ * unwinding the stack, so each result is stored here as soon as it is known, and the outcome is built from this object.
  */
 import type { Advisor } from "./advisor.ts";
 import type { LogSearch, PreparedSearch } from "./attempt.ts";
@@ -33,12 +33,12 @@ export class Progress {
   readonly damage: Damage;
   phase: ConformancePhase = "reading";
   survey: Survey | undefined;
-  /** The pass whose verdict counts. */
+  /** The pass that determines the verdict. */
   decided: FinishedPass | undefined;
   rejection: Rejection | undefined;
   remedies: Remedy[] = [];
   private current: Pass | undefined;
-  /** Of the earlier passes, the one that got furthest. */
+  /** The earlier pass that got furthest. */
   private earlier: Pass | undefined;
 
   constructor(damage: Damage) {
@@ -51,7 +51,7 @@ export class Progress {
     this.phase = "search";
   }
 
-  /** The bounds turned out to be too small, so the verdict no longer counts. */
+  /** Discards the verdict because the bounds turned out to be too small. */
   retract(): void {
     this.decided = undefined;
     this.rejection = undefined;

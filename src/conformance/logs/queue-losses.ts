@@ -1,6 +1,7 @@
 /**
- * Which losses are worth assuming in queues. Where a log tells what each event receives, a message may as well be lost at the last
- * moment: when its receiver takes one from behind it. Of equal messages the first one arrives, since the others can still be lost.
+ * Limits the message losses to consider on FIFO networks. If the log records what each event receives, a loss can be
+ * deferred until the receiver takes a message queued behind it. Among equal messages the first is delivered, since the
+ * others can still be lost.
  */
 
 import type { HeaderLine } from "../../base/log/index.ts";
@@ -11,7 +12,10 @@ import type { Item } from "./log/items.ts";
 import type { MessageViews } from "./message-views.ts";
 import { looksFurther } from "./model/reads.ts";
 
-/** The head of a queue, if the item receives something from behind it; `any` where the log leaves open what it receives. */
+/**
+ * Returns the head of the queue if the item receives a message queued behind it, or `any` if the log does not determine
+ * what the item receives.
+ */
 export function inTheWayOf(item: Item | undefined, state: State, views: MessageViews): Envelope | "any" | undefined {
   if (item?.kind === "gap") return "any";
   const received = item?.kind === "event" ? item.event.msg?.received : undefined;
@@ -25,7 +29,7 @@ export function inTheWayOf(item: Item | undefined, state: State, views: MessageV
   return queue.findIndex((envelope) => isSameEnvelope(envelope, wanted)) > 0 ? queue[0] : undefined;
 }
 
-/** Whether all messages are in queues, and nothing but their arrival, which the log tells of, depends on them. */
+/** Whether losses can be deferred: all networks are FIFO, and messages affect nothing but their own logged delivery. */
 export const canPutOffLosses = (
   { networks, actions }: Model,
   { logged }: HeaderLine,

@@ -1,6 +1,6 @@
 /**
- * Why a log was not accepted: how far it can be explained, which events can't be, what refuses them in the model, and what
- * would make them acceptable. Each "if" that is told was tried.
+ * Explains why a log was not accepted: the longest prefixes that the model allows, the events that cannot follow them,
+ * and what in the model prevents each one.
  */
 
 import type { Span } from "../../base/source/index.ts";
@@ -14,35 +14,35 @@ import type { Moves } from "./moves.ts";
 export interface BlockedEvent {
   readonly node: string;
   readonly item: Item;
-  /** In the model: the action that the event names. */
+  /** The source location of the model action that the event names. */
   readonly source?: Span;
-  /** Nothing can explain it: the model has no such action, a value is none of its type. */
+  /** Why no step can ever match, for example an unknown action or a value of the wrong type. */
   readonly problem?: string;
   readonly refusals: readonly Refusal[];
-  /** The message that the event received is not there; these come nearest, and can't be received either. */
+  /** Set if the received message is not in flight and the most similar in-flight messages cannot be received either. */
   readonly nearest?: Matches["nearest"];
-  /** Steps that the model can take, and in what they differ; the nearest first. */
+  /** Steps that the model can take, with their differences from the event, closest first. */
   readonly mismatches: readonly Mismatch[];
 }
 
 export interface Prefix {
-  /** Where the search got stuck. */
+  /** The search node at which the search got stuck. */
   readonly from: LogPosition;
-  /** The first places to which other nodes come from there. */
+  /** The first search nodes reached from there by advancing the other nodes. */
   readonly onward: readonly LogPosition[];
-  /** Events that are explained. */
+  /** The number of events matched. */
   readonly explained: number;
-  /** How far each node has come: the number of its last event. */
+  /** For each node, the sequence number of its last matched event. */
   readonly reached: readonly { readonly node: string; readonly event: number }[];
   readonly blocked: readonly BlockedEvent[];
-  /** Nodes that wait for one of the blocked. */
+  /** Nodes that are waiting for a blocked node. */
   readonly held: readonly { readonly node: string; readonly by: string }[];
 }
 
 export interface Rejection {
-  /** The deepest first. */
+  /** Ordered longest first. */
   readonly prefixes: readonly Prefix[];
-  /** What is wrong at the end of the log, when all of it was explained. */
+  /** Set if every event was matched but the final state is invalid. */
   readonly unfinished?: string;
 }
 
@@ -63,7 +63,10 @@ export function rejection({ moves, local, result }: LogSearch): Rejection {
   };
 }
 
-/** The event that comes nearest to a step of the model tells most. Silent steps that did not help lead away from it. */
+/**
+ * Orders prefixes by usefulness: longest first, then by how close a blocked event is to a model step, then by fewest
+ * silent steps, since those that did not help only obscure the cause.
+ */
 function byReason(one: Prefix, other: Prefix): number {
   const distance = ({ blocked }: Prefix) => Math.min(...blocked.map(distanceOf));
   return other.explained - one.explained || distance(one) - distance(other) || one.from.silent - other.from.silent;
@@ -72,7 +75,10 @@ function byReason(one: Prefix, other: Prefix): number {
 const distanceOf = ({ mismatches }: BlockedEvent): number =>
   Math.min(...mismatches.map(({ differences }) => differences.length), 1000);
 
-/** What can still be explained without the events that can't belongs to the prefix too. */
+/**
+ * Extends a stuck search node by all events that can still be matched without the blocked ones, and explains those that
+ * are blocked.
+ */
 function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
   const { header } = moves.around;
   const refused = new Set<number>();
@@ -104,14 +110,15 @@ function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
     else blocked.push(explainBlocked(moves, place, name, item));
   }
   const reached = header.nodes.map((node, at) => ({ node, event: place.reached[at] ?? 0 }));
-  // A message that is not there yet is a weaker reason than a step that is there and differs.
+  // A message that is not yet in flight is a weaker explanation than an enabled step that differs.
   const weight = ({ mismatches, problem }: BlockedEvent) => (problem !== undefined || mismatches.length > 0 ? 0 : 1);
   const sorted = blocked.sort((one, other) => weight(one) - weight(other) || one.item.line - other.item.line);
   return { from: stuck, onward, explained: place.explained, reached, blocked: sorted, held };
 }
 
 function explainBlocked(moves: Moves, place: LogPosition, node: string, item: Item): BlockedEvent {
-  if (item.kind === "gap") return { node, item, refusals: [], mismatches: [], problem: "nothing can fill this gap" };
+  if (item.kind === "gap")
+    return { node, item, refusals: [], mismatches: [], problem: "no sequence of model steps can fill this gap" };
   const { refusals, mismatches, problem, nearest: others } = moves.match(place, item, true);
   const name = item.kind === "event" ? item.event.action : item.fault.fault;
   const { model } = moves.around.matcher.machine;
@@ -129,7 +136,7 @@ function explainBlocked(moves: Moves, place: LogPosition, node: string, item: It
   };
 }
 
-/** Each reason once, and the steps that come nearest. */
+/** Removes duplicate reasons, and keeps only the first few reasons and the closest mismatches. */
 export function worthShowing(
   refusals: readonly Refusal[],
   mismatches: readonly Mismatch[],

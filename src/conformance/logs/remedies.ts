@@ -1,6 +1,6 @@
 /**
- * What would make a log acceptable: the search is done again with one thing allowed that was not, and what then comes of
- * it is told. Only what helps is told.
+ * Finds changes that would make a rejected log pass. It repeats the search with one restriction relaxed at a time, and
+ * reports only the relaxations that help.
  */
 import { lower } from "../../language/ir/index.ts";
 import { readSettings } from "../../language/syntax/index.ts";
@@ -16,15 +16,15 @@ import type { Rejection } from "./rejection.ts";
 import { TooFewMembers } from "./values.ts";
 
 export interface Remedy {
-  /** "event 30 of s1 is ignored". */
+  /** A description of the relaxation, such as "event 30 of s1 is ignored". */
   readonly words: string;
-  /** The whole log can be explained then. */
+  /** Whether the whole log is accepted with this relaxation. */
   readonly accepted: boolean;
-  /** Events that can be explained then. */
+  /** The number of events matched with this relaxation. */
   readonly explained: number;
 }
 
-/** Longer logs are not searched again from their start. */
+/** Logs with more events are not searched again from the start. */
 const mostEvents = 20_000;
 const mostPlaces = 50_000;
 
@@ -36,7 +36,7 @@ interface Rejected {
   readonly rejection: Rejection;
 }
 
-/** Adds each remedy to `found` at once, so that it is kept if the check is ended. */
+/** Appends each remedy to `found` immediately, so that it survives if the check is cancelled. */
 export function seekRemedies(request: ConformanceRequest, rejected: Rejected, found: Remedy[]): void {
   const { attempt, survey } = rejected;
   const [prefix] = rejected.rejection.prefixes;
@@ -69,13 +69,13 @@ export function seekRemedies(request: ConformanceRequest, rejected: Rejected, fo
       enter(words, startAgain(request, survey, settings, silent));
 }
 
-/** Differences that are about messages, and no variables. */
+/** The names of differences that concern messages rather than variables. */
 const messages = new Set(["sent", "received", "vc"]);
 
 const list = (names: readonly string[]): string =>
   names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 
-/** From where the search got stuck. */
+/** Resumes the search from the stuck search node under extra assumptions. */
 function goOn(
   request: ConformanceRequest,
   { attempt, survey, fitted }: Rejected,
@@ -103,7 +103,7 @@ function faultsThatMayHelp(item: Item, { moves }: LogSearch): readonly FaultAllo
   const bag = model.networks.some(({ discipline }) => discipline === "unordered" || discipline === "fifo");
   const kept = new Set(model.networks.filter(({ discipline }) => discipline === "set").map(({ id }) => id));
   const others = model.messages.filter(({ network }) => !kept.has(network)).map(({ name }) => name);
-  // What was sent on a set stays sent: neither fault is about it.
+  // Messages on a `set` network are never removed, so neither fault applies to them.
   const once = (fault: "loss" | "duplication"): readonly string[] => [
     `${fault}.total = 1`,
     ...(kept.size === 0 ? [] : [`${fault}.of = {${others.join(", ")}}`]),
@@ -117,7 +117,7 @@ function faultsThatMayHelp(item: Item, { moves }: LogSearch): readonly FaultAllo
     ...(node !== undefined && item.kind === "event"
       ? [
           {
-            words: `one restart is allowed that no line tells of`,
+            words: "one unlogged restart is allowed",
             settings: ["restart.total = 1"],
             silent: ["restart"],
           },
@@ -126,14 +126,14 @@ function faultsThatMayHelp(item: Item, { moves }: LogSearch): readonly FaultAllo
   ];
 }
 
-/** From the start of the log, in a model with one fault more. */
+/** Searches again from the start of the log, in a model that allows one more fault. */
 function startAgain(
   request: ConformanceRequest,
   survey: Survey,
   more: readonly string[],
   silent: readonly string[],
 ): LogSearch | undefined {
-  const settings = [...request.settings, ...readSettings("what would help", more)];
+  const settings = [...request.settings, ...readSettings("suggested faults", more)];
   if (!lower(request.program, request.unit, settings, { largeSets: true }).value) return undefined;
   const fitter = new ModelFitter(request.program, request.unit, settings, survey);
   fitter.startWith(request.mapping);

@@ -1,68 +1,70 @@
 /**
- * Is a log a behaviour of the model? A depth-first search over places: how far each node has come, and the state that
- * explains it. Where every action is local (`model/locality.ts`), one node is followed as far as it goes: no other order
- * can do better; otherwise all orders are searched that the log allows, each place once. As long as there was never a
- * choice, what lies behind is handed on and forgotten, so that a long log needs little memory.
+ * Decides whether a log is a behaviour of the model, by depth-first search. A search node consists of each node's
+ * position in the log and a model state.
  *
- * Which explanation is tried first decides how long a search takes that could be short: an early mistake shows late, and
- * everything behind it is searched in vain. So nobody insists on one order: after some places that led no further, the search
- * goes back to what is certain and tries another one, each time with more patience. Whichever comes to an end decides:
- * all of them look at the same places.
+ * If every action is local (`model/locality.ts`), the search advances one node as far as possible, because no other
+ * interleaving can do better. Otherwise it tries every interleaving that the log allows, visiting each search node
+ * once. Whenever no alternatives remain, the path so far is committed and released, so a long log needs little memory.
+ *
+ * The running time depends heavily on which explanation is tried first: a wrong early choice may fail much later. The
+ * search therefore uses restarts. After a number of search nodes without progress, it returns to the last committed
+ * node and switches to another ordering heuristic, with a budget that grows each round. All heuristics cover the same
+ * search space, so the first to finish decides.
  */
 import { fingerprint } from "./fingerprint.ts";
 import { type LogPosition, movesTo } from "./log-position.ts";
 import type { Moves, Preference } from "./moves.ts";
 
 interface SearchSettings {
-  /** More places than these are not looked at. */
+  /** The maximum number of search nodes to visit. */
   readonly mostPlaces: number;
-  /** Called at every place. It may throw to end the search. */
+  /** Called at every search node. It may throw to end the search. */
   readonly checkpoint: (() => void) | undefined;
-  /** Whether every action touches its own process only. */
+  /** Whether every action accesses only its own process. */
   readonly local: boolean;
-  /** Takes what is certain, in order. */
+  /** Receives the committed search nodes, in order. */
   readonly commit: (places: readonly LogPosition[]) => void;
-  /** At the end of the log: what is wrong all the same, if anything. */
+  /** Called at the end of the log. Returns an error message if the final state is not acceptable. */
   readonly finish: (place: LogPosition) => string | undefined;
 }
 
 export interface SearchResult {
   readonly verdict: "accepted" | "rejected" | "unknown";
-  /** Why it is unknown. */
+  /** The limits that made the verdict `unknown`. */
   readonly limits: readonly string[];
   readonly places: number;
-  /** Places with more than one way on. */
+  /** The number of search nodes with more than one successor. */
   readonly choices: number;
   /**
-   * Where the search got stuck: no other place is further for every node. The deepest first; several places that are as
-   * far as each other stand next to each other.
+   * The maximal dead ends: no other dead end is further along in every node's log. Deepest first, with search nodes at
+   * equal positions adjacent.
    */
   readonly stuck: readonly LogPosition[];
-  /** The place with the most events explained. */
+  /** The search node with the most events matched. */
   readonly furthest: LogPosition | undefined;
-  /** Where the log ends, when it is accepted. */
+  /** The final search node, if the log is accepted. */
   readonly last?: LogPosition;
-  /** What is wrong at the end of the log. */
+  /** The error that `finish` returned at the end of the log. */
   readonly unfinished?: string;
 }
 
 const mostStuck = 5;
-/** Places at which every node is as far, to find the best reason among them. */
+/** The number of dead ends to keep per log position, from which the best explanation is chosen. */
 const mostAlike = 16;
 
 const preferences: readonly Preference[] = ["likeliest", "changing", "idle"];
-/** Places in vain that each order gets at first, and how many times more whenever all have had their turn. */
+/** The number of search nodes without progress that each heuristic gets initially, and the growth factor per round. */
 const firstPatience = 1000;
 const morePatience = 4;
 
-/** A place with ways on that were not taken yet. */
+/** A stack frame: a search node and its successors. */
 interface Frame {
   readonly place: LogPosition | undefined;
-  /** The only node that is followed here. */
+  /** Set if only this node is advanced from here. */
   readonly node: number | undefined;
   ways: readonly LogPosition[];
   taken: number;
-  /** Silent steps are looked at when nothing else has led on. */
+  /** Silent steps are tried only after all other successors have failed. */
   silent: "pending" | "done";
 }
 
@@ -70,14 +72,14 @@ export class Search {
   private readonly moves: Moves;
   private readonly settings: SearchSettings;
   private readonly visited = new Set<string>();
-  /** Whether the search has ever turned back: before, there is nothing to meet again. */
+  /** Whether the search has backtracked since the last commit. Until it does, no search node can be revisited. */
   private returned = false;
-  /** Where all that is left to be searched begins. */
+  /** The roots of the remaining search. */
   private certain: readonly LogPosition[] = [];
-  /** The longest way that was found since, in this turn, and places that made none longer. */
+  /** The greatest depth reached since the last restart, and the number of search nodes that did not increase it. */
   private deepest = 0;
   private inVain = 0;
-  /** How often another order was tried since. */
+  /** The number of restarts since the last commit. */
   private turn = 0;
   private places = 0;
   private choices = 0;
@@ -110,7 +112,7 @@ export class Search {
         else stack.pop();
         continue;
       }
-      // The last way from here: there is no coming back.
+      // This is the frame's last successor, so the search will never return to it.
       if (frame.taken === frame.ways.length && frame.silent === "done") stack.pop();
       const isCertain = stack.length === 0;
       if (!isCertain && this.returned && this.seen(place)) continue;
@@ -132,13 +134,13 @@ export class Search {
       }
       if (this.places > this.settings.mostPlaces) {
         this.note(place);
-        this.moves.limits.add(`${this.settings.mostPlaces} places were looked at`);
+        this.moves.limits.add(`the limit of ${this.settings.mostPlaces} search nodes was reached`);
         return this.result("unknown");
       }
       this.settings.checkpoint?.();
       const { ways, node } = this.waysFrom(place);
       if (ways.length > 1) this.choices += 1;
-      // A silent step may lead on. What stands against the event here is a reason all the same, and often the true one.
+      // A silent step may still help, but record the dead end anyway: it is often the real cause of a rejection.
       if (ways.length === 0) this.note(place);
       if (ways.length === 0 && !this.moves.hasSilent) this.returned = true;
       else stack.push({ place, node, ways, taken: 0, silent: this.moves.hasSilent ? "pending" : "done" });
@@ -156,7 +158,7 @@ export class Search {
     frame.silent = "done";
   }
 
-  /** Hands on what led here: no other way is left. */
+  /** Commits and releases the path to `searchNode`, to which no alternative remains. */
   private commit(place: LogPosition): void {
     const moves = movesTo(place);
     this.settings.commit(moves);
@@ -170,7 +172,7 @@ export class Search {
     this.returned = false;
   }
 
-  /** What is known of a search that was ended before `run` returned. */
+  /** Returns the result so far of a search that was cancelled before `run` returned. */
   partialResult(): SearchResult {
     return this.result(this.last ? "accepted" : "unknown");
   }
@@ -190,7 +192,7 @@ export class Search {
     };
   }
 
-  /** The places that come next; where order does not matter, of one node only. */
+  /** Returns the successors of a search node, advancing only one node where the order does not matter. */
   private waysFrom(place: LogPosition): { readonly ways: readonly LogPosition[]; readonly node: number | undefined } {
     const ready = this.moves.ready(place);
     const preference = preferences[this.turn % preferences.length];
@@ -207,13 +209,13 @@ export class Search {
         continue;
       }
       const ways = explain(node);
-      // All that it can have received is there: waiting for others changes nothing.
+      // If every message that the event could receive is already in flight, waiting for other nodes cannot help.
       if (ways.length > 0 || isSettled) return { ways, node };
     }
     return { ways: all(open), node: open.length === 1 && ready.length === 1 ? open[0] : undefined };
   }
 
-  /** Whether an equal place was looked at before. */
+  /** Marks a search node as visited, and returns whether an equal one was visited before. */
   private seen(place: LogPosition): boolean {
     const { state, positions, within, silent, faults, sends } = place;
     const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} `;
@@ -228,7 +230,7 @@ export class Search {
     this.note(place);
   }
 
-  /** Remembers a place at which no event goes on, unless another is further for every node. */
+  /** Records a dead end, unless another is further along in every node's log. */
   private note(place: LogPosition): void {
     const covers = (one: LogPosition, other: LogPosition) =>
       one.positions.every((position, node) => position >= (other.positions[node] ?? 0));
