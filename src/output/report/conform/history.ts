@@ -1,6 +1,6 @@
 /**
- * What came of a history, for people: one line when an order explains it; otherwise the longest prefix that has an
- * explanation, its last operations in their order, and why nothing goes on from there.
+ * Formats the result of a linearizability check as text. A linearizable history takes one line. A violation shows the
+ * longest linearizable prefix, the order of its last operations, and why no remaining operation can follow.
  */
 import {
   type Anomaly,
@@ -21,7 +21,7 @@ import { skippedLinesText } from "./skipped-lines.ts";
 const lastShown = 12;
 const mostStates = 4;
 
-/** Of the package's objects whose names do not go behind "a". */
+/** Display names for built-in objects whose own names do not read well after "a". */
 const titles = new Map([
   ["kv", "key–value store"],
   ["store", "key–value store"],
@@ -32,7 +32,9 @@ const titles = new Map([
 
 export const objectTitle = (object: string): string => titles.get(object) ?? object;
 
-/** What it says, before that is laid out. `remarks` are about the input. */
+/**
+ * The wording of the result without layout, shared by the terminal and the web UI. `remarks` are about the input file.
+ */
 export function historyWords(account: HistoryAccount) {
   const { path, cutAt, result, limit, input, notes = [] } = account;
   const claim = `linearizable as a ${objectTitle(account.object)}`;
@@ -51,7 +53,7 @@ export function historyWords(account: HistoryAccount) {
   const open = result.partitions.filter((item) => item.outcome === "unfinished");
   return {
     ...common,
-    verdict: `${path} is undecided as a ${objectTitle(account.object)}: ${outcome.reason}`,
+    verdict: `linearizability of ${path} as a ${objectTitle(account.object)} is undecided: ${outcome.reason}`,
     notes: [
       ...open.slice(0, lastShown).map((item) => `${keyText(item)}${standing(item)}`),
       ...(open.length > lastShown ? [`… and ${plural(open.length - lastShown, "more key")}`] : []),
@@ -81,29 +83,29 @@ function hintOf({ firstValue, result, object }: HistoryAccount): string | undefi
   if (firstValue) return beginning(firstValue);
   const operation = result.partitions.find((item) => item.violation)?.violation?.operation;
   if (object === "lock" && operation && ["release", "unlock"].includes(operation.call.name))
-    return "only its holder releases a lock. If any client may, as in Knossos, give --object mutex";
+    return "only the holder may release a `lock`. If any client may release it, as in Knossos, use --object mutex";
   if (!operation?.isJepsen || !isNilRead(operation)) return undefined;
-  return "a read of nil found no value. If nil means that the value is not known, as in Knossos, give --ignore-nil-reads";
+  return "a read of nil is taken to mean that there was no value. If nil means that the value is unknown, as in Knossos, use --ignore-nil-reads";
 }
 
-/** What to try when every first read saw what nobody wrote. */
+/** The hint for a history in which every first read returns a value that was never written. */
 function beginning({ value, explains }: FirstValue): string {
   const text = canonical(value);
   const option = `--initial '${text.replaceAll("'", "'\\''")}'`;
   const outcome = {
     true: "the history is linearizable",
-    false: "something else is wrong",
-    undefined: "it may be linearizable",
+    false: "there is still a violation",
+    undefined: "the history may be linearizable",
   }[`${explains}`];
-  return `every first read sees ${text}, which nobody wrote. With ${option}, ${outcome}`;
+  return `every first read returns ${text}, which no client wrote. With ${option}, ${outcome}`;
 }
 
 const keyText = ({ key }: PartitionResult): string => (key === undefined ? "" : `key ${shown(key)}: `);
 
 const standing = ({ reached, ends }: PartitionResult): string =>
-  `${count(reached)} of ${plural(ends, "answer")} can be explained so far`;
+  `${count(reached)} of ${plural(ends, "response")} linearized so far`;
 
-/** The title and what stands behind it, on one line where there is room. */
+/** Lays out a title followed by faint text, on one line if both fit. */
 function spread(
   title: string,
   color: (text: string) => string,
@@ -131,36 +133,37 @@ function figures({ events, result, seconds }: HistoryAccount): string {
   ].join(" · ");
 }
 
-/** `9–14`; an operation that never ended: `9–`. */
+/** Formats the line range of an operation: `9–14`, or `9–` if it never completed. */
 export const linesText = ({ firstLine, lastLine, outcome }: Operation): string =>
   `${firstLine}–${outcome === "pending" || lastLine === undefined ? "" : lastLine}`;
 
-/** What an operation did, in short. */
+/** Shortens the description of an operation by eliding its middle. */
 function deedText(text: string): string {
   const longest = 44;
   return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
 }
 
 export function anomalyWords(partition: PartitionResult, { operation, text, order, states, unplaced, exact }: Anomaly) {
-  const key = partition.key === undefined ? "" : ` of key ${shown(partition.key)}`;
+  const key = partition.key === undefined ? "" : ` on key ${shown(partition.key)}`;
   const before =
     order.length === 0
-      ? " nothing has to have happened"
-      : `, ${plural(order.length, "operation")} can be explained, in this order:`;
+      ? ", no operation needs to have taken effect"
+      : `, ${plural(order.length, "operation")} can be linearized, in this order:`;
   return {
-    fails: `${deedText(text)} by client ${operation.client}${key}, lines ${linesText(operation)}: no order explains it`,
-    prefix: `before its answer in line ${operation.lastLine}${before}`,
+    fails: `${deedText(text)} by client ${operation.client}${key}, lines ${linesText(operation)}, cannot be linearized`,
+    prefix: `before its response at line ${operation.lastLine}${before}`,
     note: exact
       ? undefined
-      : "the whole history has no explanation; whether a longer prefix has one was too hard to say",
+      : "the history is not linearizable, but the search could not determine whether a longer prefix is",
     or:
-      states.length > 1
-        ? `another order ends with another state: ${states.slice(1, mostStates).join("; ")}`
-        : undefined,
-    open: "then none of these goes on:",
+      states.length > 1 ? `other orders end in different states: ${states.slice(1, mostStates).join("; ")}` : undefined,
+    open: "none of these operations can come next:",
     hindered: unplaced.slice(0, lastShown).map(({ reasons, ...item }) => ({
       ...item,
-      reasons: reasons.length > 0 ? reasons.slice(0, mostStates) : ["it fits, and what follows does not"],
+      reasons:
+        reasons.length > 0
+          ? reasons.slice(0, mostStates)
+          : ["it can come next, but the remaining operations cannot follow it"],
     })),
   };
 }
@@ -189,7 +192,7 @@ function violationLines(
       ]);
     }
     lines.push(...table(rows, width, "    "));
-    if (hidden > 0) lines.push(`    ${paint.faint(`(${plural(hidden, "operation")} before these)`)}`);
+    if (hidden > 0) lines.push(`    ${paint.faint(`(${plural(hidden, "earlier operation")} not shown)`)}`);
   }
   lines.push(...label("note", note), ...label("or", or), ...label("open", open));
   const rows = hindered.map(

@@ -1,6 +1,5 @@
 /**
- * What people read about code, its traces and its histories. It has a door of its own, so that who checks a model does not load what
- * only other commands need.
+ * Reports about code, logs and histories. This is a separate entry point so that checking a model does not load them.
  */
 export {
   type ComparisonResult,

@@ -1,4 +1,7 @@
-/** Where code and a model part, as a card: the steps that led there, why, how the two differ, and which of them to change. */
+/**
+ * Formats a divergence between code and model as a counterexample: the steps that lead to it, the reason, how the two
+ * states differ, and what to change on either side.
+ */
 import type { PartingAccount } from "../../../conformance/lockstep/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
@@ -7,20 +10,20 @@ import { wrap } from "../text/width.ts";
 
 type Row = PartingAccount["rows"][number];
 
-/** How it was found. */
+/** How the divergence was found. */
 interface Finding {
-  /** The command that shows it once more. */
+  /** The command that reproduces it. */
   readonly again?: string | undefined;
-  /** Unless it is the shortest way. */
+  /** Where the trace came from, such as `seed 7`. Defaults to `shortest`. */
   readonly way?: string;
-  /** The steps show a run that was given up, and no violation. */
+  /** The trace is a run that was abandoned at a limit, not a violation. */
   readonly isUndecided?: boolean;
 }
 
 export const partingExtent = ({ rows, calm }: PartingAccount, way = "shortest"): string =>
-  calm ? `from where ${plural(rows.length, "step")} led` : `${plural(rows.length, "step")}, ${way}`;
+  calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(rows.length, "step")}, ${way}`;
 
-/** By their labels. */
+/** The suggested fixes, keyed by their labels in the report. */
 export const repairWords = ({ repairs }: PartingAccount): Readonly<Record<string, string>> =>
   repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
 
@@ -36,7 +39,7 @@ export function partingCard(
     ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${partingExtent(account, way)}`, width, "  ").map(
       isUndecided ? paint.warning : paint.bad,
     ),
-    ...(rows.length === 0 ? [`  ${paint.faint("at the start")}`] : stepTable(rows, !calm, paint, width)),
+    ...(rows.length === 0 ? [`  ${paint.faint("in the initial state")}`] : stepTable(rows, !calm, paint, width)),
     ...(calm
       ? [
           ...note("then", calm.start),

@@ -1,4 +1,4 @@
-/** The list of checks of simulated runs: the rules, linearizability, the goal, and that clients are answered. */
+/** Builds the list of checks for simulated runs: safety rules, linearizability, the goal, and responses to clients. */
 import { type CampaignResult, maxRunSteps, type SimulatedFailure } from "../../../conformance/simulation/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
@@ -7,15 +7,15 @@ import { failureTitle } from "./simulated-failure.ts";
 import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
 
 export interface SimulationFacts {
-  /** `my-lock`. */
+  /** The name of the code, such as `my-lock`. */
   readonly code: string;
   readonly file: string;
   /** The first seed. */
   readonly from: number;
   readonly result: CampaignResult;
-  /** Faults that the model has, and the runs have not. */
+  /** Faults that the model declares but the simulation does not inject. */
   readonly missing: readonly string[];
-  /** Whether the model played some of the processes. */
+  /** Whether the model stood in for some of the processes. */
   readonly isPlayed: boolean;
 }
 
@@ -35,24 +35,24 @@ export function simulatedChecks(facts: SimulationFacts): readonly Checked[] {
   const violation = (claim: Claim) => (failure && claimOf(failure) === claim ? violationOf(failure) : undefined);
   const unfinished = unfinishedOutcome(facts);
   const unanswered = unansweredOutcome(result);
-  const idle = result.isActive ? undefined : undecided("the code takes no step that changes or sends anything");
+  const idle = result.isActive ? undefined : undecided("the code never changes its state or sends a message");
 
-  const checks = [item("keeps its rules in simulated runs", violation("rules") ?? unfinished ?? idle ?? holds)];
+  const checks = [item("satisfies its rules in simulated runs", violation("rules") ?? unfinished ?? idle ?? holds)];
   if (scope.object) {
     const outcome = scope.object.isPromised
       ? (violation("history") ?? unfinished ?? historyOutcome(result) ?? unanswered ?? holds)
-      : notRequested("`linearizable` does not promise it with these parameters");
+      : notRequested("the definition's `linearizable` does not claim it for these parameters");
     checks.push(item(`is linearizable as ${scope.object.name}`, outcome));
   }
   if (scope.hasGoal) {
     const outcome = isPlayed
-      ? notRequested("runs in which the model takes part do not check it; `lockstep` does")
+      ? notRequested("not checked when the model stands in for some processes; use `compare`")
       : (violation("goal") ?? unfinished ?? holds);
     checks.push(item("reaches its goal", outcome));
   }
-  if (scope.hasWorkload) checks.push(item("answers its clients", unfinished ?? unanswered ?? holds));
+  if (scope.hasWorkload) checks.push(item("responds to its clients", unfinished ?? unanswered ?? holds));
   if (missing.includes("fault drift"))
-    checks.push(item("keeps its rules under `fault drift`", notRequested("the definition has no `clockDrift`")));
+    checks.push(item("satisfies its rules under `fault drift`", notRequested("the definition has no `clockDrift`")));
   return checks;
 }
 
@@ -68,7 +68,7 @@ const violationOf = (failure: SimulatedFailure): CheckOutcome => ({
   exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
 });
 
-/** Why no claim can hold: some of the runs that were asked for have not come to their end. */
+/** The outcome of every claim if some of the requested runs did not complete; otherwise undefined. */
 function unfinishedOutcome({ from, result }: SimulationFacts): CheckOutcome | undefined {
   const { failure, stop, runs, cutShortSeeds } = result;
   if (failure) return afterViolation;
@@ -77,25 +77,26 @@ function unfinishedOutcome({ from, result }: SimulationFacts): CheckOutcome | un
       stop.isForced && stop.limit === "time" ? `, inside a step or the history check of seed ${from + runs}` : "";
     return undecidedByStop(stop, `after ${plural(runs, "simulated run")}${inside}`);
   }
-  if (result.hasFailedLate) return undecided("a promise from the code used a turn after its rule had returned");
+  if (result.hasFailedLate)
+    return undecided("the code used a turn from a promise callback, after its rule had returned");
   if (cutShortSeeds.length === 0) return undefined;
   return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
 }
 
 function historyOutcome({ scope, undecidedSeeds }: CampaignResult): CheckOutcome | undefined {
   if (!scope.hasWorkload)
-    return undecided("there is no history, because the definition has an `object` but no `workload`");
+    return undecided("no history was recorded, because the definition has an `object` but no `workload`");
   if (undecidedSeeds.length === 0) return undefined;
   const runs = plural(undecidedSeeds.length, "run");
-  return undecided(`linearizability not decided in ${runs}: too many orders (${seedsText(undecidedSeeds)})`);
+  return undecided(`linearizability is undecided in ${runs}: too many orders to search (${seedsText(undecidedSeeds)})`);
 }
 
-/** Without an object, a request with `within: 0` needs no answer. */
+/** Undecided if no client got a response. Without an `object`, a request with `within: 0` needs no response. */
 function unansweredOutcome({ isAnswered, expectsAnswer, operations }: CampaignResult): CheckOutcome | undefined {
   if (isAnswered) return undefined;
-  if (operations === 0) return undecided("the `workload` has sent no request");
+  if (operations === 0) return undecided("the `workload` sent no requests");
   return expectsAnswer
-    ? undecided(`no client got a result from the code, in ${plural(operations, "operation")}`)
+    ? undecided(`no client received a result from the code in ${plural(operations, "operation")}`)
     : undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The report of a simulated run that breaks a rule: what led there, and the command that repeats it. */
+/** Formats a failed simulated run: the events that led to the violation, and the command that reproduces it. */
 import type { RunAccount, SimulatedFailure } from "../../../conformance/simulation/index.ts";
 import { count } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
@@ -28,7 +28,7 @@ export function failureLines(
   );
   return [
     ...wrap(`✗ ${title}    ${extent}`, width, "  ").map((line) => paint.bad(line)),
-    ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events that led there`)}`] : []),
+    ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events before the violation`)}`] : []),
     ...table([header, ...lines], width, "  "),
     ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),
     ...labelled("again", again, width, paint.faint),
@@ -36,29 +36,31 @@ export function failureLines(
 }
 
 export function failedRunWords(run: RunAccount, seed: number) {
-  const { title, owed } = titleOf(run);
-  const remarks = { owed, why: run.reasons.join("; ") || undefined, needs: run.needed.join(", ") || undefined };
+  const { title, rule } = titleOf(run);
+  const remarks = { rule, why: run.reasons.join("; ") || undefined, needs: run.needed.join(", ") || undefined };
   return { title, extent: `seed ${seed}, after ${count(Math.round(run.violation.at))} ms`, remarks };
 }
 
-/** What is wrong, in one sentence, and the rule that says so. */
-function titleOf({ violation: { kind, rule, why } }: RunAccount): { readonly title: string; readonly owed?: string } {
+/** Describes the violation in one sentence. Also returns the name of the violated contract or timing rule. */
+function titleOf({ violation: { kind, rule, why } }: RunAccount): { readonly title: string; readonly rule?: string } {
   switch (kind) {
     case "contract":
-      return { title: `the code does not keep its contract: ${why}`, owed: rule };
+      return { title: `the code violates its contract: ${why}`, rule };
     case "timing":
-      return { title: `the code does not keep its times: ${why}`, owed: rule };
+      return { title: `the code violates a timing rule: ${why}`, rule };
     case "property":
       return { title: `${rule} does not hold: ${why}` };
     case "goal":
-      return { title: `the code does not get done when nothing fails any more: ${why}` };
+      return { title: `the code does not reach its goal after faults have stopped: ${why}` };
     case "history":
-      return { title: `clients do not see one ${rule === "kv" ? "key–value store" : rule}: ${why}` };
+      return {
+        title: `the client history is not linearizable as a ${rule === "kv" ? "key–value store" : rule}: ${why}`,
+      };
     default:
       return { title: why === "" ? rule : `${rule}: ${why}` };
   }
 }
 
-/** One sentence, for reports of CI. */
+/** A one-sentence description of the failure, for CI reports. */
 export const failureTitle = ({ account }: SimulatedFailure): string =>
   account.kind === "walk" ? account.walk.title : titleOf(account.run).title;

@@ -1,4 +1,4 @@
-/** The verdict of simulated runs of code, as text and as JSON. */
+/** Formats the verdict of simulated runs as text and JSON. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
@@ -15,31 +15,35 @@ import { firstOpenReason, stopText } from "./stopped-checks.ts";
 export interface SimulatedRuns extends SimulationFacts {
   readonly model: Model;
   readonly seconds: number;
-  /** The command that repeats the failing run. */
+  /** The command that reproduces the failing run. */
   readonly again: string;
 }
 
-/** What it says, before that is laid out. The first note has the figures. */
+/**
+ * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
+ */
 export function simulatedRunsWords(runs: SimulatedRuns) {
   const { code, result, isPlayed, model, from, seconds } = runs;
   const { failure, stop } = result;
   const open = firstOpenReason(simulatedChecks(runs));
   const verdict = failure
-    ? `${code} breaks a rule in seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "run")} without one` : ""}`
+    ? `${code} fails with seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "passing run")}` : ""}`
     : open !== undefined
-      ? `${code} is inconclusive: ${open}; nothing bad found so far`
-      : `${code} keeps its rules in ${plural(result.runs, "simulated run")}`;
+      ? `the simulation of ${code} is inconclusive: ${open}; no violation found so far`
+      : `${code} passes ${plural(result.runs, "simulated run")}`;
   const figures = [
     ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
     `${plural(result.steps, "step")} of the code`,
-    ...(result.operations > 0 ? [`${plural(result.operations, "operation")} of clients`] : []),
+    ...(result.operations > 0 ? ['plural(result.operations, "client operation")'] : []),
     duration(seconds),
   ].join(" · ");
   const isFollowed = isPlayed && !failure && open === undefined;
   const notes = [
     figures,
-    ...(isFollowed ? [`${model.name} could follow every step of the code, and played whoever has none`] : []),
-    ...(failure && stop ? [`the run is shown as it happened, not shortened: ${stopText(stop)}`] : []),
+    ...(isFollowed
+      ? [`every step of the code conformed to ${model.name}, which also stood in for the processes without code`]
+      : []),
+    ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };
 }

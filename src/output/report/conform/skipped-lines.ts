@@ -5,7 +5,8 @@ import { count, plural } from "../text/numbers.ts";
 /** A note such as `skipped 3 of 10 lines: 2 plain text (first at line 1), 1 blank (line 3)`. Undefined if none were. */
 export function skippedLinesText({ lines, skipped, reasons }: InputSummary): string | undefined {
   if (reasons.length === 0) return undefined;
-  // Where records share a line, as in a compact array, a count of lines would hide the skipped ones.
+  // If several records share a line, as in a compact JSON array, count records: a line count would hide the skipped
+  // ones.
   const byEntries = reasons.some((one) => one.entries > one.lines);
   const amount = (one: SkipCount): number => (byEntries ? one.entries : one.lines);
   const parts = reasons.map(
@@ -16,7 +17,7 @@ export function skippedLinesText({ lines, skipped, reasons }: InputSummary): str
   return `skipped ${total}: ${parts.join(", ")}`;
 }
 
-/** The field `input` of a result. */
+/** Builds the `input` field of a JSON result. */
 export const skippedLinesJson = ({ lines, used, skipped, damaged, reasons }: InputSummary) => ({
   lines,
   used,

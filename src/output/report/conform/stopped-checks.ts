@@ -1,11 +1,11 @@
-/** The outcomes of checks of code that were not finished, shared by `lockstep` and `simulate`. */
+/** Outcomes for checks of code that were stopped early, shared by `compare` and `simulate`. */
 import type { Stop } from "../../../conformance/lockstep/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 
 export const stopText = ({ limit }: Pick<Stop, "limit">): string =>
-  limit === "time" ? "the limit on time was reached" : "interrupted";
+  limit === "time" ? "the time limit was reached" : "interrupted";
 
-/** `when`: the phase, such as `during the goal check`. */
+/** The outcome of a check that was stopped. `when` names the phase, such as `during the goal check`. */
 export const undecidedByStop = (stop: Pick<Stop, "limit">, when = ""): CheckOutcome & { readonly reason: string } => ({
   verdict: "undecided",
   reason: `${stopText(stop)} ${when}`.trimEnd(),
@@ -14,11 +14,11 @@ export const undecidedByStop = (stop: Pick<Stop, "limit">, when = ""): CheckOutc
 
 export const afterViolation: CheckOutcome = {
   verdict: "undecided",
-  reason: "the check ended at the first violation",
+  reason: "the check stopped at the first violation",
   cause: "violation",
 };
 
-/** The only item of a run that was stopped before it knew its definition and model. */
+/** The only item of a run that was stopped before its definition and model were loaded. */
 export const stoppedWhileLoading = (
   suite: string,
   file: string,
@@ -30,6 +30,6 @@ export const stoppedWhileLoading = (
   ...undecidedByStop(stop, "while loading or starting the code and its model"),
 });
 
-/** The reason that the verdict line gives for a run that is undecided. */
+/** The reason that the verdict line gives for an undecided run. */
 export const firstOpenReason = (checks: readonly Checked[]): string | undefined =>
   checks.flatMap((check) => (check.verdict === "undecided" && check.cause !== "violation" ? check.reason : []))[0];

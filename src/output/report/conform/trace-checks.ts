@@ -1,6 +1,7 @@
 /**
- * The list of checks for a log: that it conforms to the model, each invariant along its path, the model's assertions, and what
- * `conform` does not evaluate. The exit code and every output are derived from this list.
+ * Builds the list of checks for a log: conformance to the model, each invariant along the matching path, the model's
+ * assertions, and the properties that `conform` does not evaluate. The exit code and every output are derived from this
+ * list.
  */
 import {
   type Conformance,
@@ -38,7 +39,9 @@ export function logChecks(account: ConformanceAccount): readonly Checked[] {
       ({ property: { kind, name, span }, isAboutHistory }): Checked => ({
         ...subject(`${kind} ${name}`, span),
         verdict: "not requested",
-        reason: isAboutHistory ? "`check history` checks the operations of a log" : "one finite run cannot decide it",
+        reason: isAboutHistory
+          ? "use `check history` to check the operations of a log"
+          : "a single finite run cannot decide it",
       }),
     ),
   ];
@@ -55,7 +58,7 @@ export function logChecks(account: ConformanceAccount): readonly Checked[] {
 
 export const assertionsName = "no failed assertion";
 
-/** The verdict in one word, as JSON and MCP have it. `accepted` means that every check holds. */
+/** The one-word verdict used by JSON and MCP. `accepted` means that every check holds. */
 export function logVerdict(account: ConformanceAccount) {
   const { conformance } = account;
   if (conformance.path.broken || conformance.path.failed) return "violated";
@@ -72,7 +75,7 @@ export function stoppedOutcome(stop: Stop, maxTime: number | undefined): CheckOu
 export const searchLimits = ({ conformance: { result, stop }, maxTime }: ConformanceAccount): readonly string[] =>
   stop && result.verdict === "unknown" ? [stopText(stop, maxTime), ...result.limits] : result.limits;
 
-/** Why accepting the log would show nothing, if so. */
+/** Returns the reason why accepting this log would prove nothing, or undefined if there is none. */
 export function whyEmpty({ conformance: { survey }, mapping }: ConformanceAccount): string | undefined {
   if (survey.events === 0) return "it has no events";
   let ignored = 0;
@@ -87,13 +90,13 @@ function conformanceOutcome(account: ConformanceAccount): CheckOutcome {
   switch (verdictOf(conformance)) {
     case "rejected": {
       const isContradiction = conformance.result.verdict !== "rejected";
-      const reason = isContradiction ? `${path} contradicts itself` : `${path} is no behaviour of ${name}`;
+      const reason = isContradiction ? `${path} contradicts itself` : `${path} does not conform to ${name}`;
       return { verdict: "violated", rule: "rejected-trace", reason };
     }
     case "unknown":
       return { verdict: "undecided", reason: searchLimits(account).join("; "), ...causeOf(conformance) };
     case "damaged":
-      return { verdict: "undecided", reason: "a part of the log cannot be read" };
+      return { verdict: "undecided", reason: "part of the log cannot be read" };
     case "accepted": {
       const empty = whyEmpty(account);
       return empty === undefined ? holds : { verdict: "undecided", reason: `nothing in the log was checked: ${empty}` };
@@ -111,10 +114,13 @@ function incompletePath(account: ConformanceAccount): CheckOutcome | undefined {
   if (verdict === "rejected") return { verdict: "undecided", reason: "the log is rejected", cause: "violation" };
   if (path.failed) return { verdict: "undecided", reason: "the path ends at a failed assertion", cause: "violation" };
   if (verdict !== "accepted")
-    return { verdict: "undecided", reason: "only a part of the log is explained", ...causeOf(conformance) };
+    return { verdict: "undecided", reason: "only part of the log was matched to the model", ...causeOf(conformance) };
   if (path.isComplete) return undefined;
   if (stop) return stoppedOutcome(stop, maxTime);
-  return { verdict: "undecided", reason: "the model with its ghosts has no initial state that fits the log" };
+  return {
+    verdict: "undecided",
+    reason: "the model, including its ghost variables, has no initial state that matches the log",
+  };
 }
 
 export function invariantOutcome(
@@ -132,15 +138,15 @@ export function invariantOutcome(
     case "given up":
       return {
         verdict: "undecided",
-        reason: `given up after ${placeName(ending.place)}, where one state costs over ${count(ending.maxWork ?? 0)} evaluations; a larger --work allows more`,
+        reason: `abandoned after ${placeName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
     case "assumption ended":
       return {
         verdict: "not requested",
-        reason: `it is an assumption about faults, and after ${placeName(ending.place)} the log has more of them than the model declares`,
+        reason: `it is an assumption about faults, and after ${placeName(ending.place)} the log has more faults than the model declares`,
       };
     case undefined: {
-      const reason = `--work left out ${count(path.states - states)} of ${plural(path.states, "state")}`;
+      const reason = `--work skipped ${count(path.states - states)} of ${plural(path.states, "state")}`;
       return incompletePath(account) ?? (states === path.states ? holds : { verdict: "not requested", reason });
     }
   }

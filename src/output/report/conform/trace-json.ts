@@ -1,4 +1,4 @@
-/** What came of holding a log against a model, for programs: an entry of `results` in the JSON document. */
+/** Formats the result of checking a log against a model as an entry of `results` in the JSON document. */
 
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import { type BlockedEvent, type Conformance, verdictOf } from "../../../conformance/logs/index.ts";

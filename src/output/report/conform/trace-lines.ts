@@ -1,4 +1,6 @@
-/** Parts that the text and the JSON of a log's verdict share: what an item of the log is called, what was never done. */
+/**
+ * Helpers shared by the text and JSON reports of a log: names for log entries, and the actions that were never taken.
+ */
 
 import { spanText } from "../../../base/source/index.ts";
 import type {
@@ -27,18 +29,18 @@ const phaseTexts: Readonly<Record<ConformancePhase, string>> = {
   search: "during the search",
   invariants: "while evaluating invariants",
   explanation: "while explaining the rejection",
-  remedies: "while trying what would make the log acceptable",
+  remedies: "while searching for changes that would make the log conform",
 };
 
-/** `5 seconds were over during the search`. */
+/** Says why and when a check stopped: `the time limit of 5 s was reached during the search`. */
 export const stopText = ({ limit, phase }: Stop, maxTime: number | undefined): string =>
-  `${limit === "time" ? `${maxTime ?? "the"} seconds were over` : "interrupted"} ${phaseTexts[phase]}`;
+  `${limit === "time" ? `the time limit${maxTime === undefined ? "" : ` of ${maxTime} s`} was reached` : "interrupted"} ${phaseTexts[phase]}`;
 
-/** `does not hold after line 40`. */
+/** Describes a violation: `does not hold after line 40`. */
 export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>
-  `${failure ? `can't be evaluated: ${failure.message}` : "does not hold"} after ${placeName(place)}`;
+  `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${placeName(place)}`;
 
-/** `event 30 of s1, on Vote`. */
+/** Names an entry of the log: `event 30 of s1, on Vote`. */
 export function itemName(item: Item, node: string): string {
   switch (item.kind) {
     case "event":
@@ -53,7 +55,7 @@ export function itemName(item: Item, node: string): string {
 const namesText = (action: string | readonly string[] | null): string =>
   action === null ? "" : `, \`${[action].flat().join(", ")}\``;
 
-/** Where on the path something happened: `line 40`, `the start`. */
+/** Names a position on the path: `line 40`, `the start`. */
 export function placeName(place: LogPosition | undefined): string {
   const item = place?.via?.item;
   if (item) return `line ${item.line}`;
@@ -71,7 +73,7 @@ const environment = new Set<Action["kind"]>([
   "resume",
 ]);
 
-/** `Server.timeout`, `restart`. */
+/** Returns a name such as `Server.timeout` or `restart`. */
 const actionName = ({ name, process }: Action): string => (process ? `${process.name}.${name}` : name);
 
 /** How often each action was taken, by name. */
@@ -84,12 +86,12 @@ export function takenByName({ path, fitted }: Conformance): ReadonlyMap<string, 
   return counts;
 }
 
-/** Characters of a guard that are shown. */
+/** The maximum number of characters shown of a guard. */
 const longestGuard = 40;
 
 /**
- * Actions of the processes that the log never exercises. Of several with one name, each counts by itself: they are told
- * apart by their guards.
+ * Lists the process actions that the log never exercises. Actions that share a name are counted separately, and
+ * distinguished by their guards.
  */
 export function neverTaken(conformance: Conformance): readonly string[] {
   const { path, fitted } = conformance;
@@ -106,7 +108,7 @@ export function neverTaken(conformance: Conformance): readonly string[] {
   return [...new Set(names)];
 }
 
-/** Names of the log that stand for nothing in the model, with the line of the first. */
+/** Lists the event names in the log that map to no action of the model, each with its first line. */
 export function unmapped({
   survey,
   fitted,

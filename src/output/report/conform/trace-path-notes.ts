@@ -1,14 +1,17 @@
-/** The notes under a log's verdict that say how far the check got, and in which states the invariants were evaluated. */
+/**
+ * Builds the notes under a log's verdict that say how far the check got, and in which states the invariants were
+ * evaluated.
+ */
 import { count, plural } from "../text/numbers.ts";
 import { assertionsName, invariantOutcome, logChecks } from "./trace-checks.ts";
 import { type ConformanceAccount, placeName, stopText } from "./trace-lines.ts";
 
-/** Evaluations that take several seconds. */
+/** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
 const muchWork = 50_000_000;
-/** Properties that are not evaluated are listed by name up to this number. */
+/** The maximum number of unevaluated properties that are listed by name. */
 const maxNamed = 8;
 
-/** What holds along the path, and what was not requested. */
+/** Notes on what holds along the path, and on what was not requested. */
 export function pathNotes(account: ConformanceAccount): readonly string[] {
   const { path, fitted, result } = account.conformance;
   const notes: string[] = [];
@@ -21,13 +24,15 @@ export function pathNotes(account: ConformanceAccount): readonly string[] {
   const partly = running.filter(({ states }) => states < path.states);
   if (partly.length > 0 && path.isComplete) {
     const counts = partly.map(({ property, states }) => `${property.name} (${count(path.states - states)})`);
-    notes.push(`not requested: the states that --work left out, of ${count(path.states)}: ${counts.join(", ")}`);
+    notes.push(`not requested: states skipped by --work, out of ${count(path.states)}: ${counts.join(", ")}`);
   } else if (path.cost > muchWork)
-    notes.push(`the invariants cost ${count(path.cost)} evaluations: --work N checks a sample of the states`);
+    notes.push(
+      `the invariants took ${count(path.cost)} evaluations; use --work N to check only a sample of the states`,
+    );
   for (const { property, ending } of path.invariants)
     if (ending?.kind === "assumption ended")
       notes.push(
-        `${property.name} is an assumption about faults, and ends after ${placeName(ending.place)}: what the model promises under it may end there`,
+        `${property.name} is an assumption about faults that no longer holds after ${placeName(ending.place)}, so properties that rely on it may not hold from there on`,
       );
   if (result.verdict !== "accepted") return notes;
   const names = (isAboutHistory: boolean) =>
@@ -37,14 +42,14 @@ export function pathNotes(account: ConformanceAccount): readonly string[] {
       ? `${all.slice(0, maxNamed - 1).join(", ")} and ${all.length - maxNamed + 1} more`
       : all.join(", ");
   if (names(false).length > 0)
-    notes.push(`not requested, as one finite run cannot decide them: ${listed(names(false))}`);
+    notes.push(`not requested, because a single finite run cannot decide them: ${listed(names(false))}`);
   if (names(true).length > 0) notes.push(`not requested, but \`check history\` decides them: ${listed(names(true))}`);
   if (path.gaps > 0)
-    notes.push(`not requested: the events in ${plural(path.gaps, "gap")} of the log; the path has a guess for them`);
+    notes.push(`not requested: the events in ${plural(path.gaps, "gap")} of the log; the path uses a guess for them`);
   return notes;
 }
 
-/** How far a stopped check got, and why each invariant that the headline does not cover is undecided. */
+/** Notes on how far a stopped check got, and on why each invariant that the headline does not cover is undecided. */
 export function undecidedNotes(account: ConformanceAccount): readonly string[] {
   const { conformance, maxTime } = account;
   const { path, result, survey, stop } = conformance;

@@ -1,7 +1,7 @@
 /**
- * What came of holding a log against a model, as people read it: the verdict in one line with its figures, then what it
- * stands on. A rejection shows how far the log can be explained, the events that can't be, what refuses them, and what
- * would help.
+ * Formats the result of checking a log against a model as text: a verdict line with statistics, then notes on its
+ * scope. A rejection shows how much of the log the model explains, the events that it cannot explain and why, and the
+ * changes that would help.
  */
 
 import type { Machine } from "../../../checker/interpreter/index.ts";
@@ -40,7 +40,7 @@ export function conformanceText(account: ConformanceAccount, paint: Paint, width
   ].join("\n");
 }
 
-/** What it says, before that is laid out. */
+/** The wording of the result without layout, shared by the terminal and the web UI. */
 export function conformanceWords(account: ConformanceAccount) {
   const { conformance } = account;
   const { rejection, remedies } = conformance;
@@ -62,27 +62,27 @@ function verdictOf(account: ConformanceAccount) {
   const { path, conformance } = account;
   const { survey, result, fitted, damageCount, isContradictory } = conformance;
   const { name } = fitted.whole;
-  const whole = damageCount > 0 && !isContradictory ? ", as far as it can be read" : "";
+  const whole = damageCount > 0 && !isContradictory ? " in its readable part" : "";
   const figures = [
     plural(survey.events, "event"),
-    plural(result.places, "place"),
-    result.choices === 0 ? "no choice" : plural(result.choices, "choice"),
+    plural(result.places, "search node"),
+    result.choices === 0 ? "no choices" : plural(result.choices, "choice"),
   ];
   const said = (verdict: string) => ({ verdict, figures });
   if (result.verdict === "rejected" && whole !== "")
-    return said(`${path}: what can be read is no behaviour of ${name}, which may be due to the damage`);
-  if (result.verdict === "rejected") return said(`${path} is no behaviour of ${name}`);
-  if (isContradictory) return said(`${path} contradicts itself: there is no such behaviour of ${name}`);
+    return said(`the readable part of ${path} does not conform to ${name}, possibly because of the unreadable lines`);
+  if (result.verdict === "rejected") return said(`${path} does not conform to ${name}`);
+  if (isContradictory) return said(`${path} contradicts itself, so it does not conform to ${name}`);
   const violation = violationsText(conformance);
   if (result.verdict === "unknown") {
-    const unknown = `unknown whether it is a behaviour of ${name}: ${searchLimits(account).join("; ")}`;
+    const unknown = `conformance to ${name} is undecided: ${searchLimits(account).join("; ")}`;
     return said(violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`);
   }
-  if (violation) return said(`${path} is a behaviour of ${name}${whole}, but ${violation}`);
+  if (violation) return said(`${path} conforms to ${name}${whole}, but ${violation}`);
   const empty = whyEmpty(account);
-  if (empty) return { verdict: `${path} says nothing that ${name} could contradict: ${empty}`, figures: [] };
+  if (empty) return { verdict: `${path} has nothing to check against ${name}: ${empty}`, figures: [] };
   const isOpen = whole === "" && verdictTone(logChecks(account)) !== "good";
-  return said(`${path} is a behaviour of ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
+  return said(`${path} conforms to ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
 }
 
 function violationsText({ path }: Conformance): string | undefined {
@@ -97,12 +97,12 @@ function headline(account: ConformanceAccount, paint: Paint): string {
   return `${mark} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
 }
 
-/** The properties and the assertion that fail on the way, the first one first. */
+/** Lists the properties and the assertion that fail along the path, starting with the first violation. */
 function brokenOf({ path: { invariants, broken, failed } }: Conformance) {
   const first = invariants.filter(({ property }) => property === broken?.property);
   const found = [...new Set([...first, ...invariants])].flatMap(({ property: { kind, name, span }, ending }) =>
     ending?.kind === "violated"
-      ? { what: `${kind} ${name}`, how: `${violationText(ending)}, though the model can do all this`, span }
+      ? { what: `${kind} ${name}`, how: `${violationText(ending)}, although the model allows all of these steps`, span }
       : [],
   );
   if (failed)
@@ -139,7 +139,10 @@ function rejectionLines(
   if (unfinished) lines.push("", ...wrap(unfinished, width - 2).map((line) => `  ${line}`));
   for (const [at, prefix] of rejection.prefixes.entries()) {
     if (prefix.blocked.length === 0) continue;
-    lines.push("", `  ${at === 0 ? "explained" : "another way explains"} ${extentOf(prefix, conformance)}; not`);
+    lines.push(
+      "",
+      `  ${at === 0 ? "explained" : "another path explains"} ${extentOf(prefix, conformance)}; cannot explain:`,
+    );
     const shown = at === 0 ? prefix.blocked : prefix.blocked.slice(0, 1);
     for (const blocked of shown) lines.push(...blockedLines(account.path, blocked, machine, paint, width));
     if (at === 0)
@@ -151,7 +154,7 @@ function rejectionLines(
   return lines;
 }
 
-/** `r1 and r2 wait for coordinator`: a line for each that is waited for. */
+/** Returns one line for each node that others are waiting for: `r1 and r2 wait for coordinator`. */
 function waiting({ held }: Prefix): readonly string[] {
   return [...new Set(held.map(({ by }) => by))].map((by) => {
     const nodes = held.filter((one) => one.by === by).map(({ node }) => node);
@@ -173,7 +176,7 @@ function blockedLines(
   return [...lines, ...reasonLines({ problem, nearest, refusals, mismatches }, machine, width)];
 }
 
-/** Why nothing in the model explains an event. */
+/** Formats the reasons why no step of the model explains an event. */
 export function reasonLines(
   { problem, nearest, refusals, mismatches }: Pick<BlockedEvent, "problem" | "nearest" | "refusals" | "mismatches">,
   machine: Machine,
@@ -183,20 +186,20 @@ export function reasonLines(
   const say = (text: string) => lines.push(...wrap(text, width - 4).map((line) => `    ${line}`));
   if (problem !== undefined) say(problem);
   if (nearest) {
-    say(`There is no ${nearest.logged}. The nearest:`);
+    say(`The model has no ${nearest.logged}. Closest matches:`);
     for (const text of nearest.model) say(`  ${text}`);
   }
   for (const { label, reason, span, values } of refusals) {
     const who = label.self === undefined ? label.action.name : `${label.self}: ${label.action.name}`;
     const parameters = label.parameters.map(({ value }) => machine.show(value)).join(", ");
-    say(`${who}${parameters === "" ? "" : `(${parameters})`} is refused: ${reason}    ${placeText(span)}`);
+    say(`${who}${parameters === "" ? "" : `(${parameters})`} is not enabled: ${reason}    ${placeText(span)}`);
     for (const { text, value } of values) say(`  ${text.replace(/\s+/g, " ")} = ${machine.show(value)}`);
   }
   for (const { differences } of mismatches) {
     say(
       mismatches.length > 1
-        ? "The model can take such a step, with differences:"
-        : "The model can take this step, with differences:",
+        ? "The model can take a similar step, but the values differ:"
+        : "The model can take this step, but the values differ:",
     );
     const widest = Math.max(...differences.map(({ name }) => name.length), 8);
     for (const { name, when, logged, model } of differences) {
@@ -208,7 +211,7 @@ export function reasonLines(
   return lines;
 }
 
-/** What the verdict stands on. */
+/** Notes on the scope of the verdict and the assumptions behind it. */
 function noteLines(account: ConformanceAccount): readonly string[] {
   const { conformance, mapping } = account;
   const { fitted, survey, notLocal, result, stop } = conformance;
@@ -218,11 +221,11 @@ function noteLines(account: ConformanceAccount): readonly string[] {
     notes.push(...moreToLog(conformance));
   if (fitted.lifted.length > 0)
     notes.push(
-      `bounds made larger for this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
+      `bounds raised to fit this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
   notes.push(...pathNotes(account));
   if (notLocal !== undefined && !survey.header.order.includes("lines"))
-    notes.push(`all orders were searched, because ${notLocal}`);
+    notes.push(`all event orders were searched, because ${notLocal}`);
   const never = neverTaken(conformance);
   if (result.verdict === "accepted" && !stop && never.length > 0) notes.push(`never exercised: ${never.join(", ")}`);
   for (const [name, meaning] of Object.entries({ ...mapping.events, ...mapping.variables }))
@@ -236,27 +239,27 @@ function noteLines(account: ConformanceAccount): readonly string[] {
   });
   if (survey.losses.length > 0 && !survey.header.logged.msg)
     notes.push(
-      `${plural(survey.losses.length, "loss", "losses")} only served to guess which messages arrived: those are not logged`,
+      `messages are not logged, so ${plural(survey.losses.length, "logged loss", "logged losses")} served only to guess which ones arrived`,
     );
-  if (held.length > 0) notes.push(`${held.join(" and ")} only held things up, and were not checked`);
+  if (held.length > 0) notes.push(`not checked, and treated only as delays: ${held.join(" and ")}`);
   return notes;
 }
 
-/** What the log leaves out, and what a search that did not end would have needed most, in this order. */
+/** For a search that did not finish, suggests what else to log, most useful first. */
 function moreToLog({ survey }: Conformance): readonly string[] {
   const { order, logged } = survey.header;
   const missing = [
-    ...(order.length === 0 ? ["what orders events of different nodes (vector clocks, or times)"] : []),
-    ...(logged.msg ? [] : ["the messages that events receive and send"]),
-    ...(allVariablesTold(survey.header).size > 0 ? [] : ["a variable (--advise names the best)"]),
+    ...(order.length === 0 ? ["the order of events across nodes (vector clocks or timestamps)"] : []),
+    ...(logged.msg ? [] : ["the messages that each event receives and sends"]),
+    ...(allVariablesTold(survey.header).size > 0 ? [] : ["a variable (--advise suggests the best one)"]),
   ];
-  return missing.length === 0 ? [] : [`the search would be smaller if the log told ${missing.join("; or ")}`];
+  return missing.length === 0 ? [] : [`the search would be smaller if the log included ${missing.join("; or ")}`];
 }
 
 function warningLines(conformance: Conformance): readonly string[] {
   const warnings = unmapped(conformance).map(
     ({ action, count: times, line }) =>
-      `the model has no action \`${action}\`, which is in ${plural(times, "event")}, first in line ${line}: map it, or ignore it with the reason`,
+      `the model has no action \`${action}\`, which appears in ${plural(times, "event")}, first at line ${line}; map it to an action, or ignore it with a reason`,
   );
   const { survey, fitted } = conformance;
   const copies = survey.duplications.length;
@@ -266,7 +269,7 @@ function warningLines(conformance: Conformance): readonly string[] {
     fitted.whole.networks.some(({ discipline }) => discipline !== "set")
   )
     warnings.push(
-      `the log tells of ${plural(copies, "duplication")}, and the model declares none: --fault duplication.total=${copies}`,
+      `the log records ${plural(copies, "duplication")}, but the model declares none; use --fault duplication.total=${copies}`,
     );
   return warnings;
 }
@@ -277,12 +280,16 @@ function adviceLines({ advice, survey }: Conformance, width: number): readonly s
   if (advice.ambiguous === 0)
     return say("advice: each event has exactly one explanation; logging more would not shrink the search");
   const [best] = advice.variables;
-  const of = `${plural(advice.ambiguous, "event")} with several explanations, ${count(advice.others)} too many`;
+  const of = `${plural(advice.ambiguous, "ambiguous event")} with ${plural(advice.others, "extra explanation")}`;
   const lines: string[] = [];
   if (best)
-    lines.push(...say(`advice: log \`${best.name}\`: of ${of}, its values would exclude ${count(best.excludes)}`));
-  else lines.push(...say(`advice: no variable would tell apart the explanations of ${of}`));
+    lines.push(
+      ...say(
+        `advice: log \`${best.name}\`: there ${advice.ambiguous === 1 ? "is" : "are"} ${of}, and its values would rule out ${count(best.excludes)}`,
+      ),
+    );
+  else lines.push(...say(`advice: no variable would help to resolve the ${of}`));
   if (advice.message > (best?.excludes ?? 0) && !survey.header.logged.msg)
-    lines.push(...say(`the messages that are received would exclude ${count(advice.message)}`));
+    lines.push(...say(`logging the received messages would rule out ${count(advice.message)}`));
   return lines;
 }

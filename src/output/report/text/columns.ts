@@ -1,4 +1,4 @@
-/** Tables of figures: names on the left, numbers flush right below their headings. */
+/** Lays out tables of statistics, with names on the left and numbers right-aligned under their headings. */
 import { crop, displayWidth, pad } from "./width.ts";
 
 export interface FigureRow {
@@ -8,7 +8,7 @@ export interface FigureRow {
 
 const gap = "  ";
 
-/** Lines of at most `width` columns; the first column gives way. */
+/** Returns lines of at most `width` columns. The first column is truncated if necessary. */
 export function figureTable(rows: readonly FigureRow[], width: number, indent: string): readonly string[] {
   const columns = Math.max(0, ...rows.map(({ cells }) => cells.length));
   const widths = Array.from({ length: columns }, (_none, column) =>

@@ -1,6 +1,7 @@
 /**
- * Diagnostics as people read them: the rule, the place, the source line with the place marked under it, what was expected
- * and found, and what to do. Marks are aligned by terminal columns, so Chinese text and mathematical symbols are fine.
+ * Formats diagnostics as text: the location, the rule, the source line with the span underlined, what was expected and
+ * found, and a hint. Underlines are aligned by terminal columns, so they stay correct with wide characters and
+ * mathematical symbols.
  */
 import { commandLinePath, type Diagnostic, lineText, positionAt, type Span } from "../../../base/source/index.ts";
 import { printable } from "./foreign.ts";
@@ -9,13 +10,13 @@ import { crop, displayWidth, wrap } from "./width.ts";
 
 export type Severity = "error" | "warning";
 
-/** `path:line:column`. */
+/** Formats the start of a span as `path:line:column`. */
 export function place(span: Span): string {
   const { line, column } = positionAt(span.source, span.start);
   return span.source.path === commandLinePath ? commandLinePath : `${span.source.path}:${line}:${column}`;
 }
 
-/** The text of one diagnostic, several lines, without a newline at its end. */
+/** Formats one diagnostic, without a trailing newline. */
 export function diagnosticText(
   diagnostic: Diagnostic,
   paint: Paint,
@@ -44,7 +45,10 @@ export function diagnosticText(
   return lines.join("\n");
 }
 
-/** The source line with the span's first line marked under it; a window around the place when the line is long. */
+/**
+ * Returns the first source line of a span, and a second line that underlines the span. A long line is cropped to a
+ * window around the span.
+ */
 export function excerpt(span: Span, paint: Paint, width: number, color: (text: string) => string): readonly string[] {
   const { line, column } = positionAt(span.source, span.start);
   const number = span.source.path === commandLinePath ? "" : String(line);
@@ -66,7 +70,10 @@ export function excerpt(span: Span, paint: Paint, width: number, color: (text: s
   ];
 }
 
-/** Where to start showing `line`: at its start if `at` is near enough, else as far in front of `at` as there is room. */
+/**
+ * Returns the offset at which to start showing `line`: 0 if `at` is close enough to the start, otherwise as far before
+ * `at` as fits.
+ */
 function windowStart(line: string, at: number, room: number): number {
   const behind = displayWidth(line.slice(at, at + room));
   let left = Math.max(Math.floor(room / 4), room - behind) - 1;

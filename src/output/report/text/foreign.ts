@@ -1,38 +1,44 @@
 /**
- * Texts that others have written, made harmless for the place where they are shown: messages of models, names of clients,
- * files and nodes, values of logs, errors of the system. Whatever a report takes from outside goes through one of these; for
- * the terminal, `paint.ts` and `width.ts` do it with every text that they touch, and `CommandContext` with all that is left.
+ * Escapes untrusted text for each output format. Untrusted text includes messages in models, names of clients, files
+ * and nodes, logged values and system errors. Every report must pass external text through one of these functions. For
+ * the terminal, `paint.ts` and `width.ts` do so for all text that they handle, and `CommandContext` covers the rest.
  */
 
-/** What moves a terminal's cursor, changes its colours, or shows a text in another order than it has. */
+/** Characters that can move a terminal's cursor, change its colours or reorder text. */
 const hidden = String.raw`\p{Cc}\p{Cs}\p{Bidi_Control}\u2028\u2029`;
 const unprintable = new RegExp(String.raw`[${hidden}\ufffd]`, "gu");
 const unprintableButLines = new RegExp(String.raw`(?![\n\t])[${hidden}]`, "gu");
 
-/** For one line of a terminal: tabs become a space, whatever else is no sign that can be seen `·`. */
+/** Escapes text for one terminal line: a tab becomes a space, and any other unprintable character becomes `·`. */
 export const printable = (text: string): string => text.replace(/\t/g, " ").replace(unprintable, "·");
 
-/** The same for several lines. */
+/** Like `printable`, but keeps newlines and tabs. */
 export const printableLines = (text: string): string => text.replace(unprintableButLines, "·");
 
 const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
-/** Inside HTML and SVG, attributes too. Control characters can't be part of XML at all. */
+/**
+ * Escapes text for HTML and SVG, including attributes. Control characters are replaced, because XML cannot contain
+ * them.
+ */
 export const escapeMarkup = (text: string): string =>
   text.replace(/[&<>"]/g, (sign) => entities[sign] ?? sign).replace(unprintableButLines, "�");
 
-/** As XML 1.0 can hold it (§2.2, §2.4, §3.3.3): attributes would turn line breaks into spaces. */
+/**
+ * Escapes text for XML 1.0 (§2.2, §2.4, §3.3.3). In attributes, line breaks are escaped too, because parsers would turn
+ * them into spaces.
+ */
 export const escapeXml = (text: string, isContent = false): string =>
   text
     .replace(new RegExp(String.raw`(?![\t\n\r])[${hidden}]|[\ufffe\uffff]`, "gu"), "\ufffd")
     .replace(isContent ? /[&<>]/g : /[&<>"]/g, (sign) => entities[sign] ?? sign)
     .replace(isContent ? /\r/g : /[\t\n\r]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-/** Inside a line or a cell of Markdown: what is written as a reference is no markup, and no HTML. */
+/** Escapes text for a Markdown line or table cell. Character references are never interpreted as Markdown or HTML. */
 export const escapeMarkdown = (text: string): string =>
   printable(text).replace(/&(?=[#\w])|[<>"[\]|`*_~\\]/g, (sign) => entities[sign] ?? `&#${sign.charCodeAt(0)};`);
 
-/** The target of a link to a file: no scheme, no end of the link, no HTML. */
+/** Encodes a file path as a link target, so that it cannot contain a scheme, end the link or inject HTML. */
 export const linkTo = (path: string): string =>
   path
     .replaceAll("\\", "/")
@@ -45,7 +51,10 @@ export const linkTo = (path: string): string =>
     )
     .join("/");
 
-/** A document for programs, which is often looked at in a terminal. JSON leaves some characters as they are. */
+/**
+ * Like `JSON.stringify`, but also escapes the control characters that it leaves alone, because JSON is often viewed in
+ * a terminal.
+ */
 export const jsonText = (value: unknown, indent?: number): string =>
   JSON.stringify(value, undefined, indent).replace(
     new RegExp(String.raw`(?!\n)[${hidden}]`, "gu"),

@@ -1,4 +1,4 @@
-/** Numbers, amounts and times as people read them. */
+/** Formats numbers, counted nouns and durations. */
 
 const grouped = new Intl.NumberFormat("en-US");
 export const count = (number: number): string => grouped.format(number);
@@ -6,7 +6,7 @@ export const count = (number: number): string => grouped.format(number);
 export const plural = (number: number, one: string, many = `${one}s`): string =>
   `${count(number)} ${number === 1 ? one : many}`;
 
-/** `0.2 s`, `2 min 5 s`. */
+/** Formats a duration: `0.2 s`, `2 min 5 s`. */
 export function duration(seconds: number): string {
   if (seconds < 100) return `${seconds.toFixed(1)} s`;
   const minutes = Math.floor(seconds / 60);

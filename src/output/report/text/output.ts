@@ -1,4 +1,4 @@
-/** Where reports are written to. */
+/** A stream that reports are written to. */
 export interface Output {
   write(text: string): void;
   readonly isTerminal: boolean;

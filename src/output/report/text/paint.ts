@@ -1,6 +1,6 @@
 /**
- * Colours, by what they mean. chalk does not know `NO_COLOR`: whoever makes a `Paint` decides with `wantsColor`, and
- * nothing else in the reports asks the environment.
+ * Semantic terminal colours. chalk ignores `NO_COLOR`, so the caller of `createPaint` decides with `wantsColor`. No
+ * other report code reads the environment.
  */
 import { Chalk } from "chalk";
 import { printable, printableLines } from "./foreign.ts";
@@ -10,21 +10,21 @@ export interface Paint {
   good(text: string): string;
   bad(text: string): string;
   warning(text: string): string;
-  /** Names that the eye looks for: actions, rule ids. */
+  /** Emphasis for names that readers scan for, such as actions and rule ids. */
   strong(text: string): string;
-  /** Details that may be skipped. */
+  /** Secondary details. */
   faint(text: string): string;
-  /** What was sent and received. */
+  /** Messages that were sent or received. */
   message(text: string): string;
 }
 
 /**
- * Stands for the escape character of our own colours until they are written. It is drawn anew each time the program runs, so
- * that no text from outside can contain it.
+ * A placeholder for the escape character in our own colour codes, replaced on output. It is random for each run, so
+ * that external text cannot contain it.
  */
 const own = `\ufdd0${Math.random().toString(36).slice(2)}\ufdd1`;
 const escapeSign = "\u001b";
-/** Takes the line away on which the cursor stands. */
+/** Erases the line that the cursor is on. */
 export const eraseLine = `${own}\ufdd2`;
 
 export function createPaint(color: boolean): Paint {
@@ -41,10 +41,12 @@ export function createPaint(color: boolean): Paint {
   };
 }
 
-/** What `guardOutput` makes of `eraseLine`. */
+/** The terminal sequence that `guardOutput` writes for `eraseLine`. */
 export const guardedEraseLine = `\r${escapeSign}[2K`;
 
-/** An output that lets our own colours through, and nothing else that could command a terminal. */
+/**
+ * Wraps an output so that our own colour codes pass through and all other terminal control characters are neutralized.
+ */
 export const guardOutput = (output: Output): Output => ({
   write: (text) =>
     output.write(printableLines(text).replaceAll(eraseLine, guardedEraseLine).replaceAll(own, escapeSign)),
@@ -54,7 +56,10 @@ export const guardOutput = (output: Output): Output => ({
   },
 });
 
-/** https://no-color.org, and FORCE_COLOR as chalk reads it; otherwise colours go to terminals only. */
+/**
+ * Whether to use colour. Honours `NO_COLOR` (https://no-color.org), then `FORCE_COLOR` as chalk does. By default, only
+ * terminals get colour.
+ */
 export function wantsColor(environment: Readonly<Record<string, string | undefined>>, isTerminal: boolean): boolean {
   if (environment.NO_COLOR !== undefined && environment.NO_COLOR !== "") return false;
   const forced = environment.FORCE_COLOR;

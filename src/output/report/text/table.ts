@@ -1,14 +1,14 @@
 /**
- * Tables whose cells are lists of short pieces: pieces share a line while they fit, a piece that is too long is broken.
- * Column widths follow the content; when the terminal is too narrow the widest columns give way.
+ * Lays out tables whose cells are lists of short pieces. Pieces share a line while they fit, and a piece that is too
+ * long is wrapped. Column widths follow the content, and the widest columns shrink first if the terminal is too narrow.
  */
 import { displayWidth, pad, wrap } from "./width.ts";
 
 export interface Cell {
   readonly pieces: readonly string[];
-  /** Each piece stands on a line of its own. */
+  /** Puts each piece on its own line. */
   readonly stacked?: boolean;
-  /** Columns that the cell takes at most. */
+  /** The maximum width of the cell, in columns. */
   readonly most?: number;
   readonly paint?: (text: string) => string;
 }
@@ -18,7 +18,7 @@ export type Line = readonly Cell[];
 const gap = 2;
 const separator = " · ";
 
-/** Widths of the columns so that a line takes at most `room` columns where that is possible. */
+/** Chooses column widths so that a line fits in `available` columns, if possible. */
 export function columnWidths(lines: readonly Line[], room: number): readonly number[] {
   const count = Math.max(0, ...lines.map((line) => line.length));
   const natural = Array.from({ length: count }, (_, column) =>
@@ -51,7 +51,7 @@ function naturalWidth(cell: Cell | undefined): number {
 const longestWord = (cell: Cell | undefined) =>
   Math.max(0, ...(cell?.pieces ?? []).flatMap((piece) => piece.split(" ").map(displayWidth)));
 
-/** The lines of one row of the table. */
+/** Renders one table row, which may take several lines. */
 export function rowLines(line: Line, widths: readonly number[]): readonly string[] {
   const cells = line.map((cell, column) => fill(cell, widths[column] ?? 0));
   const height = Math.max(1, ...cells.map((cell) => cell.length));
@@ -67,7 +67,7 @@ export function rowLines(line: Line, widths: readonly number[]): readonly string
   });
 }
 
-/** The pieces of a cell as lines of at most `width` columns. */
+/** Fills the pieces of a cell into lines of at most `width` columns. */
 export function fill(cell: Cell, width: number): readonly string[] {
   const lines: string[] = [];
   for (const piece of cell.pieces) {
@@ -79,13 +79,13 @@ export function fill(cell: Cell, width: number): readonly string[] {
   return lines;
 }
 
-/** `lines` under each other, each with `indent` in front. */
+/** Renders a table, with `indent` before each line. */
 export function table(lines: readonly Line[], room: number, indent: string): readonly string[] {
   const widths = columnWidths(lines, room - displayWidth(indent));
   return lines.flatMap((line) => rowLines(line, widths).map((text) => (text === "" ? "" : indent + text)));
 }
 
-/** `label  text`, the text wrapped under itself. */
+/** Renders a label followed by text, which wraps with a hanging indent. */
 export function labelled(
   label: string,
   text: string,

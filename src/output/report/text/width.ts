@@ -1,6 +1,6 @@
 /**
- * How wide text is on a terminal. Chinese characters and most emoji take two columns, combining marks none; ∀ and ∧ take
- * one. Everything that lines up under something else on a terminal is measured here, never by a string's length.
+ * Measures, pads, crops and wraps text by terminal columns. Chinese characters and most emoji take two columns,
+ * combining marks none, and ∀ and ∧ one. All terminal alignment must use these functions, never a string's length.
  */
 
 import { printable } from "./foreign.ts";
@@ -112,19 +112,19 @@ function characterWidth(character: string): number {
   return 1;
 }
 
-/** Terminal columns of `text`, as `printable` shows it. */
+/** Returns the width of `printable(text)` in terminal columns. */
 export function displayWidth(text: string): number {
   let width = 0;
   for (const character of printable(text)) width += characterWidth(character);
   return width;
 }
 
-/** `text` with spaces behind it up to `width` columns. */
+/** Pads `text` with trailing spaces to `width` columns. */
 export function pad(text: string, width: number): string {
   return printable(text) + " ".repeat(Math.max(0, width - displayWidth(text)));
 }
 
-/** The longest start of `text` that takes at most `width` columns; an ellipsis ends it when something was left out. */
+/** Truncates `text` to at most `width` columns, ending with an ellipsis if anything was cut. */
 export function crop(text: string, width: number): string {
   const shown = printable(text);
   if (displayWidth(shown) <= width) return shown;
@@ -138,7 +138,9 @@ export function crop(text: string, width: number): string {
   return `${taken}…`;
 }
 
-/** `text` broken into lines of at most `width` columns: at spaces, or inside a word that is longer than a line. */
+/**
+ * Wraps `text` to lines of at most `width` columns. It breaks at spaces, or inside a word that is longer than a line.
+ */
 export function wrap(text: string, width: number, indent = ""): readonly string[] {
   const limit = Math.max(8, width);
   const lines: string[] = [];
@@ -163,8 +165,8 @@ export function wrap(text: string, width: number, indent = ""): readonly string[
 }
 
 /**
- * Where a word that is longer than a line may be broken: after an opening bracket, and otherwise between characters. A closing
- * bracket or a comma stays with what precedes it, and an opening bracket too.
+ * Splits a word that is longer than a line, preferably after an opening bracket and otherwise between characters.
+ * Brackets and commas stay with the text before them.
  */
 function piecesOf(word: string, room: number): readonly string[] {
   const fits = (piece: string) => displayWidth(piece.trimEnd()) <= room;

@@ -1,15 +1,15 @@
-/** What a card is laid out for: the terminal, and what its reader has asked to see. */
+/** Layout options for a counterexample report. */
 import type { Paint } from "../text/paint.ts";
 
 export interface CardOptions {
   readonly width: number;
   readonly paint: Paint;
-  /** Whole states after each step, or only the steps from `first` to `last`. */
+  /** `full` prints the whole state after each step. `first` and `last` select the steps to show. */
   readonly trace: { readonly full: boolean; readonly first?: number; readonly last?: number };
-  /** Whether a shortest trace was looked for, as breadth-first search does. */
+  /** Whether the trace is known to be a shortest one, as with breadth-first search. */
   readonly shortest: boolean;
-  /** The path of the model's file: places in it are given by line alone. */
+  /** The path of the model's file. Locations in that file are shown as a line number only. */
   readonly path: string;
-  /** The command that shows this again. */
+  /** The command that reproduces the counterexample. */
   readonly again?: string;
 }

@@ -1,6 +1,6 @@
 /**
- * The counterexample card: what is violated and where, the steps in a table, the state in which they end, why that is
- * bad, and how to see it again. It fits 80 columns and uses more where there is more.
+ * Formats a counterexample: the violated property and its location, a table of steps, the final state, why that state
+ * is a violation, and the command to reproduce it. The report fits in 80 columns, and uses more if available.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Account, BlockedAction, Row, Snapshot, Story } from "../../../checker/counterexample/index.ts";
@@ -20,7 +20,7 @@ export function card(account: Account, options: CardOptions): string {
   if (account.story) lines.push(...steps(account.story, options), ...ending(account.story.final, options));
   if (account.blocked.length > 0) lines.push(...blocked(account.blocked, options));
   lines.push(...remarksOf(account, options.path).flatMap((remark) => remarkLines(remark, options)));
-  // A command that is broken into lines can't be pasted.
+  // Never wrap the command, so that it can be pasted.
   if (options.again) lines.push(...labelled("again", options.again, Number.POSITIVE_INFINITY, paint.faint));
   return lines.join("\n");
 }
@@ -41,7 +41,9 @@ function heading(account: Account, { paint, width, shortest, path }: CardOptions
 
 const shortPlace = (span: Span) => place(span).replace(/:\d+$/, "");
 
-/** The table of steps. On narrow terminals long messages stand under the changes instead of beside them. */
+/**
+ * Renders the table of steps. On narrow terminals, long messages go under the changes instead of in their own column.
+ */
 function steps(story: Story, options: CardOptions): readonly string[] {
   const { paint, width, trace } = options;
   if (story.rows.length === 0) return [`  ${paint.faint("the initial state")}`];
@@ -79,7 +81,7 @@ function steps(story: Story, options: CardOptions): readonly string[] {
   );
   const lines = shown.map(line);
   const room = width - 2;
-  // Stacked messages may be as wide as the column of changes can get.
+  // Messages that go under the changes count towards the width of that column.
   const measured = beside ? lines : lines.map((cells, index) => stackedWidth(cells, shown[index]));
   const widths = columnWidths([header, ...measured], room);
   const last = widths.length - 1;
@@ -100,7 +102,7 @@ function steps(story: Story, options: CardOptions): readonly string[] {
       ? []
       : row.messages.flatMap((message) => wrap(message.text, Math.max(20, width - offset), "  "));
     if (own.length === 0) {
-      // The first message takes the line of the changes that are not there.
+      // The step changed nothing, so its first message goes on the row's first line.
       const head = rowLines([...cells.slice(0, last), { pieces: messages.slice(0, 1), paint: paint.message }], widths);
       own.push(...head.map((text) => `  ${text}`));
       messages.shift();
@@ -117,7 +119,7 @@ function steps(story: Story, options: CardOptions): readonly string[] {
 const narrowLabelWidth = (label: string): number =>
   Math.min(32, Math.max(22, ...label.split(" ").map((word, at) => displayWidth(word) + (at > 0 ? 2 : 0))));
 
-const loopMark = (paint: Paint): string => `  ${paint.warning("↻ from here on, for ever:")}`;
+const loopMark = (paint: Paint): string => `  ${paint.warning("↻ the following steps repeat forever:")}`;
 
 function stackedWidth(cells: Line, row: Row | undefined): Line {
   const changes = cells.at(-1)?.pieces ?? [];
@@ -126,7 +128,7 @@ function stackedWidth(cells: Line, row: Row | undefined): Line {
   return [...cells.slice(0, -1), { pieces: [longest] }];
 }
 
-/** The state in which the steps end, and what is in flight there. */
+/** Renders the final state, including in-flight messages. */
 function ending(state: Snapshot, options: CardOptions): readonly string[] {
   const lines = stateLines(state, options, 9);
   const first = lines[0];
@@ -152,7 +154,7 @@ function remarkLines(remark: Remark, { width, paint }: CardOptions): readonly st
     (row, at): Line => row.map((pieces) => (at === 0 ? { pieces, paint: paint.faint } : { pieces })),
   );
   return [
-    // What does not fit beside the formula stands under it, so that a place is never torn apart.
+    // If the aside does not fit next to the formula, put it on its own line, so that a location is never split.
     ...(aside && displayWidth(whole) > width - 9 ? [...said(label, text), ...said("", aside)] : said(label, whole)),
     ...(quoted ? excerpt(quoted, paint, width - 7, paint.bad).map((line) => `       ${line}`) : []),
     ...(values.length > 0 ? table([[{ pieces: values }]], width, indent) : []),
@@ -160,7 +162,7 @@ function remarkLines(remark: Remark, { width, paint }: CardOptions): readonly st
   ];
 }
 
-/** Each action with the condition that blocks it, by the order of declaration. */
+/** Renders each action with the condition that blocks it, in declaration order. */
 function blocked(actions: readonly BlockedAction[], { width, paint, path }: CardOptions): readonly string[] {
   const rows = actions.map((item): Line => {
     const where = lineName(item.span, path);
@@ -171,8 +173,5 @@ function blocked(actions: readonly BlockedAction[], { width, paint, path }: Card
       { pieces: [where], paint: paint.faint },
     ];
   });
-  return [
-    `  ${paint.strong("blocked")}  ${paint.faint("nothing can happen any more:")}`,
-    ...table(rows, width, "    "),
-  ];
+  return [`  ${paint.strong("blocked")}  ${paint.faint("no action is enabled:")}`, ...table(rows, width, "    ")];
 }
