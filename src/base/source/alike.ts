@@ -1,13 +1,14 @@
 /**
- * Names that look the same. Two of them do when they have one skeleton: their compatibility form (which makes `ｘ` and `𝑥`
- * an `x`, and takes accents in either order), with each letter that looks like one of ASCII in its place.
+ * Detects identifiers that look the same (homoglyphs). Two names are confusable if they have the same skeleton: the
+ * NFKC form (which maps `ｘ` and `𝑥` to `x` and orders combining accents), with each character that resembles an ASCII
+ * character replaced by that character.
  */
 
 import { codePoint } from "./text.ts";
 
 /**
- * Letters by the ASCII letter or digit that they look like, after Unicode's `confusables.txt` (UTS #39): Greek, Cyrillic,
- * Armenian, Coptic, Cherokee, Lisu, Hebrew, Arabic, and those of Latin that are not in ASCII.
+ * Non-ASCII letters, keyed by the ASCII letter or digit that they resemble. Based on Unicode's `confusables.txt` (UTS
+ * #39) for Greek, Cyrillic, Armenian, Coptic, Cherokee, Lisu, Hebrew, Arabic and extended Latin.
  */
 const alike: Readonly<Record<string, string>> = {
   2: "ꝚƧϨꙄ",
@@ -67,7 +68,7 @@ const alike: Readonly<Record<string, string>> = {
 };
 
 const looksLike = new Map(Object.entries(alike).flatMap(([letter, others]) => [...others].map((one) => [one, letter])));
-/** Greek letters that formulas are full of: beside a Latin letter they are read as what they are. */
+/** Greek letters that are common in formulas. As one-letter names they are not mistaken for Latin letters. */
 const inFormulas = /^[αγιρσυ]$/;
 
 const skeleton = (name: string): string =>
@@ -78,13 +79,13 @@ const skeleton = (name: string): string =>
     .replace(/[I1]/g, "l")
     .replace(/0/g, "O");
 
-/** `U+0445` for each character of `name` that is not ASCII; of one that is, all. */
+/** Lists the code points (`U+0445`) of the non-ASCII characters of `name`, or of all characters if it is pure ASCII. */
 export function codesOf(name: string): string {
   const strange = [...name].filter((letter) => letter > "\x7f");
   return (strange.length > 0 ? strange : [...name]).map(codePoint).join(" ");
 }
 
-/** Whether `name` has letters of ASCII beside others that look like some: `tоtal` with a Cyrillic `о`. */
+/** Whether `name` mixes ASCII letters with look-alikes from another script, such as `tоtal` with a Cyrillic `о`. */
 export function mixesAlike(name: string): boolean {
   const letters = [...name.normalize("NFC")];
   return (
@@ -93,7 +94,7 @@ export function mixesAlike(name: string): boolean {
   );
 }
 
-/** Pairs of `names` that look the same; each name with the first one that looks so. */
+/** Finds the confusable pairs in `names`. Each name is paired with the first earlier name that looks the same. */
 export function lookingAlike<T extends { readonly text: string }>(names: Iterable<T>): readonly (readonly [T, T])[] {
   const first = new Map<string, T[]>();
   const pairs: (readonly [T, T])[] = [];
@@ -107,7 +108,10 @@ export function lookingAlike<T extends { readonly text: string }>(names: Iterabl
   return pairs;
 }
 
-/** Whether two names of one skeleton differ in more than ASCII: `l1` and `ll` are everybody's own business. */
+/**
+ * Whether two names with the same skeleton differ in a non-ASCII character. ASCII-only pairs such as `l1` and `ll` are
+ * not reported.
+ */
 function isStrange(a: string, b: string): boolean {
   const [one, two] = [[...a], [...b]];
   if (one.length !== two.length) return true;

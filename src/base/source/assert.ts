@@ -1,20 +1,23 @@
-/** Errors of Lockstep itself, never of its users: they end in exit code 70 and ask for a report. */
+/** Assertions and the error class for bugs in Lockstep itself. */
+/**
+ * A bug in Lockstep, as opposed to an error in the user's input. The CLI exits with code 70 and asks for a bug report.
+ */
 
 export class InternalError extends Error {
   override readonly name = "InternalError";
 }
 
-/** What WebAssembly and typed arrays throw where the system has no more memory to give: nobody's mistake. */
+/** Whether `error` is a failed allocation in WebAssembly or a typed array. This is neither a bug nor an input error. */
 export function isLackOfMemory(error: unknown): boolean {
   return error instanceof RangeError && /allocat|out of memory/i.test(error.message);
 }
 
-/** The end of an exhaustive `switch`: the compiler shows that it is not reached. */
+/** Marks the default branch of an exhaustive `switch`. The type checker proves that it is never reached. */
 export function unreachable(value: never): never {
   throw new InternalError(`unreachable: ${JSON.stringify(value)}`);
 }
 
-/** Checks what must hold of our own data. */
+/** Checks an internal invariant, and throws an `InternalError` if it does not hold. */
 export function assert(condition: unknown, why: string): asserts condition {
   if (!condition) throw new InternalError(why);
 }

@@ -1,10 +1,13 @@
-/** Memoisation in a `Map` or `WeakMap` of the caller. It writes only what is new: writing costs more than looking up. */
+/**
+ * Memoization in a caller-supplied `Map` or `WeakMap`. Only new entries are written, because a write costs more than a
+ * lookup.
+ */
 interface Table<Key, Item> {
   get(key: Key): Item | undefined;
   set(key: Key, item: Item): unknown;
 }
 
-/** What the table has for the key, which is made the first time. */
+/** Returns the entry for `key`, computing it with `make` on first use. */
 export function cached<Key, Item>(table: Table<Key, Item>, key: Key, make: () => NoInfer<Item>): Item {
   const known = table.get(key);
   if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 /**
- * What is wrong with a user's input. Mistakes of users are values, not exceptions: a phase returns what it could make of
- * its input together with every mistake that it found. `report/` makes text of them.
+ * Defines diagnostics: errors and warnings about the user's input. They are values, not exceptions, so each phase
+ * returns its partial result together with all diagnostics. `output/report` formats them.
  */
 import type { Fix } from "./fix.ts";
 import type { RuleId } from "./rules.ts";
@@ -8,23 +8,23 @@ import type { Span } from "./text.ts";
 
 export interface Diagnostic {
   readonly rule: RuleId;
-  /** Where; absent only when no place in a file is at fault (a missing file, an unknown parameter). */
+  /** The source location. Absent only if no location applies (a missing file, an unknown parameter). */
   readonly span?: Span;
-  /** One sentence without a final period: what is wrong. */
+  /** What is wrong, as one sentence without a final period. */
   readonly message: string;
   readonly expected?: string;
   readonly found?: string;
-  /** What to do: "did you mean `term`?" */
+  /** How to fix the problem, such as "did you mean `term`?" */
   readonly hint?: string;
-  /** The same as edits, where the replacement is known. */
+  /** The hint as machine-applicable edits, if the replacement is known. */
   readonly fix?: Fix;
-  /** Other places that matter: the first of two declarations with the same name. */
+  /** Related locations, such as the first of two declarations with the same name. */
   readonly related?: readonly { readonly span: Span; readonly message: string }[];
 }
 
 export type Guidance = Pick<Diagnostic, "hint" | "fix">;
 
-/** What a phase hands on: its value, if there is one, and every mistake that it found. */
+/** The result of a compiler phase: its output, if there is any, and all of its diagnostics. */
 export interface Phase<T> {
   readonly value?: T;
   readonly diagnostics: readonly Diagnostic[];

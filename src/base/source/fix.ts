@@ -1,30 +1,32 @@
-/** Changes of a text that a program can make: the quick fixes of editors, and what agents are offered. */
+/** Machine-applicable source edits, used for editor quick fixes and for the suggestions offered to agents. */
 import { type Source, type Span, spanText } from "./text.ts";
 
-/** `text` takes the place of `span`. */
+/** Replaces `span` with `text`. */
 export interface SourceEdit {
   readonly span: Span;
   readonly text: string;
 }
 
 export interface Fix {
-  /** For a menu: "replace `tern` with `term`". */
+  /** A menu label, such as "replace `tern` with `term`". */
   readonly title: string;
-  /** They belong together, and do not overlap. */
+  /** The edits must be applied together and do not overlap. */
   readonly edits: readonly SourceEdit[];
 }
 
+/** The empty span at the start of `span`. */
 export const before = (span: Span): Span => ({ ...span, end: span.start });
+/** The empty span at the end of `span`. */
 export const behind = (span: Span): Span => ({ ...span, start: span.end });
 
 const isWord = (text: string): boolean => /^[\p{L}\p{N}_]{2}$/u.test(text);
 const quoted = (text: string): string => `\`${text.trim().replace(/\s+/g, " ")}\``;
 
-/** `text` as it is put into `source`: with CRLF, if its first line ends so. */
+/** Converts the line endings of `text` to CRLF if the first line of `source` ends in CRLF. */
 export const withLineEndsOf = (source: Source, text: string): string =>
   /^.*\r\n/.test(source.text) ? text.replace(/\r?\n/g, "\r\n") : text;
 
-/** The fix of one edit. A word is kept apart from its neighbours: `!x` becomes `not x`. */
+/** Creates a fix with a single edit. Adds spaces where words would otherwise merge: `!x` becomes `not x`. */
 export function replace(span: Span, text: string): Fix {
   const old = spanText(span);
   const all = span.source.text;
@@ -37,7 +39,7 @@ export function replace(span: Span, text: string): Fix {
   };
 }
 
-/** `text` after `edits`, which are all of it. */
+/** Applies `edits` to `text`. All edits must refer to that text. */
 export function applyEdits(text: string, edits: readonly SourceEdit[]): string {
   return edits
     .toSorted((a, b) => b.span.start - a.span.start)

@@ -1,23 +1,25 @@
 /**
- * Words of other languages that people type out of habit, and what is written here instead. Enters: a word that means
- * nothing at its place. Leaves: a hint. The parser and the typed passes share the table, because where such a word is
- * noticed depends on what stands around it.
+ * Hints for keywords from other languages (TLA+, Quint, Promela, TypeScript, …) that users type out of habit. The
+ * parser and the type checker share these tables, because the context decides which of them rejects such a word.
  */
 import type { Guidance } from "./diagnostic.ts";
 import { replace } from "./fix.ts";
 import { type Span, spanText } from "./text.ts";
 
-const strings = "there are no strings: name the values in a type, `type Phase = Idle | Busy`";
-const range = "integers say how far they go: `0..9`";
-const initial = "initial values stand with the variables: `state x: 0..3 = 0`, or `in S` for any of a set";
-const parameter = "a constant is a parameter: `param N = 3`";
-const variable = "a variable is written `state x: 0..3 = 0`, and in a process `durable` or `volatile`";
-const definition = "a definition is written `define name(x: T) = …`";
-const process = "processes are written `process Node as n[1..3] { … }`";
-const everyAction = "every `action` of the model is part of its next step: nothing puts them together";
-const standard = "arithmetic, sets, sequences and maps need no `use`: that is for other .spec files";
-const loop = "a loop goes over a set, `for x in S { … }`; what waits in between is a `task` with steps and `goto`";
-const waiting = "what waits is a guard: `action a when …`, or in the middle of code a step of a `task`";
+const strings = "the language has no strings; list the values in a type: `type Phase = Idle | Busy`";
+const range = "integer types need a range, such as `0..9`";
+const initial =
+  "give the initial value in the variable's declaration: `state x: 0..3 = 0`, or `in S` for any element of a set";
+const parameter = "declare a constant as a parameter: `param N = 3`";
+const variable = "declare a variable with `state x: 0..3 = 0`, or with `durable` or `volatile` inside a process";
+const definition = "declare a definition with `define name(x: T) = …`";
+const process = "declare processes with `process Node as n[1..3] { … }`";
+const everyAction = "every `action` is automatically part of the next-state relation; there is no need to combine them";
+const standard = "arithmetic, sets, sequences and maps are built in; `use` imports other .spec files";
+const loop =
+  "loop over a set with `for x in S { … }`; for a loop that waits between iterations, use a `task` with steps and `goto`";
+const waiting =
+  "to wait for a condition, use a guard (`action a when …`); to wait in the middle of the code, use a step of a `task`";
 
 const declarationsOfOthers: Readonly<Record<string, string>> = {
   init: initial,
@@ -39,10 +41,10 @@ const declarationsOfOthers: Readonly<Record<string, string>> = {
   proctype: process,
   role: process,
   node: process,
-  ordered: "it follows the members: `process Node as n[1..3] ordered { … }`",
-  event: "a message is written `message Name { field: T }`",
+  ordered: "put `ordered` after the members: `process Node as n[1..3] ordered { … }`",
+  event: "declare a message with `message Name { field: T }`",
   mtype: "write `type Kind = A | B`, or `message Name { … }`",
-  chan: "channels are a network: `network fifo capacity 2 each`, and `send M to p`",
+  chan: "instead of channels, declare a network (`network fifo capacity 2 each`) and use `send M to p`",
   extends: standard,
   import: standard,
   instance: standard,
@@ -56,29 +58,30 @@ const declarationsOfOthers: Readonly<Record<string, string>> = {
   fun: definition,
   operator: definition,
   fairness: "write `fair weak a` or `fair strong a`",
-  symmetry: "interchangeable values are a type: `type Value = symmetric v[1..2]`; processes are so unless `ordered`",
+  symmetry:
+    "declare interchangeable values with `type Value = symmetric v[1..2]`; processes are symmetric unless declared `ordered`",
   safety: "write `invariant Name: …`",
   temporal: "write `property Name: …`",
   always: "write `invariant Name: …`, or `property Name: always …`",
-  test: "a scenario is written `run name { a; expect P }`",
+  test: "declare a scenario with `run name { a; expect P }`",
 };
 
 const statementsOfOthers: Readonly<Record<string, string>> = {
-  unchanged: "what an action does not mention stays as it is",
-  except: "a map with one value changed is `m with { [k]: e }`; an action may say `m[k] := e`",
-  nondet: "any value of a set: `pick x in S`",
-  either: "one of several values is `pick x in S`; one of several deeds is several actions",
+  unchanged: "variables that an action does not assign keep their values",
+  except: "write `m with { [k]: e }` for a map with one value changed, or assign `m[k] := e` in an action",
+  nondet: "use `pick x in S` to choose any element of a set",
+  either: "use `pick x in S` to choose between values, and separate actions to choose between effects",
   any: everyAction,
-  all: "statements stand one after the other; the condition is the guard, `action a when …`, and ∀ is `forall`",
+  all: "write statements one after another and put the condition in the guard (`action a when …`); for ∀, write `forall`",
   while: loop,
   do: loop,
-  skip: "a block may be empty: `{ }`",
+  skip: "write an empty block: `{ }`",
   await: waiting,
-  receive: "messages are received by handlers: `on M from p when … { … }`",
+  receive: "receive messages with a handler: `on M from p when … { … }`",
   elif: "write `else if`",
   elsif: "write `else if`",
-  then: "the branches of a statement are blocks, `if c { … } else { … }`; with `then` it is an expression",
-  atomic: "an action is atomic anyway",
+  then: "an `if` statement takes blocks: `if c { … } else { … }`; `then` is used only in `if` expressions",
+  atomic: "actions are always atomic",
 };
 
 const typesOfOthers: Readonly<Record<string, string>> = {
@@ -97,40 +100,40 @@ const typesOfOthers: Readonly<Record<string, string>> = {
   array: "write `Seq<T, max>`, or `Map<K, V>`",
   vector: "write `Seq<T, max>`",
   queue: "write `Seq<T, max>`",
-  dict: "write `Map<K, V>`: it has a value for every key",
-  function: "write `Map<K, V>`: it has a value for every key",
+  dict: "write `Map<K, V>`, which has a value for every key",
+  function: "write `Map<K, V>`, which has a value for every key",
   multiset: "write `Bag<T, max>`",
 };
 
 const valuesOfOthers: Readonly<Record<string, string>> = {
   true: "write `True`",
   false: "write `False`",
-  null: "what may be absent has the type `Option<T>`, with the values `None` and `Some(v)`",
-  nil: "what may be absent has the type `Option<T>`, with the values `None` and `Some(v)`",
+  null: "for an optional value, use the type `Option<T>` with the values `None` and `Some(v)`",
+  nil: "for an optional value, use the type `Option<T>` with the values `None` and `Some(v)`",
   cardinality: "write `len(S)`, or `count(x in S where …)`",
   size: "write `len(S)`, or `count(x in S where …)`",
   length: "write `len(q)`",
   subset: "write `subsets(S)`",
   powerset: "write `subsets(S)`",
-  domain: "a map has a value for every key of its type: write the type's name",
+  domain: "a map has a value for every key, so write the name of its key type",
   contains: "write `x in S`",
-  oneof: "any value of a set: `pick x in S`",
+  oneof: "use `pick x in S` to choose any element of a set",
   append: "write `append e to q`",
   this: "write `self`",
   sender: "name the sender in the handler: `on M from p { … }`",
   all: "write `forall x in S: …` or `∀`",
   some: "write `exists x in S: …` or `∃`",
   any: "write `exists x in S: …` or `∃`",
-  next: "there are no primed variables: `x := e` gives the next value, `old(x)` is the one before the step",
+  next: "there are no primed variables: `x := e` sets the next value, and `old(x)` is the value before the step",
 };
 
-/** Functions of our own that there are no more. */
+/** Built-in functions that have been removed from the language. */
 const formerFunctions: Readonly<Record<string, string>> = {
   pending: "write `not idle(ops, c)`",
-  sequential: 'a weaker consistency is a theory, such as that of `use "lockstep/causality"`',
-  readyourwrites: 'this is a theory now: `use "lockstep/sessions"`',
-  monotonicreads: 'this is a theory now: `use "lockstep/sessions"`',
-  causal: 'this is a theory now: `use "lockstep/causality"`',
+  sequential: 'weaker consistency models are theories; see `use "lockstep/causality"` for an example',
+  readyourwrites: 'this is now a theory: `use "lockstep/sessions"`',
+  monotonicreads: 'this is now a theory: `use "lockstep/sessions"`',
+  causal: 'this is now a theory: `use "lockstep/causality"`',
 };
 
 const tables = {
@@ -140,16 +143,20 @@ const tables = {
   value: { ...valuesOfOthers, ...formerFunctions },
 };
 
-/** What to write for `word` where one of these was wanted; undefined when it is nobody's habit. */
+/**
+ * The hint for `word` where a declaration, statement, type or value was expected. Undefined if the word is not in the
+ * tables.
+ */
 export function habitHint(word: string, wanted: keyof typeof tables): string | undefined {
   const fairness = /^(?:WF|SF)_/.exec(word);
-  if (fairness && wanted === "declaration") return "`WF_x(a)` is `fair weak a`, `SF_x(a)` is `fair strong a`";
+  if (fairness && wanted === "declaration")
+    return "write `fair weak a` for `WF_x(a)` and `fair strong a` for `SF_x(a)`";
   const key = word.toLowerCase();
   const table = tables[wanted];
   return Object.hasOwn(table, key) ? table[key] : undefined;
 }
 
-/** Where another word is all that it takes: ours, and those that it replaces. */
+/** One-word replacements: each of our words, with the space-separated foreign words that it replaces. */
 const synonyms: Readonly<Record<keyof typeof tables, Readonly<Record<string, string>>>> = {
   declaration: {
     param: "const constant",
@@ -178,7 +185,7 @@ const synonyms: Readonly<Record<keyof typeof tables, Readonly<Record<string, str
   },
 };
 
-/** The hint for the word at `span`, with its fix if there is one. */
+/** The hint for the word at `span`, with a fix if there is a one-word replacement. */
 export function habitAdvice(span: Span, wanted: keyof typeof tables): Guidance | undefined {
   const word = spanText(span);
   const hint = habitHint(word, wanted);

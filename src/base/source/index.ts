@@ -1,4 +1,4 @@
-/** The room that everything may import: text, places in it, what is wrong with it. */
+/** Source text, spans and diagnostics. Any other module may import this one. */
 export { codesOf, lookingAlike, mixesAlike } from "./alike.ts";
 export { assert, InternalError, isLackOfMemory, unreachable } from "./assert.ts";
 export { cached } from "./cached.ts";

@@ -1,4 +1,4 @@
-/** Warnings about deprecated forms of the language, and hints for the forms that stay refused. */
+/** Warnings for deprecated syntax, and hints for syntax that has been removed. */
 import type { Diagnostic } from "./diagnostic.ts";
 import type { Span } from "./text.ts";
 
@@ -10,7 +10,7 @@ export const deprecation = (span: Span, message: string, replacement: string): D
 });
 
 interface Former {
-  /** What is expected at the places where the word was allowed. */
+  /** Matches the parser's "expected" text at the positions where the keyword used to be allowed. */
   readonly place: RegExp;
   readonly hint: string;
 }
@@ -18,19 +18,19 @@ interface Former {
 const formerWords: Readonly<Record<string, Former>> = {
   family: {
     place: /^a declaration$/,
-    hint: "a check goes through the values: `check NAME for p in S { } expect holds`",
+    hint: "use a check that ranges over the values: `check NAME for p in S { } expect holds`",
   },
   theorem: {
     place: /^a declaration$/,
-    hint: "that no system has both A and B is `check NAME for p in S { } expect violates A or B`; of one model, write `invariant` or `property`",
+    hint: "to claim that no system satisfies both A and B, write `check NAME for p in S { } expect violates A or B`; for a claim about one model, write `invariant` or `property`",
   },
   under: {
     place: /^a declaration$|`\)`/,
-    hint: "settings stand in a check: `check NAME { partition.total = 1 } expect …`",
+    hint: "put settings in a check: `check NAME { partition.total = 1 } expect …`",
   },
 };
 
-/** What to write for `word`, if it was a word of the language where `expected` is wanted now. */
+/** The hint for `word`, if it is a removed keyword that used to be allowed where the parser now expects `expected`. */
 export function formerHint(word: string, expected: string): string | undefined {
   const former = Object.hasOwn(formerWords, word) ? formerWords[word] : undefined;
   return former?.place.test(expected) ? former.hint : undefined;

@@ -1,7 +1,13 @@
-/** What every rule says of itself. The rules are in the files `rules-of-…`, and all of them together in `rules.ts`. */
+/**
+ * Defines the documentation of a diagnostic rule. The rules are grouped by topic in `*-rules.ts` and combined in
+ * `rules.ts`.
+ */
 export interface Rule {
-  /** One line: what the rule is about. */
+  /** A one-line summary. */
   readonly title: string;
-  /** A few sentences: why it is a mistake, and what to write. Code stands on lines of its own, indented by four. */
+  /**
+   * A few sentences on why this is a problem and how to fix it. Code examples are on separate lines, indented by four
+   * spaces.
+   */
   readonly explanation: string;
 }

@@ -1,59 +1,59 @@
-/** Rules about code that is held against a model, and how they are explained. */
+/** Diagnostic rules for protocol definitions and for the static analysis of code (`check code`). */
 import type { Rule } from "./rule.ts";
 
 export const rulesOfCode = {
   protocol: {
-    title: "The definition of a protocol can't be used",
+    title: "Invalid protocol definition",
     explanation:
-      'A protocol is the default export of its folder, in `index.ts` or `index.js`. It needs a model, beside it, and code for processes of the model.\n\n    export default { model: "lock.spec", processes: { Server: server } };\n\n`check new protocol NAME` writes one to start from. It is a program, and runs with all that you may do: never use one that you don\'t trust.',
+      "A protocol is the default export of `index.ts` or `index.js` in its folder. It needs a model file next to it, and implementations of the model's processes.\n\n    export default { model: \"lock.spec\", processes: { Server: server } };\n\n`check new protocol NAME` creates a starting point. A protocol is a program that runs with your privileges, so never use one that you don't trust.",
   },
   "missing-package": {
-    title: "A command needs a package that the project does not have",
+    title: "A required package is not installed",
     explanation:
-      "`check code` reads TypeScript and JavaScript with ts-morph. That is several times as large as this program, and no other command needs it; so it is not installed with it, but by those who want it.\n\n    npm install --save-dev ts-morph\n\nIt has to be where this program finds it: in the same project, or installed globally if this program is.",
+      "`check code` parses TypeScript and JavaScript with ts-morph. That package is several times the size of Lockstep and no other command needs it, so you have to install it separately.\n\n    npm install --save-dev ts-morph\n\nInstall it in the same project as Lockstep, or globally if Lockstep is installed globally.",
   },
   "missing-trace-point": {
     title: "The code has no trace point for an action of the model",
     explanation:
-      'Each step of the code that is an action of the model passes a trace point with the action\'s name; without one, no trace can tell of it. A handler is called `on` and the message.\n\n    turn.trace("commit");\n    turn.trace("on Ready", {}, envelope);\n\n`--untraced ACTION` says that an action needs none; `--trace-point NAME` says what the function is called.',
+      'Code that implements an action of the model must call a trace point with the action\'s name; otherwise the action never appears in a trace. The name of a handler is `on` followed by the message type.\n\n    turn.trace("commit");\n    turn.trace("on Ready", {}, envelope);\n\nUse `--untraced ACTION` to exempt an action, and `--trace-point NAME` to set the name of the tracing function.',
   },
   "unknown-trace-point": {
-    title: "A trace point names no action of the model",
+    title: "A trace point names an action that is not in the model",
     explanation:
-      "What it writes could not be explained by any step of the model. Either the name is wrong, or the code does what the model does not know: then the model is incomplete.",
+      "No step of the model could match the events that this trace point logs. Either the name is wrong, or the code does something that is missing from the model.",
   },
   "unreadable-trace-point": {
-    title: "The name of a trace point can't be read off the code",
+    title: "The name of a trace point cannot be determined statically",
     explanation:
-      'The name must be a string, a constant, or a choice between some: only then can it be compared with the model without running the code.\n\n    trace(name);                              // no\n    trace(granted ? "grant" : "refuse");      // yes',
+      'The name must be a string literal, a constant, or a conditional expression over these. Otherwise it cannot be compared with the model without running the code.\n\n    trace(name);                              // no\n    trace(granted ? "grant" : "refuse");      // yes',
   },
   "trace-arguments": {
-    title: "A trace point's arguments are not the action's",
+    title: "A trace point's arguments do not match the action's parameters",
     explanation:
-      'An action with parameters is traced with its arguments, by the names of the model.\n\n    action send(peer in Server) { … }\n\n    turn.trace("send", { peer });',
+      'A trace point for an action with parameters must log its arguments, using the parameter names from the model.\n\n    action send(peer in Server) { … }\n\n    turn.trace("send", { peer });',
   },
   "sent-before-durable": {
-    title: "A message may leave before what it depends on is durable",
+    title: "A message may be sent before the state it depends on is durable",
     explanation:
-      'On the path that is shown, a durable variable of the model has changed in memory, nothing has written it down, and a message or an answer is sent: after a crash, others know what this node has forgotten. Write first, then send.\n\n    state.votedFor = candidate;\n    await log.persist({ votedFor: candidate });\n    send(candidate, { type: "Vote" });\n\nA change that needs no writing says why:\n\n    // not durable: presumed abort, whoever finds no record knows\n    state.decision = "Aborted";\n\n`--persist`, `--send` and `--update` say what these functions are called.',
+      'On the reported code path, a durable variable of the model is changed in memory, and a message or response is sent before the change is persisted. After a crash, other nodes would have seen state that this node has lost. Persist first, then send.\n\n    state.votedFor = candidate;\n    await log.persist({ votedFor: candidate });\n    send(candidate, { type: "Vote" });\n\nIf a change does not need to be persisted, give the reason in a comment:\n\n    // not durable: presumed abort, a missing record means aborted\n    state.decision = "Aborted";\n\nUse `--persist`, `--send` and `--update` to set the names of these functions.',
   },
   "left-not-durable": {
-    title: "A step ends with a change that is not durable",
+    title: "A step ends without persisting a change",
     explanation:
-      "On the path that is shown, a durable variable of the model has changed, and the function that nobody in the code calls (a handler, then) ends without having written it down. The next message would depend on it.",
+      "On the reported code path, a durable variable of the model is changed, and the entry point (a function with no callers in the code, so presumably a handler) returns without persisting it. The next message could depend on the unsaved change.",
   },
   "unawaited-persist": {
-    title: "What makes a change durable is not waited for",
+    title: "A call that persists a change is not awaited",
     explanation:
-      "The function returns a promise: until that is fulfilled, nothing is durable, and what follows does not wait for it.\n\n    log.persist(record);           // no\n    await log.persist(record);     // yes",
+      "The function returns a promise, and the change is not durable until that promise is fulfilled. Without `await`, the code that follows runs too early.\n\n    log.persist(record);           // no\n    await log.persist(record);     // yes",
   },
   "no-code": {
-    title: "There is no code where it should be",
+    title: "No source files were found",
     explanation:
-      "`check code` reads the TypeScript and JavaScript in the folders that it is given and below them. Tests, type declarations, `node_modules` and what begins with a dot are left out.",
+      "`check code` reads the TypeScript and JavaScript files in the given folders and their subfolders. It skips tests, type declarations, `node_modules` and names that begin with a dot.",
   },
   "code-syntax": {
-    title: "A file of code can't be parsed",
-    explanation: "`check code` reads TypeScript and JavaScript. What the parser does not understand it can't judge.",
+    title: "A source file cannot be parsed",
+    explanation: "`check code` reads TypeScript and JavaScript, and cannot analyze a file that has syntax errors.",
   },
 } as const satisfies Record<string, Rule>;

@@ -1,30 +1,30 @@
-/** Rules about logs of running systems, and about the mappings between them and models. */
+/** Diagnostic rules for the logs of running systems, and for mappings from logs to models. */
 import type { Rule } from "./rule.ts";
 
 export const rulesOfLogs = {
   "trace-header": {
-    title: "A log's header is missing, or is not about this model",
+    title: "The log header is missing or does not match the model",
     explanation:
-      'The first line of a log says which model it is about, with which constants and nodes. Without it, nothing else can be understood.\n\n    {"trace":"lockstep/1","model":"Raft","constants":{"Servers":3},"nodes":["s1","s2","s3"],"logged":{"variables":[],"args":true,"msg":false,"pre":false,"faults":true},"order":["vc"]}',
+      'The first line of a log names the model, its constants and the nodes. The rest of the log cannot be interpreted without it.\n\n    {"trace":"lockstep/1","model":"Raft","constants":{"Servers":3},"nodes":["s1","s2","s3"],"logged":{"variables":[],"args":true,"msg":false,"pre":false,"faults":true},"order":["vc"]}',
   },
   "trace-line": {
-    title: "A line of a log can't be read",
+    title: "Invalid line in a trace log",
     explanation:
-      "Each line is one JSON object in UTF-8, of one of the kinds in docs/traces.md. A line that can't be read is left out, and what it may have been is treated like a gap.",
+      "Each line must be one UTF-8 JSON object of a kind listed in docs/traces.md. An invalid line is skipped and treated as a gap in the log.",
   },
   "trace-order": {
-    title: "A log is not whole, or contradicts itself",
+    title: "A log is incomplete or inconsistent",
     explanation:
-      "Events of a node are numbered 1, 2, 3, …, each number once and in order; vector clocks never go back and know of no event that is not there; the last line is `end`, with how many events each node has logged. Where events are lost on purpose, a `gap` line says so. A log of which every line can be read, up to its `end`, and which contradicts itself is rejected: nothing can have happened as it says.",
+      "Each node's events must be numbered 1, 2, 3, …, in order and without repeats. Vector clocks must never decrease or refer to an event that is not in the log. The last line must be `end`, with the number of events that each node logged. Use a `gap` line to mark events that were dropped on purpose. A log that is readable up to its `end` line but contradicts itself is rejected, because no execution could have produced it.",
   },
   "input-limit": {
-    title: "A log or history exceeds a limit of the reader",
+    title: "A log or history exceeds an input limit",
     explanation:
-      "A line may have 256 MB, one record 32 MB and 500 levels of nesting. A pipe or a gzip file may deliver 4,096 MB, and gzip data larger than 64 MB may expand 200 times. An uncompressed file may be of any size. docs/input.md lists the limits.",
+      "A line is limited to 256 MB, and a record to 32 MB and 500 levels of nesting. Input from a pipe or a gzip file is limited to 4,096 MB, and gzip data larger than 64 MB may expand by a factor of at most 200. Uncompressed files may be any size. docs/input.md lists the limits.",
   },
   mapping: {
-    title: "A mapping does not fit the model",
+    title: "A mapping does not match the model",
     explanation:
-      "A mapping says which names of a log are which names of the model. `check types MODEL --mapping` writes the types with which the compiler finds such mistakes. It is a program, and runs with all that you may do: never use one that you don't trust.",
+      "A mapping translates the names in a log to the names in the model. `check types MODEL --mapping` generates types that let the TypeScript compiler catch such errors. A mapping is a program that runs with your privileges, so never use one that you don't trust.",
   },
 } as const satisfies Record<string, Rule>;

@@ -1,78 +1,79 @@
-/** The rules about meaning: names, types, what code may read and change, faults, claims. `rules.ts` joins them to the others. */
+/** Diagnostic rules for semantic errors in a model: names, types, access to state, faults and properties. */
 import type { Rule } from "./rule.ts";
 
 export const rulesOfMeaning = {
   "abstract-type": {
     title: "A model's type has no definition",
     explanation:
-      "A theory may speak about a type without saying what it is; a model must define it:\n\n    type Value = symmetric v[1..2]",
+      "A theory may declare a type without defining it, but a model must give a definition:\n\n    type Value = symmetric v[1..2]",
   },
   "ambiguous-case": {
-    title: "A constructor belongs to several types and nothing says which one is meant",
+    title: "Ambiguous constructor",
     explanation:
-      "`Committed` may be a case of both Vote and Decision. Usually the other side of `=` or `:=` decides; otherwise give a type:\n\n    let outcome: Decision = Committed",
+      "A constructor such as `Committed` may be a case of several types, for example Vote and Decision. The other side of `=` or `:=` usually determines the type. If it does not, add a type annotation:\n\n    let outcome: Decision = Committed",
   },
   "ambiguous-process": {
-    title: "A process may be of several kinds, so its fields are not known",
+    title: "Field access on a value that may be one of several process types",
     explanation:
-      "A sender that is declared `from Client | Server` has only what both are: it can be compared and sent to, but its fields can't be read.",
+      "A sender declared `from Client | Server` may be of either type. You can compare it and send messages to it, but you cannot read its fields.",
   },
   "argument-count": {
-    title: "A definition, constructor or action is given too many or too few arguments",
-    explanation: "The message shows the parameters that it takes.",
+    title: "Wrong number of arguments to a definition, constructor or action",
+    explanation: "The error message lists the expected parameters.",
   },
   assumption: {
     title: "An assumption about the parameters is false",
     explanation:
-      "`assume N > 1` states for which parameters the model means anything. Change the parameters (`--set N=3`) or the assumption.",
+      "`assume N > 1` states the parameter values for which the model is meaningful. Change the parameters (`--set N=3`) or the assumption.",
   },
   "constant-expected": {
-    title: "A size must be known before exploring",
+    title: "Expected a constant expression",
     explanation:
-      "Ranges, capacities, numbers of processes, budgets and assumptions are arithmetic over parameters: they can't depend on the state.",
+      "Ranges, capacities, process counts, fault budgets and assumptions are evaluated before the search starts. They may use arithmetic on parameters, but cannot depend on the state.",
   },
   "correct-under-crashes": {
-    title: "`correct` is no state formula under crashes",
+    title: "`correct` is not a state formula when processes can crash",
     explanation:
-      "A process is correct when it never crashes, or stays up for ever from some point on; no single state shows that. Say `up(p)` in an invariant, `◇ □ up(p)` in a property.",
+      "A process is correct if it never crashes, or eventually stays up forever. That cannot be determined from a single state. Use `up(p)` in an invariant, or `◇ □ up(p)` in a temporal property.",
   },
   "cyclic-use": {
-    title: "A file uses itself",
+    title: "Circular `use`",
     explanation:
-      "`use` brings in theories and models of another file; a chain of `use`s can't lead back to where it started.",
+      "`use` imports the theories and models of another file. A file cannot import itself, directly or through other files.",
   },
   "duplicate-name": {
     title: "A name is declared twice",
     explanation:
-      "Names are unique where they are visible: state, parameters, defines and members in the model; fields and defines in a process; fields in a record.",
+      "Names must be unique within their scope: variables, parameters, definitions and members in a model; fields and definitions in a process; fields in a record.",
   },
   "empty-type": {
     title: "A type has no values",
     explanation:
-      "A range such as 1..N with N = 0 is empty: there would be nothing to store. Usually a parameter has the wrong value.",
+      "A range such as 1..N is empty when N = 0, so a variable of that type could not hold any value. The usual cause is a wrong parameter value.",
   },
   "fault-on-set": {
-    title: "Loss or duplication where what was sent stays sent",
+    title: "A loss or duplication fault applies to a `network set`",
     explanation:
-      "On a `network set` nothing that was sent ever goes away: `sent(…)` is true of it for good. It never has to arrive, and it may arrive again and again, so that there is nothing to lose or to double. Leave the fault out, name other messages in it, or let these travel on another network.\n\n    network unordered capacity 4 overflow block\n    fault loss { total: 1 }",
+      "A `network set` keeps every message forever, so `sent(…)` stays true once a message is sent. A message may already be delivered any number of times or never, so loss and duplication would add nothing. Remove the fault, restrict it to other messages, or carry these messages on another network.\n\n    network unordered capacity 4 overflow block\n    fault loss { total: 1 }",
   },
   "field-storage": {
-    title: "A field is declared in a place where it can't stand",
-    explanation: "The model has `state` and `ghost`; a process has `durable`, `volatile`, `shared` and `ghost` fields.",
+    title: "This kind of variable cannot be declared here",
+    explanation:
+      "A model declares `state` and `ghost` variables. A process declares `durable`, `volatile`, `shared` and `ghost` fields.",
   },
   "ghost-read": {
-    title: "Code reads a ghost",
+    title: "Code reads a ghost variable",
     explanation:
-      "Ghosts remember for properties. If an action could read one, the protocol would depend on what no implementation has. Only ghosts and properties read ghosts.",
+      "Ghost variables record history for use in properties, and do not exist in an implementation. If an action could read one, the protocol could not be implemented. Only properties and other ghosts may read a ghost.",
   },
   "goto-outside-task": {
     title: "`goto` outside a task",
-    explanation: "Only the steps of a `task` have places to go to.",
+    explanation: "`goto` jumps to a step of a `task`, so it is allowed only inside a task.",
   },
   handshake: {
-    title: "A handshake is used like a message in flight",
+    title: "A handshake is used as if it were an asynchronous message",
     explanation:
-      "On a network of `capacity 0` the step that sends ends with the receiver's handler. So a step has one such message, to one receiver, and its handler answers in a step of its own. The step is the sender's: fairness, `enabled`, `taken` and scenarios name the action that sends. Code and logs can't be held against such a model: their steps are those of one node.",
+      "On a network with `capacity 0`, the receiver's handler runs at the end of the step that sends the message. A step can therefore send only one such message, to one receiver, and any reply must be sent in a separate step. The step belongs to the sender, so fairness, `enabled`, `taken` and scenarios must name the sending action. Code and logs cannot be checked against such a model, because each of their steps involves only one node.",
   },
   "in-flight-read": {
     title: "Code inspects the network",
@@ -80,214 +81,217 @@ export const rulesOfMeaning = {
       "No process can see which messages are in flight, so `inFlight` is not allowed in guards, statements, initial values or parameters, nor in a define that they use. Use it in invariants, temporal properties, `reachable`, `terminal`, `constraint`, mappings and scenarios. In code, keep what the process has sent and received in a field.",
   },
   "inbox-outside-round": {
-    title: "Rounds and handlers are mixed up",
+    title: "Round handlers and message handlers are mixed",
     explanation:
-      "On a synchronous network, messages of the last round are read from `inbox(M)` in `on round k { … }`. On all other networks they arrive one by one: `on M from p { … }`.",
+      "On a synchronous network, read the previous round's messages with `inbox(M)` inside `on round k { … }`. On all other networks, messages are delivered one at a time to handlers: `on M from p { … }`.",
   },
   "initial-order": {
-    title: "An initial value depends on something that has none yet",
+    title: "An initializer reads a variable that is not initialized yet",
     explanation:
-      "State gets its value first, then durable and shared fields, then volatile ones, then ghosts, each in the order of declaration. An initialiser reads what comes earlier.",
+      "`state` variables are initialized first, then durable and shared fields, then volatile fields, then ghosts, each group in declaration order. An initializer may read only variables that come earlier in this order.",
   },
   "large-set": {
-    title: "A set of a large type needs a maximal size",
+    title: "A set over a large type needs a maximum size",
     explanation:
-      "A set of up to 128 possible items is stored as bits. Above that, say how many it holds at most:\n\n    state seen: Set<Message, 4> = {}",
+      "A set with up to 128 possible elements is stored as a bit set. For a larger element type, declare the maximum number of elements:\n\n    state seen: Set<Message, 4> = {}",
   },
   "match-cases": {
-    title: "A match leaves out a case or repeats one",
+    title: "A `match` is not exhaustive, or has an unreachable arm",
     explanation:
-      "Every value needs an arm, and every arm a value: the first pattern that fits counts. `_` fits everything.",
+      "Every value must match an arm, and every arm must be reachable. The first matching pattern is used, and `_` matches any value.",
   },
   "missing-field": {
-    title: "A message lacks fields",
-    explanation: "Every field of a message gets a value; `send Vote { term }` is short for `send Vote { term: term }`.",
+    title: "A message is missing fields",
+    explanation:
+      "Every field of a message needs a value. `send Vote { term }` is short for `send Vote { term: term }`.",
   },
   "missing-initial": {
     title: "A field has no initial value",
     explanation:
-      "Write `= e`, or `in S` to start with any value of a set. Only the state symbols of a theory have none.",
+      "Write `= e`, or `in S` to start with any element of a set. Only the state symbols of a theory are declared without an initial value.",
   },
   "missing-symbol": {
-    title: "`satisfies` or `refines` leaves out what something is",
+    title: "A `satisfies` or `refines` mapping is incomplete",
     explanation:
-      "A model satisfies a theory by saying what each of its types and state symbols is in the model, and refines another model by saying what each of its variables is: `with { x = …, Process.field = … }`.",
+      "`satisfies` must map every type and state symbol of the theory, and `refines` must map every variable of the other model: `with { x = …, Process.field = … }`.",
   },
   "network-carries": {
-    title: "It is not clear which network carries a message",
+    title: "A message is not assigned to exactly one network",
     explanation:
-      "Each message travels on one network. With several networks, all but one say what they `carries`; the last takes the rest.",
+      "Each message type is carried by one network. If there are several networks, all but one must list their messages with `carries`; the remaining network carries the rest.",
   },
   "no-self": {
-    title: "Something of a process stands outside one",
+    title: "A process-only construct is used outside a process",
     explanation:
-      "`self`, messages, handlers and tasks belong to a process. Actions at the model's level have no process of their own.",
+      "`self`, messages, handlers and tasks can be used only inside a process. Top-level actions do not belong to any process.",
   },
   "not-assignable": {
-    title: "Something that is no variable is assigned",
+    title: "Invalid assignment target",
     explanation:
-      "Variables, fields and their parts can be assigned. `let` names a value, parameters and constants stay what they are, timers are started and stopped.",
+      "Only variables, fields and their components can be assigned. `let` bindings, parameters and constants are immutable. Timers are changed with `start` and `stop`.",
   },
   "not-callable": {
-    title: "Something is called that is no function",
-    explanation: "Defines, constructors with arguments and built-in functions can be called.",
+    title: "The called value is not a function",
+    explanation: "Only definitions, constructors with arguments and built-in functions can be called.",
   },
   "old-outside-step": {
-    title: "`old` where there is no step",
+    title: "`old` is used outside a step",
     explanation:
-      "`old(e)` is the value of e before the step. An invariant or a define about one state has no step; write a `step invariant`.",
+      "`old(e)` is the value of e before the step. An invariant or a definition refers to a single state, so it has no previous value. Use a `step invariant` instead.",
   },
   "parameter-range": {
-    title: "A parameter has a value that it can't have",
+    title: "Invalid parameter value",
     explanation:
-      "A parameter's declared type, or the kind of its default, says which values it takes: `param N: 1..9 = 3`.",
+      "A parameter accepts the values of its declared type, or of the type of its default value: `param N: 1..9 = 3`.",
   },
   "private-field": {
-    title: "Code looks into another process",
+    title: "Code accesses a field of another process",
     explanation:
-      "In a distributed system a process knows its own fields and what it is told. Send the value in a message; if the processes do share memory, write `shared` in place of `durable` or `volatile` (a shared field survives a crash), or `shared task` in place of `task`. Properties and ghosts may read everything.",
+      "In a distributed system, a process can see only its own fields and the messages that it receives. Send the value in a message. If the processes do share memory, write `shared` instead of `durable` or `volatile` (a shared field survives a crash), or `shared task` instead of `task`. Properties and ghosts may read any field.",
   },
   "property-form": {
-    title: "A property is declared in a form that does not exist",
+    title: "This kind of property cannot be declared here",
     explanation:
-      "Theories have `axiom` and `step axiom`; models have `invariant`, `step invariant`, `property`, `reachable` and `possible`.",
+      "A theory declares `axiom` and `step axiom`. A model declares `invariant`, `step invariant`, `property`, `reachable` and `possible`.",
   },
   recursion: {
-    title: "Something is defined by itself",
+    title: "Recursive definition",
     explanation:
-      "Types, defines and procedures do not recurse: everything is finite. Use a bounded sequence, a quantifier or `for`.",
+      "Types, definitions and procedures cannot be recursive, which keeps everything finite. Use a bounded sequence, a quantifier or a `for` loop.",
   },
   refinement: {
-    title: "A model can't be refined like this",
+    title: "Invalid refinement",
     explanation:
-      "`refines Other with { … }` says what each variable of Other is in the states of this model. Other has states and actions, but no messages, tasks or faults: nobody could say what those are. Its processes are processes of this model, as many of them.\n\n    refines TCommit with { ResourceManager.vote = vote }",
+      "`refines Other with { … }` defines each variable of Other in terms of this model's state. Other may have variables and actions, but no messages, tasks or faults, because the mapping could not define their state. Each of its process types must also exist in this model, with the same number of members.\n\n    refines TCommit with { ResourceManager.vote = vote }",
   },
   "reply-outside-handler": {
-    title: "`reply` without a message to reply to",
-    explanation: "`reply M { … }` sends to the sender of the message whose handler it stands in.",
+    title: "`reply` outside a message handler",
+    explanation:
+      "`reply M { … }` sends a message to the sender of the message being handled, so it is allowed only inside a handler.",
   },
   "restart-guard": {
     title: "`on restart` has a guard",
     explanation:
-      "What happens at a restart happens at every restart; use `if` in its body. Neither it nor `on round` has a `bound`: the fault and the network say how many there are.",
+      "`on restart` runs at every restart; use `if` in its body for conditional effects. Neither `on restart` nor `on round` can have a `bound`, because the fault budget and the network already limit how often they run.",
   },
   "return-value": {
-    title: "`return` where it has no meaning",
+    title: "Invalid `return`",
     explanation:
-      "Operations of objects return values. Procedures and actions may end early with a bare `return`; a step of a task ends with `goto`.",
+      "Only the operations of an object return a value. Procedures and actions may exit early with a bare `return`. A step of a task exits with `goto`.",
   },
   "sent-needs-set": {
-    title: "`sent` asks a network that forgets",
+    title: "`sent` requires a `network set`",
     explanation:
-      "Only a `network set` keeps everything that was ever sent. On any network, a property can ask what is in it now with `inFlight`, which takes the same patterns. To remember what was sent earlier, use a ghost.\n\n    invariant Fresh: not inFlight(Invalidate to cache) => cache.value = db.value",
+      "Only a `network set` keeps every message that was ever sent. On any network, a property can test for messages that are currently in flight with `inFlight`, which takes the same patterns. To record what was sent earlier, use a ghost variable.\n\n    invariant Fresh: not inFlight(Invalidate to cache) => cache.value = db.value",
   },
   "shadowed-name": {
-    title: "A name is given a second meaning",
+    title: "A name shadows another declaration",
     explanation:
-      "A local name that hides a field or a define is a trap for readers. Nothing is shadowed in this language.",
+      "A local name that hides a field or a definition is easy to misread, so the language does not allow shadowing. Choose another name.",
   },
   "state-size": {
-    title: "A variable is too large for every state to hold it",
+    title: "A variable is too large",
     explanation:
-      "All that a type allows has its place in every state: `Seq<0..9, 1000000>` is a million numbers in each of them. Types that are that large are mostly a slip; a model with a few of everything finds the same mistakes.\n\n    state log: Seq<Entry, 4> = []",
+      "Every state reserves space for the largest value of each variable's type, so `Seq<0..9, 1000000>` adds a million numbers to every state. Such a large type is usually unintended, and a small model tends to find the same bugs.\n\n    state log: Seq<Entry, 4> = []",
   },
   "statement-expected": {
-    title: "An expression stands where a statement should",
-    explanation: "A statement has an effect: an assignment, a message, a procedure's call.",
+    title: "Expected a statement, found an expression",
+    explanation: "A statement must have an effect, such as an assignment, a `send` or a procedure call.",
   },
   "taken-position": {
-    title: "`taken` stands where steps that change nothing would matter",
+    title: "This use of `taken` is not invariant under stuttering",
     explanation:
-      "A behaviour may pause: a step that changes nothing can be put in anywhere, and no property may notice. So `taken` is said where such a step makes no difference.\n\n    ◇ (taken(commit) ∧ ready)      // once, such a step is taken\n    □ (taken(commit) → ready)      // whenever it is taken\n    waiting until taken(commit)",
+      "A stuttering step, which changes nothing, may be inserted anywhere in a behaviour, and must not affect whether a property holds. `taken` is therefore allowed only in forms where stuttering makes no difference.\n\n    ◇ (taken(commit) ∧ ready)      // such a step is eventually taken\n    □ (taken(commit) → ready)      // whenever it is taken\n    waiting until taken(commit)",
   },
   object: {
-    title: "An object is no sequential specification that can be run",
+    title: "An object is not an executable sequential specification",
     explanation:
-      "An `object` says what clients believe they use. Each operation has one outcome, which depends on the object's fields and on its arguments only; `require` says that it can't be done now. In a model, its ranges and capacities have to be small.\n\n    history ops: Queue by Client with { Capacity = 2 }",
+      "An `object` specifies the behaviour that clients expect. Each operation must be deterministic and depend only on the object's fields and its own arguments; `require` states when the operation is possible. When an object is used in a model, its ranges and capacities must be small.\n\n    history ops: Queue by Client with { Capacity = 2 }",
   },
   temporal: {
-    title: "A formula about behaviours stands where one about states should",
+    title: "A temporal formula is used where a state formula is expected",
     explanation:
-      "`□`, `◇`, `⇝`, `until` and `taken` speak about whole behaviours: write them in a `property`, or in an `axiom` of a theory. An invariant is a formula about one state and needs no `□`.",
+      "`□`, `◇`, `⇝`, `until` and `taken` describe whole behaviours, so use them in a `property`, or in an `axiom` of a theory. An invariant is a formula about a single state and needs no `□`.",
   },
   "temporal-size": {
-    title: "A formula about behaviours would have to be repeated too often",
+    title: "A temporal formula expands to too many instances",
     explanation:
-      "A quantifier over a temporal formula is written out for every value, and so is `for each`. That is meant for members, small ranges and variants.\n\n    property Answered: ∀ c ∈ Client: □ (c.waiting → ◇ ¬c.waiting)",
+      "A quantifier over a temporal formula is expanded into one copy for each value, and so is `for each`. Quantify only over process members, small ranges and variants.\n\n    property Answered: ∀ c ∈ Client: □ (c.waiting → ◇ ¬c.waiting)",
   },
   "too-many-members": {
-    title: "A process kind or a type has too many members",
-    explanation: "Exhaustive exploration is for small numbers of processes; most mistakes show with two to five.",
+    title: "A process type or symmetric type has too many members",
+    explanation: "Exhaustive search is practical only with a few processes. Most bugs appear with two to five.",
   },
   "type-arguments": {
-    title: "A type has the wrong arguments",
-    explanation: "`Set<T>`, `Set<T, max>`, `Map<K, V>`, `Seq<T, max>`, `Bag<T, max>`, `Option<T>`.",
+    title: "Wrong type arguments",
+    explanation:
+      "The generic types are `Set<T>`, `Set<T, max>`, `Map<K, V>`, `Seq<T, max>`, `Bag<T, max>` and `Option<T>`.",
   },
   "type-mismatch": {
-    title: "Two types do not fit",
+    title: "Mismatched types",
     explanation:
-      "Every expression has a type, inferred from what it is made of. The two sides of an operator, and a place and what is stored in it, must agree; ranges of integers may differ and are checked when a value is stored.",
+      "The type of every expression is inferred from its parts. The two operands of an operator must have compatible types, and so must a variable and the value assigned to it. Integer ranges may differ; they are checked when a value is stored.",
   },
   "uncounted-values": {
-    title: "The values of a type cannot be gone through",
+    title: "The values of a type cannot be enumerated",
     explanation:
-      "The compiled engine goes through the values of a type by number. Where a type has few values but its parts have very many, it has no numbers for them: `exists x in T`, where T is a set of at most one out of all sets of forty. Name the values that are meant, or use `--engine interpreter`.\n\n    pick one in { s for s in subsets(Node) where len(s) = 2 }",
+      "The compiled engine enumerates a type by numbering its values. It cannot number a type that has few values but whose components have very many. An example is `exists x in T`, where T is a set of at most one subset of a 40-element type. Write the set of values that you need explicitly, or use `--engine interpreter`.\n\n    pick one in { s for s in subsets(Node) where len(s) = 2 }",
   },
   unfair: {
-    title: "A fault is called fair",
+    title: "A fault is declared fair",
     explanation:
-      "Nobody owes a crash, a loss, a partition or a pause: behaviours without them are behaviours, too. Steps that end a fault may be fair.\n\n    fair weak restart, heal\n    fair strong deliver Vote for each from, to",
+      "A crash, message loss, partition or pause is never required to happen, so it cannot be fair: behaviours without faults are valid too. Steps that recover from a fault may be fair.\n\n    fair weak restart, heal\n    fair strong deliver Vote for each from, to",
   },
   "unbounded-integer": {
-    title: "What is stored would hold integers without bounds",
+    title: "An unbounded integer is stored in the state",
     explanation:
-      "`Int` is for parameters of defines and procedures: their values are only passed on. A variable or a message says how far its integers go, `state count: 0..9 = 0`, so that the search has an end; what leaves the range is an error with a trace.",
+      "`Int` is meant for the parameters of definitions and procedures, whose values are never stored. Variables and message fields need a range, as in `state count: 0..9 = 0`, so that the state space is finite. Storing a value outside the range is reported as an error, with a trace.",
   },
   "unhandled-message": {
-    title: "A message is sent that its receiver has no handler for",
+    title: "The receiver has no handler for a message",
     explanation:
-      "It would lie in the network for ever. A handler whose guard is false is different: the message waits until it holds.",
+      "The message would stay in the network forever. A handler whose guard is false is not an error: the message waits until the guard holds.",
   },
   "unknown-action": {
-    title: "An action does not exist",
+    title: "Unknown action",
     explanation:
-      "Actions are named `timeout`, `Server.timeout`, `Server.on Vote`; faults and time by what they do: `crash`, `restart`, `heal`, `tick`.",
+      "Refer to an action as `timeout`, `Server.timeout` or `Server.on Vote`. Fault and time steps are named `crash`, `restart`, `heal`, `tick` and so on.",
   },
   "unknown-case": {
     title: "A type has no such case",
-    explanation: "The message lists the cases that the type has.",
+    explanation: "The error message lists the cases of the type.",
   },
   "unknown-fault": {
-    title: "A fault does not exist",
+    title: "Unknown fault",
     explanation: "The faults are crash, restart, loss, duplication, partition, pause, drift and byzantine.",
   },
   "unknown-field": {
     title: "A record, message or process has no such field",
-    explanation: "The message lists the fields that it has.",
+    explanation: "The error message lists the available fields.",
   },
   "unknown-name": {
-    title: "A name is not declared",
+    title: "Unknown name",
     explanation:
-      "Names are declared before or after their use, in the same file or in one that it uses; fields of a process are visible in its own code.",
+      "A name must be declared in the same file, before or after its use, or in a file imported with `use`. The fields of a process are in scope in that process's code.",
   },
   family: {
-    title: "The members of a family can't be listed",
+    title: "The configurations of a check family cannot be enumerated",
     explanation:
-      "`check NAME for p in S where P { } expect …` runs once for each value of the parameter p. S and P are about parameters, and a set depends only on those to its left. There is one member at least, and 100,000 choices at most.",
+      "`check NAME for p in S where P { } expect …` runs once for each value of the parameter p. S and P may refer only to parameters, and each set may depend only on the parameters to its left. A family must have at least one member and at most 100,000 combinations of values.",
   },
   "unknown-parameter": {
-    title: "A parameter or a fault's setting does not exist",
+    title: "Unknown parameter or fault setting",
     explanation:
-      "`--set N=5` sets a `param` of the model, `--fault crash.total=1` a budget: of, atOnce, total, who, forges, restart.",
+      "`--set N=5` sets a `param` of the model, and `--fault crash.total=1` changes a fault budget. The fault settings are of, atOnce, total, who, forges and restart.",
   },
   unordered: {
-    title: "Interchangeable members are told apart",
+    title: "An expression breaks the symmetry of interchangeable members",
     explanation:
-      "The members of a process or symmetric type are interchangeable unless it is declared `ordered`: naming one of them, comparing them or asking for their numbers would break that silently.\n\n    process Node as n[0..N-1] ordered { … }",
+      "The members of a process type or symmetric type are interchangeable unless the type is declared `ordered`. Naming a specific member, comparing members by order or using their indices would silently break that symmetry.\n\n    process Node as n[0..N-1] ordered { … }",
   },
   variant: {
-    title: "A variant changes what is not there, or does not say that it changes something",
+    title: "A variant changes a declaration that does not exist, or does not mark a change",
     explanation:
-      '`model B from A` has all that A has, but for its checks and runs. What it changes is marked; what is new is written as always. A process is opened again without `as`.\n\n    model B from A\n    process Server {\n      replace volatile votedFor: Option<Server> = None\n      remove apply because "there is no state machine here"\n    }',
+      '`model B from A` inherits all declarations of A except its checks and runs. Mark changes with `replace` or `remove`, and write new declarations as usual. To change a process, reopen it without `as`.\n\n    model B from A\n    process Server {\n      replace volatile votedFor: Option<Server> = None\n      remove apply because "there is no state machine here"\n    }',
   },
 } as const satisfies Record<string, Rule>;

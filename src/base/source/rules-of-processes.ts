@@ -1,25 +1,25 @@
-/** Rules about nodes that run as processes: their addresses, data folders and traces. */
+/** Diagnostic rules for nodes that run as operating system processes: addresses, data folders, keys and traces. */
 import type { Rule } from "./rule.ts";
 
 export const rulesOfProcesses = {
   "unusable-address": {
-    title: "A node can't listen at its address",
+    title: "A node cannot listen on its address",
     explanation:
-      "Each node listens at the address that `--peers` gives it. Another program may have it, perhaps a node that was not stopped.\n\n    check node ./my-lock --node 1 --peers :7001,:7002,:7003 --data one\n\n`:7001` is port 7001 of this machine.",
+      "Each node listens on the address given for it in `--peers`. Another program may be using that address, perhaps a node that is still running.\n\n    check node ./my-lock --node 1 --peers :7001,:7002,:7003 --data one\n\n`:7001` means port 7001 on this machine.",
   },
   "unusable-data": {
-    title: "A node can't go on with this data folder",
+    title: "A node cannot use this data folder",
     explanation:
-      "A node keeps in its folder what it has promised not to forget. It does not start with the folder of another node, of another system, or with a log of which a part was damaged after it was written: it would break its promises without knowing. The end of a log that was torn by a crash is no damage: nobody relies on it, and it is cut off.",
+      "A node stores its durable state in its data folder. It refuses to start if the folder belongs to another node or another cluster, or if part of the log was corrupted after it was written, because it could then silently break the protocol's guarantees. A torn write at the end of the log after a crash is not corruption: nothing depends on it, so it is truncated.",
   },
   "unusable-key": {
-    title: "The key of a system can't be used",
+    title: "The cluster key cannot be used",
     explanation:
-      "The nodes and clients of one system let in only who knows the same key: the bytes of a file, 32 of them at least. Whoever can read it is let in, so it is refused when other users of the machine can.\n\n    chmod 600 data/key\n\nA file that is not there is made.",
+      "The nodes and clients of a cluster authenticate with a shared key, which is the content of a file of at least 32 bytes. Any user who can read the file can connect, so it is rejected if other users of the machine can read it.\n\n    chmod 600 data/key\n\nIf the file does not exist, it is created.",
   },
   "unusable-trace": {
-    title: "A trace can't be written, continued or joined with others",
+    title: "A trace cannot be written, resumed or merged",
     explanation:
-      "The trace of a node that comes back goes on in the file that it had before, so it must be a trace of the same node. `merge` joins traces of the same system that have vector clocks, one of each node, and at most one with operations.",
+      "A restarted node appends to its existing trace file, so that file must be a trace of the same node. `merge` combines traces of the same cluster that have vector clocks: one for each node, and at most one with client operations.",
   },
 } as const satisfies Record<string, Rule>;

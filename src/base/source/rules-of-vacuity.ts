@@ -1,40 +1,43 @@
-/** Rules for what holds and says less than it seems to: warnings, which `--strict` makes fail. */
+/**
+ * Diagnostic rules for vacuity: results that hold but prove less than they appear to. These are warnings, and fail the
+ * check only under `--strict`.
+ */
 import type { Rule } from "./rule.ts";
 
 export const rulesOfVacuity = {
   "never-enabled": {
     title: "An action is never enabled",
     explanation:
-      "All states were visited, and in none of them could it be taken: its guard is too strong, or nothing leads to where it holds. Whatever the properties say about it, they were never asked. Where that is meant, let the model claim it:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)",
+      "The search visited every state, and the action was not enabled in any of them. Either its guard is too strong, or no state that satisfies it is reachable. The properties were therefore never tested against this action. If that is intended, state it in the model:\n\n    invariant NeverAborts: not enabled(Coordinator.abort)",
   },
   "never-received": {
     title: "A message is never received",
     explanation:
-      "All states were visited, and no handler ever took such a message: it is never sent, is lost or blocked before it arrives, or the guards of its handlers never hold while it is there.",
+      "The search visited every state, and no handler ever received a message of this type. Either it is never sent, it is always lost or blocked before delivery, or no handler's guard holds while it is in flight.",
   },
   "unused-fault": {
-    title: "The budget of a fault is never used",
+    title: "A fault never occurs",
     explanation:
-      "The verdict says that it holds with this fault, and the fault never happened: there is nobody whom it could befall, or nothing is ever in flight that could be lost.\n\n    fault loss { total: 1, of: Heartbeat }      // and no Heartbeat is ever sent",
+      "The verdict says that the properties hold with this fault, but the fault never occurred in the search. For example, there is no process that it can affect, or no matching message is ever in flight.\n\n    fault loss { total: 1, of: Heartbeat }      // and no Heartbeat is ever sent",
   },
   "no-choice": {
     title: "A `pick` never has a choice",
     explanation:
-      "Each time that it was come to, there was one way on. A `where` that is too strong leaves behaviours out without a word. A `let` says that there is one value:\n\n    pick leader in Node where leader.role = Leader\n\nWhat parameters alone decide is not told.",
+      "Every time this `pick` was executed, there was only one possible choice. A `where` clause that is too strong silently excludes behaviours. If a single value is intended, use `let`.\n\n    pick leader in Node where leader.role = Leader\n\nA `pick` whose choices depend only on parameters is not reported.",
   },
   "empty-implication": {
-    title: "What an implication is about never holds",
+    title: "The premise of an implication is never true",
     explanation:
-      "`A => B` is true wherever A is false. A was false everywhere, for all values of the names in it, so the property would hold with any B.\n\n    invariant Safe: forall p in Node: p.role = Leader => p.log = committed      // and nobody ever leads",
+      "`A => B` is true whenever A is false. A was false in every state, for all values of its variables, so the property would hold for any B.\n\n    invariant Safe: forall p in Node: p.role = Leader => p.log = committed      // and no node ever becomes leader",
   },
   "held-up": {
-    title: "A property holds only because bounds cut fair steps",
+    title: "A property holds only because a bound cuts off fair steps",
     explanation:
-      "Behaviours that would violate it stay where a fair step is enabled that a bound or a constraint has cut, so none of them counts as fair. With other bounds they may be. Raise the bound, or see to it that something else is fair there.",
+      "The behaviours that would violate the property stay in states where a fair step is enabled but is cut off by a bound or constraint, so none of them counts as fair. With different bounds they might. Raise the bound, or make sure that another fair step is possible in those states.",
   },
   unchanged: {
-    title: "A variant replaces something by what the base says too",
+    title: "A variant's replacement is identical to the base declaration",
     explanation:
-      "Nothing is changed, so the line can go. Or the change was forgotten, or the base has changed meanwhile:\n\n    model B from A\n    replace define limit = 3      // and A says the same",
+      "The replacement changes nothing, so you can remove it. It may also mean that the intended change is missing, or that the base model has since changed:\n\n    model B from A\n    replace define limit = 3      // the same as in A",
   },
 } as const satisfies Record<string, Rule>;

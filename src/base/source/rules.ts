@@ -1,6 +1,6 @@
 /**
- * Every rule that a diagnostic can name, with what `explain RULE` says about it. Ids are readable words, stable between
- * versions: people search for them and scripts match them.
+ * The registry of all diagnostic rules, with the text that `explain RULE` prints. Rule ids are readable words and must
+ * stay stable across versions, because users search for them and scripts match them.
  */
 import type { Rule } from "./rule.ts";
 import { rulesOfCode } from "./rules-of-code.ts";
@@ -11,7 +11,7 @@ import { rulesOfVacuity } from "./rules-of-vacuity.ts";
 
 export type RuleId = keyof typeof rules;
 
-/** Mistakes of sizes, which make everything that uses the type look wrong too. */
+/** Rules for invalid type sizes. Such an error causes follow-on errors wherever the type is used. */
 export const mistakesOfSize: readonly RuleId[] = ["empty-type", "too-many-members"];
 
 export const rules = {
@@ -21,201 +21,203 @@ export const rules = {
   ...rulesOfProcesses,
   ...rulesOfCode,
   syntax: {
-    title: "The text does not follow the grammar",
-    explanation: "The parser met a word or a sign that can't stand here. The message says which ones can.",
+    title: "Syntax error",
+    explanation:
+      "The parser found a word or symbol that is not allowed at this position. The error message lists what was expected.",
   },
   deprecated: {
-    title: "A form of an earlier release",
+    title: "Deprecated syntax",
     explanation:
-      "It still has the meaning that it had, and the warning changes the exit code only under `--strict`. `fmt --write` rewrites it to today's syntax. docs/deprecated.md lists all such forms.\n\n    liveness axiom Done: ◇ done     // deprecated\n    axiom Done: ◇ done",
+      "This syntax is from an earlier release and still has the same meaning. The warning affects the exit code only under `--strict`. `fmt --write` converts it to the current syntax. docs/deprecated.md lists all deprecated forms.\n\n    liveness axiom Done: ◇ done     // deprecated\n    axiom Done: ◇ done",
   },
   "operator-order": {
-    title: "An operator stands where it needs parentheses",
+    title: "An operator needs parentheses here",
     explanation:
-      "`not`, `always` and `eventually` bind more loosely than comparisons and arithmetic, so they can't follow them directly.\n\n    a = not b          // no\n    a = (not b)        // yes",
+      "`not`, `always` and `eventually` have lower precedence than comparison and arithmetic operators, so they cannot directly follow one.\n\n    a = not b          // no\n    a = (not b)        // yes",
   },
   "operator-chain": {
-    title: "An operator is chained that can't be",
+    title: "These operators cannot be chained",
     explanation:
-      "`a < b < c`, `a = b = c` and `a => b <=> c` mean different things in different languages, so they mean nothing here. Write both comparisons, or parentheses.\n\n    0 < x and x < N\n    (p <=> q) <=> r\n    (always p) => (q leadsto r)",
+      "`a < b < c`, `a = b = c` and `a => b <=> c` mean different things in different languages, so they are not allowed. Write both comparisons, or add parentheses.\n\n    0 < x and x < N\n    (p <=> q) <=> r\n    (always p) => (q leadsto r)",
   },
   "misleading-layout": {
-    title: "The lines suggest another grouping than the one that is meant",
+    title: "The indentation suggests a different grouping than the one parsed",
     explanation:
-      "A list of `∧` or `∨` has its signs below each other; each item is read as if in parentheses, and stands right of its sign. Elsewhere, an operator that begins a line continues all that stands right of it above.\n\n    ∧ ∀ p ∈ Node: p.x > 0     // two items\n    ∧ done → x = 1\n\n    ∀ p ∈ Node:               // one formula with a list in it\n      ∧ p.x > 0\n      ∧ done → x = 1\n\nTo continue a list as a whole, put it in parentheses.",
+      "In a bulleted list, the `∧` or `∨` bullets are aligned in one column. Each item must be indented to the right of its bullet, and is parsed as if in parentheses. Outside a list, an operator at the start of a line continues everything above it that is indented further.\n\n    ∧ ∀ p ∈ Node: p.x > 0     // two items\n    ∧ done → x = 1\n\n    ∀ p ∈ Node:               // one formula that contains a list\n      ∧ p.x > 0\n      ∧ done → x = 1\n\nTo use a whole list as an operand, put it in parentheses.",
   },
   "open-string": {
-    title: "A string is not closed",
-    explanation: 'A string ends on the line on which it starts.\n\n    cites "Gray & Lamport, TODS 2006"',
+    title: "Unterminated string",
+    explanation: 'A string must end on the line where it starts.\n\n    cites "Gray & Lamport, TODS 2006"',
   },
   escape: {
-    title: "An unknown escape in a string",
-    explanation: 'Strings know \\" for a quote, \\\\ for a backslash, \\n for a new line and \\t for a tab.',
+    title: "Unknown escape sequence in a string",
+    explanation: 'The escape sequences are \\" for a quote, \\\\ for a backslash, \\n for a newline and \\t for a tab.',
   },
   "number-size": {
     title: "A number is too large",
-    explanation: "Integers are exact up to 9007199254740991; the types of a model are finite and far smaller.",
+    explanation: "Integers are exact up to 9007199254740991. The integer ranges in a model should be far smaller.",
   },
   "foreign-sign": {
-    title: "A sign of another language",
+    title: "An operator or symbol from another language",
     explanation:
-      "The sign is from another language or notation. It was read as what was meant, so that the rest of the file could be checked; write it as the hint says.\n\n    x = 1 && y = 2     // no\n    x = 1 and y = 2    // yes, and so is x = 1 ∧ y = 2",
+      "The symbol comes from another language or notation. The parser assumed the intended meaning so that it could check the rest of the file. Replace it as the hint suggests.\n\n    x = 1 && y = 2     // no\n    x = 1 and y = 2    // yes, and so is x = 1 ∧ y = 2",
   },
   "angle-equals": {
-    title: "`>=` where a type ends and a value starts",
+    title: "`>=` between a type and a value",
     explanation:
-      "`>=` is one sign, so a type that ends in `>` needs a space before `=`.\n\n    state s: Set<P>= {}     // no\n    state s: Set<P> = {}    // yes",
+      "`>=` is a single token, so a type that ends in `>` needs a space before `=`.\n\n    state s: Set<P>= {}     // no\n    state s: Set<P> = {}    // yes",
   },
   "stray-character": {
-    title: "A character that means nothing",
-    explanation: "No word, sign, number or string starts with this character. Comments start with `//`.",
+    title: "Unexpected character",
+    explanation: "No name, operator, number or string starts with this character. Comments start with `//`.",
   },
   "hidden-character": {
-    title: "A character that can't be seen changes how the text looks",
+    title: "An invisible character changes how the text is displayed",
     explanation:
-      "Marks that turn the direction of writing, and line ends that only some editors show, can make a comment look like code and code like a comment (CVE-2021-42574). They are refused everywhere, also in comments and strings; and so are names with letters that have no shape.",
+      "Bidirectional control characters, and line separators that only some editors display, can make a comment look like code or code look like a comment (CVE-2021-42574). They are rejected everywhere, including in comments and strings. Names that contain invisible letters are rejected too.",
   },
   "look-alike": {
-    title: "Two names look the same, or one name mixes letters of two scripts that look the same",
+    title: "Two names look the same, or a name mixes look-alike letters from different scripts",
     explanation:
-      "A Cyrillic `х` and a Latin `x` are two names that nobody can tell apart, and a property may be about the other one. Which letters look alike is taken from Unicode's list of confusable characters (UTS #39), as far as they look like a letter or digit of ASCII. Letters of any alphabet are fine by themselves.",
+      "A Cyrillic `х` and a Latin `x` are different names that look identical, so a property could refer to the wrong one. The check uses Unicode's list of confusable characters (UTS #39), restricted to those that resemble an ASCII letter or digit. Names in any alphabet are otherwise allowed.",
   },
   unbalanced: {
-    title: "A bracket has no counterpart",
+    title: "Unmatched bracket",
     explanation:
-      "Every `(`, `[` and `{` needs its `)`, `]` or `}`. Which one is missing is guessed from the indentation: a declaration that starts no further right than the line of an open bracket is taken to stand outside of it.",
+      "Every `(`, `[` and `{` needs a matching `)`, `]` or `}`. The parser uses indentation to guess which one is missing: a declaration that is not indented further than the line of an open bracket is assumed to be outside that bracket.",
   },
   "too-deep": {
-    title: "The text nests too deeply",
-    explanation: "Brackets may nest 100 levels deep, expressions and statements 150. Give parts names with `define`.",
+    title: "Nesting is too deep",
+    explanation:
+      "Brackets may nest up to 100 levels, and expressions and statements up to 150. Use `define` to split the expression into named parts.",
   },
   "match-arrow": {
-    title: "An arm of a match has a colon",
+    title: "A `match` arm uses `:`, not an arrow",
     explanation:
-      "`=>` and `→` are implication, so the arms of a `match` have `:` between pattern and value.\n\n    match decided { Some(v): v in proposed, None: True }",
+      "`=>` and `→` mean implication, so a `match` arm separates its pattern and value with `:`.\n\n    match decided { Some(v): v in proposed, None: True }",
   },
   assignment: {
     title: "`=` compares, `:=` assigns",
     explanation:
-      "Statements assign with `:=`; `let` gives a new name its value with `=`.\n\n    let next = term + 1\n    term := next",
+      "Use `:=` to assign to a variable, and `=` to give a `let` binding its value.\n\n    let next = term + 1\n    term := next",
   },
   "mixed-braces": {
-    title: "Braces hold neither a set nor a record",
+    title: "Braces mix set elements and record fields",
     explanation:
-      "Braces with `name: value` in them are a record, braces with plain values a set; they can't be mixed. Only messages may name a field without a value.\n\n    { term: term, value: x }\n    {Follower, Candidate}",
+      "Braces that contain `name: value` pairs are a record, and braces that contain plain values are a set. The two forms cannot be mixed. Only a message may name a field without giving a value.\n\n    { term: term, value: x }\n    {Follower, Candidate}",
   },
   comprehension: {
-    title: "A comprehension has one value",
+    title: "A comprehension must have exactly one expression before `for`",
     explanation:
-      "What stands before `for` is the value of each element, and there is one.\n\n    { (p, q) for p in P, q in P where p != q }",
+      "The expression before `for` gives the value of each element. To combine several values, use a tuple.\n\n    { (p, q) for p in P, q in P where p != q }",
   },
   "file-size": {
     title: "The file is too large",
-    explanation: "Specifications are written by people: files above 4 million characters are refused.",
+    explanation: "A specification file is limited to 4 million characters.",
   },
   "no-verdict": {
-    title: "It was ended before there was a verdict",
+    title: "The run stopped before reaching a verdict",
     explanation:
-      "Time, memory or patience ran out while a model was read or made ready. `--max-time` counts from the start of each phase that needs it; fewer or smaller types make a model ready sooner.",
+      "The run reached its time or memory limit, or was interrupted, while the model was being loaded or compiled. `--max-time` applies separately to each phase that it limits. A model with fewer or smaller types compiles faster.",
   },
   "not-text": {
     title: "The file is not text",
-    explanation: "The file holds a zero byte, so it is a binary file. Specifications are UTF-8 text.",
+    explanation: "The file contains a zero byte, so it appears to be binary. Specifications must be UTF-8 text.",
   },
   "empty-file": {
     title: "The file is empty",
     explanation:
-      "A file holds at least one theory or model.\n\n    model Counter\n    state count: 0..3 = 0\n    action increment when count < 3 { count += 1 }",
+      "A file must contain at least one theory or model.\n\n    model Counter\n    state count: 0..3 = 0\n    action increment when count < 3 { count += 1 }",
   },
   usage: {
-    title: "The command line cannot be understood",
+    title: "Invalid command line",
     explanation:
-      "An option, its value or a setting is not one that exists.\n\n    check models/raft.spec --set Servers=5 --fault crash.total=1\n\n`check --help` lists all options.",
+      "An option, an option value or a setting was not recognized.\n\n    check models/raft.spec --set Servers=5 --fault crash.total=1\n\n`check --help` lists all options.",
   },
   "missing-file": {
     title: "A file or folder does not exist",
     explanation:
-      "Paths on the command line are relative to the folder in which it runs. A name such as `fmt` is a subcommand; `./fmt` is a file.",
+      "Paths on the command line are relative to the current directory. A name such as `fmt` is taken as a subcommand; write `./fmt` for a file with that name.",
   },
   "unreadable-file": {
     title: "A file cannot be read as text",
-    explanation: "A .spec file is UTF-8 text of 2 MB at most, a saved trace is JSON.",
+    explanation: "A .spec file must be UTF-8 text of at most 2 MB. A saved trace must be JSON.",
   },
   "no-specs": {
-    title: "A folder holds no .spec files",
-    explanation: "A folder on the command line means every file below it whose name ends in `.spec`.",
+    title: "A folder contains no .spec files",
+    explanation: "A folder on the command line stands for all `.spec` files in that folder and its subfolders.",
   },
   "unknown-configuration": {
-    title: "A configuration does not exist",
-    explanation: "`--config NAME` names one of the model's `check NAME { … }` declarations.",
+    title: "Unknown configuration",
+    explanation: "`--config NAME` must name one of the model's `check NAME { … }` declarations.",
   },
   "unknown-property": {
-    title: "A property does not exist",
+    title: "Unknown property",
     explanation:
-      "`--only NAME` names an invariant, step invariant or reachable of the model, or an axiom of a theory that it satisfies.",
+      "`--only NAME` must name an invariant, step invariant or `reachable` property of the model, or an axiom of a theory that the model satisfies.",
   },
   scenario: {
     title: "A scenario fails",
     explanation:
-      "A `run NAME { … }` follows the states that its steps can lead to. It fails when a step is not possible, when an `expect` does not hold in one of these states, or when `expect disabled` names a step that is possible.",
+      "A `run NAME { … }` scenario tracks all states that its steps can reach. It fails if a step is not enabled, if an `expect` is false in one of those states, or if `expect disabled` names a step that is enabled.",
   },
   "existing-file": {
-    title: "A file is there already",
+    title: "A file already exists",
     explanation: "`check new NAME` never overwrites a file.",
   },
   "log-line": {
-    title: "A line of a log cannot be read",
+    title: "Invalid line in a log",
     explanation:
-      "Logs are UTF-8 text, one record per line where the format is JSON Lines. The message says what is wrong with this line; what stands before it is checked all the same. A last line that is cut off is what a killed process leaves behind.",
+      "Logs must be UTF-8 text, with one record per line if the format is JSON Lines. The error message says what is wrong with this line; the lines before it are still checked. A truncated last line usually means that the process was killed.",
   },
   "history-event": {
-    title: "An event of a history does not fit those before it",
+    title: "A history event is inconsistent with earlier events",
     explanation:
-      'Each operation begins once and ends at most once, and a client without operation ids has one at a time. After an `info`, the client goes on under another name. The rule also reports a file that has two readings with different verdicts, such as timestamps that contradict the order of the lines; the hint names the option that chooses one. What stands before the event is checked all the same.\n\n    {"operation":"invoke","client":"c1","id":1,"call":{"kind":"get","key":"x"}}\n    {"operation":"ok","client":"c1","id":1,"result":{"kind":"value","value":null}}',
+      'Each operation is invoked once and completes at most once, and a client that does not use operation ids has only one operation in progress at a time. After an `info` event, the client must continue under a new name. This rule also reports a file that has two interpretations with different verdicts, such as timestamps that contradict the line order; the hint names the option that selects one. The events before the invalid one are still checked.\n\n    {"operation":"invoke","client":"c1","id":1,"call":{"kind":"get","key":"x"}}\n    {"operation":"ok","client":"c1","id":1,"result":{"kind":"value","value":null}}',
   },
   "history-operation": {
-    title: "An operation is not one of the object's",
+    title: "An operation does not match the object",
     explanation:
-      "`check history --object` says what the operations are held against: the `object` of a .spec file, or one of the package (docs/histories.md). Each operation of the log has to be one of its `op`s, with a value for each parameter. An unused argument or a result of an unexpected shape is refused too; the hint names the option that settles it.",
+      "`check history --object` selects the specification that the operations are checked against: an `object` in a .spec file, or a built-in one (docs/histories.md). Each operation in the log must be one of the object's `op`s, with a value for each parameter. An unused argument or a result with an unexpected shape is also rejected; the hint names the option that resolves it.",
   },
   "no-operations": {
     title: "A log has no operations",
     explanation:
-      "A history is what clients asked for and were answered. Without any operation there is nothing to check, and that is no success.",
+      "A history records the requests that clients made and the responses that they received. With no operations there is nothing to check, so this is reported as an error and not as a success.",
   },
   range: {
-    title: "Model error: a value leaves its range",
+    title: "Model error: value out of range",
     explanation:
-      "A value is checked when it is stored: in a variable, a message, a collection. Widen the type, guard the action, or cut exploration there with `bound`, which is no guard.\n\n    type Term = 0..3\n    action timeout when role = Follower bound term < 3 { term += 1 }",
+      "A value is range-checked when it is stored in a variable, message or collection. Widen the type, add a guard to the action, or cut off the search with `bound`, which unlike a guard does not disable the action.\n\n    type Term = 0..3\n    action timeout when role = Follower bound term < 3 { term += 1 }",
   },
   capacity: {
-    title: "Model error: more items than there is room for",
+    title: "Model error: collection capacity exceeded",
     explanation:
       "A sequence, a bag or a set would exceed the maximum size in its type, or a set has too many values to enumerate. Raise the maximum, guard the action, or limit the search with `bound`. A full network is reported as `overflow`.",
   },
   missing: {
-    title: "Model error: reading what is not there",
+    title: "Model error: reading a value that does not exist",
     explanation:
-      "`log[3]` of a log with two items, `value` of `None`, `head` of an empty sequence. Ask first: `len(log) >= 3`, `x != None`, or a `match`.",
+      "Examples are `log[3]` of a log with two items, `value` of `None`, and `head` of an empty sequence. Test first with `len(log) >= 3`, `x != None` or a `match`.",
   },
   division: {
     title: "Model error: division by zero",
-    explanation: "`div` and `mod` need a divisor other than 0.",
+    explanation: "`div` and `mod` need a nonzero divisor.",
   },
   choose: {
     title: "Model error: `choose` has no witness, or several interchangeable ones",
     explanation:
-      "`choose x in S where P` means one value. Over interchangeable members there must be exactly one; use `pick` for any of them.",
+      "`choose x in S where P` must denote a single value. If S contains interchangeable members, exactly one of them must satisfy P. Use `pick` to choose any of several.",
   },
   "no-initial-state": {
-    title: "Model error: no state can be the first one",
+    title: "Model error: no initial state",
     explanation:
-      "Of a model that starts nowhere, everything would hold. `initially P` keeps those initial states that satisfy P, and here none does; or a variable starts with one of an empty set.\n\n    state x: 0..3 in 0..3\n    initially x > 1",
+      "A model with no initial state would vacuously satisfy every property. Either no initial state satisfies `initially P`, or a variable is initialized from an empty set.\n\n    state x: 0..3 in 0..3\n    initially x > 1",
   },
   order: {
     title: "Model error: a loop over interchangeable members depends on their order",
     explanation:
-      "The iterations of a `for` over such a set must commute: collect first and assign once, or declare the members `ordered`.",
+      "The iterations of a `for` loop over interchangeable members must commute. Collect the results first and assign once, or declare the members `ordered`.",
   },
   overflow: {
     title: "Model error: a message is sent to a full network",
@@ -223,18 +225,18 @@ export const rules = {
       "A network holds at most `capacity` messages (8 by default). Sending one more is a model error, unless the network says what happens then:\n\n    network unordered capacity 4 overflow block     // the sender waits until there is room\n    network unordered capacity 4 overflow drop      // the message is lost\n    network unordered capacity 4 overflow bound     // the search does not follow that step\n\nRaise the capacity if the protocol needs only a few more messages. The rule also covers a second handshake in one step, and two different messages of one kind to one receiver in one round.\n\nInteger overflow is reported as `range`: integers are exact up to 9007199254740991, and a stored value must fit its type.",
   },
   "partial-map": {
-    title: "Model error: a map without a value for some key",
+    title: "Model error: a map has no value for some key",
     explanation:
-      "Maps are total: a comprehension or a literal has to give one value to every key of its type.\n\n    { s: 0 for s in Server }\n    { [Red]: 3, [Green]: 5 }",
+      "Maps are total, so a comprehension or literal must give exactly one value for every key of the key type.\n\n    { s: 0 for s in Server }\n    { [Red]: 3, [Green]: 5 }",
   },
   timelock: {
-    title: "Model error: time stands still for ever",
+    title: "Model error: time can never advance",
     explanation:
-      "A timer runs, but an urgent action comes before time passes, in this state and in all that follow, whatever the system does: so the timer never expires. An urgent action has to end what makes it urgent.\n\n    urgent action ring when expired(t) { rang := True; stop t }",
+      "A timer is running, but an urgent action is enabled in this state and in every state reachable from it. Urgent actions run before time advances, so the timer can never expire. An urgent action must disable its own guard.\n\n    urgent action ring when expired(t) { rang := True; stop t }",
   },
   assertion: {
-    title: "An `assert` of the model fails",
+    title: "An `assert` in the model failed",
     explanation:
-      "The model says that this always holds where it stands. The card shows the way to a state in which it does not.",
+      "An `assert` must hold every time that it is executed. The counterexample shows a trace to a state in which it is false.",
   },
 } as const satisfies Record<string, Rule>;

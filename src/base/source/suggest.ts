@@ -1,9 +1,11 @@
-/** "Did you mean …?": the candidate nearest to a misspelt word, if one is near enough. */
+/** Suggests the closest known name for a misspelled word ("did you mean …?"). */
 import type { Guidance } from "./diagnostic.ts";
 import { replace } from "./fix.ts";
 import { type Span, spanText } from "./text.ts";
 
-/** The number of single-character edits and neighbour swaps from `a` to `b` (Damerau–Levenshtein, restricted). */
+/**
+ * The restricted Damerau–Levenshtein distance: the number of single-character edits and adjacent swaps from `a` to `b`.
+ */
 function distance(a: string, b: string): number {
   const width = b.length + 1;
   const table = new Array<number>((a.length + 1) * width).fill(0);
@@ -24,10 +26,13 @@ function distance(a: string, b: string): number {
   return at(a.length, b.length);
 }
 
-/** The candidate closest to `word`, or nothing when none is within a third of its length; case differences are free. */
+/**
+ * The candidate closest to `word`, ignoring case. Undefined if no candidate is within an edit distance of a third of
+ * the word's length.
+ */
 export function closest(word: string, candidates: Iterable<string>): string | undefined {
   let best: string | undefined;
-  // Another letter is no misspelling of a single one.
+  // A one-letter word matches only a candidate that differs in case.
   let least = word.length === 1 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
   if (word.length > 64) return undefined;
   for (const candidate of candidates) {
@@ -41,7 +46,7 @@ export function closest(word: string, candidates: Iterable<string>): string | un
   return best;
 }
 
-/** Advises to write `near` for `word`, which is all of `span` or a part of it. */
+/** Suggests replacing `word` with `near`. Includes a fix if `word` occurs exactly once in `span`. */
 export function didYouMean(near: string | undefined, span: Span, word = spanText(span)): Guidance | undefined {
   if (near === undefined) return undefined;
   const hint = `did you mean \`${near}\`?`;

@@ -1,17 +1,17 @@
 /**
- * Source text and places in it. A `Source` is one file as it was read; a `Span` is a half-open range of it. Every room
- * that speaks to a person about a file does so with spans, and nothing else knows about lines and columns.
+ * Source files and locations. A `Source` is the text of one file, and a `Span` is a half-open range in it. Other
+ * modules refer to locations by spans; only this file computes lines and columns.
  */
 
-/** One source file: `path` as it is shown to people, `text` as it was read (UTF-16, newlines kept). */
+/** A source file. `path` is the path shown to the user; `text` is the content, with its original line endings. */
 export interface Source {
   readonly path: string;
   readonly text: string;
-  /** For an excerpt of a file that is not in memory: the number of lines before `text`. */
+  /** The number of lines that precede `text`, if it is an excerpt from a file that is not held in memory. */
   readonly linesBefore?: number;
 }
 
-/** A source whose path starts so is not a file: its places are shown without a line number. */
+/** The path prefix of sources that come from the command line. Their locations are printed without a line number. */
 export const commandLinePath = "command line";
 
 /** A half-open range `[start, end)` of UTF-16 offsets in `source`. */
@@ -21,7 +21,7 @@ export interface Span {
   readonly end: number;
 }
 
-/** A place for people: line and column both count from 1, columns count UTF-16 units. */
+/** A position for display. Lines and columns start at 1, and columns count UTF-16 code units. */
 interface Position {
   readonly line: number;
   readonly column: number;
@@ -66,19 +66,19 @@ export function spanText(span: Span): string {
   return span.source.text.slice(span.start, span.end);
 }
 
-/** The least span that covers `first` and `last`, which must be of one source. */
+/** The smallest span that covers `first` and `last`, which must be in the same source. */
 export function cover(first: Span, last: Span): Span {
   return { source: first.source, start: Math.min(first.start, last.start), end: Math.max(first.end, last.end) };
 }
 
-/** What a character is called where it can't be shown, or looks like another one: `U+202E`. */
+/** Formats a character as its code point (`U+202E`), for characters that are invisible or confusable. */
 export function codePoint(character: string): string {
   return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 }
 
-/** By path: a file may have been read twice. */
+/** Whether `outer` contains `inner`. Sources are compared by path, because a file may have been read twice. */
 export const encloses = (outer: Span, inner: Span): boolean =>
   outer.source.path === inner.source.path && outer.start <= inner.start && inner.end <= outer.end;
 
-/** What is spelt like a name, also in comments and strings. */
+/** All identifier-like words in `text`, including those in comments and strings. */
 export const wordsOfText = (text: string): readonly string[] => text.match(/[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu) ?? [];

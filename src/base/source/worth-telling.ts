@@ -1,8 +1,11 @@
-/** Which of a user's mistakes are told, and in which order: the same in every command and in editors. */
+/** Selects and orders the diagnostics to report, consistently for all commands and editors. */
 import type { Diagnostic } from "./diagnostic.ts";
 import { commandLinePath, positionAt } from "./text.ts";
 
-/** What the parser has found in a file, and what its models mean. Of a file that does not parse, it is too early to say what they lack. */
+/**
+ * Merges a file's syntax and semantic diagnostics. If there are syntax errors, it drops the semantic diagnostics that
+ * may only be a consequence: those with no location in a file, and type mismatches on the line of a syntax error.
+ */
 export function worthTelling(syntax: readonly Diagnostic[], meaning: readonly Diagnostic[]): readonly Diagnostic[] {
   const told = meaning.filter(
     (item) => syntax.length === 0 || (item.span && item.span.source.path !== commandLinePath && !follows(item, syntax)),
@@ -10,7 +13,7 @@ export function worthTelling(syntax: readonly Diagnostic[], meaning: readonly Di
   return inReadingOrder([...syntax, ...told]);
 }
 
-/** Whether a type may be wrong only because a sign on its line was misread. */
+/** Whether a type mismatch may be caused by a syntax error on the same line. */
 function follows({ rule, span }: Diagnostic, syntax: readonly Diagnostic[]): boolean {
   if (!span || rule !== "type-mismatch") return false;
   const lineOf = (offset: number) => positionAt(span.source, offset).line;
@@ -21,7 +24,9 @@ function follows({ rule, span }: Diagnostic, syntax: readonly Diagnostic[]): boo
   });
 }
 
-/** The mistakes of each file from its top to its end, whichever phase found them; files stay in the order of their first one. */
+/**
+ * Sorts diagnostics by position within each file, regardless of phase. Files keep the order of their first diagnostic.
+ */
 function inReadingOrder(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const files = [...new Set(diagnostics.map((item) => item.span?.source.path))];
   return [...diagnostics].sort(

@@ -1,7 +1,9 @@
 /**
- * The declaration that is being typed, as a small file of its own: the heads of what it stands in, the declaration as far as it
- * is grammatical, a name at the cursor, and whatever ends it. So `if msg.` has a tree, whatever is wrong elsewhere.
- * Everything else becomes spaces, so that offsets stay what they are.
+ * Parses the declaration under the cursor in isolation, for completion.
+ * It builds a small file from the headers of the enclosing declarations, the valid prefix of the current declaration, a
+ * placeholder name at the cursor, and the tokens needed to close it. Incomplete code such as `if msg.` thus gets a
+ * syntax tree, even if the rest of the file has errors. All other text is replaced with spaces, which preserves
+ * offsets.
  */
 import { isToken, type Lexeme } from "./lexemes.ts";
 import { declarationWords } from "./lexer/balance.ts";
@@ -11,17 +13,17 @@ import type { Unit } from "./tree/index.ts";
 import { ViablePrefix } from "./viable-prefix.ts";
 
 interface Fragment {
-  /** Those that the grammar takes at the cursor. */
+  /** The keywords that the grammar accepts at the cursor. */
   readonly keywords: readonly string[];
   readonly unit?: Unit;
 }
 
 interface Placed extends Lexeme {
-  /** What stands before it, so that lists keep their columns. */
+  /** The text between the previous token and this one, kept so that bulleted lists stay aligned. */
   readonly gap: string;
 }
 
-/** `hole` is the name at the cursor, and takes the place of what stands in its range. */
+/** Parses the fragment around `hole`, a placeholder name at the cursor that replaces any tokens in its range. */
 export function fragmentAt(text: string, lexemes: readonly Lexeme[], hole: Lexeme): Fragment {
   const { start, end } = hole;
   const code = lexemes.filter(({ kind }) => kind !== "comment");
@@ -37,9 +39,9 @@ export function fragmentAt(text: string, lexemes: readonly Lexeme[], hole: Lexem
 
   let read = readLines(pathTo(before.length, all, declares).map(placed));
   const keywords = read.prefix.keywords();
-  // What follows may bind names too: `{ p.… for p in Node }`.
+  // Text after the cursor may also bind names: `{ p.… for p in Node }`.
   for (let at = before.length; at < all.length && !declares(at); at++) {
-    // A bracket on the next line would make a call of the name.
+    // A parenthesis on the next line would turn the placeholder into a call.
     if (at === before.length + 1 && all[at]!.text === "(" && gapAt(at).includes("\n")) break;
     const next = isTrailingComma(all, at) ? read : readOn(read, placed(at));
     if (!next) break;
@@ -51,7 +53,10 @@ export function fragmentAt(text: string, lexemes: readonly Lexeme[], hole: Lexem
 const isTrailingComma = (all: readonly Lexeme[], at: number): boolean =>
   /^,[)\]}]$/.test(`${all[at]?.text}${all[at + 1]?.text}`);
 
-/** The places of the declaration up to `cursor`, behind those of the heads of its unit, process and task. */
+/**
+ * The token indices of the enclosing unit, process and task headers, followed by those of the current declaration up to
+ * `cursor`.
+ */
 function pathTo(cursor: number, all: readonly Lexeme[], declares: (at: number) => boolean): readonly number[] {
   let path: number[] = [];
   let end = cursor;
@@ -78,7 +83,10 @@ interface Read {
   readonly written: string;
 }
 
-/** Where a line does not fit, the one above it is unfinished and is left out; or else what is wrong in it. */
+/**
+ * Feeds the tokens to the parser line by line. If a line does not parse, drops the previous line as unfinished; if that
+ * does not help, drops the offending tokens.
+ */
 function readLines(lexemes: readonly Placed[]): Read {
   const lines: Placed[][] = [[]];
   for (const [at, lexeme] of lexemes.entries()) {

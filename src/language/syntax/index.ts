@@ -1,4 +1,4 @@
-/** Text in, tree out, and back: `parse` and `print`. */
+/** The parser (`parse`) and formatter (`print`) of the modelling language. */
 
 export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";

@@ -1,10 +1,10 @@
-/** A text as the lexer sees it, with nothing repaired: for colours, and to find one's way in what is half typed. */
+/** Tokenizes text without error recovery, for syntax highlighting and for navigating incomplete code. */
 import { type IToken, type TokenType, tokenMatcher } from "chevrotain";
 import { mistakenSigns } from "./lexer/mistakes.ts";
 import { Identifier, Integer, lexerOnce, OpenText, TextToken, typeSpelt } from "./lexer/tokens.ts";
 
 export interface Lexeme {
-  /** A `keyword` is spelt like one; most of them can be names too. */
+  /** `keyword` means that the token is spelled like a keyword; most keywords are also valid names. */
   readonly kind: "name" | "keyword" | "number" | "string" | "sign" | "comment";
   readonly text: string;
   readonly start: number;
@@ -31,7 +31,7 @@ function shapeOf({ tokenType, image }: IToken): Lexeme["kind"] {
 
 const shapes: Partial<Record<Lexeme["kind"], TokenType>> = { name: Identifier, number: Integer, string: TextToken };
 
-/** Whether the grammar takes this where it asks for `wanted`. */
+/** Whether the lexeme matches the token type `wanted`. */
 export function isToken({ kind, text }: Pick<Lexeme, "kind" | "text">, wanted: TokenType): boolean {
   const type = shapes[kind] ?? typeSpelt(mistakenSigns.get(text)?.means ?? text);
   return type !== undefined && tokenMatcher({ tokenTypeIdx: type.tokenTypeIdx } as IToken, wanted);

@@ -1,7 +1,7 @@
 /**
- * Text to tree: `parse` never throws and never hangs, whatever it is given. Files that no parser should be asked about
- * (binary data, more than a few megabytes, thousands of nested brackets) are refused with one diagnostic; of all others the
- * mistakes are reported, and the tree holds every declaration and statement without one.
+ * Parses source text into a syntax tree. `parse` never throws or hangs, for any input.
+ * Unreasonable input (binary data, more than a few megabytes, thousands of nested brackets) is rejected with a single
+ * diagnostic. For other input, errors are reported and the tree contains every declaration and statement that parsed.
  */
 import { type Diagnostic, type Phase, type Source, spanText } from "../../base/source/index.ts";
 import { explainException } from "./grammar/complaint.ts";
@@ -14,12 +14,12 @@ import { type Tokens, tokenize } from "./lexer/tokenize.ts";
 import { tokenSpan } from "./lexer/tokens.ts";
 import type { File } from "./tree/index.ts";
 
-/** In UTF-16 units; the largest models that people write are a hundredth of it. */
+/** In UTF-16 code units. The largest real models are about a hundredth of this size. */
 const largestFile = 4 * 1024 * 1024;
-/** More than this nobody reads, and most of them follow from the first. */
+/** Further errors are dropped, since most are consequences of the first ones. */
 const mostDiagnostics = 50;
 
-/** Whole files of other languages, known by a line that none of ours has, and the page for who comes from there. */
+/** Patterns that recognize files in other specification languages, each with the page of its migration guide. */
 const foreignFiles = [
   { line: /^\s*-{4,}\s*MODULE\b[^\n]*/, what: "a TLA+ module", page: "from-tla-and-quint" },
   { line: /^\s*module\s+\w+\s*\{[^\n]*/, what: "a Quint module", page: "from-tla-and-quint" },
@@ -38,7 +38,7 @@ export function grammarOnce(): Grammar {
   return built;
 }
 
-/** What is wrong with `source` before its grammar matters. */
+/** The error for a source that is rejected before parsing: too large, binary, or in another language. */
 function refusal(source: Source): Diagnostic | undefined {
   const { text } = source;
   const start = { source, start: 0, end: 0 };
@@ -48,11 +48,11 @@ function refusal(source: Source): Diagnostic | undefined {
   }
   for (const { line, what, page } of foreignFiles) {
     const found = line.exec(text);
-    // Further down, where a Promela program may say what it is, a model of ours could say the same in its own sense.
+    // The Promela pattern can match on any line, so ignore the match if the file declares a model or theory.
     if (!found || (found.index > 0 && /^[ \t]*(?:model|theory)\b/m.test(text))) continue;
     const end = found.index + found[0].trimEnd().length;
     const span = { source, start: found.index + found[0].length - found[0].trimStart().length, end };
-    const hint = `docs/${page}.md says, construct by construct, what is written here`;
+    const hint = `see docs/${page}.md for how to translate each construct`;
     return { rule: "syntax", span, message: `this is ${what}`, expected: "`theory Name` or `model Name`", hint };
   }
   const zero = text.indexOf("\0");
@@ -77,7 +77,7 @@ function tooDeep(error: unknown, source: Source): Diagnostic {
   if (error instanceof NestingError) {
     return { rule: "too-deep", span: error.span, message: "expressions or statements nest too deeply here" };
   }
-  // Our own limits are far below the stack's, unless the caller has used most of it.
+  // The nesting limits are far below the stack limit, so this happens only if the caller has used most of the stack.
   if (error instanceof RangeError) {
     return { rule: "too-deep", span: { source, start: 0, end: 0 }, message: "the file nests too deeply" };
   }
@@ -88,7 +88,7 @@ function byPlace(a: Diagnostic, b: Diagnostic): number {
   return (a.span?.start ?? 0) - (b.span?.start ?? 0);
 }
 
-/** The parser's mistakes without those that only follow from a repaired bracket or sign. */
+/** Drops parser errors that are only a consequence of a bracket or symbol that the lexer repaired. */
 function lonelyErrors(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic[] {
   const reported = new Set(tokens.diagnostics.map(({ span }) => span?.start));
   return errors.filter(({ span }) => {
@@ -97,7 +97,7 @@ function lonelyErrors(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic
   });
 }
 
-/** Without those that stand right behind a sign that was dropped: `x' = 1` and `x++;` are one mistake each. */
+/** Drops errors that directly follow a symbol the lexer discarded, so that `x' = 1` and `x++;` give one error each. */
 function withoutEchoes(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic[] {
   const dropped = tokens.diagnostics.flatMap(({ rule, span }) =>
     rule === "foreign-sign" && span && mistakenSigns.get(spanText(span))?.means === undefined ? [span.end] : [],
@@ -108,7 +108,7 @@ function withoutEchoes(tokens: Tokens, errors: readonly Diagnostic[]): Diagnosti
   );
 }
 
-/** Closing brackets too many, unless something before them was misread and they only follow from it. */
+/** The errors for unmatched closing brackets, except those that an earlier error may have caused. */
 function lonelyExtras(tokens: Tokens, diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const explained = (since: number, until: number) =>
     diagnostics.some(({ span }) => span !== undefined && span.start >= since && span.start <= until);
@@ -118,7 +118,10 @@ function lonelyExtras(tokens: Tokens, diagnostics: readonly Diagnostic[]): Diagn
     .map(({ diagnostic }) => diagnostic);
 }
 
-/** The tree of `source` and every mistake in its syntax; the tree lacks what has mistakes that can't be repaired. */
+/**
+ * Parses `source` and returns its syntax tree and all syntax errors. Constructs with unrecoverable errors are left out
+ * of the tree.
+ */
 export function parse(source: Source): Phase<File> {
   const refused = refusal(source);
   if (refused) return { diagnostics: [refused] };
@@ -151,7 +154,7 @@ export function parse(source: Source): Phase<File> {
   if (!file || file.units.length === 0) {
     return { diagnostics: diagnostics.length > 0 ? diagnostics : [nothingIn(source)] };
   }
-  // Where brackets were guessed, any name may have been read in another place than its own.
+  // If bracket recovery had to guess, any name may have been parsed in the wrong scope.
   const torn = diagnostics.some(({ rule }) => rule === "unbalanced");
   const names = tokens.tokens.filter(({ image }) => /^[\p{L}_]/u.test(image));
   const guessed = () => names.map((token) => ({ text: token.image, span: tokenSpan(source, token) }));

@@ -1,7 +1,7 @@
 /**
- * Tree to text: the canonical form that `fmt` writes. Two spaces a level, lines of 120 columns; comments, the author's
- * spelling of operators, leading bullets, one blank line where there were some, and short blocks on one line are kept.
- * Parsing the result gives the same tree, and printing that gives the same text.
+ * Formats a syntax tree as the canonical text that `fmt` writes, with two-space indentation and 120-column lines.
+ * It preserves comments, operator spellings, leading bullets, blank lines (collapsed to one) and short one-line blocks.
+ * Parsing the output gives the same tree, and formatting is idempotent.
  */
 
 import { parse } from "./parse.ts";
@@ -12,7 +12,7 @@ import { VariantPrinter } from "./printer/variants.ts";
 import type { File, Unit } from "./tree/index.ts";
 
 interface PrintOptions {
-  /** Converts every operator that has both spellings; without it each stays as it was found. */
+  /** Converts every operator that has both spellings. By default, each operator keeps its spelling. */
   readonly spelling?: "ascii" | "unicode";
 }
 
@@ -39,17 +39,20 @@ class FilePrinter extends VariantPrinter {
   }
 }
 
-/** Comments settle after a printing or two; this only keeps us from going on for ever. */
+/** Comment placement converges after one or two passes; this limit only guarantees termination. */
 const mostRounds = 8;
 
 function printOnce(file: File, options: PrintOptions): string {
   return `${render(new FilePrinter(options.spelling, new Comments(file)).file(file), lineWidth)}\n`;
 }
 
-/** The canonical text of `file`, ending in a newline. The tree must be complete: what was not read is not printed. */
+/**
+ * The canonical text of `file`, ending in a newline. The tree must be free of syntax errors, because text that was not
+ * parsed is not printed.
+ */
 export function print(file: File, options: PrintOptions = {}): string {
   let text = printOnce(file, options);
-  // A comment where none can stay goes to the end of its line, and only printing again shows whether that is its place.
+  // A comment in an unsupported position moves to the end of its line, so format again until the output is stable.
   for (let round = 1; file.comments.length > 0 && round < mostRounds; round++) {
     const { value, diagnostics } = parse({ path: file.span.source.path, text });
     if (!value || diagnostics.length > 0) break;

@@ -1,3 +1,3 @@
-/** The tree alone, for rooms that read what was written and need no parser. */
+/** Exports only the syntax tree, for modules that inspect it and do not need the parser. */
 export type * from "./tree/index.ts";
 export { namesIn, nodesIn } from "./tree/walk.ts";

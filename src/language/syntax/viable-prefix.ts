@@ -1,6 +1,7 @@
 /**
- * The beginning of a file that can still become grammatical: which keywords may follow it, and what ends it soonest. It walks
- * the rules that the parser has recorded, along all alternatives at once, since the gates that choose look further ahead.
+ * Tracks a viable prefix: the start of a file that can still be completed to a valid one. It computes the keywords that
+ * may follow and the shortest completion. It walks the grammar recorded by the parser along all alternatives at once,
+ * because the gates that choose between alternatives need more lookahead than is available.
  */
 import {
   Alternation,
@@ -22,7 +23,7 @@ type Sequence = readonly IProduction[];
 
 const known = new WeakMap<IProduction, readonly Sequence[]>();
 
-/** What a production may be replaced by; first what the parser prefers. */
+/** The expansions of a production, in the parser's order of preference. */
 function alternativesOf(production: IProduction): readonly Sequence[] {
   const found = known.get(production) ?? expand(production);
   known.set(production, found);
@@ -39,19 +40,19 @@ function expand(production: IProduction): readonly Sequence[] {
     const more = new Repetition({ definition: [new Terminal({ terminalType: production.separator }), ...definition] });
     return production instanceof RepetitionWithSeparator ? [[...definition, more], []] : [[...definition, more]];
   }
-  // The rule returns early from a procedure's call, which no recording shows.
+  // The `assignment` rule returns early for a procedure call, which the recorded grammar does not show.
   return ruleOf(production) === "assignment" ? [definition, [rule("name"), rule("callArguments")]] : [definition];
 }
 
 const rule = (name: string): IProduction => grammarOnce().getGAstProductions()[name]!;
 const ruleOf = (production: IProduction) => (production instanceof NonTerminal ? production.nonTerminalName : "");
 
-/** Rules that seem to begin with any expression, but whose gates let no keyword pass. */
+/** Rules that appear to start with any expression, but whose gates reject keywords. */
 const gated = new Set(["assignment", "rangeType", "typeArgument"]);
-/** Open ends, such as a quantifier's, have many readings; the first ones allow all that the others do. */
+/** Open-ended constructs such as quantifiers have many parses. The first few accept everything that the others do. */
 const mostReadings = 12;
 
-/** What is still to be read. Equal stacks are one object. */
+/** A stack of productions that remain to be parsed. Stacks are interned, so equal stacks are the same object. */
 class Stack {
   private readonly above = new Map<IProduction, Stack>();
 
@@ -70,7 +71,7 @@ class Stack {
 }
 
 export class ViablePrefix {
-  /** `likeliest`: the readings in which the last word is no name. */
+  /** `likeliest` holds the stacks in which the last word was not parsed as a name. */
   constructor(
     private readonly stacks: readonly Stack[] = [new Stack().push([rule("file")])],
     private readonly likeliest = stacks,
@@ -89,14 +90,14 @@ export class ViablePrefix {
       [...new Set(shiftsOf(stacks, gated).map(({ token }) => token))].flatMap((token) =>
         [...allKeywords()].filter((text) => isToken({ kind: "keyword", text }, token)).map((text) => ({ token, text })),
       );
-    // No word follows the keyword `count`: if one does, it was a name.
+    // The keyword `count` is never followed by a word, so if a word follows, `count` was a name.
     const likely = wordsAfter(this.likeliest);
     return (likely.length > 0 ? likely : wordsAfter(this.stacks)).flatMap(({ token, text }) =>
       isAnyWord(token) ? [] : text,
     );
   }
 
-  /** A few tokens that make a whole file of it. */
+  /** The shortest token sequence that completes the file. */
   ending(): string {
     const endingOf = ({ top, rest }: Stack): readonly string[] =>
       top && rest ? [...shortest(top), ...endingOf(rest)] : [];
@@ -106,7 +107,7 @@ export class ViablePrefix {
 
 const isAnyWord = (token: TokenType): boolean => token === NameToken || token === Word;
 
-/** The tokens that can come next, each with what is left behind it. */
+/** The tokens that can come next, each with the stack that remains after it. */
 function shiftsOf(stacks: readonly Stack[], without?: ReadonlySet<string>) {
   const found: { token: TokenType; rest: Stack }[] = [];
   const seen = new Set<Stack>();
@@ -129,7 +130,7 @@ const samples = new Map([
   [Integer, "0"],
   [TextToken, '""'],
 ]);
-/** Where the grammar recurses a name will do. */
+/** Recursive rules, whose shortest expansion is a single name. */
 const recursive = new Set(["expression", "range", "operand", "operandWithPrefixes", "type"]);
 
 function shortest(production: IProduction): readonly string[] {
