@@ -1,37 +1,37 @@
-/// The Byzantine generals' problem and its solution by oral messages, OM(m), as Lamport, Shostak & Pease tell it (TOPLAS 1982): a
-/// commander sends an order to the lieutenants, who tell each other what they have heard, and what they have heard that others
-/// have heard. Loyal generals agree when more than two thirds of them all are loyal. Among three, one of whom is a traitor, they
-/// can't, whatever they do: a lieutenant can't tell a commander who gives two orders from a lieutenant who passes on the wrong
-/// one. "n > 3f" is what the document means.
+/// The Byzantine generals problem and the oral message algorithm OM(m) of Lamport, Shostak & Pease (TOPLAS 1982). A
+/// commander sends an order to the lieutenants, who recursively relay what they received. The loyal generals agree if more
+/// than two thirds of all generals are loyal, which is the familiar bound n > 3f. No algorithm lets three generals tolerate
+/// one traitor, because a lieutenant cannot distinguish a commander who gives two different orders from a lieutenant who
+/// relays the wrong one. Rust Analysis lists the problem under "Theoretical framework" (see docs/sources.md).
 ///
-/// OM(m) calls itself, and the model makes one call after the other, as it is written. The calls share nothing, so nobody would
-/// notice another order, or all of them at once. Assumptions A1 to A3 of the paper hold: messages arrive as they were sent, a
-/// receiver knows the sender, and a missing message is noticed. Who is a traitor is settled at the start; a traitor sends what it
-/// likes, to each something else.
+/// OM(m) is recursive, and the model runs the recursive calls one at a time. The calls share no state, so running them
+/// in another order or concurrently would give the same result. The paper's assumptions A1 to A3 hold: messages are
+/// delivered correctly, the receiver knows the sender, and the absence of a message can be detected. The traitors are
+/// fixed in the initial state and may send any message, including different orders to different generals.
 model ByzantineGenerals
   cites "Lamport, Shostak & Pease, TOPLAS 1982", "§3: algorithm OM(m)"
   cites "Rust分布式系统深度分析 2025版", "理论框架"
 
-/// The commander and the lieutenants: n.
+/// n: the number of generals, including the commander.
 param Generals = 4
-/// How many traitors the algorithm is made for: m.
+/// m: the number of traitors that the algorithm tolerates.
 param M = 1
 assume M ≥ 1 ∧ Generals ≥ M + 2  // so that the innermost call has a lieutenant
 
 type Order = Retreat | Attack
-/// 1 is the call of OM(m), 2 the call of OM(m − 1) that is made within it, and so on. Calls of OM(0) have depth m + 1.
+/// The recursion depth: 1 for OM(m), 2 for OM(m − 1), and so on. Calls of OM(0) have depth m + 1.
 type Depth = 1..M
 
 message Oral { order: Order } from General to General
 network unordered capacity Generals
 
-/// What the commander orders, if he is loyal.
+/// The order that the commander sends if he is loyal.
 state order: Order in {Retreat, Attack}
-/// The calls under way: who is the commander of each. The others take part in the last one, as its lieutenants.
+/// The call stack, as the commander of each active call. All other generals are the lieutenants of the innermost call.
 state calls: Seq<General, M + 1> = [g1]
-/// Who has acted as commander of a call within the call of this depth.
+/// For each depth, the lieutenants that have already acted as commander of a nested call.
 state called: Map<Depth, Set<General>> = { d: {} for d in Depth }
-/// Whether the commander of the last call has sent his value.
+/// Whether the commander of the innermost call has sent his value.
 state sentAll: Bool = False
 
 define depth = len(calls)
@@ -39,13 +39,13 @@ define commander = last(calls)
 define lieutenants = General ∖ toSet(calls)
 
 process General as g[1..Generals] ordered {
-  /// v₁, …, vₙ₋₁ of step (3), for each call: what a lieutenant has from each, and in his own place what he has from the commander.
+  /// v₁, …, vₙ₋₁ of step (3) at each depth: the value obtained from each lieutenant. His own entry holds the commander's value.
   shared obtained: Map<Depth, Map<General, Option<Order>>> = { d: nothing for d in Depth }
   shared decision: Option<Order> = None
 
-  /// Whether this lieutenant has the value that he uses as the result of the last call.
+  /// Whether this lieutenant has computed the result of the innermost call.
   define hasResult = if depth = 1 then decision ≠ None else obtained[depth - 1][commander] ≠ None
-  /// Whether he has heard from its commander.
+  /// Whether he has received a value from the commander of the innermost call.
   define hasHeard = hasResult ∨ (depth ≤ M ∧ obtained[depth][self] ≠ None)
 
   /// Step (1) of OM(m): the commander sends his value to every lieutenant.
@@ -57,30 +57,30 @@ process General as g[1..Generals] ordered {
 
   on Oral from sender when sender = commander ∧ self ∈ lieutenants ∧ ¬hasHeard { hear(msg.order) }
 
-  /// A3, and step (2): a lieutenant who receives nothing takes it for RETREAT. Only traitors do not send what they should.
+  /// A3 and step (2): a lieutenant who receives no value uses RETREAT. Only a traitor can omit a message.
   action miss when byzantine(commander) ∧ self ∈ lieutenants ∧ ¬hasHeard { hear(Retreat) }
 
-  /// In OM(0) a lieutenant uses what he has heard; before that, he acts as the commander of OM(m − 1) to tell it to the others.
+  /// In OM(0) a lieutenant uses the value directly. Otherwise he stores it, to relay it as the commander of OM(m − 1).
   procedure hear(value: Order) { if depth > M { use(value) } else { obtained[depth][self] := Some(value) } }
 
-  /// Step (3): when everybody has told what he has heard, each lieutenant uses the majority of it.
+  /// Step (3): once every lieutenant has relayed his value, each uses the majority of the values.
   action decide when depth ≤ M ∧ self ∈ lieutenants ∧ called[depth] = lieutenants ∧ ¬hasResult {
     use(majority(depth))
     obtained[depth] := nothing
   }
 
-  /// The result of the last call: what he does, or what he has from its commander in the call that this one was made in.
+  /// Records the result of the innermost call: the final decision, or this commander's entry in the enclosing call.
   procedure use(value: Order) {
     if depth = 1 { decision := Some(value) } else { obtained[depth - 1][commander] := Some(value) }
   }
 
-  /// The majority of v₁, …, vₙ₋₁, RETREAT if there is none.
+  /// The majority of v₁, …, vₙ₋₁, or RETREAT if there is no majority.
   define majority(d: Depth) =
     if 2 * count(g in lieutenants where obtained[d][g] = Some(Attack)) > len(lieutenants) then Attack else Retreat
 }
 define nothing = { g: None for g in General }
 
-/// Step (2): when all have heard from the commander, each lieutenant in turn acts as the commander of OM(m − 1).
+/// Step (2): once all loyal lieutenants have the commander's value, each lieutenant in turn commands OM(m − 1).
 action call(g in General)
     when depth ≤ M
       ∧ (∀ l ∈ correct(General) ∩ lieutenants: l.hasHeard)
@@ -91,14 +91,14 @@ action call(g in General)
   sentAll := False
 }
 
-/// The last call ends, and the one that it was made in goes on, when all its lieutenants have its result.
+/// Returns to the enclosing call once all loyal lieutenants have the result of the innermost call.
 action finish when depth > 1 ∧ ∀ l ∈ correct(General) ∩ lieutenants: l.hasResult {
   if depth ≤ M { called[depth] := {} }
   calls := calls[1..depth-1]
   sentAll := True
 }
 
-/// Any m generals may be traitors, the commander too.
+/// Up to m generals may be traitors, including the commander.
 fault byzantine { atOnce: M }
 
 define loyalLieutenants = correct(General) ∖ {g1}
@@ -110,14 +110,14 @@ invariant IC1 cites "Lamport, Shostak & Pease, TOPLAS 1982", "§1": ∀ a, b ∈
 invariant IC2 cites "Lamport, Shostak & Pease, TOPLAS 1982", "§1":
   correct(g1) → ∀ a ∈ loyalLieutenants: a.decision ∈ {None, Some(order)}
 reachable Decided: ∀ a ∈ loyalLieutenants: a.decision ≠ None
-/// The hard case: the commander is the traitor, and has told the lieutenants different orders.
+/// The hard case: the commander is a traitor and has sent different orders to the lieutenants.
 reachable TwoOrders:
   ¬correct(g1)
   ∧ called[1] = General ∖ {g1}
   ∧ ∃ a, b ∈ loyalLieutenants: a.obtained[1][a] = Some(Attack) ∧ b.obtained[1][b] = Some(Retreat)
 terminal when ∀ a ∈ loyalLieutenants: a.decision ≠ None
 
-/// §3, figure 3: lieutenant 3, g4, is the traitor. The commander says attack, and what g2 has is attack, attack and a lie.
+/// §3, figure 3: lieutenant 3 (g4) is the traitor. The commander orders an attack, and g2 obtains attack, attack and retreat.
 run traitorousLieutenant {
   g1.send
   deliver Oral { order: Attack } from g1 to g2
@@ -142,7 +142,7 @@ run traitorousLieutenant {
   expect g2.decision = Some(Attack) ∧ g3.decision = Some(Attack)
 }
 
-/// §3, figure 4: the commander is the traitor, and gives different orders. The lieutenants tell each other, and all have the same.
+/// §3, figure 4: a traitorous commander gives different orders. After relaying them, all lieutenants have the same values.
 run traitorousCommander {
   forge Oral { order: Attack } from g1 to g2
   forge Oral { order: Retreat } from g1 to g3
@@ -168,22 +168,22 @@ run traitorousCommander {
 }
 
 check default { } expect holds
-/// Four lieutenants may be left without a majority.
+/// With four lieutenants, the vote can be tied.
 check five { Generals = 5 } expect holds
-/// Theorem 1: n > 3m is enough. Seven generals with two traitors are `deep`.
+/// Theorem 1: n > 3m is sufficient. The `deep` check covers seven generals with two traitors.
 check enough for Generals in 3..6, M in 1..2 where Generals > 3 * M { } expect holds
-/// And it is needed. `three-generals.spec` tries other algorithms.
+/// n > 3m is also necessary for OM(m). `three-generals.spec` checks other algorithms.
 check few for Generals in 3..5, M in 1..2 where M + 2 ≤ Generals ∧ Generals ≤ 3 * M { } expect violates IC1 or IC2
 check six { Generals = 6, M = 2, byzantine.who = {g2, g3} } expect violates IC2
-/// Theorem 1 where the commander and a lieutenant lie: OM(1) is not enough then.
+/// Theorem 1 when the commander and one lieutenant are traitors, a case that OM(1) cannot handle.
 check seven { Generals = 7, M = 2, byzantine.who = {g1, g2} } checks IC1, Decided, deadlock expect holds
 /// §2: there is no solution for three generals with one traitor.
 check three { Generals = 3 } expect violates IC2
-/// OM(1) does not cope with two traitors.
+/// OM(1) does not tolerate two traitors.
 check two { byzantine.atOnce = 2 } expect violates IC2
-/// Lemma 1: OM(m) satisfies IC2 with k traitors among more than 2k + m generals, for k > m, too.
+/// Lemma 1: OM(m) satisfies IC2 with k traitors and more than 2k + m generals, even if k > m.
 check lemma1 { Generals = 6, byzantine.atOnce = 2 } checks IC2 expect holds
-/// Among 2k + m it may not: five generals who tell each other too much are misled by one traitor, whom OM(1) copes with.
+/// With only 2k + m generals IC2 can fail: among five generals, OM(3) is defeated by one traitor, although OM(1) is not.
 check tooDeep { Generals = 5, M = 3, byzantine.who = {g2} } expect violates IC2
-/// Theorem 1: OM(2) copes with any two traitors among seven generals.
+/// Theorem 1: OM(2) tolerates any two traitors among seven generals.
 check deep { Generals = 7, M = 2 } expect holds

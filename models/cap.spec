@@ -1,24 +1,24 @@
 use "../spec/cap.spec"
 
-/// ¬(C ∧ A ∧ P): where the network may split, a register is not both linearizable and available. The paper proves that of all
-/// algorithms; here it is checked for all policies of one: two replicas of one bit, of which one owns the register at a time.
-/// While they are connected, only the owner answers, and hands the register over. A policy is a table of what a replica that is
-/// cut off answers, to a read and to a write, in each of its states. Both replicas go by the same table.
+/// The CAP theorem, ¬(C ∧ A ∧ P): if the network can partition, a register cannot be both linearizable and available. The paper
+/// proves this for all algorithms. This model checks every policy of one design: two replicas of a single bit, one of which
+/// owns the register at a time. While they are connected, only the owner responds, and ownership can be handed over. A policy
+/// is a table, shared by both replicas, that says how a partitioned replica responds to a read and to a write in each state.
 model Cap
   cites "Gilbert & Lynch, SIGACT News 2002", "Theorem 1"
   cites "Day 49: 高级分布式系统语义分析", "公理 49.1"
   cites "分布式系统深度分析", "CAP定理"
 
 type Bit = 0..1
-/// The state of a replica: the value, and whether it owns the register or has kept a copy.
+/// A replica's state: its value, and whether it owns the register or only holds a copy.
 type Holding = Owner(value: Bit) | Copy(value: Bit)
-/// What a read returns; with None it waits.
+/// The result of a read in each state. None means that the read blocks.
 type Reads = Map<Holding, Option<Bit>>
 param reads: Reads = ownerOnly
 define local: Reads = { h: Some(h.value) for h in Holding }
 define ownerOnly: Reads = { h: if h is Owner then Some(h.value) else None for h in Holding }
 define truthful = { table for table in Reads where ∀ h ∈ Holding: table[h] ∈ {None, Some(h.value)} }
-/// In which states a write is taken and acknowledged; in the others it waits.
+/// The states in which a write is applied and acknowledged. In all other states it blocks.
 param writes: Set<Holding> = owning
 define owning = {Owner(0), Owner(1)}
 
@@ -32,7 +32,7 @@ history ops: Register by Replica
 message HandOver { value: Bit } from Replica to Replica
 network unordered capacity 1
 
-/// Each has one client, which stays on its side of a partition.
+/// Each replica has one client, which stays on the replica's side of a partition.
 process Replica as r[1..2] ordered {
   durable holding: Holding = if self = r1 then Owner(0) else Copy(0)
   durable asked: Nothing | Read | Write(new: Bit) = Nothing
@@ -57,7 +57,7 @@ process Replica as r[1..2] ordered {
   on HandOver { holding := Owner(msg.value) }
 }
 
-/// The partition may heal, and need not.
+/// The partition may or may not heal.
 fault partition { total: 1 }
 fair weak Replica.answer, Replica.acknowledge, Replica.on HandOver
 fair strong Replica.handOver
@@ -69,15 +69,15 @@ satisfies CAP with {
   split = partitioned()
 }
 
-/// One way out, C and P: the owner goes on, and the other side waits.
+/// CP: the owner keeps serving, and the other side blocks.
 check default { } checks Consistency, PartitionTolerance expect holds
 check waits { } expect violates Availability
-/// The other one, A and P: both go on with what they have.
+/// AP: both sides keep serving from their local state.
 check available { reads = local, writes = Holding } checks Availability, PartitionTolerance expect holds
 check stale { reads = local, writes = Holding } expect violates Consistency
-/// C and A: without a partition, no table is ever looked at.
+/// CA: without a partition, the policy is never consulted.
 check whole { partition.total = 0 } checks Consistency, Availability, deadlock expect holds
-/// The theorem, for the 256 tables by which a read returns what the replica has, or waits.
+/// The theorem for the 256 policies in which a read either returns the local value or blocks.
 check cap for writes in subsets(Holding), reads in truthful { } expect violates Consistency or Availability
-/// Guessing does not help: all 1,296 tables.
+/// The theorem for all 1,296 policies, including those that guess a value.
 check deep for writes in subsets(Holding), reads in Reads { } expect violates Consistency or Availability

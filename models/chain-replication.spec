@@ -1,20 +1,20 @@
 use "../spec/eventual.spec"
 use "../spec/objects/register.spec"
 
-/// Chain replication: updates enter at the head and travel down the chain; the tail answers them, and all queries. Servers are
-/// fail-stop. A master takes those that have failed out of the chain, and adds new ones behind the tail.
+/// Chain replication. Updates enter at the head and propagate down the chain, and the tail replies to all updates and
+/// queries. Servers are fail-stop. A master removes failed servers from the chain and adds new servers after the tail.
 ///
-/// The paper has reliable FIFO links. Here messages may be lost, late or doubled, so they carry the number of the update and the
-/// epoch of the chain. And servers have disks: one that is back before the master has noticed keeps its place.
+/// The paper assumes reliable FIFO links. Here messages may be lost, delayed or duplicated, so they carry a sequence number
+/// and the chain's epoch. Servers also have disks: one that restarts before the master detects its failure keeps its position.
 model ChainReplication
   cites "van Renesse & Schneider, Chain Replication for Supporting High Throughput and Availability, OSDI 2004", "§3"
   cites "分布式架构理论", "ReplicationStrategy::ChainReplication"
 
 param Servers = 3
-/// So many are the first chain. The others ask to join it.
+/// The number of servers in the initial chain. The others ask to join later.
 param Founders = Servers
 param Updates = 1
-/// Each failure makes up to two new chains, and each new server one.
+/// Each failure causes up to two reconfigurations, and each new server causes one.
 param Epochs = 6
 param Incarnations = 3
 
@@ -23,7 +23,7 @@ type Answer = Option<Update>
 type Number = 0..Updates
 type Hist = Seq<Update, Updates>
 type Epoch = 0..Epochs
-/// Counts how often a server has started. The master has 0 for one that it has never heard of.
+/// The number of times a server has started. The master records 0 for an unknown server.
 type Incarnation = 0..Incarnations
 type Chain = Seq<Server, Servers>
 
@@ -36,7 +36,7 @@ message Configure { epoch: Epoch, chain: Chain, extending: Bool, incarnation: In
 
 network set
 
-/// An operation lasts from its arrival until the first reply leaves. Clients see it last longer, which only allows more orders.
+/// An operation spans from its arrival to the first reply. Clients see a longer interval, which only permits more linearizations.
 type Client = Writer(update: Update) | Reader
 history ops: Register by Client with { Value = Update }
 
@@ -45,14 +45,14 @@ define founders: Chain = [s for s in Server where index(s) ≤ Founders]
 process Master as master {
   durable epoch: Epoch = 0
   durable chain: Chain = founders
-  /// The last of the chain is new, and may not have the history yet.
+  /// Whether the last server in the chain is new and may not have the history yet.
   durable extending: Bool = False
   durable incarnations: Map<Server, Incarnation> = { s: if s ∈ founders then 1 else 0 for s in Server }
 
-  /// Those that are known to have every update that was answered.
+  /// The servers known to have every acknowledged update.
   define complete = if extending then toSet(chain) ∖ {last(chain)} else toSet(chain)
 
-  /// §3.1, server failures: head, tail and middle alike. The last complete server is waited for.
+  /// §3.1, server failures: removes a failed head, middle or tail server. The last complete server is never removed.
   action notice(server in Server)
       when (¬up(server) ∨ partitioned(self, server)) ∧ server ∈ chain ∧ complete ≠ {server} {
     if server = last(chain) { extending := False }
@@ -60,7 +60,7 @@ process Master as master {
     reconfigure()
   }
 
-  /// §3.1, extending a chain: at its end, by one server at a time.
+  /// §3.1, extending a chain: servers are added at the tail, one at a time.
   on Join from server when msg.incarnation > incarnations[server] ∧ (server ∈ chain ∨ ¬extending) {
     incarnations[server] := msg.incarnation
     if server ∉ chain { append server to chain; extending := True }
@@ -78,7 +78,7 @@ process Master as master {
 
 process Server as s[1..Servers] ordered {
   durable hist: Hist = []
-  /// So many updates are known to have reached the tail. The rest of `hist` is the paper's Sent.
+  /// The number of updates known to have reached the tail. The rest of `hist` is the paper's Sent list.
   durable acked: Number = 0
   durable incarnation: Incarnation = 1
   volatile epoch: Epoch = 0
@@ -90,7 +90,7 @@ process Server as s[1..Servers] ordered {
   define isTail = phase = Serving ∧ last(chain) = self
   define value: Answer = if hist = [] then None else Some(last(hist))
 
-  /// §3, update processing. A client that hears nothing asks again.
+  /// §3, update processing. A client that gets no reply retries.
   action update(update in Update) when isHead ∧ update ∉ hist {
     if idle(ops, Writer(update)) { invoke ops.write(update) by Writer(update) }
     append update to hist
@@ -102,7 +102,7 @@ process Server as s[1..Servers] ordered {
     passOn(len(hist))
   }
 
-  /// §3, reply generation: the tail answers. Everybody else forwards.
+  /// §3, reply generation: the tail replies, and every other server forwards the update.
   procedure passOn(first: Int) {
     if isTail {
       acknowledge(len(hist))
@@ -122,7 +122,7 @@ process Server as s[1..Servers] ordered {
   /// §3, query processing.
   action query when isTail { invoke ops.read() by Reader; respond ops with value by Reader }
 
-  /// §3.1: a new successor gets Sent, and a new tail answers it. The tail stops being one before it hands its history over.
+  /// §3.1: a server resends Sent to a new successor, or acknowledges it as the new tail. An old tail steps down before copying.
   on Configure when msg.incarnation = incarnation ∧ msg.epoch > epoch {
     epoch := msg.epoch
     chain := msg.chain
@@ -133,7 +133,7 @@ process Server as s[1..Servers] ordered {
     acknowledge(acked)
   }
 
-  /// What it had from an earlier chain may never have reached the tail.
+  /// A joining server replaces its history, because updates from an earlier chain may never have reached the tail.
   on Copy when phase = Copying ∧ msg.epoch = epoch {
     hist := msg.hist
     phase := Serving
@@ -143,12 +143,12 @@ process Server as s[1..Servers] ordered {
 
   action join when phase = Outside { send Join { incarnation } to master }
 
-  /// Fail-stop: it may have been taken out, so nothing counts that the master has said before.
+  /// Fail-stop: the server may have been removed while it was down, so it discards the old configuration.
   on restart { incarnation += 1; phase := Outside }
 }
 
 fault crash { of: Server, total: 1 }
-/// The paper's master never fails.
+/// As in the paper, the master does not fail by default.
 fault restart { of: Master, total: 0 }
 fault partition { total: 0 }
 
@@ -158,10 +158,10 @@ invariant SomebodyIsComplete: master.complete ≠ {}
 
 define isBefore(p: Server, q: Server) = indexOf(master.chain, p) < indexOf(master.chain, q)
 
-/// §3.1: a server has a prefix of what those before it have.
+/// §3.1, Update Propagation Invariant: a server's history is a prefix of the history of each predecessor.
 invariant UpdatePropagation: ∀ p, q ∈ master.complete: isBefore(p, q) → p.hist[1..len(q.hist)] = q.hist
 
-/// §3.1: what it lacks is in their Sent.
+/// §3.1, Inprocess Requests Invariant: any update that a server lacks is still in its predecessors' Sent lists.
 invariant InprocessRequests: ∀ p, q ∈ master.complete: p.acked ≤ len(q.hist)
 
 satisfies StrongConsistency with {
@@ -173,23 +173,23 @@ satisfies StrongConsistency with {
 
 fair weak Master, Server
 
-/// As long as a complete server lasts, all that run end up in the chain, and all that they have is answered.
+/// As long as a complete server survives, every live server eventually joins the chain and has all its updates acknowledged.
 property Settles: ◇ □ ((∃ s ∈ master.complete: up(s)) → ∀ s ∈ up(Server): s ∈ master.complete ∧ s.acked = len(s.hist))
 
 reachable Reordered: head(master.chain) > last(master.chain) ∧ ∀ s ∈ Server: s.acked = Updates
 terminal when True
 
-/// Head, middle or tail fails, and may come back as a new tail.
+/// The head, the middle server or the tail fails, and may rejoin as the new tail.
 check default { } expect holds
 check twoUpdates { Servers = 2, Updates = 2 } checks Linearizable, UpdatePropagation expect holds
-/// Two ask to join, and anybody fails meanwhile.
+/// Two servers ask to join, and any server may fail in the meantime.
 check newServers { Founders = 1, crash.restart = False }
   checks SomebodyIsComplete, InprocessRequests, SameEverywhere, Settles
   expect holds
 check twoFailures { Servers = 2, crash.total = 2, restart.total = 1 }
   checks InprocessRequests, SameEverywhere
   expect holds
-/// Without fail-stop: a tail that is only cut off goes on answering queries.
+/// Without the fail-stop assumption, a partitioned tail keeps answering queries.
 check cutOff { Servers = 2, crash.total = 0, partition.total = 1 } expect violates Linearizable
 check deep { Founders = 1, Updates = 2, restart.total = 1 }
   checks Linearizable, UpdatePropagation, InprocessRequests, SameEverywhere

@@ -1,24 +1,24 @@
 use "../spec/eventual.spec"
 
-/// Conflict resolution: replicas accept writes without asking each other, send each other what they hold, and have to make one
-/// of two. The policies are the document's: the last write wins (Thomas, TODS 1979: the greater timestamp), the first write
-/// wins, conflicting values are merged (all of them are kept until a write has seen them), or a rule of one's own. These are
-/// state-based replicated data types (Shapiro, Preguiça, Baquero & Zawirski, SSS 2011): what a replica holds only grows in some
-/// order, and two states have a least upper bound. So replicas converge, although messages are lost, late, or come twice.
+/// Conflict resolution. Replicas accept writes without coordination, exchange their states, and merge them. The policies
+/// come from Day 49 and Systems Theory §2.2 (see docs/sources.md): last write wins (the greater timestamp; Thomas, TODS
+/// 1979), first write wins, merge (keep all conflicting values until a later write supersedes them), and a custom rule.
+/// Each is a state-based CRDT (Shapiro, Preguiça, Baquero & Zawirski, SSS 2011): a replica's state only grows, and any
+/// two states have a least upper bound. Replicas therefore converge even if messages are lost, delayed or duplicated.
 ///
-/// Two policies are wrong, and wide-spread: to take what comes last, and to keep what came first. There the outcome depends on
-/// the order of arrival.
+/// The model also includes two common but incorrect policies: keep the value that arrives last, and keep the value that
+/// arrived first. Their result depends on the order of arrival.
 model ConflictResolution
   cites "Day 49: 高级分布式系统语义分析", "ResolutionStrategy"
   cites "06-软件架构理论体系-分布式系统理论", "§2.2"
   cites "Shapiro, Preguiça, Baquero & Zawirski, Conflict-free Replicated Data Types, SSS 2011", "§2"
 
 param Replicas = 3
-/// How often each replica is written to.
+/// The number of writes at each replica.
 param Writes = 1
-/// True: clients never stop writing, as those of real replicas, and `Writes` only bounds the search.
+/// If True, clients never stop writing, as in a real system, and `Writes` only bounds the search.
 param Endless = False
-/// How many messages may be on their way at the same time.
+/// The maximum number of messages in flight.
 param InFlight = 1
 
 type Policy = LastWrite | FirstWrite | Merge | Custom | LastArrival | FirstArrival
@@ -27,21 +27,21 @@ param policy: Policy = LastWrite
 type Count = 0..Writes
 /// Lamport's logical clock (CACM 1978).
 type Time = 0..Replicas*Writes
-/// A value as it was written: where, when, and which writes of each replica had been seen by then (a version vector).
+/// A written value: its writer, its logical time, and a version vector of the writes that the writer had seen.
 type Version = { writer: Replica, time: Time, clock: Map<Replica, Count> }
 type Versions = Set<Version, Replicas * Writes>
 
 message State { versions: Versions, time: Time, clock: Map<Replica, Count> } from Replica to Replica
 
-network unordered capacity InFlight overflow drop  // what does not fit is lost
+network unordered capacity InFlight overflow drop  // messages beyond the capacity are lost
 
 process Replica as n[1..Replicas] ordered {
-  /// What a read returns: one version, or several that are in conflict.
+  /// The result of a read: one version, or several conflicting versions.
   durable versions: Versions = {}
   durable time: Time = 0
   durable clock: Map<Replica, Count> = { r: 0 for r in Replica }
 
-  /// A client writes. It has seen what this replica holds.
+  /// A client write. The client has seen this replica's current state.
   action write when Endless ∨ clock[self] + 1 ∈ Count bound clock[self] < Writes {
     time += 1
     clock[self] += 1
@@ -50,7 +50,7 @@ process Replica as n[1..Replicas] ordered {
     insert version into written
   }
 
-  /// A replica sends its state to another one, again and again.
+  /// Anti-entropy: a replica may send its state to any peer at any time.
   action send(peer in Replica) when peer ≠ self ∧ versions ≠ {} { send State { versions, time, clock } to peer }
 
   /// §2: merge, the least upper bound of the two states.
@@ -61,17 +61,17 @@ process Replica as n[1..Replicas] ordered {
   }
 }
 
-/// Thomas: timestamps are ordered by time, and of equal times by the replica.
+/// Thomas's timestamp order: by time, with ties broken by replica.
 define isLater(v: Version, w: Version) = v.time > w.time ∨ (v.time = w.time ∧ v.writer > w.writer)
 
-/// Whoever wrote v had seen w: w is no conflict, it is replaced.
+/// v supersedes w if the writer of v had seen w. The two are then not in conflict.
 define replaces(v: Version, w: Version) = v ≠ w ∧ ∀ r ∈ Replica: v.clock[r] ≥ w.clock[r]
 
 define resolve(mine: Versions, theirs: Versions): Versions = match policy {
   LastWrite: { v for v in mine ∪ theirs where ∀ w ∈ mine ∪ theirs: ¬isLater(w, v) },
   FirstWrite: { v for v in mine ∪ theirs where ∀ w ∈ mine ∪ theirs: ¬isLater(v, w) },
   Merge: { v for v in mine ∪ theirs where ∀ w ∈ mine ∪ theirs: ¬replaces(w, v) },
-  // A rule of one's own: the replica with the higher number has priority, and of its writes the last.
+  // An example of a custom rule: the highest-numbered replica wins, and among its writes the latest.
   Custom: {
     v
     for v in mine ∪ theirs
@@ -86,28 +86,28 @@ fault duplication { total: 0 }
 fault partition { total: 0 }
 fault restart { total: 0 }
 
-/// Every write, whatever became of it.
+/// Every write ever made, including those that were superseded.
 ghost written: Versions = {}
 
-/// §2, strong eventual consistency: replicas that have received the same writes hold the same, in whatever order these came.
+/// §2, strong eventual consistency: replicas that have received the same writes, in any order, have the same state.
 invariant StrongConvergence cites "Shapiro, Preguiça, Baquero & Zawirski, Conflict-free Replicated Data Types, SSS 2011", "§2": ∀ r, q ∈ Replica:
   r.clock = q.clock → r.versions = q.versions
 
-/// Nothing is held that nobody wrote.
+/// Replicas hold only values that were written.
 invariant OnlyWhatWasWritten: ∀ r ∈ Replica: r.versions ⊆ written
 
-/// Thomas: of two writes of which the later has seen the earlier, the later wins wherever it has been received.
+/// Last write wins (Thomas): a replica never keeps a version once it has received a write that supersedes it.
 invariant LastWins:
   policy = LastWrite
     → ∀ r ∈ Replica, v ∈ r.versions, w ∈ written: r.clock[w.writer] ≥ w.clock[w.writer] → ¬replaces(w, v)
 
-/// Where the first write wins, nothing is held that has seen another write.
+/// First write wins: a replica never keeps a version whose writer had seen another write.
 invariant FirstWins: policy = FirstWrite → ∀ r ∈ Replica, v ∈ r.versions, w ∈ written: ¬replaces(v, w)
 
-/// Only writes that have not seen each other are a conflict.
+/// Merging keeps several versions only if they are concurrent.
 invariant OnlyConflictsStay: policy = Merge → ∀ r ∈ Replica: ∀ v, w ∈ r.versions: ¬replaces(v, w)
 
-/// Merging loses no write: each one that a replica has received is still there, or was replaced by one that had seen it.
+/// Merging loses no write: every write that a replica has received is still present or has been superseded.
 invariant NoLostWrite:
   policy = Merge
     → ∀ r ∈ Replica, w ∈ written: r.clock[w.writer] ≥ w.clock[w.writer] → ∃ v ∈ r.versions: v = w ∨ replaces(v, w)
@@ -119,7 +119,7 @@ satisfies EventualConsistency with {
   writing = ∃ r ∈ Replica: r.clock[r] < Writes
 }
 
-/// Clients write what they have to write; a message that is sent again and again arrives again and again.
+/// Clients eventually make all their writes, and a message that is sent infinitely often is delivered infinitely often.
 fair weak Replica.write, heal
 fair strong Replica.send for each peer
 fair strong deliver State for each from, to
@@ -135,6 +135,6 @@ check custom { policy = Custom } expect holds
 check lastArrival { policy = LastArrival } expect violates StrongConvergence
 check firstArrival { policy = FirstArrival } expect violates StrongConvergence
 check diverges { policy = LastArrival } expect violates Convergence
-/// A partition that heals: both sides go on, and agree afterwards.
+/// Both sides accept writes during a partition, and converge after it heals.
 check partitioned { policy = Merge, Replicas = 2, Writes = 2, partition.total = 1, duplication.total = 1 } expect holds
 check deep { policy = Merge, Writes = 2 } expect holds

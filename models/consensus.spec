@@ -1,4 +1,4 @@
-/// Consensus as a machine of one step: a value is chosen, and nothing happens after that.
+/// The abstract specification of consensus: a single step chooses a value, and the choice never changes.
 model Consensus
   cites "Lamport, Paxos Made Simple, 2001", "§2.1"
   cites "Consensus.tla", "tlaplus/Examples, specifications/PaxosHowToWinATuringAward"

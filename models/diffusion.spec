@@ -2,16 +2,16 @@ use "../spec/distributed-types.spec"
 use "../spec/faults.spec"
 use "../spec/system.spec"
 
-/// Broadcast by diffusion: the first node publishes a value, and whoever has it stores it, serves it and passes it on. It is the
-/// smallest system with all that the documents say a system has (nodes, links, a service, faults), and each of its checks takes
-/// away one thing that they assume.
+/// Broadcast by diffusion: the first node publishes a value, and every node that receives it stores it, serves it and forwards
+/// it. This is a minimal system with all the parts in the definition of Architecture Theory §1.1 (see docs/sources.md): nodes,
+/// links, a service and faults. Each check other than `default` removes one assumption of the theories.
 model Diffusion
   cites "Hadzilacos & Toueg, Fault-Tolerant Broadcasts and Related Problems, 1993"
   cites "分布式架构理论", "§1.1"
 
-/// Whether a node reads later what has arrived, as from a socket.
+/// Whether a node buffers incoming messages and reads them later, as with a socket.
 param Buffers = False
-/// Whether clients go by a registry, which nobody tells of a crash.
+/// Whether clients find servers through a registry that is not updated after a crash.
 param Registers = False
 
 type Value = symmetric v[1..2]
@@ -81,10 +81,10 @@ satisfies DistributedTypes with {
 reachable AllServe: ∀ n ∈ Node: n.serves
 
 check default { } expect holds
-/// A byzantine node sends to whom it likes, and not the same to all.
+/// A Byzantine node can send to any node, and can send different values to different nodes.
 check upstream { byzantine.atOnce = 1 } expect violates OverTheLinks
 check twoFaced { byzantine.atOnce = 1 } expect violates ReplicatedAlike
 check twoDown { crash.total = 2 } expect violates MajorityIsCorrect
-/// A message is read after its link was cut.
+/// A buffered message is read after its link has been cut.
 check buffered { Buffers = True } expect violates CutIsSilent
 check registered { Registers = True } expect violates ServedByTheLiving

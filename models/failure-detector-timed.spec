@@ -2,11 +2,11 @@ use "failure-detector.spec"
 use "../spec/failure-detection.spec"
 use "../spec/timing.spec"
 
-/// The same detector under partial synchrony: from some moment on, which no node notices, each of them beats at least every Phi
-/// ticks, and a heartbeat takes at most Delta. The nodes do what they did; only when they do it is restricted.
+/// `failure-detector.spec` under partial synchrony. After a global stabilization time that the nodes cannot observe, each node beats
+/// at least every Phi ticks and a heartbeat arrives within Delta ticks. The algorithm is unchanged; only its timing is restricted.
 ///
-/// Between two heartbeats of a peer a node then beats at most Phi + Delta + 1 times. A timeout that can grow so far makes the
-/// detector eventually perfect (◇P). One that begins there, with bounds that hold from the start, makes it perfect (P).
+/// A node then beats at most Phi + Delta + 1 times between two heartbeats from a peer. If the timeout can grow to that value,
+/// the detector is eventually perfect (◇P). If it starts at that value and the bounds always hold, the detector is perfect (P).
 model TimedFailureDetector from FailureDetector
   cites "分布式架构理论", "§2.1"
   cites "Dwork, Lynch & Stockmeyer, Consensus in the Presence of Partial Synchrony, JACM 1988", "§2"
@@ -18,9 +18,9 @@ replace param Longest = Phi + Delta + 1
 replace param Recovers = False
 assume InFlight = 1
 
-/// The global stabilization time has come.
+/// Whether the global stabilization time has passed.
 state stable: Bool = Synchronous
-/// Ticks since each node's last beat, and since the heartbeat on each link left: counted to one beyond the bound.
+/// Ticks since each node's last beat, and the age of the heartbeat on each link. Both saturate at one above the bound.
 state rested: Map<Node, 0..Phi+1> = { p: 0 for p in Node }
 state age: Map<Link, 0..Delta+1> = { l: 0 for l in Link }
 replace state unheard: Set<Link> = {}
@@ -58,7 +58,7 @@ check perfect { Synchronous = True, Phi = 2, Timeout = 4 }
   checks StrongAccuracy, StrongCompleteness, EventualAccuracy, EventualWeakAccuracy, ArrivesInTime, StepsInTime
   expect holds
 check impatient { Synchronous = True, Phi = 2, Timeout = 3 } expect violates StrongAccuracy
-/// A timeout that does not adapt, and is one beat too short.
+/// A fixed timeout that is one beat too short.
 check fixed { Timeout = 2, Longest = 2, Crashes = 0 } checks EventualAccuracy expect violates EventualAccuracy
 check recovers { Synchronous = True, Recovers = True } checks EventualAccuracy, SeenBack expect holds
 check three { Nodes = 3, Synchronous = True, Timeout = 3, Crashes = 0 } checks StrongAccuracy expect holds

@@ -1,11 +1,11 @@
 use "../spec/failure-detection.spec"
 use "../spec/timing.spec"
 
-/// Heartbeats with timeouts that adapt: a node suspects whoever has been silent for too many of its own beats, and waits longer
-/// for a peer each time that it was wrong about it. Epochs tell a peer that has come back from one that was only slow.
+/// A heartbeat failure detector with adaptive timeouts. A node suspects a peer that has been silent for too many of its own
+/// beats, and increases that peer's timeout after each false suspicion. Epochs distinguish a restarted peer from a slow one.
 ///
-/// Here nothing is known about the speed of nodes and messages. Then the detector is complete, and not accurate in any sense.
-/// `failure-detector-timed.spec` adds what accuracy takes.
+/// This model is fully asynchronous, so the detector is complete but satisfies none of the accuracy properties.
+/// `failure-detector-timed.spec` adds the timing assumptions that accuracy needs.
 model FailureDetector
   cites "06-软件架构理论体系-分布式系统理论", "§3.1"
   cites "Day 49: 高级分布式系统语义分析", "故障检测安全"
@@ -13,20 +13,20 @@ model FailureDetector
   cites "Aguilera, Chen & Toueg, Failure Detection and Consensus in the Crash-Recovery Model, 2000", "§3"
 
 param Nodes = 2
-/// Beats of silence that a peer is allowed at first, and at most. The paper has no limit, and so none on how long a crash goes
-/// unnoticed.
+/// The initial and the maximum timeout, in beats. The paper has no
+/// maximum, so it places no bound on how long a crash can go undetected.
 param Timeout = 1
 param Longest = 2
 param Crashes = 1
 param Recovers = True
-/// Of heartbeats that are sent again and again, some arrive.
+/// Fair-lossy links: a heartbeat that is sent infinitely often is eventually delivered.
 param FairLinks = True
-/// On each link.
+/// The maximum number of heartbeats in flight on each link.
 param InFlight = 1
 assume Timeout ≤ Longest
 
 type Epoch = 0..Crashes
-/// From whom, to whom.
+/// A link, as (sender, receiver).
 type Link = (Node, Node)
 
 message Heartbeat { epoch: Epoch } from Node to Node
@@ -34,7 +34,7 @@ message Heartbeat { epoch: Epoch } from Node to Node
 network unordered capacity InFlight each overflow drop
 
 process Node as n[1..Nodes] {
-  /// How often it has come back.
+  /// The number of times this node has restarted.
   durable epoch: Epoch = 0
   /// Output_p in the paper.
   volatile suspects: Set<Node> = {}
@@ -47,7 +47,7 @@ process Node as n[1..Nodes] {
   on Heartbeat from peer { hear(peer, msg.epoch) }
   on restart { epoch += 1 }
 
-  /// Tasks 1 and 2, with each tick of its own clock.
+  /// Tasks 1 and 2 of the paper, run on each local clock tick: send heartbeats and check the timeouts.
   procedure pulse() {
     broadcast Heartbeat { epoch }
     for q in Node where q ≠ self {
@@ -56,7 +56,7 @@ process Node as n[1..Nodes] {
     }
   }
 
-  /// Task 3.
+  /// Task 3: on a heartbeat, clear the suspicion, and increase the timeout if the suspicion was false.
   procedure hear(q: Node, theirs: Epoch) {
     remove (q, self) from unheard
     if theirs < epochs[q] { return }
@@ -72,7 +72,7 @@ fault loss
 fault duplication { total: 0 }
 fault partition { total: 0 }
 
-/// Links on which nothing has arrived since the last heartbeat left.
+/// The links on which nothing has arrived since the last heartbeat was sent.
 ghost unheard: Set<Link> = {}
 
 satisfies FailureDetection with {
@@ -87,7 +87,7 @@ satisfies Asynchrony with {
   unreliable = { (p, q) for p in Node, q in Node where ¬up(p) ∨ ¬up(q) }
 }
 
-/// To suspect a node that has crashed was no mistake: its next crash is noticed as soon.
+/// Only a false suspicion increases the timeout. A peer that really crashed keeps its timeout after it restarts.
 step invariant OnlyMistakesCount: ∀ p, q ∈ Node:
   p.timeout[q] > old(p.timeout[q]) → q ∈ old(p.suspects) ∧ p.epochs[q] = old(p.epochs[q])
 step invariant EpochsGrow: ∀ p ∈ up(Node), q ∈ Node: p.epochs[q] ≥ old(p.epochs[q])
@@ -99,7 +99,7 @@ reachable Adapted: ∃ p, q ∈ Node: p.timeout[q] = Longest
 reachable SeenBack: Recovers → ∃ p, q ∈ Node: p.epochs[q] > 0
 
 check default { } checks StrongCompleteness, ArrivesAtLast, OnlyMistakesCount, Adapted, SeenBack, deadlock expect holds
-/// A heartbeat from before a crash comes after a later one.
+/// A heartbeat sent before a crash arrives after one sent later.
 check overtaken { InFlight = 2, Longest = 1, duplication.total = 1 } checks EpochsGrow expect holds
 check inaccurate { Crashes = 0 } checks EventualWeakAccuracy expect violates EventualWeakAccuracy
 check unfair { Crashes = 0, FairLinks = False } checks ArrivesAtLast expect violates ArrivesAtLast

@@ -3,14 +3,14 @@ use "../spec/eventual.spec"
 use "../spec/objects/store.spec"
 use "../spec/sessions.spec"
 
-/// A key–value store that is read and written at any replica. Writes spread by anti-entropy, and of those to one key the latest
-/// counts. The level says what is waited for:
+/// A key-value store in which any replica serves reads and writes. Writes spread by anti-entropy, and the latest write
+/// to a key wins. There are three consistency levels:
 ///
-/// * Eventual: a write is applied after the earlier ones of its replica.
-/// * Causal: also after all that its replica had applied (Ahamad et al.).
-/// * Strong: besides, nobody is told of a write until all replicas have it. It is linearizable, and stops in a partition.
+/// * Eventual: a replica applies a write after all earlier writes from the same origin.
+/// * Causal: it also waits for every write that the origin had applied (Ahamad et al.).
+/// * Strong: in addition, no client sees a write until all replicas have it. This is linearizable, and blocks in a partition.
 ///
-/// At each level a session may ask for the guarantees of Terry et al., whose sections are cited.
+/// At any level, a session may request the session guarantees of Terry et al. Section numbers refer to that paper.
 model KeyValueStore
   cites "Rust分布式系统深度分析 2025版", "一致性协议"
   cites "分布式系统深度分析", "因果一致性"
@@ -21,16 +21,16 @@ param Replicas = 2
 param Sessions = 1
 param Keys = 1
 param Values = 1
-/// Of all sessions together. The protocol knows no such limit.
+/// The total number of operations across all sessions. This bounds the search; the protocol has no such limit.
 param Operations = 2
-/// How many messages may be on their way between replicas, and how many between them and sessions.
+/// The maximum number of messages in flight between replicas, and separately between sessions and replicas.
 param InFlight = 1
-/// False: replicas may lose touch for good.
+/// If False, replicas may be disconnected from each other permanently.
 param Connected = True
 
 type Level = Strong | Causal | Eventual
 param level: Level = Strong
-/// What sessions ask for: read your writes, monotonic reads, writes follow reads, monotonic writes.
+/// The guarantees that sessions request: read your writes, monotonic reads, writes follow reads, monotonic writes.
 param Guarantees = True
 param RYW = Guarantees
 param MR = Guarantees
@@ -40,12 +40,12 @@ param MW = Guarantees
 type Key = symmetric k[1..Keys]
 type Value = symmetric v[1..Values]
 type Count = 0..Operations
-/// §5, a version vector: so many of the writes that each replica has accepted.
+/// §5, a version vector: a count of writes for each origin replica.
 type Vector = Map<Replica, Count>
 type Id = { session: Session, sequence: 1..Operations }
-/// A get has no value. `needs`: what a replica must have to serve it.
+/// A client request. A get has no value. `needs` is the version vector that a replica must cover to serve it.
 type Request = { id: Id, key: Key, value: Option<Value>, needs: Vector }
-/// `after`: what must be applied first, wherever it comes. Its origin's entry says how many were accepted there before.
+/// `after` lists the writes that every replica must apply first. The origin's entry counts its own earlier writes.
 type Write = { id: Id, key: Key, value: Value, origin: Replica, time: Count, after: Vector }
 type Found = Option<Write>
 
@@ -53,7 +53,7 @@ define zero: Vector = { r: 0 for r in Replica }
 define covers(a: Vector, b: Vector) = ∀ r ∈ Replica: a[r] ≥ b[r]
 define join(a: Vector, b: Vector): Vector = { r: max(a[r], b[r]) for r in Replica }
 define has(v: Vector, w: Write) = v[w.origin] > w.after[w.origin]
-/// WriteOrder.
+/// The paper's WriteOrder: by time, with ties broken by origin.
 define isLater(a: Write, b: Write) = a.time > b.time ∨ (a.time = b.time ∧ a.origin > b.origin)
 
 message Ask { request: Request } from Session to Replica
@@ -62,12 +62,12 @@ message Update { write: Write } from Replica to Replica
 message Have { clock: Vector } from Replica to Replica
 
 network unordered capacity InFlight overflow block carries Ask, Answer
-network unordered capacity InFlight overflow drop  // what does not fit is lost
+network unordered capacity InFlight overflow drop  // messages beyond the capacity are lost
 
 process Replica as r[1..Replicas] ordered {
   durable log: Set<Write, Operations> = {}
   volatile waiting: Map<Session, Option<Request>> = { s: None for s in Session }
-  /// At the strong level: what the others are known to have.
+  /// The last known version vector of each peer. Used only at the strong level.
   volatile known: Map<Replica, Vector> = { r: zero for r in Replica }
 
   define clock: Vector = { r: count(w in log where w.origin = r) for r in Replica }
@@ -77,17 +77,17 @@ process Replica as r[1..Replicas] ordered {
       else None
   define made(id: Id): Found = if ∃ w ∈ log: w.id = id then Some(choose w in log where w.id = id) else None
   define mayTell(w: Found) = level ≠ Strong ∨ w = None ∨ ∀ r ∈ Replica ∖ {self, w.value.origin}: has(known[r], w.value)
-  /// §4: a server is used only if it is up to date enough for the session.
+  /// §4: a replica serves a request only if it is sufficiently up to date for the session.
   define canServe(s: Session) = waiting[s] ≠ None ∧ covers(clock, waiting[s].value.needs)
 
-  /// A session that has written here since is no longer interested.
+  /// Queues a request, unless it is stale because the session has since made a later write at this replica.
   on Ask from s {
     if ∀ w ∈ log: w.origin = self ∧ w.id.session = s → w.id.sequence ≤ msg.request.id.sequence {
       waiting[s] := Some(msg.request)
     }
   }
 
-  /// §4, C1: a new write is ordered after those that are here. C2: what it depends on goes before it, everywhere.
+  /// §4, C1: a new write is ordered after all local writes. C2: every replica applies its dependencies first.
   action accept(s in Session) when canServe(s) {
     let put = waiting[s].value
     require put.value ≠ None ∧ made(put.id) = None
@@ -108,7 +108,7 @@ process Replica as r[1..Replicas] ordered {
     send Answer { id: asked.id, write, clock } to s
   }
 
-  /// What comes too early will come again.
+  /// An update whose dependencies are missing is dropped. Anti-entropy resends it later.
   on Update {
     if ¬has(clock, msg.write) ∧ covers(clock, msg.write.after) {
       insert msg.write into log
@@ -116,7 +116,7 @@ process Replica as r[1..Replicas] ordered {
     }
   }
 
-  /// Anti-entropy: a replica says what it has, and is sent the earliest write that it lacks, which depends on no other.
+  /// Anti-entropy: a replica sends its version vector and gets the earliest write it lacks, which has no missing dependencies.
   action gossip(peer in Replica) when peer ≠ self { send Have { clock } to peer }
 
   on Have from peer {
@@ -126,11 +126,11 @@ process Replica as r[1..Replicas] ordered {
   }
 }
 
-/// §4: the session manager, which runs beside the application.
+/// §4: the session manager, which runs on the client.
 process Session as s[1..Sessions] {
   durable sequence: Count = 0
   durable request: Option<Request> = None
-  /// A put stays with one replica: at another one it would be a second write.
+  /// A put is retried only at the same replica, because another replica would treat it as a second write.
   durable server: Option<Replica> = None
   durable readVector: Vector = zero
   durable writeVector: Vector = zero
@@ -162,7 +162,7 @@ process Session as s[1..Sessions] {
     send Ask { request: request.value } to replica
   }
 
-  /// §5: the server's vector stands in for the writes that were relevant to a read.
+  /// §5: the server's version vector is a conservative estimate of the writes relevant to a read.
   on Answer from replica {
     if request = None ∨ msg.id.sequence ≠ sequence { return }
     if request.value.value = None {
@@ -183,7 +183,7 @@ fault restart { total: 0 }
 
 constraint sum(s.sequence for s in Session) ≤ Operations
 
-/// What is sent again and again arrives again and again.
+/// A message that is sent infinitely often is delivered infinitely often.
 fair strong Session.retry for each replica
 fair strong Replica.accept, Replica.answer
 fair strong Replica.gossip when Connected for each peer
@@ -195,7 +195,7 @@ fair strong deliver Have for each from, to
 type Ids = Set<Id, Operations>
 ghost answered: Ids = {}
 ghost earlier: Map<Id, Ids> = { i: {} for i in Id }
-/// Only writes that were accepted earlier: the guarantees ask for no others.
+/// Records only writes that were accepted earlier, which is all that the session guarantees need.
 ghost orderedBefore: Map<Id, Ids> = { i: {} for i in Id }
 ghost causes: Map<Id, Ids> = { i: {} for i in Id }
 ghost basis: Map<Id, Ids> = { i: {} for i in Id }
@@ -241,7 +241,7 @@ satisfies SessionGuarantees with {
   orderedBefore = orderedBefore
 }
 
-/// The strong level keeps all guarantees without being asked.
+/// The strong level provides all session guarantees, even if sessions do not request them.
 check default { Guarantees = False } expect holds
 check strong { Guarantees = False, Sessions = 2, Operations = 3 } checks Linearizable expect holds
 check faults { Keys = 2, restart.total = 1 } checks Linearizable, SeenForEver expect holds
@@ -254,7 +254,7 @@ check eventual { level = Eventual, Guarantees = False } checks Convergence expec
 check available { level = Eventual, Guarantees = False, Connected = False } checks BasicallyAvailable expect holds
 check effectFirst { level = Eventual, Guarantees = False, Replicas = 3 } expect violates CausalOrder
 
-/// A session gets what it asks for, and nothing else.
+/// Each session guarantee holds when it is requested, and can be violated when it is not.
 check afterWrites { level = Eventual, MR = False, WFR = False, Replicas = 3 }
   checks ReadYourWrites, MonotonicWrites
   expect holds

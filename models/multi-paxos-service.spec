@@ -1,26 +1,26 @@
 use "multi-paxos.spec"
 
-/// Multi-Paxos (`multi-paxos.spec`) with what the paper leaves to those who run it: any command may come to any server, a leader
-/// makes itself heard, and a server that has missed what was chosen asks for it. Acceptors, promises, the filling of gaps and
-/// the theorems are the same. `Slots` only bounds the search here, so that logs of any length can be held against it.
+/// Multi-Paxos (`multi-paxos.spec`) with the parts that the paper leaves to implementers: any server may receive any command,
+/// the leader sends heartbeats, and a lagging server asks for the chosen values it missed. Acceptors, promises, gap filling and
+/// the theorems are unchanged. `Slots` only bounds the search here, so logs of any length can be checked against this model.
 model MultiPaxosService from MultiPaxos
   cites "Lamport, Paxos Made Simple, 2001", "§2.3, §2.4, §3"
   cites "Chandra, Griesemer & Redstone, Paxos Made Live, PODC 2007"
   cites "分布式系统深度分析", "Paxos算法"
 
-/// Where it begins for a log: bounds that are equal there grow together, and there are far fewer rounds than slots.
+/// The starting bound for log validation. It differs from `Slots` because equal bounds grow together, and rounds are far fewer.
 replace param Rounds = 3
 remove AskOnce because "a client that hears nothing asks again"
 param Commands = 2
-/// Of how many slots a server is told at once.
+/// The maximum number of slots sent in reply to one Learn request.
 param Batch = 64
-/// How often a leader says that it has got further. The protocol knows no such limit.
+/// The number of times a leader announces progress. This bounds the search; the protocol has no such limit.
 param News = 1
 
 replace type Command = symmetric c[1..Commands]
 type Skipped = 0..Rounds
 
-/// The leader of this number knows what is chosen for so many slots.
+/// The leader with proposal number `number` has learned the first `known` slots.
 message Heartbeat { number: Number, known: 0..Slots } from Server to Server
 message Learn { first: Slot } from Server to Server
 message Chosen { slot: Slot, value: Value } from Server to Server
@@ -31,7 +31,7 @@ ghost caughtUp: Bool = False
 process Server {
   replace define firstUnknown = min({max(Slot) + 1} ∪ { i for i in Slot where log[i] = None })
 
-  /// §2.2: numbers that are known to be too low need not be tried.
+  /// §2.2: a proposer may skip numbers that are known to be too low.
   replace action prepare(skipped in Skipped)
       when skipped = 0 ∨ isOutbid(round + skipped)
       bound round + skipped < Rounds ∧ firstUnknown ≤ Slots {
@@ -55,7 +55,7 @@ process Server {
     next += 1
   }
 
-  /// §2.4: progress needs one proposer only, so the others have to know that there is one.
+  /// §2.4: progress requires a single distinguished proposer, so the leader announces itself to the other servers.
   action heartbeat
       when phase = Leading
       bound count(known in 0..Slots where sent(Heartbeat { number, known } from self)) ≤ News {
@@ -67,7 +67,7 @@ process Server {
     if msg.known ≥ firstUnknown { reply Learn { first: firstUnknown } }
   }
 
-  /// §2.3: a learner may be told by another one.
+  /// §2.3: a learner may learn chosen values from another learner.
   on Learn from learner {
     for slot in msg.first..min(msg.first + Batch, firstUnknown)-1 { reply Chosen { slot, value: log[slot].value } }
   }
@@ -78,7 +78,7 @@ process Server {
   }
 }
 
-// The same invariants, over what was proposed: a long log has too many numbers, slots and commands to go through all triples.
+// The same invariants, quantified over issued proposals only. A long log has too many (number, slot, command) triples.
 define issued(i: Slot): Set<Proposal> = {
   { number: n, value: v }
   for n in { m for m in Number where sent(Accept { number: m, slot: i }) }, v in Value
@@ -92,15 +92,15 @@ replace invariant GapsAreBounded: ∀ i ∈ Slot: i > Window ∧ sent(Accept { s
 reachable CatchesUp: caughtUp
 
 check default { Acceptors = 2, Rounds = 1, Commands = 1 } expect holds
-/// A new leader finds gaps.
+/// With pipelining, a new leader finds gaps in the log.
 check pipeline { Acceptors = 1, Rounds = 1, Window = 2 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity, GapFilled
   expect holds
-/// Numbers are skipped, and a process fails and comes back.
+/// Proposal numbers are skipped, and a process restarts.
 check restarts { Acceptors = 1, Slots = 1, Rounds = 2, News = 0, restart.total = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity
   expect holds
-/// Majorities that differ.
+/// Three acceptors, so that different majorities are possible.
 check majorities { Slots = 1, Rounds = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity
   expect holds

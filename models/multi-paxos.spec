@@ -1,12 +1,12 @@
 use "../spec/consensus.spec"
 use "replicated-log.spec"
 
-/// Multi-Paxos: a sequence of commands is chosen, one for each slot of a log, and one phase 1 serves all slots. As Lamport
-/// tells it in "Paxos Made Simple" (2001), §3 "Implementing a State Machine"; what happens within a slot is §2.2 of the same
-/// paper and `paxos.spec`. Messages may be late, doubled, reordered or never arrive; servers fail and come back.
+/// Multi-Paxos, from §3 "Implementing a State Machine" of Lamport's "Paxos Made Simple" (2001). One command is chosen for
+/// each slot of a log, and a single phase 1 covers all slots. Each slot runs the algorithm of §2.2, which `paxos.spec`
+/// models on its own. Messages may be delayed, duplicated, reordered or lost, and processes may crash and restart.
 ///
-/// A server is proposer and learner of every slot, as §3 has it. The acceptors stand by themselves here, so that their number
-/// and that of the servers are chosen separately. How a leader is elected is left open: any server may believe that it leads.
+/// As in §3, each server is a proposer and a learner for every slot. Acceptors are separate processes here, so that the
+/// two counts can be set independently. Leader election is unspecified: any server may consider itself the leader.
 model MultiPaxos
   cites "Lamport, Paxos Made Simple, 2001", "§3"
   cites "分布式系统深度分析", "Paxos算法"
@@ -15,52 +15,52 @@ model MultiPaxos
 param Acceptors = 3
 param Servers = 2
 param Slots = 2
-/// §3's α: while slot i is not known to be chosen, nothing is proposed for slot i + α.
+/// α in §3: a leader proposes nothing for slot i + α until it has learned the value of slot i.
 param Window = 1
-/// How often a server may begin anew with a higher number. The protocol knows no such limit.
+/// The number of proposal numbers that each server may try. This bounds the search; the protocol has no such limit.
 param Rounds = 1
-/// Whether clients ask each server once only. They need not; this saves states.
+/// Whether each server receives only one client request. This only reduces the number of states.
 param AskOnce = True
 
-/// Each server has clients of its own: those of p1 ask for c1.
+/// Each server has its own clients and its own command: p1 proposes c1, and so on.
 type Command = c[1..Servers] ordered
-/// What is chosen for a slot: a client's command, or nothing, which fills a gap.
+/// The value of a slot: a client command, or a no-op that fills a gap.
 type Value = NoOp | Do(command: Command)
 type Slot = 1..Slots
-type Number = 0..Servers*Rounds  // 0 is below every proposal
+type Number = 0..Servers*Rounds  // 0 is lower than every proposal number
 type Proposal = { number: Number, value: Value }
-type Report = Option<Proposal>  // what an acceptor has accepted in a slot, if anything
+type Report = Option<Proposal>  // the proposal that an acceptor has accepted in a slot, if any
 type Phase = Idle | Preparing | Leading
 
-/// For all slots from `first` on.
+/// A prepare request for all slots from `first` onwards.
 message Prepare { number: Number, first: Slot } from Server to Acceptor
 message Promise { number: Number, accepted: Map<Slot, Report> } from Acceptor to Server
 message Accept { number: Number, slot: Slot, value: Value } from Server to Acceptor
 message Accepted { number: Number, slot: Slot, value: Value } from Acceptor to Server
 
-network set  // what was sent stays: it may arrive late, twice, or never
+network set  // sent messages stay in the network, so they may be delayed, duplicated or never delivered
 
-/// The commands that a client has asked for.
+/// The commands that clients have submitted.
 state asked: Set<Command> = {}
 
 process Server as p[1..Servers] ordered {
-  durable round: 0..Rounds = 0  // a number is never used twice, also not after a failure
-  /// What this server has learned to be chosen: the log that its state machine executes, one slot after the other.
+  durable round: 0..Rounds = 0  // durable, so that a number is never reused after a crash
+  /// The chosen values that this server has learned. Its state machine executes them in slot order.
   durable log: Map<Slot, Option<Value>> = { i: None for i in Slot }
 
   volatile phase: Phase = Idle
   volatile promises: Set<Acceptor> = {}
-  volatile highest: Map<Slot, Report> = { i: None for i in Slot }  // the highest-numbered proposals that the promises speak of
-  volatile next: 1..Slots+1 = 1  // the first slot for which it has proposed nothing
+  volatile highest: Map<Slot, Report> = { i: None for i in Slot }  // the highest-numbered proposal reported for each slot
+  volatile next: 1..Slots+1 = 1  // the next slot to propose in
 
-  /// §2.5: different proposers take their numbers from disjoint sets. p1 has 1, 3, 5, …; p2 has 2, 4, 6, …
+  /// §2.5: proposers draw their numbers from disjoint sets. p1 uses 1, 3, 5, … and p2 uses 2, 4, 6, …
   define number = if round = 0 then 0 else (round - 1) * Servers + index(self)
-  /// The first slot of which this server doesn't know what is chosen.
+  /// The first slot whose chosen value this server has not learned.
   define firstUnknown = min({Slots + 1} ∪ { i for i in Slot where log[i] = None })
 
   // --------------------------------------------------------------------------------- phase 1, once for all slots
 
-  /// §3: a server that takes itself for the leader asks, in one message, about all slots that it does not know.
+  /// §3: a server that considers itself the leader sends a single prepare request for all slots it has not learned.
   action prepare when firstUnknown ≤ Slots bound round < Rounds {
     round += 1
     phase := Preparing
@@ -69,7 +69,7 @@ process Server as p[1..Servers] ordered {
     broadcast Prepare { number, first: firstUnknown } to Acceptor
   }
 
-  /// §2.2: of each slot, it keeps the proposal with the highest number.
+  /// §2.2: the server keeps the highest-numbered reported proposal for each slot.
   on Promise from acceptor when phase = Preparing ∧ msg.number = number {
     insert acceptor into promises
     for i in Slot { highest[i] := higher(highest[i], msg.accepted[i]) }
@@ -78,8 +78,8 @@ process Server as p[1..Servers] ordered {
   define higher(one: Report, other: Report): Report =
     if one = None ∨ (other ≠ None ∧ other.value.number > one.value.number) then other else one
 
-  /// §3: with promises from a majority it leads. Where the promises speak of a proposal, phase 2 begins with its value, and
-  /// slots below such a one in which nothing may have been chosen are filled with a command that does nothing.
+  /// §3: with promises from a majority, the server becomes leader. It starts phase 2 with the reported value for each
+  /// slot that has one, and fills the gaps below the last such slot with no-ops.
   action lead when phase = Preparing ∧ isQuorum(promises) {
     phase := Leading
     let lastReported = max({firstUnknown - 1} ∪ { i for i in Slot where highest[i] ≠ None })
@@ -95,7 +95,7 @@ process Server as p[1..Servers] ordered {
 
   // --------------------------------------------------------------------------------- phase 2, for each slot
 
-  /// §3: what a client asks for is proposed in the next slot. The leader need not have learned the slots before, up to α.
+  /// §3: the leader proposes a client command in the next slot. It may run up to α slots ahead of what it has learned.
   action propose
       when phase = Leading ∧ next ≤ Slots ∧ next < firstUnknown + Window
       bound ¬AskOnce ∨ Command[index(self)] ∉ asked {
@@ -104,7 +104,7 @@ process Server as p[1..Servers] ordered {
     next += 1
   }
 
-  /// §2.3: a server learns that a proposal has been accepted by a majority.
+  /// §2.3: a server learns a value once a majority has accepted the proposal.
   on Accepted when log[msg.slot] = None ∧ acceptedByMajority(msg.number, msg.slot, msg.value) {
     log[msg.slot] := Some(msg.value)
   }
@@ -115,16 +115,16 @@ process Server as p[1..Servers] ordered {
 }
 
 process Acceptor as a[1..Acceptors] {
-  durable promised: Number = 0  // the highest number that it has answered, for all slots
+  durable promised: Number = 0  // the highest number it has responded to, shared by all slots
   durable accepted: Map<Slot, Report> = { i: None for i in Slot }
 
-  /// Phase 1 (b): it promises to accept nothing below this number in any slot, and tells what it has accepted, in one message.
+  /// Phase 1(b): the acceptor promises to reject lower numbers in every slot, and reports its accepted proposals in one message.
   on Prepare from server when msg.number > promised {
     promised := msg.number
     reply Promise { number: msg.number, accepted: { i: if i ≥ msg.first then accepted[i] else None for i in Slot } }
   }
 
-  /// Phase 2 (b): it accepts, unless it has promised otherwise.
+  /// Phase 2(b): the acceptor accepts the proposal unless it has promised a higher number.
   on Accept when msg.number ≥ promised {
     promised := msg.number
     accepted[msg.slot] := Some({ number: msg.number, value: msg.value })
@@ -136,38 +136,38 @@ process Acceptor as a[1..Acceptors] {
   }
 }
 
-/// A process fails and comes back: what is volatile is gone. A server has to begin anew then, with a number that it has not used.
+/// A restart loses volatile state. A restarted server must run phase 1 again with an unused number.
 fault restart { total: 0 }
 
-/// What was chosen for each slot, the first time that something was.
+/// The first value chosen for each slot.
 ghost firstChosen: Map<Slot, Option<Value>> = { i: None for i in Slot }
 
-/// A proposal is chosen when a majority has accepted it, whether anybody has noticed or not.
+/// A proposal is chosen once a majority has accepted it, even if no server has learned that yet.
 define chosen(n: Number, i: Slot, v: Value) = isQuorum(
   { a for a in Acceptor where sent(Accepted { number: n, slot: i, value: v } from a) }
 )
 
-/// §2.5, numbers belong to proposers: in a slot no two different proposals have the same one.
+/// §2.5: each number belongs to one proposer, so no two proposals for a slot have the same number.
 invariant OneProposalPerNumber: ∀ n ∈ Number, i ∈ Slot, v ∈ Value:
   sent(Accept { number: n, slot: i, value: v }) → ∀ w ∈ Value: sent(Accept { number: n, slot: i, value: w }) → w = v
 
-/// §2.2, P2b, in every slot: once a value is chosen, every proposal with a higher number has that value.
+/// §2.2, P2b for every slot: once a value is chosen, every higher-numbered proposal has that value.
 invariant P2b: ∀ m ∈ Number, i ∈ Slot, v ∈ Value:
   chosen(m, i, v) → ∀ n ∈ Number, w ∈ Value: m < n ∧ sent(Accept { number: n, slot: i, value: w }) → w = v
 
-/// §2.2, P1a: what an acceptor has promised never falls back, also when it fails.
+/// §2.2, P1a: an acceptor's promised number never decreases, even across a crash.
 step invariant PromisesAreKept: ∀ a ∈ Acceptor: a.promised ≥ old(a.promised)
 
-/// §3: servers that execute the commands of the slots in their order execute the same sequence: of any two, one is a prefix
-/// of the other.
+/// §3: all servers execute the same sequence of commands. For any two servers, the sequence executed by one is a prefix
+/// of the sequence executed by the other.
 invariant SameSequence cites "Lamport, Paxos Made Simple, 2001", "§3": ∀ p, q ∈ Server: ∀ i ∈ Slot:
   i < p.firstUnknown ∧ i < q.firstUnknown → p.log[i] = q.log[i]
 
-/// §3: at most α - 1 slots are left open: nothing is proposed for slot i + α before something is chosen for slot i.
+/// §3: a gap spans at most α - 1 slots, because nothing is proposed for slot i + α until a value is chosen for slot i.
 invariant GapsAreBounded: ∀ i ∈ Slot, n ∈ Number, v ∈ Value:
   i > Window ∧ sent(Accept { number: n, slot: i, value: v }) → firstChosen[i - Window] ≠ None
 
-/// Each slot of the log is a consensus of its own.
+/// Each slot is a separate instance of consensus.
 satisfies Consensus for (i in Slot) with {
   Process = Server,
   Value = Value,
@@ -177,8 +177,8 @@ satisfies Consensus for (i in Slot) with {
 }
   except Termination because "leaders may be in each other's way for ever (Fischer, Lynch & Paterson, 1985), and here rounds are bounded"
 
-/// §3: the servers together are one state machine that does not fail. Its log is what has been chosen, up to the first slot in
-/// which nothing has, whether anybody has learned it or not.
+/// §3: together the servers implement a single reliable state machine. Its log is the sequence of chosen values up to
+/// the first gap, whether or not any server has learned them.
 refines ReplicatedLog with {
   Value = Value,
   MaxLog = Slots,
@@ -186,20 +186,20 @@ refines ReplicatedLog with {
   Server.executed = [log[i].value for i in 1..firstUnknown-1]
 }
 
-/// §3: progress needs one leader that stays, and a majority of acceptors. Then it learns whatever it has proposed.
+/// §3: progress requires a single stable leader and a majority of acceptors. That leader eventually learns every slot it proposed.
 fair weak Server.lead, Server.on Promise, Server.on Accepted, Acceptor
 define leadsAlone(p: Server) = p.phase ≠ Idle ∧ ∀ a ∈ Acceptor: a.promised ≤ p.number
 property OneLeaderFinishes: ∀ p ∈ Server: ◇ □ leadsAlone(p) → □ ◇ (p.phase = Leading ∧ p.firstUnknown = p.next)
 
 reachable Learned: ∀ p ∈ Server: p.firstUnknown = Slots + 1
-/// With α > 1, a later slot is chosen before an earlier one.
+/// With α > 1, a later slot can be chosen before an earlier one.
 reachable OutOfOrder: Window = 1 ∨ ∃ p ∈ Server: p.log[1] = None ∧ p.log[2] ≠ None
-/// And a new leader fills a gap that the one before has left.
+/// With α > 1, a new leader can fill a gap left by its predecessor.
 reachable GapFilled: Window = 1 ∨ ∃ p ∈ Server: p.log[1] = Some(NoOp) ∧ p.log[2] ≠ None ∧ p.log[2] ≠ Some(NoOp)
-/// A log that is full: nothing needs to happen any more.
+/// The system may stop once every server has learned the whole log.
 terminal when ∀ p ∈ Server: p.firstUnknown = Slots + 1
 
-/// §3: p1 leads, and its command is chosen for slot 1. p2 has learned that, and asks about the slots that follow only.
+/// §3: p1 leads and its command is chosen for slot 1. p2 learns this, so its prepare request covers only the later slots.
 run oneSlotAfterTheOther {
   p1.prepare
   deliver Prepare from p1 to a1
@@ -229,7 +229,7 @@ run oneSlotAfterTheOther {
   expect p1.log[2] = Some(Do(c2)) ∧ p2.log[2] = None
 }
 
-/// §3: a new leader finds what may have been chosen for slot 1, completes it, and goes on with its own command in slot 2.
+/// §3: a new leader finds a value that may have been chosen for slot 1, completes it, and proposes its own command in slot 2.
 run takesOver {
   p1.prepare
   deliver Prepare from p1 to a1
@@ -259,25 +259,25 @@ run takesOver {
 }
 
 check default { } expect holds
-/// Clients ask as often as there are slots.
+/// A server may receive one client request per slot.
 check again { AskOnce = False } expect holds
-/// α = 2: the leader proposes for slot 2 before it knows what is chosen for slot 1, and a new leader finds gaps.
+/// α = 2: the leader proposes for slot 2 before it has learned slot 1, so a new leader can find gaps.
 check pipeline { Window = 2, AskOnce = False }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity, OutOfOrder, GapFilled
   expect holds
-/// Three ballots: the third leader hears of two proposals, and has to take the later one.
+/// Three ballots: the third leader receives reports of two proposals and must adopt the higher-numbered one.
 check ballots { Servers = 3, Slots = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity
   expect holds
-/// Leaders begin anew: what was promised for one number is worth nothing for the next.
+/// Leaders retry with a new number, for which the earlier promises do not count.
 check anew { Acceptors = 2, Slots = 1, Rounds = 2 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity
   expect holds
-/// A process fails and comes back at any moment.
+/// One process may restart at any point.
 check restarts { Slots = 1, restart.total = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity
   expect holds
-/// Clients ask as often as there are slots, and a process fails and comes back at any moment.
+/// A server may receive one client request per slot, and one process may restart at any point.
 check deep { AskOnce = False, restart.total = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity
   expect holds

@@ -1,28 +1,28 @@
 use "../spec/eventual.spec"
 
-/// Multi-primary replication, after Bayou. Every primary accepts writes on its own, and they exchange their logs in pairs.
-/// `conflict-resolution.spec` merges states, and lets one value win. Here *operations* are replicated, and none is dropped: all
-/// primaries execute all of them in the order of their timestamps, and do so again when an earlier one turns up.
+/// Multi-primary replication, based on Bayou. Every primary accepts writes independently, and primaries exchange their logs
+/// pairwise. Unlike `conflict-resolution.spec`, which merges states and picks a winner, this model replicates operations
+/// and drops none. Every primary executes all of them in timestamp order, and re-executes them when an earlier one arrives.
 ///
-/// So the first result of a write is tentative: two clients may both be told that they have the last seat. It is final when the
-/// write is stable, which takes word from every primary. Answering at once gives up linearizability; waiting, availability.
+/// A write's first result is therefore tentative: two clients may both get the last seat. It becomes final when the write is
+/// stable, which requires hearing from every primary. Replying at once gives up linearizability, and waiting gives up availability.
 model MultiPrimary
   cites "Terry et al., Managing Update Conflicts in Bayou, SOSP 1995", "§5, §6"
   cites "Petersen et al., Flexible Update Propagation for Weakly Consistent Replication, SOSP 1997", "§2"
   cites "分布式架构理论", "ReplicationStrategy::MultiPrimary"
 
 param Primaries = 2
-/// How many each primary accepts.
+/// The number of writes that each primary accepts.
 param Writes = 2
-/// How many messages may be on their way at the same time.
+/// The maximum number of messages in flight.
 param InFlight = 1
-/// True: a client is answered only when its write is stable.
+/// If True, a primary replies to its client only once the write is stable.
 param Waits = False
-/// False: a partition may last for ever.
+/// If False, a partition may be permanent.
 param Heals = True
 
 type Time = 0..Primaries*Writes
-/// A write is known by its timestamp.
+/// A write is identified by its timestamp.
 type Write = { time: Time, origin: Primary }
 type Log = Set<Write, Primaries * Writes>
 type Vector = Map<Primary, Time>
@@ -32,27 +32,27 @@ message News { writes: Log, vector: Vector } from Primary to Primary
 
 network unordered capacity InFlight overflow drop
 
-/// A write stands for any operation: its result depends on the one before it.
+/// `swap` represents any operation whose result depends on the preceding operation.
 object Cell {
   state value: Option<Primary> = None
   op swap(new: Primary): Option<Primary> { let was = value; value := Some(new); return was }
 }
 history ops: Cell by Primary
 
-/// Terry, §5: the order of execution.
+/// Terry, §5: the execution order.
 define precedes(v: Write, w: Write) = v.time < w.time ∨ (v.time = w.time ∧ v.origin < w.origin)
 define latest(writes: Log) = choose w in writes where ∀ v ∈ writes: ¬precedes(w, v)
 
 process Primary as p[1..Primaries] ordered {
   durable log: Log = {}
-  /// Up to which time it has all writes of each primary. Its own entry is its logical clock.
+  /// For each primary, the time up to which this log has all of its writes. This primary's own entry is its logical clock.
   durable vector: Vector = { p: 0 for p in Primary }
 
   define own = { w for w in log where w.origin = self }
-  /// What the log makes of its client's last write, for now.
+  /// The tentative result of this primary's latest write, given the current log.
   define result: Option<Primary> = if earlier = {} then None else Some(latest(earlier).origin)
   define earlier = { w for w in log where precedes(w, latest(own)) }
-  /// Terry, §6: every clock has passed them, so nothing can come before them any more.
+  /// Terry, §6: a write is stable once every clock has reached its time, because no earlier write can then appear.
   define stable = { w for w in log where ∀ p ∈ Primary: w.time ≤ vector[p] }
   define isWaiting = Waits ∧ ¬(own ⊆ stable)
 
@@ -64,7 +64,7 @@ process Primary as p[1..Primaries] ordered {
     answer()
   }
 
-  /// Petersen, §2, anti-entropy: the receiver says what it has, and gets the rest, whoever has accepted it.
+  /// Petersen, §2, anti-entropy: the receiver sends its version vector and gets all writes it lacks, from any origin.
   action pull(peer in Primary) when peer ≠ self { send Pull { vector } to peer }
 
   on Pull {
@@ -88,10 +88,10 @@ fault duplication { total: 0 }
 fault partition { total: 0 }
 fault restart { total: 0 }
 
-/// Petersen, §2: a vector says exactly what is in a log.
+/// Petersen, §2, the prefix property: a version vector determines exactly which writes are in the log.
 invariant PrefixProperty: ∀ p, q ∈ Primary: ∀ w ∈ q.log: w ∈ p.log ≡ w.time ≤ p.vector[w.origin]
 
-/// Terry, §6: a stable write has its last result.
+/// Terry, §6: no missing write precedes a stable write, so the result of a stable write is final.
 invariant StableIsFinal: ∀ p, q ∈ Primary: ∀ w ∈ q.log ∖ p.log: ∀ v ∈ p.stable: precedes(v, w)
 
 invariant Linearizable: linearizable(ops)
@@ -121,13 +121,13 @@ reachable AllStable: ∀ p ∈ Primary: len(p.stable) = Primaries * Writes
 check default { partition.total = 1, restart.total = 1 }
   checks PrefixProperty, StableIsFinal, Convergence, OnlyWhatWasAsked, BasicallyAvailable, Stabilizes, AllStable
   expect holds
-/// Answering at once: available in a partition, and not linearizable even without one.
+/// Replying immediately is available during a partition, but is not linearizable even without one.
 check available { partition.total = 1, Heals = False } checks BasicallyAvailable expect holds
 check tentative { } expect violates Linearizable
-/// Waiting: the other way round.
+/// Waiting for stability is linearizable, but is unavailable during a partition.
 check waits { Waits = True } expect holds
 check unavailable { Waits = True, partition.total = 1, Heals = False } expect violates BasicallyAvailable
-/// Writes are passed on by a third.
+/// Writes can be relayed through a third primary.
 check three { Waits = True, Primaries = 3, Writes = 1 } checks PrefixProperty, StableIsFinal, Linearizable expect holds
 check deep { Waits = True, Primaries = 3, Writes = 1, InFlight = 2 }
   checks PrefixProperty, StableIsFinal, Linearizable

@@ -1,14 +1,14 @@
 use "../spec/isolation.spec"
 use "serial-execution.spec"
 
-/// Optimistic concurrency control after Kung and Robinson (TODS 1981): a transaction works on copies of its own in its read phase,
-/// then checks that nobody whom it comes after has written what it has read, and only then writes. A transaction that is not
-/// valid starts again. With serial validation (§4) one transaction at a time validates and writes, and whoever commits first
-/// comes first. With parallel validation (§5, the parameter `Parallel`) nobody waits for anybody.
+/// Optimistic concurrency control (Kung and Robinson, TODS 1981). In its read phase, a transaction works on private copies. It
+/// then validates that no transaction serialized before it has overwritten what it read, and only then writes. A transaction
+/// that fails validation restarts. With serial validation (§4), one transaction at a time validates and writes, and the commit
+/// order is the serial order. With parallel validation (§5, parameter `Parallel`), no transaction waits for another.
 ///
-/// The operations are those of the document: read, write, delete, conditional write. The condition here is that of the
-/// doctors on call: an object may be deleted only while another one is there. One object must always be there, and each
-/// transaction by itself sees to it; that they do so together is what validation is for.
+/// The operations are the transaction operations of Day 49 (see docs/sources.md): read, write, delete and conditional write.
+/// The condition is the doctors-on-call example: an object may be deleted only while another is present. Each transaction on
+/// its own preserves the constraint that at least one object is present, and validation ensures that concurrent ones do too.
 model OptimisticTransactions
   cites "Day 49: 高级分布式系统语义分析", "execute_distributed_transaction, should_commit"
   cites "Kung & Robinson, On Optimistic Methods for Concurrency Control, TODS 1981", "§2 to §5"
@@ -20,34 +20,34 @@ param Parallel = False
 
 type Object = symmetric x[1..Objects]
 type Content = Present | Absent
-/// An object of the database, with the number of times that it has been written.
+/// The stored state of an object, with the number of times it has been written.
 type Version = { content: Content, number: 0..Transactions }
 type Number = 0..Transactions
 type Phase = Idle | Reading | Validating | Writing | Committed
 
 state database: Map<Object, Version> = { o: { content: Present, number: 0 } for o in Object }
-/// §3.2, the transaction number counter: how many transactions have finished their write phase.
+/// §3.2, the transaction number counter: the number of transactions that have finished their write phase.
 state counter: Number = 0
-/// §5: the transactions that are between their read phase and the end of their write phase.
+/// §5: the transactions that have finished their read phase but not their write phase.
 state active: Set<Transaction> = {}
 
 process Transaction as t[1..Transactions] {
   shared phase: Phase = Idle
-  /// §3.2 and §5: transactions are numbered when they finish; 0 is none.
+  /// §3.2 and §5: the transaction number, assigned on completion. 0 means not yet assigned.
   shared number: Number = 0
-  /// §2: the copies of what was read, the read set, and of what is to be written, the write set.
+  /// §2: the private copies of the objects in the read set and in the write set.
   durable copies: Map<Object, Option<Version>> = { o: None for o in Object }
   shared writes: Map<Object, Option<Content>> = { o: None for o in Object }
-  durable written: Set<Object> = {}  // as far as the write phase has come
+  durable written: Set<Object> = {}  // the objects written back so far
   durable startNumber: Number = 0
   durable finishNumber: Number = 0
   durable finishActive: Set<Transaction> = {}
-  /// For the properties: the number of the version that it wrote; 0 is none.
+  /// The version number that this transaction wrote for each object, or 0. Used only by properties.
   ghost wrote: Map<Object, Number> = { o: 0 for o in Object }
 
   define readSet = { o for o in Object where copies[o] ≠ None }
   define writeSet = { o for o in Object where writes[o] ≠ None }
-  /// What the transaction sees: what it has written itself, or else the copy that it has read.
+  /// The transaction's view of an object: its own write if it has one, otherwise the copy that it read.
   define sees(object: Object): Option<Content> =
     if writes[object] ≠ None
       then writes[object]
@@ -64,10 +64,10 @@ process Transaction as t[1..Transactions] {
   /// tread
   action read(object in Object) when phase = Reading ∧ sees(object) = None { copies[object] := Some(database[object]) }
 
-  /// twrite: without having read it.
+  /// twrite: a blind write, with no preceding read required.
   action write(object in Object) when phase = Reading ∧ writes[object] = None { writes[object] := Some(Present) }
 
-  /// tdelete, on a condition: another object is there.
+  /// tdelete, on the condition that another object is present.
   action deleteIfAnother(object in Object, other in Object)
       when phase = Reading ∧ object ≠ other ∧ sees(object) = Some(Present) ∧ sees(other) = Some(Present) {
     writes[object] := Some(Absent)
@@ -75,8 +75,8 @@ process Transaction as t[1..Transactions] {
 
   // ----------------------------------------------------------------------------- §4 and §5, validation phase
 
-  /// tend, its first critical section: who has finished by now, and who is about to. In §4 it is the only one: it ends with the
-  /// write phase.
+  /// The first critical section of tend records which transactions have finished and which are active. In §4 this is the
+  /// only critical section, and it lasts until the end of the write phase.
   action end when phase = Reading ∧ (Parallel ∨ active = {}) {
     phase := Validating
     finishNumber := counter
@@ -85,8 +85,8 @@ process Transaction as t[1..Transactions] {
     insert self into active
   }
 
-  /// §3.1: transactions that finished while this one was reading have not written what it read (condition 2), and those
-  /// that are still writing, or may be, write nothing that it read or writes (condition 3).
+  /// §3.1: transactions that finished during this one's read phase did not write to its read set (condition 2), and
+  /// transactions that may still be writing do not write to its read set or write set (condition 3).
   define isValid =
     (∀ t ∈ Transaction: startNumber < t.number ∧ t.number ≤ finishNumber → writeSetOf(t) ∩ readSet = {})
     ∧ (∀ t ∈ finishActive: writeSetOf(t) ∩ (readSet ∪ writeSet) = {})
@@ -94,7 +94,7 @@ process Transaction as t[1..Transactions] {
 
   action validate when phase = Validating ∧ isValid { phase := Writing }
 
-  /// It gives up its copies, and starts again.
+  /// A transaction that fails validation discards its copies and restarts.
   action abort when phase = Validating ∧ ¬isValid {
     remove self from active
     for t in Transaction { remove self from before[t] }
@@ -108,14 +108,14 @@ process Transaction as t[1..Transactions] {
 
   // --------------------------------------------------------------------------------------- §2, write phase
 
-  /// One object after the other; others may read in between.
+  /// Objects are written back one at a time, so other transactions may read in between.
   action writeBack(object in Object) when phase = Writing ∧ object ∈ writeSet ∖ written {
     database[object] := { content: writes[object].value, number: database[object].number + 1 }
     insert object into written
     wrote[object] := database[object].number
   }
 
-  /// tend, its last critical section.
+  /// The last critical section of tend.
   action commit when phase = Writing ∧ written = writeSet {
     phase := Committed
     counter += 1
@@ -127,26 +127,26 @@ process Transaction as t[1..Transactions] {
 
 define committed = { t for t in Transaction where t.phase = Committed }
 
-/// Who had ended the read phase when a transaction did: those that come before it.
+/// For each transaction, those that ended their read phase earlier and so precede it in the serial order.
 ghost before: Map<Transaction, Set<Transaction>> = { t: {} for t in Transaction }
 
-/// How many of those have written this object.
+/// The number of committed transactions that precede t and wrote o.
 define writersBefore(t: Transaction, o: Object) = count(u in committed where u ∈ before[t] ∧ u.wrote[o] > 0)
 
-/// §3.1: the execution is equivalent to a serial one, in the order in which transactions ended their read phases. Each has read,
-/// and overwritten, what those before it have written, and nothing else.
+/// §3.1: the execution is equivalent to a serial one in the order in which the read phases ended. Each transaction
+/// reads and overwrites exactly the versions left by its predecessors.
 invariant SerialEquivalence cites "Kung & Robinson, On Optimistic Methods for Concurrency Control, TODS 1981", "§3.1": ∀ t ∈ committed, o ∈ Object:
   (t.copies[o] ≠ None → t.copies[o].value.number = writersBefore(t, o))
   ∧ (t.wrote[o] > 0 → t.wrote[o] = writersBefore(t, o) + 1)
 
-/// §2: the write phase of who has committed is over, and all of its writes have been in the database.
+/// §2: a committed transaction has written back its entire write set.
 invariant CommittedIsWritten: ∀ t ∈ committed, o ∈ t.writeSet: t.wrote[o] > 0
 
-/// The database without what is being written by somebody who has not committed.
+/// The committed state of the database, which excludes writes by transactions that are still in their write phase.
 ghost installed: Map<Object, Version> = { o: { content: Present, number: 0 } for o in Object }
 
-/// §4: with serial validation, each commit is a transaction that is executed in one step. With parallel validation it need not
-/// be: who commits later may come before, having read what was overwritten meanwhile (configuration `commitOrder`).
+/// §4: with serial validation, each commit corresponds to executing the whole transaction atomically. With parallel validation it
+/// may not: a transaction can commit later yet be serialized earlier, having read a since-overwritten version (see `commitOrder`).
 refines SerialExecution with {
   database = installed,
   Transaction.done_ = phase = Committed,
@@ -154,7 +154,7 @@ refines SerialExecution with {
   Transaction.writes = if phase = Committed then writes else { o: None for o in Object }
 }
 
-/// t comes after u in every serial order: t has read or overwritten what u wrote, or overwritten what u read.
+/// t follows u in every equivalent serial order: t read or overwrote a write of u, or overwrote a version that u read.
 define comesAfter(t: Transaction, u: Transaction) = ∃ o ∈ Object:
   (u.wrote[o] > 0 ∧ t.copies[o] ≠ None ∧ t.copies[o].value.number ≥ u.wrote[o])
   ∨ (u.wrote[o] > 0 ∧ t.wrote[o] > u.wrote[o])
@@ -166,7 +166,7 @@ satisfies Isolation with {
   dependsOn = { t: { u for u in Transaction where u ≠ t ∧ comesAfter(t, u) } for t in Transaction }
 }
 
-/// What each transaction sees to by itself: an object is there. It is said of moments in which nobody is writing.
+/// The integrity constraint: at least one object is present whenever no transaction is in its write phase.
 satisfies DataIntegrity with {
   valid = (∃ t ∈ Transaction: t.phase = Writing) ∨ ∃ o ∈ Object: database[o].content = Present
 }
@@ -178,17 +178,17 @@ fair weak Transaction.begin,
   Transaction.writeBack,
   Transaction.commit
 
-/// Whoever ends first is valid: nobody is in its way.
+/// The first transaction to end its read phase has no conflicts, so it always commits.
 property SomebodyCommits: ◇ committed ≠ {}
-/// §3.3: a transaction that is not valid starts again. Of two, the one that is left has nobody in its way at last. Of three,
-/// two that are left may be in each other's way for ever: see the configuration `starves`.
+/// §3.3: a transaction that fails validation restarts. With two transactions, the second eventually runs without
+/// conflicts. With three, the remaining two can abort each other forever: see the `starves` configuration.
 property EveryoneCommits: ◇ committed = Transaction
 
-/// One has read what another has written.
+/// One transaction reads a value written by another.
 reachable ReadsWhatIsNew: ∃ t ∈ committed, o ∈ Object: t.copies[o] ≠ None ∧ t.copies[o].value.number > 0
-/// Two wrote the same object, one after the other.
+/// Both transactions write the same object, one after the other.
 reachable BothWrite: ∃ o ∈ Object: ∀ t ∈ Transaction: t.phase = Committed ∧ t.wrote[o] > 0
-/// §5: two write at the same time, because neither is in the way of the other.
+/// §5: two transactions that do not conflict are in their write phases at the same time.
 reachable WriteTogether:
   ¬Parallel ∨ ∃ t, u ∈ Transaction: t ≠ u ∧ t.phase = Writing ∧ u.phase = Writing ∧ t.writeSet ≠ {} ∧ u.writeSet ≠ {}
 reachable Deleted: ∃ o ∈ Object: database[o].content = Absent ∧ active = {}
@@ -196,7 +196,7 @@ reachable NotValid: ∃ t ∈ Transaction: t.phase = Validating ∧ ¬t.isValid 
 reachable InTheWay: ¬Parallel ∨ ∃ t ∈ Transaction: t.phase = Validating ∧ ¬t.isValid ∧ counter = t.startNumber
 terminal when committed = Transaction
 
-/// §3: t2 has read what t1 overwrites while t2 is still reading. It is not valid, and starts again.
+/// §3: t1 overwrites an object that t2 has read while t2 is still in its read phase, so t2 fails validation and restarts.
 run startsAgain {
   t1.begin; t2.begin
   t2.read(x1)
@@ -215,7 +215,7 @@ run startsAgain {
   expect t1.number = 1 ∧ t2.number = 2
 }
 
-/// Both doctors want to leave, and each has seen the other. The one who comes second may not.
+/// Each doctor sees the other on call and tries to leave. The second fails validation.
 run doctorsOnCall {
   t1.begin; t2.begin
   t1.read(x1); t1.read(x2)
@@ -230,16 +230,16 @@ run doctorsOnCall {
 }
 
 check default { } expect holds
-/// §5, with everything but the refinement.
+/// §5: all properties except the refinement hold with parallel validation.
 check parallel { Parallel = True }
   checks SerialEquivalence, CommittedIsWritten, Isolation, CommittedForEver, Consistency, SomebodyCommits, EveryoneCommits, BothWrite, WriteTogether, Deleted, NotValid, InTheWay, deadlock
   expect holds
-/// §5: the order in which transactions commit is not the serial order.
+/// §5: the commit order can differ from the serial order.
 check commitOrder { Parallel = True } expect violates SerialExecution
-/// §5, three that write the same object. One of them commits; the other two abort each other again and again, because each ends
-/// while the other, which is not valid, has not yet given up.
+/// §5 with three transactions that write the same object. One commits, and the other two can livelock: each ends its
+/// read phase while the other, which is going to fail validation, is still active.
 check starves { Parallel = True, Objects = 1, Transactions = 3 } expect violates EveryoneCommits
-/// §5, three objects.
+/// §5 with three objects.
 check deep { Parallel = True, Objects = 3 }
   checks SerialEquivalence, CommittedIsWritten, Isolation, CommittedForEver, Consistency, SomebodyCommits, EveryoneCommits, deadlock
   expect holds

@@ -1,42 +1,42 @@
-/// OM(m) as generals can run it. In `byzantine-generals.spec` its calls are made one after the other, and everybody sees whose
-/// turn it is. Here nobody sees anything but his messages: all calls go on at once, a message says which it belongs to (§3), its
-/// absence is noticed when a round ends (§6), and a general may fail and come back. That takes many more states, so the theorems
-/// about larger armies are checked there.
+/// A distributed version of OM(m). `byzantine-generals.spec` runs the recursive calls one at a time, using a global
+/// call stack. Here each general sees only his own messages. All calls run concurrently, each message identifies its
+/// call (§3), a missing message is detected at the end of a round (§6), and a general may crash and restart. This takes
+/// many more states, so the theorems for larger numbers of generals are checked in the other model.
 model OralMessages
   cites "Lamport, Shostak & Pease, TOPLAS 1982", "§3: algorithm OM(m); §6: time-outs"
   cites "Rust分布式系统深度分析 2025版", "理论框架"
 
 param Generals = 4
-/// How many traitors the algorithm is made for: m.
+/// m: the number of traitors that the algorithm tolerates.
 param M = 1
-/// A3, §6: rounds are so long that what loyal generals send comes in time.
+/// A3, §6: whether rounds are long enough for every message from a loyal general to arrive in time.
 param Timely = True
 assume M ≥ 1 ∧ Generals ≥ M + 2
 
 type Order = Retreat | Attack
-/// A call is known by the lieutenants who have passed its value on. `[]` is OM(m), and `[g2]` the OM(m − 1) that g2 commands.
+/// A call is identified by the lieutenants who relayed its value: `[]` is OM(m), and `[g2]` is the OM(m − 1) commanded by g2.
 type Call = Seq<General, M>
 
 message Oral { call: Call, order: Order } from General to General
-/// Asks for what was sent, which a set brings again anyhow.
+/// Requests retransmission. It needs no handler, because a `set` network can always redeliver a message.
 message Listening from General to General
 network set
 
 define commanderOf(c: Call) = if c = [] then g1 else last(c)
 define lieutenantsOf(c: Call) = General ∖ ({g1} ∪ toSet(c))
 define isCall(c: Call) = g1 ∉ c ∧ len(toSet(c)) = len(c)
-/// The call that g commands within c.
+/// The nested call that g commands within c.
 define inner(c: Call, g: General) = [if i ≤ len(c) then c[i] else g for i in 1..len(c)+1]
 
 process General as g[1..Generals] ordered {
-  /// 0 until he begins. What k lieutenants have passed on is due in round k + 1.
+  /// 0 until the general starts. A value relayed by k lieutenants is due in round k + 1.
   durable round: 0..M+2 = 0
-  /// The calls in which he has a value from the commander, and those in which that is Attack.
+  /// The calls for which he has the commander's value, and those for which that value is Attack.
   durable heard: Set<Call> = {}
   durable heardAttack: Set<Call> = {}
-  /// While he decides: the calls whose result is Attack. A model has no recursion.
+  /// Scratch space for `decide`, since the language has no recursion: the calls whose result is Attack.
   volatile usesAttack: Set<Call> = {}
-  /// Of the commander: what he has ordered.
+  /// A lieutenant's decision, or the order that the commander sent.
   durable decision: Option<Order> = None
 
   define awaits(c: Call) = c ∉ heard ∧ isCall(c) ∧ self ∈ lieutenantsOf(c)
@@ -53,20 +53,20 @@ process General as g[1..Generals] ordered {
 
   on Oral from sender when round > 0 ∧ awaits(msg.call) ∧ sender = commanderOf(msg.call) { hear(msg.call, msg.order) }
 
-  /// Step (2): who receives nothing takes it for RETREAT. No general can know that only traitors are late: that is no guard.
+  /// Step (2): a missing value counts as RETREAT. Timeliness is a `bound`, not a guard, because a general cannot observe it.
   action endRound when round ∈ 1..M+1 ∧ decision = None bound Timely → ∀ c ∈ due: byzantine(commanderOf(c)) {
     for c in due { hear(c, Retreat) }
     round += 1
   }
 
-  /// Step (2): he acts as the commander of OM(m − 1), to tell the others.
+  /// Step (2): the lieutenant records the value and relays it as the commander of OM(m − 1).
   procedure hear(c: Call, order: Order) {
     insert c into heard
     if order = Attack { insert c into heardAttack }
     if len(c) < M { broadcast Oral { call: inner(c, self), order } to lieutenantsOf(c) ∖ {self} }
   }
 
-  /// Step (3), from the calls of OM(0) outwards.
+  /// Step (3): computes the majorities from the OM(0) calls outwards.
   action decide when self ≠ g1 ∧ decision = None ∧ ¬∃ c ∈ Call: awaits(c) {
     usesAttack := { c for c in heardAttack where len(c) = M }
     for m in 1..M { usesAttack := usesAttack ∪ { c for c in heard where len(c) = M - m ∧ mostAttack(c) } }
@@ -95,6 +95,6 @@ terminal when ∀ a ∈ loyalLieutenants: a.decision ≠ None
 check default { } expect holds
 /// §2: there is no solution for three generals with one traitor.
 check three { Generals = 3 } expect violates IC2
-/// Without A3 it takes no traitor.
+/// Without A3, IC2 fails even if there is no traitor.
 check hasty { Timely = False, byzantine.atOnce = 0 } expect violates IC2
 check deep { Generals = 5, byzantine.who = {g1} } checks IC1, Decided, deadlock expect holds

@@ -2,8 +2,8 @@ use "../spec/consensus.spec"
 use "../spec/paxos-safety.spec"
 use "voting.spec"
 
-/// Paxos for a single decision, as Lamport tells it in "Paxos Made Simple" (2001): proposers, acceptors and learners choose
-/// one value. The phases and the names P1 and P2 are the paper's. Messages may be late, doubled, reordered or never arrive.
+/// Single-decree Paxos, from Lamport's "Paxos Made Simple" (2001): proposers, acceptors and learners choose one value.
+/// The phases and the names P1 and P2 follow the paper. Messages may be delayed, duplicated, reordered or lost.
 model Paxos
   cites "Lamport, Paxos Made Simple, 2001", "§2"
   cites "分布式系统深度分析", "Paxos算法"
@@ -14,13 +14,13 @@ param Acceptors = 3
 param Proposers = 2
 param Learners = 2
 param Values = Proposers
-/// How often a proposer may begin anew with a higher number. The protocol knows no such limit.
+/// The number of proposal numbers that each proposer may try. This bounds the search; the protocol has no such limit.
 param Rounds = 1
 
 type Value = v[1..Values] ordered
-type Number = 0..Proposers*Rounds  // 0 is below every proposal
+type Number = 0..Proposers*Rounds  // 0 is lower than every proposal number
 type Proposal = { number: Number, value: Value }
-type Report = Option<Proposal>  // what an acceptor has accepted, if anything
+type Report = Option<Proposal>  // the proposal that an acceptor has accepted, if any
 type Phase = Idle | Preparing | Accepting
 
 message Prepare { number: Number } from Proposer to Acceptor
@@ -28,21 +28,21 @@ message Promise { number: Number, accepted: Report } from Acceptor to Proposer
 message Accept { number: Number, value: Value } from Proposer to Acceptor
 message Accepted { number: Number, value: Value } from Acceptor to Learner
 
-network set  // what was sent stays: it may arrive late, twice, or never
+network set  // sent messages stay in the network, so they may be delayed, duplicated or never delivered
 
 process Proposer as p[1..Proposers] ordered {
   durable round: 0..Rounds = 0
   volatile phase: Phase = Idle
   volatile promises: Set<Acceptor> = {}
-  volatile highest: Report = None  // the highest-numbered proposal that the promises speak of
+  volatile highest: Report = None  // the highest-numbered proposal reported in the promises
 
-  /// What this proposer would like to be chosen: p1 wants v1, p2 wants v2.
+  /// This proposer's own value: v1 for p1, v2 for p2, and so on.
   define wanted = Value[index(self)]
 
-  /// §2.5: different proposers take their numbers from disjoint sets. p1 has 1, 3, 5, …; p2 has 2, 4, 6, …
+  /// §2.5: proposers draw their numbers from disjoint sets. p1 uses 1, 3, 5, … and p2 uses 2, 4, 6, …
   define number = if round = 0 then 0 else (round - 1) * Proposers + index(self)
 
-  /// Phase 1 (a): the proposer takes a new number and asks the acceptors for a promise.
+  /// Phase 1(a): the proposer selects a new number and sends a prepare request to the acceptors.
   action prepare bound round < Rounds {
     round += 1
     phase := Preparing
@@ -61,8 +61,8 @@ process Proposer as p[1..Proposers] ordered {
     }
   }
 
-  /// Phase 2 (a): with promises from a majority it proposes the value of the highest-numbered proposal that they told it
-  /// of, and what it wants itself only if there is none.
+  /// Phase 2(a): with promises from a majority, the proposer sends an accept request. Its value is that of the
+  /// highest-numbered proposal reported in the promises, or the proposer's own value if they report none.
   action accept when phase = Preparing ∧ isQuorum(promises) {
     phase := Accepting
     broadcast Accept { number, value: match highest { Some(proposal): proposal.value, None: wanted } } to Acceptor
@@ -70,16 +70,16 @@ process Proposer as p[1..Proposers] ordered {
 }
 
 process Acceptor as a[1..Acceptors] {
-  durable promised: Number = 0  // the highest number that it has answered
+  durable promised: Number = 0  // the highest number it has responded to
   durable accepted: Report = None
 
-  /// Phase 1 (b): it promises to accept nothing below this number, and tells what it has accepted.
+  /// Phase 1(b): the acceptor promises to reject lower-numbered proposals, and reports the proposal it has accepted, if any.
   on Prepare from proposer when msg.number > promised {
     promised := msg.number
     reply Promise { number: msg.number, accepted }
   }
 
-  /// Phase 2 (b): it accepts, unless it has promised otherwise (P1a).
+  /// Phase 2(b): the acceptor accepts the proposal unless it has promised a higher number (P1a).
   on Accept when msg.number ≥ promised {
     promised := msg.number
     accepted := Some({ number: msg.number, value: msg.value })
@@ -90,7 +90,7 @@ process Acceptor as a[1..Acceptors] {
 process Learner as l[1..Learners] {
   durable decided: Option<Value> = None
 
-  /// §2.3: a learner finds out that a proposal has been accepted by a majority.
+  /// §2.3: a learner learns a value once a majority has accepted the proposal.
   on Accepted when acceptedByMajority(msg.number, msg.value) { decided := Some(msg.value) }
 
   define acceptedByMajority(number: Number, value: Value) = isQuorum(
@@ -98,23 +98,23 @@ process Learner as l[1..Learners] {
   )
 }
 
-/// §2.5: a process fails and comes back, and knows what it has kept on stable storage: of a proposer, only its number.
+/// §2.5: a process that restarts keeps only what is on stable storage. For a proposer, that is its last number.
 fault restart { total: 0 }
 
-/// A proposal is chosen when a majority has accepted it, whether anybody has noticed or not.
+/// A proposal is chosen once a majority has accepted it, even if no learner knows that yet.
 define chosen(number: Number, value: Value) = isQuorum(
   { a for a in Acceptor where sent(Accepted { number, value } from a) }
 )
 
-/// §2.5, numbers belong to proposers: no two different proposals have the same one.
+/// §2.5: each number belongs to one proposer, so no two proposals have the same number.
 invariant OneProposalPerNumber: ∀ n ∈ Number, v ∈ Value:
   sent(Accept { number: n, value: v }) → ∀ w ∈ Value: sent(Accept { number: n, value: w }) → w = v
 
-/// §2.2, P2b: once a value is chosen, every proposal with a higher number that a proposer issues has that value.
+/// §2.2, P2b: once a value is chosen, every higher-numbered proposal issued by any proposer has that value.
 invariant P2b: ∀ m ∈ Number, v ∈ Value:
   chosen(m, v) → ∀ n ∈ Number, w ∈ Value: m < n ∧ sent(Accept { number: n, value: w }) → w = v
 
-/// §2.2, P1a: what an acceptor has promised never falls back.
+/// §2.2, P1a: an acceptor's promised number never decreases.
 step invariant PromisesAreKept: ∀ a ∈ Acceptor: a.promised ≥ old(a.promised)
 
 satisfies Consensus with {
@@ -126,7 +126,7 @@ satisfies Consensus with {
 }
   except Termination because "proposers may be in each other's way for ever (Fischer, Lynch & Paterson, 1985), and here rounds are bounded"
 
-/// Acceptors vote in ballots, and proposers see to it that votes are safe: how anybody knows that is what the messages are for.
+/// Paxos implements Voting: accepting a proposal is a vote, and phase 1 is how a proposer establishes that a value is safe.
 refines Voting with {
   Ballots = Proposers * Rounds,
   Acceptor.votes = {
@@ -137,7 +137,7 @@ refines Voting with {
   Acceptor.promised = promised
 }
 
-/// §2.2: what makes proposers and acceptors valid, and what follows from it. Acceptors' messages tell what they have accepted.
+/// §2.2: valid proposers and acceptors imply safety. The Accepted messages record what each acceptor has accepted.
 satisfies PaxosSafety with {
   Acceptor = Acceptor,
   Number = Number,
@@ -152,10 +152,10 @@ satisfies PaxosSafety with {
 }
 
 reachable Chosen: ∃ l ∈ Learner: l.decided ≠ None
-/// A proposer that gives up what it wanted, because something else may have been chosen already.
+/// A proposer adopts another value instead of its own, because that value may already have been chosen.
 reachable GivesWay: ∃ p ∈ Proposer: p.phase = Accepting ∧ match p.highest { Some(h): h.value ≠ p.wanted, None: False }
 
-/// One proposer, nobody in its way.
+/// A single proposer runs unopposed.
 run choosesAValue {
   p1.prepare
   deliver Prepare from p1 to a1
@@ -171,7 +171,7 @@ run choosesAValue {
   expect l1.decided = Some(v1) ∧ l2.decided = None
 }
 
-/// p1's value is chosen by a1 and a2 before p2 comes. p2 hears of it from a2, and proposes it again instead of its own.
+/// a1 and a2 choose p1's value before p2 starts. p2 learns of it from a2 and proposes it instead of its own.
 run givesWayToWhatMayBeChosen {
   p1.prepare
   deliver Prepare from p1 to a1
@@ -192,7 +192,7 @@ run givesWayToWhatMayBeChosen {
   expect sent(Accept { number: 2, value: v1 } from p2 to a3)
 }
 
-/// p2 prepares while p1 has its promises but has proposed nothing yet: p1 comes too late, and p2's value is chosen.
+/// p2 prepares between p1's two phases. p1's accept request fails to reach a majority, and p2's value is chosen.
 run overtakes {
   p1.prepare
   deliver Prepare from p1 to a1
@@ -214,17 +214,17 @@ run overtakes {
 }
 
 check default { } expect holds, states 18816
-/// Three ballots: the third proposer hears of two proposals, and has to take the later one.
+/// Three ballots: the third proposer receives reports of two proposals and must adopt the higher-numbered one.
 check ballots { Proposers = 3, Learners = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, Agreement, Validity, Integrity
   expect holds
-/// Proposers begin anew: what was promised for one number is worth nothing for the next.
+/// Proposers retry with a new number, for which the earlier promises do not count.
 check anew { Rounds = 2, Acceptors = 2, Learners = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, Agreement, Validity, Integrity
   expect holds
-/// A process fails and comes back at any moment.
+/// One process may restart at any point.
 check restarts { restart.total = 1 } expect holds
-/// Every proposer may try again.
+/// Every proposer may retry once.
 check deep { Rounds = 2, Learners = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, Agreement, Validity, Integrity
   expect holds

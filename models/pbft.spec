@@ -1,34 +1,34 @@
 use "../spec/consensus.spec"
 
-/// Practical Byzantine Fault Tolerance: n = 3f + 1 replicas execute the clients' requests in one order, although f of them may
-/// do anything. Phases, messages and predicates are those of Castro and Liskov (OSDI 1999), §4.1 to §4.4.
+/// Practical Byzantine Fault Tolerance: n = 3f + 1 replicas execute client requests in the same order, even if f of
+/// them are Byzantine. Phases, messages and predicates follow Castro and Liskov (OSDI 1999), §4.1 to §4.4.
 ///
-/// Messages are signed, so everybody can tell who has sent what, and show it to others: `sent(M from q)` asks whether q has
-/// signed M, and is always true of a byzantine q. A replica's log is what was sent to it. A request stands for its digest.
-/// Left out is the state of the service, so that a checkpoint is only its number. Timers are left out, too: a replica may suspect
-/// the primary at any time.
+/// Messages are signed, so a replica can verify who sent a message and prove it to others. `sent(M from q)` means that
+/// q has signed M, and is always true if q is Byzantine. A replica's message log is the set of messages sent to it, and
+/// a request doubles as its own digest. The service state is omitted, so a checkpoint is just a sequence number. Timers
+/// are omitted too: a replica may suspect the primary at any time.
 model Pbft
   cites "Castro & Liskov, OSDI 1999", "§4"
   cites "分布式架构理论", "§3.1"
   cites "Day 49: 高级分布式系统语义分析", "共识算法实现"
 
-/// How many replicas the protocol is built for being byzantine.
+/// f: the number of Byzantine replicas that the protocol tolerates.
 param F = 1
 param MaxView = 1
 param Sequences = 1
 param Requests = 2
-/// §4.3: there is a checkpoint at every so many sequence numbers.
+/// §4.3: the checkpoint interval, in sequence numbers.
 param Period = 4
-assume F ≥ 1  // one replica alone has nobody to agree with
+assume F ≥ 1  // with F = 0 there is a single replica and nothing to agree on
 
 type View = 0..MaxView
 type Sequence = 1..Sequences
-/// The number of a checkpoint; 0 is the initial state.
+/// The sequence number of a checkpoint; 0 is the initial state.
 type Mark = 0..(Sequences - Sequences mod Period)
 type Request = symmetric m[1..Requests]
-/// What gets a sequence number: a client's request, or nothing, where a new primary has to fill a gap.
+/// The operation at a sequence number: a client request, or the null request with which a new primary fills a gap.
 type Ordered = NullRequest | Do(request: Request)
-/// Proof that a request has prepared in a view.
+/// A prepared certificate: proof that a request has prepared in a view.
 type Certificate = { view: View, request: Ordered }
 type Prepared = Map<Sequence, Option<Certificate>>
 type Order = Map<Sequence, Option<Ordered>>
@@ -43,18 +43,18 @@ message ViewChange { view: View, stable: Mark, prepared: Prepared } from Replica
 message NewView { view: View, ordered: Order } from Replica to Replica
 message Reply { request: Request, result: Sequence } from Replica to Client
 
-network set  // signed, and sent again until it arrives: what was sent can be shown to anybody at any time
+network set  // messages are signed and retransmitted, so any sent message can be presented at any time
 
 process Client as client {
-  /// The result of each request that the client believes. The result tells how many were executed before: its sequence number.
+  /// The result that the client has accepted for each request. A request's result is its sequence number.
   durable results: Map<Request, Option<Sequence>> = { m: None for m in Request }
 
-  /// §4.1: a client sends its request; if need be to all replicas.
+  /// §4.1: the client sends its request. The model broadcasts it, as the paper's client does after a timeout.
   action request(m in Request) when ¬sent(RequestMessage { request: m } from self) {
     broadcast RequestMessage { request: m } to Replica
   }
 
-  /// §4.1: it believes a result that f + 1 replicas report: one of them at least is correct.
+  /// §4.1: the client accepts a result reported by f + 1 replicas, at least one of which is correct.
   action believe(m in Request, n in Sequence) when results[m] = None ∧ reported(m, n) {
     results[m] := Some(n)
   }
@@ -62,23 +62,23 @@ process Client as client {
 
 process Replica as r[0..3*F] ordered {
   durable view: View = 0
-  /// Whether it takes part in its view: not between its view change and the new view.
+  /// Whether the replica is participating in its view. False from its view-change message until the new view starts.
   durable active: Bool = True
-  durable preprepared: Order = { n: None for n in Sequence }  // accepted in this view
-  durable prepared: Prepared = { n: None for n in Sequence }  // the certificate of the latest view in which it has prepared
+  durable preprepared: Order = { n: None for n in Sequence }  // the pre-prepares accepted in this view
+  durable prepared: Prepared = { n: None for n in Sequence }  // the latest prepared certificate for each number
   durable committed: Order = { n: None for n in Sequence }
   durable executed: 0..Sequences = 0
-  durable stable: Mark = 0  // its last stable checkpoint
-  ghost decided: Order = { n: None for n in Sequence }  // what it has committed, whether it has discarded that or not
+  durable stable: Mark = 0  // the last stable checkpoint
+  ghost decided: Order = { n: None for n in Sequence }  // every commit, including those since garbage-collected
 
   define primary = primaryOf(view)
-  /// §4.3: between the low and the high water mark.
+  /// §4.3: whether n is between the low and high water marks.
   define inWindow(n: Sequence) = stable < n ∧ n ≤ stable + 2 * Period
   define afterStable(order: Order) = { n: if n > stable then order[n] else None for n in Sequence }
 
   // ------------------------------------------------------------------------------------ §4.2, normal-case operation
 
-  /// Pre-prepare: the primary gives a request of a client a sequence number.
+  /// Pre-prepare: the primary assigns a sequence number to a client request.
   action prePrepare(m in Request, n in Sequence)
       when self = primary
         ∧ active
@@ -90,7 +90,7 @@ process Replica as r[0..3*F] ordered {
     broadcast PrePrepare { view, sequence: n, request: Do(m) }
   }
 
-  /// A backup accepts it if it is in that view, has accepted nothing else for the number, and a client has signed the request.
+  /// A backup accepts a pre-prepare for its view if the number is still unassigned and a client has signed the request.
   on PrePrepare from sender
       when sender = primary
         ∧ msg.view = view
@@ -102,7 +102,7 @@ process Replica as r[0..3*F] ordered {
     broadcast Prepare { view, sequence: msg.sequence, request: msg.request }
   }
 
-  /// prepared(m, v, n, i): the pre-prepare and 2f matching prepares of backups. Then it sends its commit.
+  /// prepared(m, v, n, i): the replica has the pre-prepare and 2f matching prepares from backups. It then multicasts a commit.
   action prepare(n in Sequence)
       when active
         ∧ preprepared[n] ≠ None
@@ -112,7 +112,7 @@ process Replica as r[0..3*F] ordered {
     broadcast Commit { view, sequence: n, request: preprepared[n].value }
   }
 
-  /// committed-local(m, v, n, i): prepared, and 2f + 1 matching commits, its own among them.
+  /// committed-local(m, v, n, i): prepared, plus 2f + 1 matching commits, including the replica's own.
   action commit(n in Sequence)
       when active
         ∧ committed[n] = None
@@ -123,8 +123,8 @@ process Replica as r[0..3*F] ordered {
     decided[n] := committed[n]
   }
 
-  /// It executes what is committed in the order of the sequence numbers, and tells the client. A byzantine primary may give a
-  /// request two numbers: what has been executed is not executed again (§4.1), and the null request does nothing (§4.4).
+  /// The replica executes committed requests in sequence order and replies to the client. A Byzantine primary may assign
+  /// two numbers to one request, so duplicates are skipped (§4.1). The null request is a no-op (§4.4).
   action execute when executed < Sequences ∧ committed[executed + 1] ≠ None {
     executed += 1
     match committed[executed].value {
@@ -140,7 +140,7 @@ process Replica as r[0..3*F] ordered {
 
   // ---------------------------------------------------------------------------------------- §4.3, garbage collection
 
-  /// A checkpoint of 2f + 1 replicas is stable, and all up to it is discarded. Who has not come so far takes the state of another.
+  /// A checkpoint from 2f + 1 replicas is stable, and the log up to it is discarded. A lagging replica adopts the checkpoint's state.
   action stabilize(s in Mark)
       when Period ≤ Sequences
         ∧ s > stable
@@ -150,17 +150,17 @@ process Replica as r[0..3*F] ordered {
     preprepared := afterStable(preprepared)
     prepared := { n: if n > s then prepared[n] else None for n in Sequence }
     committed := afterStable(committed)
-    broadcast StateTransfer { sequence: s }  // the state, with the proof
+    broadcast StateTransfer { sequence: s }  // the state and its proof
   }
 
-  /// The replies are a part of that state: it can repeat those of requests that it has not executed itself.
+  /// The checkpoint includes the replies, so a replica can resend the reply to a request that it never executed itself.
   action repeat(m in Request, n in Sequence) when Period ≤ Sequences ∧ n ≤ stable ∧ reported(m, n) {
     send Reply { request: m, result: n } to client
   }
 
   // ---------------------------------------------------------------------------------------------- §4.4, view changes
 
-  /// A backup that has waited too long stops taking part, and says what has prepared at it, with the proof.
+  /// A backup that times out leaves the view and multicasts a view-change message with its prepared certificates.
   action suspect bound view < MaxView {
     view += 1
     active := False
@@ -168,7 +168,7 @@ process Replica as r[0..3*F] ordered {
     broadcast ViewChange { view, stable, prepared }
   }
 
-  /// The primary of the new view needs view changes of 2f others. It orders again what has prepared at some of them.
+  /// With view-change messages from 2f other replicas, the new primary reproposes the requests that they report as prepared.
   action startView(order in Order)
       when self = primary ∧ ¬active ∧ order = afterStable(order) ∧ justified(view, stable, order) {
     active := True
@@ -176,7 +176,7 @@ process Replica as r[0..3*F] ordered {
     broadcast NewView { view, ordered: order }
   }
 
-  /// A backup checks the new view in the same way, and sends its prepares.
+  /// A backup verifies the new-view message by the same rule, and multicasts a prepare for each request in it.
   on NewView from sender when sender = primary ∧ msg.view = view ∧ ¬active ∧ justified(view, stable, msg.ordered) {
     active := True
     preprepared := afterStable(msg.ordered)
@@ -191,13 +191,13 @@ define signedByClient(x: Ordered) = match x { Do(m): sent(RequestMessage { reque
 define reported(m: Request, n: Sequence) =
   len({ q for q in Replica where sent(Reply { request: m, result: n } from q) }) ≥ F + 1
 
-/// The request has 2f prepares of backups. That the primary has pre-prepared it is checked by each of them.
+/// Whether 2f backups have sent a prepare for the request. Each of them has verified the primary's pre-prepare.
 define hasPrepared(v: View, n: Sequence, x: Ordered) =
   len({ q for q in Replica where q ≠ primaryOf(v) ∧ sent(Prepare { view: v, sequence: n, request: x } from q) }) ≥ 2 * F
 define hasCommitted(v: View, n: Sequence, x: Ordered) =
   len({ q for q in Replica where sent(Commit { view: v, sequence: n, request: x } from q) }) ≥ 2 * F + 1
 
-/// q's view change to v says this about n: a certificate that is proven by prepares, or that there is none.
+/// Whether q's view-change message for v reports this certificate (or none) for n, with the prepares to prove it.
 define says(q: Replica, v: View, n: Sequence, certificate: Option<Certificate>) =
   (byzantine(q) ∨ ∃ claim ∈ Prepared: sent(ViewChange { view: v, prepared: claim } from q) ∧ claim[n] = certificate)
   ∧ proven(v, n, certificate)
@@ -206,9 +206,9 @@ define proven(v: View, n: Sequence, certificate: Option<Certificate>) = match ce
   Some(c): c.view < v ∧ hasPrepared(c.view, n, c.request)
 }
 
-/// §4.4: the order follows from the view changes of some 2f + 1 replicas. Up to the highest number that is in any of them, each
-/// has the request whose certificate is of the latest view; the null request, where there is no certificate. They say nothing
-/// of numbers up to their checkpoints, so who judges them must have come as far: `low` is its own.
+/// §4.4: whether `order` follows from the view-change messages of some 2f + 1 replicas. Each number up to the highest one
+/// reported gets the request certified in the latest view, or the null request if it has no certificate. The messages
+/// omit numbers up to their checkpoints, so the verifier's own stable checkpoint, `low`, must be at least as recent.
 define justified(v: View, low: Mark, order: Order) = ∃ voters ∈ subsets(Replica):
   len(voters) = 2 * F + 1
   ∧ (∀ q ∈ voters: byzantine(q) ∨ ∃ s ∈ Mark: s ≤ low ∧ sent(ViewChange { view: v, stable: s } from q))
@@ -227,15 +227,15 @@ define latest(voters: Set<Replica>, v: View, n: Sequence, x: Ordered) = ∃ w �
       ∨ says(q, v, n, Some({ view: w, request: x }))
       ∨ (∃ u ∈ 0..w-1, y ∈ Ordered: says(q, v, n, Some({ view: u, request: y })))
 
-/// Any f replicas may do anything, from the start on.
+/// Up to f replicas are Byzantine from the initial state onwards.
 fault byzantine { of: Replica, atOnce: F }
 
-/// §4.2: no two correct replicas prepare different requests with the same number in the same view.
+/// §4.2: no two correct replicas prepare different requests with the same view and sequence number.
 invariant OnePreparedPerView cites "Castro & Liskov, OSDI 1999", "§4.2": ∀ p, q ∈ correct(Replica), n ∈ Sequence:
   p.prepared[n] ≠ None ∧ q.prepared[n] ≠ None ∧ p.prepared[n].value.view = q.prepared[n].value.view
     → p.prepared[n] = q.prepared[n]
 
-/// §4.5.1, safety: what has committed at a correct replica has the same number in all later views.
+/// §4.5.1, safety: a request that has committed at a correct replica keeps its sequence number in all later views.
 invariant CommittedForAllViews cites "Castro & Liskov, OSDI 1999", "§4.5.1": ∀ p, q ∈ correct(Replica), n ∈ Sequence:
   p.decided[n] ≠ None
   ∧ q.preprepared[n] ≠ None
@@ -244,16 +244,16 @@ invariant CommittedForAllViews cites "Castro & Liskov, OSDI 1999", "§4.5.1": �
   ∧ q.prepared[n].value.view = q.view
     → q.preprepared[n] = p.decided[n]
 
-/// §4.1: no request is executed twice: a correct replica reports one result of it.
+/// §4.1: no request is executed twice, so a correct replica reports at most one result for it.
 invariant ExecutedOnce cites "Castro & Liskov, OSDI 1999", "§4.1": ∀ p ∈ correct(Replica), m ∈ Request:
   count(n in Sequence where sent(Reply { request: m, result: n } from p)) ≤ 1
 
-/// §4.1: what the client believes has been executed by a correct replica.
+/// §4.1: any result that the client accepts was produced by a correct replica.
 invariant ClientIsRight cites "Castro & Liskov, OSDI 1999", "§4.1": ∀ m ∈ Request:
   client.results[m] ≠ None
     → ∃ q ∈ correct(Replica): client.results[m].value ≤ q.executed ∧ q.decided[client.results[m].value] = Some(Do(m))
 
-/// Each number is a consensus of its own among the correct replicas.
+/// Each sequence number is a separate instance of consensus among the correct replicas.
 satisfies Consensus for (n in Sequence) with {
   Process = Replica,
   Value = Ordered,
@@ -263,7 +263,7 @@ satisfies Consensus for (n in Sequence) with {
 }
   except Termination because "replicas may change their view for ever (Fischer, Lynch & Paterson, 1985), and here views are bounded"
 
-/// §4.5.2, liveness: all correct replicas stay in a view whose primary is correct. Then the requests are executed.
+/// §4.5.2, liveness: if all correct replicas stay in a view with a correct primary, the client eventually gets a result.
 fair weak Client, Replica.prePrepare, Replica.on PrePrepare, Replica.prepare, Replica.commit, Replica.execute
 fair weak Replica.startView, Replica.on NewView
 property StableViewExecutes: ∀ v ∈ View:
@@ -271,19 +271,19 @@ property StableViewExecutes: ∀ v ∈ View:
 
 reachable Believed: ∃ m ∈ Request: client.results[m] ≠ None
 reachable EveryoneExecutes: ∀ r ∈ Replica: r.executed = Sequences
-/// A view change carries a request that has prepared, and it is executed in the new view.
+/// A request that prepared in one view is carried through a view change and executed in the new view.
 reachable CarriedOver: ∃ r ∈ Replica:
   r.executed > 0
   ∧ r.view > 0
   ∧ ∃ q ∈ Replica: q.prepared[1] ≠ None ∧ q.prepared[1].value.view = 0 ∧ q.view > 0 ∧ q.committed[1] = None
-/// §4.4: in a new view the null request fills the gap before a request that has prepared, and both are executed. (With one
-/// sequence number there are no gaps.)
+/// §4.4: a new view fills the gap before a prepared request with the null request, and both are executed. Gaps need at
+/// least two sequence numbers.
 reachable GapFilled: Sequences = 1 ∨ ∃ r ∈ correct(Replica): r.executed > 1 ∧ r.committed[1] = Some(NullRequest)
-/// §4.3: a replica that has missed a request catches up by a checkpoint, and knows the reply.
+/// §4.3: a replica that missed a request catches up from a checkpoint and can then send the reply.
 reachable CaughtUp: Sequences < Period ∨ ∃ r ∈ correct(Replica): r.decided[1] = None ∧ sent(Reply { result: 1 } from r)
 terminal when ∃ m ∈ Request: client.results[m] ≠ None
 
-/// §4.2, figure 1: three phases, and the client believes two equal answers. r3 takes no part.
+/// §4.2, figure 1: the three phases, after which the client accepts two matching replies. r3 does not participate.
 run normalCase {
   client.request(m1)
   r0.prePrepare(m1, 1)
@@ -297,8 +297,8 @@ run normalCase {
   expect client.results[m1] = Some(1)
 }
 
-/// §4.4: r0 and r1 have prepared the request when all suspect the primary. r1, the next one, finds the certificate in the view
-/// changes, and the request keeps its number.
+/// §4.4: the request has prepared at r2 when the backups suspect the primary. The next primary, r1, finds the
+/// certificate in the view-change messages, so the request keeps its sequence number.
 run changesTheView {
   client.request(m1); client.request(m2)
   r0.prePrepare(m1, 1)
@@ -314,22 +314,22 @@ run changesTheView {
 }
 
 check default { } expect holds
-/// §3 needs n > 3f: with 2 of 4 byzantine replicas two correct ones commit different requests with the same number.
+/// §3 requires n > 3f. With 2 of 4 replicas Byzantine, two correct replicas commit different requests at the same number.
 check twoOfFour { byzantine.atOnce = 2 } expect violates Agreement
-/// Two sequence numbers: a byzantine primary may leave one out, or give both to the same request.
+/// Two sequence numbers: a Byzantine primary may skip one, or assign both to the same request.
 check gap { Sequences = 2, Requests = 1, byzantine.who = {r0} }
   checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, GapFilled
   expect holds
-/// A checkpoint after each request, and a byzantine primary in the view after it, which would like to use the number again.
+/// A checkpoint after every request, and a Byzantine primary in the next view that may try to reuse a sequence number.
 check checkpoints { Period = 1, byzantine.who = {r1} }
   checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, CaughtUp
   expect holds
-/// Two changes of view, the first one to a byzantine primary: the third primary finds certificates of both views, and has to take
-/// the later one.
+/// Two view changes, the first to a Byzantine primary. The third primary
+/// finds certificates from both earlier views and must use the later one.
 check views { MaxView = 2, byzantine.who = {r1} }
   checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, CarriedOver
   expect holds
-/// Two changes of view, with a byzantine primary in the first view.
+/// Two view changes, with a Byzantine primary in the first view.
 check deep { MaxView = 2, byzantine.who = {r0} }
   checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, CarriedOver
   expect holds

@@ -1,21 +1,21 @@
 use "../spec/eventual.spec"
 use "../spec/objects/counter.spec"
 
-/// A counter that goes up and down at any replica, also at one that is cut off. Each replica counts its own increments in P and
-/// its decrements in N. Both only grow, so that the larger of two entries is the newer one, and a state may arrive late, twice
-/// or through a third replica. The report sends states for ever; here they are sent until they are acknowledged.
+/// A PN-counter, which any replica can increment or decrement, even during a partition. Each replica counts its own
+/// increments in P and its decrements in N. Entries only grow, so merging by maximum tolerates states that are delayed,
+/// duplicated or relayed. Shapiro et al. send states forever; this model stops once they are acknowledged.
 model PnCounter
   cites "分布式系统深度分析", "分布式计数器"
   cites "Rust分布式系统深度分析 2025版", "DistributedCounter"
   cites "Shapiro, Preguiça, Baquero & Zawirski, A comprehensive study of CRDTs, INRIA RR-7506, 2011", "§3.1.3"
 
 param Replicas = 2
-/// The most that one update adds or takes away.
+/// The maximum amount of a single increment or decrement.
 param MaxAmount = 1
-/// The most that all of them do together.
+/// The maximum total amount of all increments and decrements.
 param MaxCount = 3
 param InFlight = 1
-/// §3.1.4: a replica refuses to go below zero, as far as it can see.
+/// §3.1.4: whether a replica refuses a decrement that would make its local value negative.
 param Guarded = False
 
 type Amount = 1..MaxAmount
@@ -26,14 +26,14 @@ type Count = -MaxCount..MaxCount
 message State { P: Vector, N: Vector } from Replica to Replica
 message Ack { version: Tally } from Replica to Replica
 
-network unordered capacity InFlight overflow drop  // what does not fit is lost
+network unordered capacity InFlight overflow drop  // messages beyond the capacity are lost
 
 history ops: Counter by Replica
 
 process Replica as n[1..Replicas] {
   durable P: Vector = { r: 0 for r in Replica }
   durable N: Vector = { r: 0 for r in Replica }
-  /// The latest version of this replica that each peer is known to have.
+  /// The latest version of this replica's state that each peer has acknowledged.
   volatile acked: Vector = { r: 0 for r in Replica }
 
   define value = sum(P[r] - N[r] for r in Replica)
@@ -62,7 +62,7 @@ process Replica as n[1..Replicas] {
   on Ack from peer { acked[peer] := max(acked[peer], msg.version) }
 }
 
-/// Grows with each change of a replica, which its value does not.
+/// A version number for a state. Unlike the counter's value, it increases with every change.
 define versionOf(plus: Vector, less: Vector) = sum(plus[r] + less[r] for r in Replica)
 
 fault loss
@@ -70,23 +70,23 @@ fault duplication { total: 0 }
 fault partition { total: 0 }
 fault restart { total: 1 }
 
-/// What clients have asked for, at all replicas together.
+/// The total increments and decrements that clients have requested across all replicas.
 state added: Tally = 0
 state removed: Tally = 0
 
-/// §2.3.1: states only go up in their semilattice.
+/// §2.3.1: a replica's state only moves up in the semilattice.
 step invariant Monotonic: ∀ r, q ∈ Replica: r.P[q] ≥ old(r.P[q]) ∧ r.N[q] ≥ old(r.N[q])
 
 invariant NothingCountsTwice: ∀ r ∈ Replica:
   sum(r.P[q] for q in Replica) ≤ added ∧ sum(r.N[q] for q in Replica) ≤ removed
 
 define isQuiet = ∀ r, q ∈ Replica: ¬r.owes(q)
-/// When nobody has anything to send, every update counts everywhere.
+/// Once no replica has anything left to send, every replica reflects every update.
 invariant Exact: isQuiet → ∀ r ∈ Replica: r.value = added - removed
 property FallsQuiet: ◇ □ isQuiet
 terminal when isQuiet
 
-/// Neither is to be had without asking the others (§3.1.4).
+/// Neither of these two invariants can be guaranteed without coordination (§3.1.4).
 invariant Linearizable: linearizable(ops)
 invariant NeverNegative: Guarded → ∀ r ∈ Replica: r.value ≥ 0
 
@@ -97,7 +97,7 @@ satisfies EventualConsistency with {
   writing = added + removed < MaxCount
 }
 
-/// A message that is sent again and again arrives again and again.
+/// A message that is sent infinitely often is delivered infinitely often.
 fair weak heal
 fair strong Replica.send for each peer
 fair strong deliver State for each from, to
@@ -118,7 +118,7 @@ check partitioned {
   checks NothingCountsTwice, Exact, Convergence
   expect holds
 check stale { } checks Linearizable expect violates Linearizable
-/// Two replicas each take away the one that there is.
+/// The counter is 1, and two replicas decrement it concurrently.
 check overdrawn { Guarded = True } checks NeverNegative expect violates NeverNegative
 check deep { MaxCount = 5, InFlight = 2, restart.total = 0 }
   checks Monotonic, NothingCountsTwice, Exact, Convergence

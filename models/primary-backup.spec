@@ -1,26 +1,26 @@
 use "../spec/storage.spec"
 
-/// Primary–backup replication with failover, after PacificA. The primary orders all requests, and answers one when all of its
-/// backups have it. Who is what is up to a configuration manager, which takes the first change that is proposed for each version.
-/// So one replica is enough to go on, and a suspicion may be wrong: a deposed primary waits for its successor in vain.
+/// Primary-backup replication with failover, based on PacificA. The primary orders all requests and replies once every backup has
+/// the request. A configuration manager assigns the roles and accepts the first change proposed for each version. One surviving
+/// replica is therefore enough, and false suspicions are safe: a deposed primary can never get its successor's acknowledgement.
 ///
-/// The paper's primary answers queries alone, under leases. Here no clock is trusted, and queries are ordered like updates.
+/// In the paper, the primary serves queries locally under a lease. This model trusts no clocks, and orders queries like updates.
 model PrimaryBackup
   cites "Lin, Yang, Zhang & Zhou, PacificA: Replication in Log-Based Distributed Storage Systems, 2008", "§2"
   cites "分布式架构理论", "ReplicationStrategy::PrimaryBackup"
   cites "Rust分布式系统深度分析 2025版", "RecoveryStrategy::PrimaryBackup"
 
 param Replicas = 2
-/// So many are in the first configuration. The others are candidates.
+/// The number of replicas in the initial configuration. The others start as candidates.
 param Founders = Replicas
 param Requests = 2
 param Versions = 2
-/// Two shortcuts: the primary answers before its backups have a request; it answers queries alone, without a lease.
+/// Two unsafe shortcuts: replying before the backups have a request, and serving queries locally without a lease.
 param AnswersEarly = False
 param ReadsAlone = False
 
 type Request = symmetric q[1..Requests]
-/// A place in the order of requests.
+/// A serial number: a position in the order of requests.
 type Serial = 0..Requests
 type List = Seq<Request, Requests>
 type Version = 0..Versions
@@ -36,7 +36,7 @@ message Install { config: Configuration } from Manager to Replica
 
 network set
 
-/// Any service: a result depends on all requests up to this one, and a request that comes again is executed once.
+/// A generic service: each result depends on all requests so far, and a repeated request is executed only once.
 object Service {
   state executed: List = []
   op read(): List { return executed }
@@ -45,7 +45,7 @@ object Service {
     return executed[1..indexOf(executed, request)]
   }
 }
-/// An operation lasts from its arrival until the first answer leaves. Clients see it last longer, which only allows more orders.
+/// An operation spans from its arrival to the first reply. Clients see a longer interval, which only permits more linearizations.
 type Client = Sender(request: Request) | Reader
 history ops: Service by Client
 
@@ -54,31 +54,31 @@ define first: Configuration = { version: 0, primary: r1, backups: { r for r in R
 process Manager as manager {
   durable config: Configuration = first
 
-  /// §2.2: of proposals that build on the same version, the first wins.
+  /// §2.2: among proposals based on the same version, the first wins.
   on Propose when msg.config.version = config.version + 1 { config := msg.config; broadcast Install { config } }
 }
 
 process Replica as r[1..Replicas] ordered {
   durable config: Configuration = first
-  /// What it has asked the manager for: one change in each version.
+  /// The configuration that this replica has proposed to the manager. It proposes at most one per version.
   durable proposal: Option<Configuration> = None
   durable prepared: List = []
   durable committed: Serial = 0
-  /// Its list is a prefix of the primary's.
+  /// Whether this replica's prepared list is a prefix of the primary's.
   durable reconciled: Bool = True
-  /// Of the primary: how long its list was when the version began,
+  /// Primary only: the length of its prepared list when the current version began.
   durable inherited: Serial = 0
-  /// and how much of it the others have acknowledged since.
+  /// Primary only: the serial number that each replica has acknowledged in this version.
   volatile acked: Map<Replica, Serial> = { r: 0 for r in Replica }
 
   define version = config.version
   define isPrimary = config.primary = self
-  /// A candidate counts from the proposal on: it may be a backup, and take over, before the primary hears of it.
+  /// The primary waits for a candidate as soon as it proposes it, because it may join and take over before the primary finds out.
   define awaited = config.backups ∪ (if proposal = None then {} else proposal.value.backups)
 
   // ------------------------------------------------------------------------------------------------- §2.1 replication
 
-  /// A client that hears nothing asks again.
+  /// The primary orders a new request. A client that gets no reply retries.
   action request(request in Request) when isPrimary ∧ request ∉ prepared {
     if idle(ops, Sender(request)) { invoke ops.execute(request) by Sender(request) }
     append request to prepared
@@ -92,7 +92,7 @@ process Replica as r[1..Replicas] ordered {
     report()
   }
 
-  /// §2.4: a candidate that has caught up is proposed as a backup.
+  /// §2.4: the primary records the acknowledgement, and proposes a candidate that has caught up as a backup.
   on Prepared from replica
       when msg.version = version ∧ msg.serial ≥ acked[replica]
       bound version < Versions ∨ replica ∈ config.backups {
@@ -134,7 +134,7 @@ process Replica as r[1..Replicas] ordered {
     }
   }
 
-  /// At any time, rightly or not: the primary drops a backup, or a backup takes the primary's place.
+  /// A suspicion may arise at any time and may be false. The primary removes a backup, or a backup replaces the primary.
   action suspect(peer in Replica)
       when proposal = None
         ∧ (if isPrimary then peer ∈ config.backups else peer = config.primary ∧ self ∈ config.backups)
@@ -149,7 +149,7 @@ process Replica as r[1..Replicas] ordered {
 
   // ---------------------------------------------------------------------------------------------- §2.4 reconciliation
 
-  /// A new primary keeps all that it has prepared: the old one may have answered it.
+  /// A new primary keeps every prepared request, because the old primary may already have replied to it.
   on Install when msg.config.version > version {
     config := msg.config
     proposal := None
@@ -162,7 +162,7 @@ process Replica as r[1..Replicas] ordered {
 
   on Fetch when msg.version = version { reply Reconcile { version, requests: prepared[msg.serial+1..inherited] } }
 
-  /// What is not committed gives way to the primary's list, in one write.
+  /// The replica atomically replaces its uncommitted requests with those of the primary.
   on Reconcile when msg.version = version ∧ ¬reconciled {
     prepared := prepared[1..committed] + msg.requests
     reconciled := True
@@ -170,22 +170,22 @@ process Replica as r[1..Replicas] ordered {
   }
 }
 
-/// Staying down needs no fault of its own: it is like taking no more steps.
+/// A permanent crash needs no separate fault: it is equivalent to taking no more steps.
 fault restart { total: 0 }
 
 define members = manager.config.backups ∪ {manager.config.primary}
 
-/// §2.1 and §2.4, the commit and reconfiguration invariants: what anybody has committed, all that may take over have prepared.
+/// §2.1 and §2.4, commit and reconfiguration invariants: every current member has prepared all that any replica has committed.
 invariant CommitInvariant: ∀ p ∈ Replica, q ∈ members: p.prepared[1..p.committed] = q.prepared[1..p.committed]
 
-/// An acknowledgement counts in its own version only: by a later one, reconciliation may have taken the request away again.
+/// An acknowledgement is valid only in its own version, because reconciliation in a later version may discard the request.
 invariant AckedInThisVersion: ∀ p, r ∈ Replica:
   p.acked[r] > 0 ∧ r.config.version ≤ p.config.version
     → r.config = p.config ∧ r.reconciled ∧ len(r.prepared) ≥ p.acked[r]
 
 invariant Linearizable: linearizable(ops)
 
-/// One shard, whose data are the places of the list. A replica that was dropped keeps what it has.
+/// There is one shard, whose data items are the positions in the list. A removed replica keeps its data.
 type Shard = | Only
 type Place = 1..Requests
 satisfies Storage only { StorageConsistency, SomeReplica } with {
@@ -209,23 +209,23 @@ fair weak Manager,
   deliver Reconcile,
   deliver Install
 
-/// Once suspicions have ceased, all replicas commit all that the primary has.
+/// Once suspicions stop, every replica eventually commits all of the primary's requests.
 property CatchesUp: ◇ □ ∀ r ∈ Replica: r.committed = len(manager.config.primary.prepared)
 
 reachable FailedOver: manager.config.primary ≠ r1 ∧ manager.config.primary.committed = Requests
-/// A candidate's beacon is enough.
+/// A candidate's beacon is enough to admit it, even if there are no requests.
 reachable AdmittedWhileIdle: r2 ∈ members ∧ r1.prepared = []
 terminal when True
 
-/// A failover, and the old primary comes back as a backup.
+/// A failover, after which the old primary rejoins as a backup.
 check default { Requests = 1 } expect holds
-/// Their lists differ meanwhile.
+/// The old and the new primary have different prepared lists during the failover.
 check rivals { Versions = 1 } checks CommitInvariant, Linearizable expect holds
 check three { Replicas = 3, Requests = 1, Versions = 1 } checks CommitInvariant expect holds
-/// A candidate is admitted and takes over, and anybody restarts.
+/// A candidate is admitted and takes over, and any process may restart.
 check candidate { Founders = 1, Requests = 1, restart.total = 1 } checks CommitInvariant, AdmittedWhileIdle expect holds
-/// A failover loses what was answered.
+/// A failover loses a request that was already acknowledged to the client.
 check answersEarly { AnswersEarly = True } expect violates Linearizable
-/// A deposed primary does not know that it is.
+/// A deposed primary serves a stale read, because it does not know that it was replaced.
 check readsAlone { ReadsAlone = True, Requests = 1 } expect violates Linearizable
 check deep { Versions = 3, restart.total = 1 } checks CommitInvariant, Linearizable expect holds

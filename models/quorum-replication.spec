@@ -1,12 +1,12 @@
 use "../spec/objects/register.spec"
 use "../spec/quorum.spec"
 
-/// A register on N replicas, of which a read asks R and a write reaches W (Gifford). There are no locks: an operation first finds
-/// the newest copy, and then stores it, or its successor (Attiya, Bar-Noy & Dolev; several writers after Lynch & Shvartsman).
-/// What a read stores is its read repair.
+/// A register on N replicas with read quorums of R and write quorums of W (Gifford). There are no locks. Each operation
+/// first queries for the newest copy and then stores either that copy or its successor (Attiya, Bar-Noy & Dolev,
+/// extended to multiple writers by Lynch & Shvartsman). For a read, the second phase is read repair.
 ///
-/// With R + W ≤ N, reads miss acknowledged writes, and writes are lost behind older ones. R + W > N alone does not make one
-/// register either: a read has to wait for its repair.
+/// If R + W ≤ N, reads can miss acknowledged writes, and a new write can lose to an older one. R + W > N alone is not
+/// enough for linearizability either: a read must also wait for its repair to complete.
 model QuorumReplication
   cites "06-软件架构理论体系-分布式系统理论", "§5.2"
   cites "Gifford, Weighted Voting for Replicated Data, SOSP 1979"
@@ -15,15 +15,15 @@ model QuorumReplication
 param Replicas = 3
 param Coordinators = 2
 param Values = 1
-/// Of all coordinators together. The protocol knows no such limit.
+/// The total number of operations across all coordinators. This bounds the search; the protocol has no such limit.
 param Operations = 2
-/// How many messages may be on their way at the same time.
+/// The maximum number of messages in flight.
 param InFlight = 1
 
 type Level = One | Quorum | All
 param reads: Level = Quorum
 param writes: Level = Quorum
-/// False: a read is answered while its repair is under way.
+/// If False, a read returns without waiting for its repair.
 param AwaitsRepair = True
 
 define size(level: Level) = match level { One: 1, Quorum: Replicas div 2 + 1, All: Replicas }
@@ -32,7 +32,7 @@ define W = size(writes)
 
 type Value = symmetric v[1..Values]
 type Count = 0..Operations
-/// Writes that have not seen each other may take the same version: who wrote, and in which round, tells them apart.
+/// Concurrent writes may choose the same version, so the writer and its round break ties.
 type Copy = { version: Count, writer: 0..Coordinators, round: Count, value: Option<Value> }
 
 define blank: Copy = { version: 0, writer: 0, round: 0, value: None }
@@ -46,14 +46,14 @@ message Holds { round: Count, copy: Copy } from Replica to Coordinator
 message Store { round: Count, copy: Copy } from Coordinator to Replica
 message Stored { round: Count } from Replica to Coordinator
 
-network unordered capacity InFlight overflow drop  // what does not fit is lost
+network unordered capacity InFlight overflow drop  // messages beyond the capacity are lost
 
 process Replica as r[1..Replicas] {
   durable copy: Copy = blank
 
   on Query { reply Holds { round: msg.round, copy } }
 
-  /// It acknowledges an older copy too: that one is overwritten already.
+  /// The replica also acknowledges an older copy, which counts as stored and already overwritten.
   on Store {
     if isNewer(msg.copy, copy) { copy := msg.copy }
     reply Stored { round: msg.round }
@@ -61,15 +61,15 @@ process Replica as r[1..Replicas] {
 }
 
 process Coordinator as c[1..Coordinators] ordered {
-  /// One for each operation, so that a late answer is not taken for the next one's.
+  /// Numbers the operations, so that a late response is not attributed to the next operation.
   durable round: Count = 0
   durable phase: Idle | Querying | Storing = Idle
-  durable writing: Option<Value> = None  // None in a read
-  durable chosen: Copy = blank  // what it stores
+  durable writing: Option<Value> = None  // None during a read
+  durable chosen: Copy = blank  // the copy to store in the second phase
   volatile heard: Set<Replica> = {}
   volatile newest: Copy = blank
-  volatile holders: Set<Replica> = {}  // of `newest`, and then of `chosen`
-  /// `lastWritten` and `lastRead` when the operation began.
+  volatile holders: Set<Replica> = {}  // the replicas that hold `newest`, and later `chosen`
+  /// The values of `lastWritten` and `lastRead` when the operation began.
   ghost writtenBefore: Copy = blank
   ghost readBefore: Copy = blank
 
@@ -96,7 +96,7 @@ process Coordinator as c[1..Coordinators] ordered {
     if len(heard) ≥ R { propagate() }
   }
 
-  /// A write stores the next version. A read repairs, unless its answers agree and are a write quorum.
+  /// A write stores the next version. A read writes back the newest copy, unless its responses agree and form a write quorum.
   procedure propagate() {
     phase := Storing
     if writing = None {
@@ -138,7 +138,7 @@ fault restart { total: 0 }
 constraint sum(c.round for c in Coordinator) ≤ Operations
 
 define newer(a: Copy, b: Copy) = if isNewer(a, b) then a else b
-/// The newest copy whose write was acknowledged, the newest that a read has returned, and whom the last read went by.
+/// The newest acknowledged write, the newest copy returned by a read, and the replicas that responded to the last read.
 ghost lastWritten: Copy = blank
 ghost lastRead: Copy = blank
 ghost lastAsked: Set<Replica> = {}
@@ -149,13 +149,13 @@ define writers = { c for c in Coordinator where c.phase = Storing ∧ c.writing 
 history ops: Register by Coordinator
 invariant Linearizable: linearizable(ops)
 
-/// Three ways in which that fails. A read returns nothing older than a write that was acknowledged before it began.
+/// The next three invariants each rule out one anomaly. A read returns nothing older than a write acknowledged before it began.
 invariant NoStaleRead: ∀ c ∈ readers: ¬isNewer(c.writtenBefore, c.chosen)
-/// Nor anything older than an earlier read has returned.
+/// A read returns nothing older than the result of a read that completed before it began.
 invariant NoInversion: ∀ c ∈ readers: ¬isNewer(c.readBefore, c.chosen)
-/// A write replaces those that were acknowledged before it began.
+/// A write supersedes every write that was acknowledged before it began.
 invariant NoLostWrite: ∀ c ∈ writers: isNewer(c.chosen, c.writtenBefore)
-/// At every level: of two copies that differ one is newer, so repairs bring replicas together.
+/// At every level, copies are totally ordered, so repairs make the replicas converge.
 invariant Repairable: ∀ r, q ∈ Replica: r.copy = q.copy ∨ isNewer(r.copy, q.copy) ∨ isNewer(q.copy, r.copy)
 
 satisfies Quorums with {
@@ -168,7 +168,7 @@ satisfies Quorums with {
 
 reachable ReadsAWrite: lastRead ≠ blank ∧ lastAsked ≠ {}
 
-/// A write has reached only r1. Who reads it there brings it to a quorum before it answers.
+/// A write has reached only r1. A read that finds it there writes it back to a quorum before returning.
 run readRepair {
   c1.write(v1)
   deliver Query to r1; deliver Holds
@@ -186,17 +186,17 @@ run readRepair {
 }
 
 check default { } expect holds
-/// A write that is under way, and two reads.
+/// Three operations, enough for two reads during an unfinished write.
 check three { Operations = 3 } checks Linearizable, NoInversion expect holds
 check faults { Coordinators = 1, InFlight = 2, restart.total = 1 } expect holds
 check readOne { Values = 2, reads = One, writes = All } checks Linearizable expect holds
 check writeOne { reads = All, writes = One } checks Linearizable expect holds
-/// R + W ≤ N: a client does not even read its own write.
+/// With R + W ≤ N, a client can even miss its own write.
 check stale for reads in {One, Quorum}, writes in {One, Quorum} where reads = One ∨ writes = One { Coordinators = 1 }
   expect violates Linearizable
 check lost { Replicas = 2, reads = One, writes = One } expect violates NoLostWrite
 check disjoint { writes = One } expect violates Overlap
 check repairable { reads = One, writes = One, Coordinators = 1 } checks Repairable expect holds
-/// R + W > N is not enough.
+/// R + W > N is not enough if reads do not wait for their repair.
 check inversion { AwaitsRepair = False, Replicas = 2, reads = One, Operations = 3 } expect violates NoInversion
 check deep { Operations = 3, InFlight = 2 } expect holds

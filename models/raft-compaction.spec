@@ -1,12 +1,12 @@
 use "../spec/consensus.spec"
 use "replicated-log.spec"
 
-/// Raft with log compaction, as in chapter 5 of Ongaro's thesis ("Consensus: Bridging Theory and Practice", 2014; §7 of the
-/// paper has a shorter version): a server replaces what it has applied by a snapshot, and a follower that lacks what the leader
-/// has discarded is sent the snapshot. Elections and replication are those of `raft.spec`.
+/// Raft with log compaction, from chapter 5 of Ongaro's thesis ("Consensus: Bridging Theory and Practice", 2014; summarized
+/// in §7 of the paper). A server replaces its applied entries with a snapshot, and the leader sends its snapshot to any
+/// follower that needs discarded entries. Leader election and log replication are the same as in `raft.spec`.
 ///
-/// The state machine's state is what it has been given; a real one's is smaller. A snapshot is sent in one message (§5.1 has
-/// chunks).
+/// The state machine's state is simply the sequence of applied entries; a real snapshot would be smaller. A snapshot is
+/// sent in a single message, whereas §5.1 splits it into chunks.
 model RaftCompaction
   cites "Ongaro, Consensus: Bridging Theory and Practice, 2014", "chapter 5"
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§7"
@@ -15,22 +15,22 @@ model RaftCompaction
 param Servers = 3
 param MaxTerm = 2
 param MaxLog = 2
-/// How many elections may start. The protocol knows no such number: it bounds what is explored.
+/// The maximum number of elections. This bounds the search; the protocol has no such limit.
 param MaxElections = 1
-/// How many messages may be on their way at the same time.
+/// The maximum number of messages in flight.
 param InFlight = 1
-/// Whether a leader sends AppendEntries also when it has nothing to say.
+/// Whether a leader also sends AppendEntries when it has nothing new to report.
 param Heartbeats = False
-assume Servers > 1  // a candidate hears of the majority that it has by a reply
+assume Servers > 1  // a candidate counts its votes only when it receives a response
 
 type Term = 0..MaxTerm
-type Index = 0..MaxLog  // 0 stands before the first entry
+type Index = 0..MaxLog  // 0 is the position before the first entry
 type Slot = 1..MaxLog
-/// A client's command: its entry's index and term tell it from all others.
+/// A log entry. Its index and term identify the client's command, so it needs no payload.
 type Entry = { term: Term }
-/// The state of a state machine: what it has been given, in this order.
+/// The state of a state machine: the entries applied to it, in order.
 type Machine = Seq<Entry, MaxLog>
-/// §5.1: the last index and term that the snapshot covers, and the state after it.
+/// §5.1: the last index and term that the snapshot covers, and the state machine's state at that point.
 type Snapshot = { lastIndex: Index, lastTerm: Term, state: Machine }
 type Role = Follower | Candidate | Leader
 
@@ -54,24 +54,24 @@ state elections: 0..MaxElections = 0
 process Server as s[1..Servers] {
   durable currentTerm: Term = 0
   durable votedFor: Option<Server> = None
-  /// §5.1: what the log begins with is replaced by the snapshot; before the first one, it covers nothing.
+  /// §5.1: the snapshot replaces a prefix of the log. The initial snapshot is empty.
   durable snapshot: Snapshot = { lastIndex: 0, lastTerm: 0, state: [] }
   durable log: Seq<Entry, MaxLog> = []  // the entries after the snapshot
 
   volatile role: Role = Follower
-  // §5.1: after a failure, the state machine begins with the snapshot.
+  // §5.1: after a restart, the state machine is restored from the snapshot.
   volatile commitIndex: Index = snapshot.lastIndex
   volatile machine: Machine = snapshot.state
   volatile votesGranted: Set<Server> = {}
   volatile nextIndex: Map<Server, 1..MaxLog+1> = { p: 1 for p in Server }
   volatile matchIndex: Map<Server, Index> = { p: 0 for p in Server }
 
-  /// The entry that this server's state machine was given at each index, last time that it was: also before a failure.
+  /// The entry most recently applied at each index. This history survives restarts.
   ghost applied: Map<Slot, Option<Entry>> = { i: None for i in Slot }
 
   define lastLogIndex = snapshot.lastIndex + len(log)
   define lastApplied = len(machine)
-  /// The entry at an index after the snapshot, and the term of one that may be the snapshot's last.
+  /// Log access by absolute index. `entryAt` needs an index after the snapshot; `termAt` also accepts the snapshot's last index.
   define entryAt(index: Index) = log[index - snapshot.lastIndex]
   define termAt(index: Index) = if index = snapshot.lastIndex then snapshot.lastTerm else entryAt(index).term
 
@@ -150,7 +150,7 @@ process Server as s[1..Servers] {
     } to follower
   }
 
-  /// As in raft.spec; what the follower's snapshot covers is committed, and so the same as the leader's.
+  /// As in raft.spec, except that entries covered by the follower's snapshot are skipped: they are committed, so they match.
   on AppendEntries from leader {
     if msg.term > currentTerm { stepDown(msg.term) }
     if msg.term < currentTerm {
@@ -207,7 +207,7 @@ process Server as s[1..Servers] {
 
   // --------------------------------------------------------------------------------------- chapter 5, log compaction
 
-  /// §5.1: each server by itself replaces what it has applied by a snapshot, and discards the log up to there.
+  /// §5.1: each server independently snapshots its state machine and discards the log up to the last applied entry.
   action takeSnapshot when lastApplied > snapshot.lastIndex {
     let lastIndex = lastApplied
     let rest = log[lastIndex-snapshot.lastIndex+1..len(log)]
@@ -215,14 +215,14 @@ process Server as s[1..Servers] {
     log := rest
   }
 
-  /// §5.1, figure 5.3: a leader that has discarded the next entry that a follower needs sends its snapshot instead.
+  /// §5.1, figure 5.3: if the leader has discarded the next entry that a follower needs, it sends its snapshot instead.
   action installSnapshot(follower in Server)
       when role = Leader ∧ follower ≠ self ∧ nextIndex[follower] ≤ snapshot.lastIndex {
     send InstallSnapshot { term: currentTerm, snapshot: snapshot } to follower
   }
 
-  /// Figure 5.3, the receiver's rules. Entries that follow the snapshot are kept if the log has its last entry; a snapshot that
-  /// is older than the follower's own brings nothing.
+  /// Figure 5.3, receiver implementation. If the log contains the snapshot's last entry, the entries after it are
+  /// retained. A snapshot that is no newer than the follower's own is ignored.
   on InstallSnapshot from leader {
     if msg.term > currentTerm { stepDown(msg.term) }
     if msg.term < currentTerm {
@@ -242,72 +242,72 @@ process Server as s[1..Servers] {
     }
   }
 
-  /// Figure 5.3: the state machine goes on from the snapshot.
+  /// Figure 5.3: resets the state machine from the snapshot.
   procedure reset() {
     machine := snapshot.state
     for i in 1..snapshot.lastIndex { applied[i] := Some(snapshot.state[i]) }
     insert self into installed
   }
 
-  /// What the snapshot covers the follower has; the next entry is the one after it.
+  /// The follower now has everything that the snapshot covers, so replication resumes with the next entry.
   on InstallSnapshotResponse from follower {
     if msg.term > currentTerm { stepDown(msg.term) }
     if role = Leader ∧ msg.term = currentTerm { progress(follower, msg.matchIndex) }
   }
 }
 
-/// A server fails and comes back: what is volatile is gone, and the state machine is built again from snapshot and log.
+/// A restart loses volatile state, and the state machine is rebuilt from the snapshot and the log.
 fault restart { total: 0 }
 fault loss
 
-// ------------------------------------------------------------------------------------------------------- what must hold
+// ----------------------------------------------------------------------------------------------------------- properties
 
-/// Every server that has ever been leader, by the term in which it was.
+/// The servers that have been leader in each term.
 ghost leaders: Map<Term, Set<Server>> = { t: {} for t in Term }
-/// Every entry that has ever been committed, with the term in which it was.
+/// The entry committed at each index, and the term in which it was committed.
 ghost committed: Map<Slot, Option<{ entry: Entry, term: Term }>> = { i: None for i in Slot }
-/// What clients have asked for through leaders.
+/// The entries that leaders have created for client requests at each index.
 ghost proposed: Map<Slot, Set<Entry>> = { i: {} for i in Slot }
 
-/// Whose state machine has ever gone on from a leader's snapshot.
+/// The servers that have reset their state machine from a leader's snapshot.
 ghost installed: Set<Server> = {}
 
-/// What a server has at an index, in its snapshot or in its log.
+/// Whether s has this entry at index i, in either its snapshot or its log.
 define has(s: Server, i: Slot, entry: Entry) =
   i ≤ s.lastLogIndex ∧ (if i ≤ s.snapshot.lastIndex then s.snapshot.state[i] else s.entryAt(i)) = entry
 
-/// §3.2 of the thesis: at most one leader in a term.
+/// §3.2 of the thesis: at most one leader is elected in a term.
 invariant ElectionSafety cites "Ongaro, Consensus: Bridging Theory and Practice, 2014", "figure 3.2": ∀ t ∈ Term:
   len(leaders[t]) ≤ 1
 
-/// §3.6: what was committed in a term, the leaders of all later terms have, in the log or in the snapshot.
+/// §3.6: an entry committed in a term is in the log or snapshot of the leader of every later term.
 invariant LeaderCompleteness cites "Ongaro, Consensus: Bridging Theory and Practice, 2014", "figure 3.2": ∀ s ∈ Server:
   s.role = Leader → ∀ i ∈ Slot: match committed[i] { None: True, Some(c): s.currentTerm > c.term → has(s, i, c.entry) }
 
-/// §3.6: no two state machines are given different entries at the same index.
+/// §3.6: no two servers apply different entries at the same index.
 invariant StateMachineSafety cites "Ongaro, Consensus: Bridging Theory and Practice, 2014", "figure 3.2": ∀ a, b ∈ Server, i ∈ Slot:
   a.applied[i] ≠ None ∧ b.applied[i] ≠ None → a.applied[i] = b.applied[i]
 
-/// §5.1: a snapshot covers committed entries only, and is what the state machine comes to with them.
+/// §5.1: a snapshot covers only committed entries, and equals the state that results from applying them.
 invariant SnapshotIsCommitted cites "Ongaro, Consensus: Bridging Theory and Practice, 2014", "§5.1": ∀ s ∈ Server:
   len(s.snapshot.state) = s.snapshot.lastIndex
   ∧ ∀ i ∈ 1..s.snapshot.lastIndex: committed[i] ≠ None ∧ s.snapshot.state[i] = committed[i].value.entry
 
-/// §5.1: the state machine is never behind the snapshot, nor ahead of what is committed, and is given entries in their order.
+/// §5.1: the state machine applies entries in log order, and is never behind the snapshot or ahead of the commit index.
 invariant MachineFollowsTheLog: ∀ s ∈ Server:
   s.snapshot.lastIndex ≤ s.lastApplied
   ∧ s.lastApplied ≤ s.commitIndex
   ∧ s.commitIndex ≤ s.lastLogIndex
   ∧ ∀ i ∈ 1..s.lastApplied: has(s, i, s.machine[i])
 
-/// §5.1: discarding loses nothing. What was committed stays with a majority, in their logs or their snapshots.
+/// §5.1: compaction loses nothing. A majority has every committed entry, in either a log or a snapshot.
 invariant CommittedIsKept: ∀ i ∈ Slot:
   committed[i] ≠ None → isQuorum({ s for s in Server where has(s, i, committed[i].value.entry) })
 
-/// §3.5: terms do not fall along a log, also not where it goes on behind a snapshot.
+/// §3.5: terms never decrease along a log, including across the snapshot boundary.
 invariant LogFollowsTheSnapshot: ∀ s ∈ Server: ∀ entry ∈ s.log: entry.term ≥ s.snapshot.lastTerm
 
-/// Each index is a consensus of its own.
+/// Each log index is a separate instance of consensus.
 satisfies Consensus for (i in Slot) with {
   Process = Server,
   Value = Entry,
@@ -317,14 +317,14 @@ satisfies Consensus for (i in Slot) with {
 }
   except Termination because "elections may fail for ever (Fischer, Lynch & Paterson, 1985), and here their number is bounded"
 
-/// The servers together are one state machine that does not fail, and what is committed is its log.
+/// Together the servers implement a single reliable state machine, whose log is the sequence of committed entries.
 refines ReplicatedLog with {
   Value = Entry,
   log = [committed[i].value.entry for i in Slot where committed[i] ≠ None],
   Server.executed = [applied[i].value for i in Slot where applied[i] ≠ None]
 }
 
-/// §3.9 of the thesis: progress needs a leader that stays. The channels lose messages, but not all of them.
+/// §3.9 of the thesis: progress requires a stable leader. Channels may lose messages, but not all of them.
 fair weak Server.apply
 fair weak Server.on RequestVote, Server.on RequestVoteResponse
 fair strong Server.appendEntries for each follower
@@ -339,12 +339,12 @@ property StableLeaderBringsUpToDate: ∀ s ∈ Server:
 
 reachable EveryoneApplied: ∀ s ∈ Server: s.lastApplied = MaxLog ∧ s.applied[MaxLog] ≠ None
 reachable TwoLeaders: MaxElections = 1 ∨ (leaders[1] ≠ {} ∧ leaders[2] ≠ {})
-/// A follower that was behind goes on from the leader's snapshot.
+/// A lagging follower catches up from the leader's snapshot.
 reachable SnapshotInstalled: ∃ s ∈ Server: s ∈ installed ∧ s.lastLogIndex = MaxLog
-/// A snapshot, and entries after it.
+/// A server has both a snapshot and later log entries.
 reachable SnapshotAndLog: ∃ s ∈ Server: s.snapshot.lastIndex > 0 ∧ len(s.log) > 0
 
-/// §5.1: s1 has applied its entry and discarded it. s3 has missed it, and is sent the snapshot.
+/// §5.1: s1 has applied and discarded its entry. s3 missed the entry, so it receives the snapshot.
 run sendsItsSnapshot {
   s1.timeout
   s1.requestVote(s2)
@@ -368,7 +368,7 @@ run sendsItsSnapshot {
   expect s1.nextIndex[s3] = 2
 }
 
-/// §5.1: the log goes on after the snapshot.
+/// §5.1: the log continues after the snapshot.
 run goesOnAfterTheSnapshot {
   s1.timeout
   s1.requestVote(s2)
@@ -383,19 +383,19 @@ run goesOnAfterTheSnapshot {
   expect s1.lastLogIndex = 2 ∧ len(s1.log) = 1
 }
 
-/// One leader, and followers that fall behind.
+/// One leader, with followers that fall behind.
 check default { } expect holds
-/// Two leaders: the second may know the log's beginning from its snapshot only.
+/// Two leaders. The second may have the start of the log only in its snapshot.
 check leaders { MaxElections = 2, MaxLog = 1 }
   checks ElectionSafety, LeaderCompleteness, StateMachineSafety, SnapshotIsCommitted, MachineFollowsTheLog, Agreement, Integrity, EveryoneApplied, SnapshotInstalled, TwoLeaders
   expect holds
-/// The second leader's snapshot comes to a follower that has other entries in its place, and more behind them.
+/// The second leader's snapshot reaches a follower whose log conflicts with it and extends beyond it.
 check conflicts { MaxElections = 2, loss.total = 0 } checks LogFollowsTheSnapshot, CommittedIsKept expect holds
-/// Servers that fail and come back.
+/// One server may restart.
 check restarts { restart.total = 1, loss.total = 0 }
   checks CommittedIsKept, StateMachineSafety, SnapshotIsCommitted, MachineFollowsTheLog, Agreement, Integrity
   expect holds
-/// All of that.
+/// Two leaders, two entries and a restart combined.
 check deep { MaxElections = 2, restart.total = 1, loss.total = 0 }
   checks ElectionSafety, LeaderCompleteness, StateMachineSafety, SnapshotIsCommitted, MachineFollowsTheLog, Agreement, Validity, Integrity
   expect holds

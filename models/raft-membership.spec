@@ -1,10 +1,10 @@
 use "raft.spec"
 
-/// Changes of membership, chapter 4 of Ongaro's thesis ("Consensus: Bridging Theory and Practice", 2014), on top of `raft.spec`: one
-/// server at a time (§4.1, §4.2), or any set of servers through a joint configuration (§4.3).
+/// Raft with membership changes, from chapter 4 of Ongaro's thesis ("Consensus: Bridging Theory and Practice", 2014). It
+/// extends `raft.spec` with single-server changes (§4.1, §4.2) and with arbitrary changes through joint consensus (§4.3).
 ///
-/// The rule that a leader commits an entry of its own term before it changes the membership is not in the thesis. Ongaro added
-/// it later ("bug in single-server membership changes", raft-dev, 10 July 2015); `known-bugs` shows what happens without it.
+/// A leader must commit an entry in its own term before a single-server change. Ongaro added this rule after the thesis
+/// (raft-dev, 10 July 2015), and `known-bugs/raft-single-server-change.spec` shows what goes wrong without it.
 model RaftMembership from Raft
   cites "Ongaro, Consensus: Bridging Theory and Practice, 2014", "chapter 4"
   cites "Ongaro, raft-dev, 10 July 2015", "bug in single-server membership changes"
@@ -13,28 +13,28 @@ model RaftMembership from Raft
 
 type Method = SingleServer | JointConsensus
 
-/// How many of the servers belong to the cluster when it starts.
+/// The number of servers in the initial configuration.
 param Founders = 3
 param method: Method = SingleServer
 replace param MaxLog = 2
-/// How many changes may start. The protocol knows no such number: it bounds what is explored.
+/// The maximum number of membership changes. This bounds the search; the protocol has no such limit.
 param MaxChanges = 1
-/// Whether servers may disregard candidates (§4.2.3). To all others that is a lost message, so it saves steps to leave it out.
+/// Whether servers may ignore vote requests (§4.2.3). To other servers this is just message loss, so it is off by default.
 param Loyal = False
 
 type Members = Set<Server>
-/// §4.3: while a joint configuration is in force, agreement needs majorities of the old and of the new members.
+/// §4.3: under a joint configuration, agreement requires separate majorities of the old and the new members.
 type Configuration = Simple(members: Members) | Joint(oldMembers: Members, newMembers: Members)
 type Content = Command(value: Value) | Change(configuration: Configuration)
-/// §4.1: configurations are in the log, among the commands.
+/// §4.1: configurations are stored as log entries, alongside commands.
 replace type Entry = { term: Term, content: Content }
 
-/// The configuration with which the cluster starts, before anything is in the log.
+/// The initial configuration, which applies until a log contains a configuration entry.
 state founders: Members in { some for some in subsets(Server) where len(some) = Founders }
 state changes: 0..MaxChanges = 0
 
 process Server {
-  /// §4.1: a server uses the latest configuration in its log, whether it is committed or not.
+  /// §4.1: a server always uses the latest configuration in its log, whether or not it is committed.
   define configurationIndex = max({0} ∪ { i for i in 1..lastLogIndex where log[i].content is Change })
   define configuration: Configuration =
     if configurationIndex = 0
@@ -45,14 +45,14 @@ process Server {
     Joint(oldMembers, newMembers): oldMembers ∪ newMembers
   }
 
-  /// §4.3: for elections and for commitment, a joint configuration needs two majorities.
+  /// §4.3: a joint configuration requires both majorities, for elections and for commitment.
   replace define agrees(servers: Members) = match configuration {
     Simple(all): isQuorum(servers ∩ all, all),
     Joint(oldMembers, newMembers): isQuorum(servers ∩ oldMembers, oldMembers)
     ∧ isQuorum(servers ∩ newMembers, newMembers)
   }
 
-  /// §4.2.2: also a server that is not in its own configuration may have to lead; its own vote does not count then.
+  /// §4.2.2: a server outside its own latest configuration may still need to lead, but does not count its own vote.
   replace action timeout when role ≠ Leader bound currentTerm < MaxTerm ∧ elections < MaxElections {
     elections += 1
     currentTerm += 1
@@ -62,7 +62,7 @@ process Server {
     if agrees(votesGranted) { becomeLeader() }
   }
 
-  /// §4.1: as in `raft.spec`, also for a candidate that is not in the configuration.
+  /// §4.1: the same rule as in `raft.spec`. It applies even if the candidate is not in this server's configuration.
   replace on RequestVote from candidate {
     if msg.term > currentTerm { stepDown(msg.term) }
     let upToDate = msg.lastLogTerm > lastLogTerm ∨ (msg.lastLogTerm = lastLogTerm ∧ msg.lastLogIndex ≥ lastLogIndex)
@@ -71,15 +71,15 @@ process Server {
     reply RequestVoteResponse { term: currentTerm, voteGranted: grant }
   }
 
-  /// §4.2.3: who has heard from a leader lately takes no notice of a candidate, who may have been removed without knowing it.
-  /// There are no clocks here: it may always be so.
+  /// §4.2.3: a server that has recently heard from a leader ignores vote requests, which may come from a removed server.
+  /// The model has no clocks, so it may ignore a request at any time.
   replace on RequestVote when Loyal { disregarded := True }
 
   define committedInThisTerm = commitIndex > 0 ∧ termAt(commitIndex) = currentTerm
 
-  /// §4.1: one change at a time: the next may begin when the one before is committed. One server is added or removed, so that
-  /// any two majorities overlap; and (raft-dev, 2015) the leader has committed an entry of its own term before.
-  /// §4.3: or the change goes through a joint configuration.
+  /// §4.1: a change may start only after the previous one is committed. It adds or removes one server, so old and new
+  /// majorities always overlap. The leader must first have committed an entry in its own term (raft-dev, 2015).
+  /// §4.3: alternatively, an arbitrary change goes through a joint configuration.
   action changeMembership(wanted in subsets(Server))
       when role = Leader
         ∧ configuration is Simple
@@ -92,7 +92,7 @@ process Server {
     appendToLog(Change(if method = JointConsensus then Joint(members, wanted) else Simple(wanted)))
   }
 
-  /// §4.3: when the joint configuration is committed, the leader goes on to the new one.
+  /// §4.3: once the joint configuration is committed, the leader appends the new configuration.
   action leaveJointConfiguration
       when method = JointConsensus ∧ role = Leader ∧ configuration is Joint ∧ configurationIndex ≤ commitIndex
       bound lastLogIndex < MaxLog {
@@ -113,8 +113,8 @@ process Server {
     advanceCommitIndex()
   }
 
-  /// §4.1, §4.3: an entry of the current term is committed when the members of the latest configuration agree. A leader that
-  /// removes itself does not count itself (§4.2.2), and steps down when that is committed.
+  /// §4.1, §4.3: an entry from the current term is committed once a quorum of the latest configuration stores it. A leader
+  /// that removes itself does not count itself in the quorum, and steps down when the change is committed (§4.2.2).
   replace procedure advanceCommitIndex() {
     for n in commitIndex+1..lastLogIndex {
       if log[n].term = currentTerm ∧ agrees({ p for p in Server where p = self ∨ matchIndex[p] ≥ n }) {
@@ -135,23 +135,23 @@ process Server {
 
 replace fault restart { total: 0 }
 
-// ------------------------------------------------------------------------------------------------------- what must hold
+// ----------------------------------------------------------------------------------------------------------- properties
 
-/// The terms in which leaders have made an entry for each index.
+/// For each index, the terms in which a leader created an entry there.
 replace ghost proposed: Map<Slot, Set<Term>> = { i: {} for i in Slot }
-/// Whether a candidate has ever been disregarded.
+/// Whether any server has ignored a vote request.
 ghost disregarded: Bool = False
 
-/// §4.1: in each log there is at most one configuration that is not committed.
+/// §4.1: a leader has at most one uncommitted configuration entry from its own term.
 invariant OneChangeAtATime: ∀ s ∈ Server:
   s.role = Leader
     → count(i in 1..len(s.log) where i > s.commitIndex ∧ s.log[i].content is Change ∧ s.log[i].term = s.currentTerm) ≤ 1
 
-/// §4.2.2: a leader outside of the configuration steps down when it has committed that.
+/// §4.2.2: a leader steps down once it commits a configuration that excludes it.
 step invariant RemovedLeaderLeaves: ∀ s ∈ Server:
   s.role = Leader ∧ s.commitIndex > old(s.commitIndex) ∧ s.configurationIndex ≤ s.commitIndex → s ∈ s.members
 
-/// Each index is a consensus of its own. An entry is known by its index and term: LogMatching says so.
+/// Each log index is a separate instance of consensus. By LogMatching, the index and the term identify an entry.
 replace satisfies Consensus for (i in Slot) with {
   Process = Server,
   Value = Term,
@@ -162,7 +162,7 @@ replace satisfies Consensus for (i in Slot) with {
   except Termination because "elections may fail for ever (Fischer, Lynch & Paterson, 1985), and here their number is bounded"
 remove refines ReplicatedLog because "that log holds commands only, and this one configurations, too"
 
-/// §3.9 of the thesis: progress needs a leader that stays. The channels lose messages, but not all of them.
+/// §3.9 of the thesis: progress requires a stable leader. Channels may lose messages, but not all of them.
 fair weak Server.on RequestVote, Server.on RequestVoteResponse
 fair strong Server.appendEntries for each follower
 fair strong deliver AppendEntries for each from, to
@@ -172,16 +172,16 @@ property StableLeaderCommits: ∀ s ∈ Server: ◇ □ leadsWithAnEntry(s) → 
 
 reachable ChangeCommitted: ∃ s ∈ Server:
   s.configurationIndex > 0 ∧ s.configurationIndex ≤ s.commitIndex ∧ s.configuration is Simple
-/// §3.5: a new leader begins with the end of its log, and does not know yet what the others have.
+/// §3.5: a new leader sets nextIndex just past the end of its log, and matchIndex to 0.
 reachable BeginsWithTheEnd:
   MaxElections = 1 ∨ ∃ s, p ∈ Server: s.role = Leader ∧ s.nextIndex[p] = 2 ∧ s.matchIndex[p] = 0
-/// §3.6.2: an entry of an earlier term is committed together with one of the current term.
+/// §3.6.2: an entry from an earlier term is committed indirectly, along with an entry from the current term.
 reachable EarlierTermCommitted:
   MaxElections = 1 ∨ ∃ i ∈ Slot: committed[i] ≠ None ∧ committed[i].value.entry.term < committed[i].value.term
 reachable CandidateDisregarded: ¬Loyal ∨ disregarded
 replace reachable SecondLeader: MaxElections = 1 ∨ (leaders[1] ≠ {} ∧ leaders[2] ≠ {})
 
-/// §4.2: s1 leads, commits an entry of its term, and removes s3. From then on s1 and s2 are the cluster.
+/// §4.2: s1 becomes leader, commits an entry in its term, and removes s3, leaving s1 and s2 as the cluster.
 run removesAServer {
   s1.timeout
   s1.requestVote(s2)
@@ -204,29 +204,29 @@ run removesAServer {
   expect s1.commitIndex = 2 ∧ s2.configuration = s1.configuration
 }
 
-/// §4.1: one server at a time.
+/// §4.1: single-server changes.
 check default { } expect holds
-/// §4.1: a server is added to the three that founded the cluster.
+/// §4.1: a fourth server can be added to the initial three.
 check grows { Servers = 4, Founders = 3, MaxElections = 1, loss.total = 0 } expect holds
-/// §4.2.3: candidates are disregarded.
+/// §4.2.3: servers may ignore vote requests.
 check loyal { Loyal = True, MaxElections = 1, loss.total = 0 } expect holds
-/// §4.3: any change, through a joint configuration.
+/// §4.3: arbitrary changes through joint consensus.
 check joint { method = JointConsensus, MaxElections = 1 } expect holds
-/// The same across two leaders: the second one may have heard of the change, or not.
+/// Joint consensus across a change of leader. The new leader may or may not have the configuration entry.
 check twoLeaders { method = JointConsensus, loss.total = 0 }
   checks ElectionSafety, LeaderCompleteness, LogMatching, StateMachineSafety, OneChangeAtATime, Agreement, Validity, Integrity, ChangeCommitted
   expect holds
-/// §3.5: a leader of the third term finds followers that lack entries of the first, and goes back until they agree.
+/// §3.5: the leader of term 3 finds followers that lack entries from term 1, and decrements nextIndex until the logs match.
 check goesBack { MaxTerm = 3, MaxElections = 3, MaxChanges = 0, loss.total = 0 } checks StableLeaderCommits expect holds
-/// §4.1: a second change waits for the first one.
+/// §4.1: a second change waits until the first is committed.
 check twoChanges { MaxLog = 3, MaxChanges = 2, MaxElections = 1, loss.total = 0 }
   checks ElectionSafety, LeaderCompleteness, LogMatching, StateMachineSafety, OneChangeAtATime, Agreement, Validity, Integrity, ChangeCommitted
   expect holds
-/// raft-dev, 2015: four servers and three terms, in which two leaders might each remove another server.
+/// The raft-dev scenario (2015): four servers and three terms, in which two leaders could each remove a different server.
 check rivals { Servers = 4, Founders = 4, MaxTerm = 3, MaxElections = 3, MaxChanges = 2, loss.total = 0 }
   checks ElectionSafety, LeaderCompleteness
   expect holds
-/// Joint consensus across two leaders, with servers that fail and come back.
+/// Joint consensus across a change of leader, with a restart.
 check deep { method = JointConsensus, restart.total = 1 }
   checks ElectionSafety, LeaderCompleteness, LogMatching, StateMachineSafety, OneChangeAtATime, Agreement, Validity, Integrity, ChangeCommitted
   expect holds

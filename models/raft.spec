@@ -3,11 +3,11 @@ use "../spec/system.spec"
 use "../spec/faults.spec"
 use "replicated-log.spec"
 
-/// Raft without changes of membership and without snapshots. Names, rules and section numbers are the paper's
-/// (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014; figure 2 is its summary).
+/// Raft without membership changes or snapshots. Names, rules and section numbers follow Ongaro and Ousterhout, "In
+/// Search of an Understandable Consensus Algorithm" (2014), whose figure 2 summarizes the algorithm.
 ///
-/// What is left out: clocks (an election may start at any moment), retries (a message can be sent again at any time), and
-/// the client's reply. The state machine itself is what `applied` remembers of it: which entry it was given at each index.
+/// The model has no timers: an election may start, and a message may be resent, at any time. It also omits replies to
+/// clients. The state machine is represented by `applied`, which records the entry applied at each index.
 model Raft
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5, figures 2 and 3"
   cites "分布式系统深度分析", "Raft算法"
@@ -15,28 +15,28 @@ model Raft
   cites "Day 49: 高级分布式系统语义分析", "共识算法实现"
 
 param Servers = 3
-assume Servers > 1  // a candidate hears of the majority that it has by a reply
+assume Servers > 1  // a candidate counts its votes only when it receives a response
 param MaxTerm = 2
 param MaxLog = 1
 param Values = 1
-/// How many elections may start. The protocol knows no such number: it bounds what is explored.
+/// The maximum number of elections. This bounds the search; the protocol has no such limit.
 param MaxElections = 2
-/// How many messages may be on their way at the same time.
+/// The maximum number of messages in flight.
 param InFlight = 1
-/// Whether a leader sends AppendEntries also when it has nothing to say: no entries, and nothing applied that others may
-/// not know to be committed. There are no clocks here that must be kept quiet.
+/// Whether a leader also sends AppendEntries when it has no entries to replicate and no applied entries to announce as
+/// committed. The model has no election timers to reset, so it does not need these heartbeats.
 param Heartbeats = False
-/// Whether a leader applies what is committed before it sends again. It need not; in large configurations it saves states.
+/// Whether a leader applies all committed entries before it sends again. This only reduces the number of states.
 param Prompt = False
-/// Whether clients ask for each value once only. They need not; this saves states too.
+/// Whether clients submit each value at most once. This too only reduces the number of states.
 param AskOnce = False
 
 type Term = 0..MaxTerm
-type Index = 0..MaxLog  // 0 stands before the first entry
+type Index = 0..MaxLog  // 0 is the position before the first entry
 type Slot = 1..MaxLog
 type Value = symmetric v[1..Values]
 type Entry = { term: Term, value: Value }
-/// What survives a crash.
+/// The state that survives a crash.
 type Stored = { currentTerm: Term, votedFor: Option<Server>, log: Seq<Entry, MaxLog> }
 type Role = Follower | Candidate | Leader
 
@@ -57,7 +57,7 @@ state elections: 0..MaxElections = 0
 state asked: Set<Value> = {}
 
 process Server as s[1..Servers] {
-  // Persistent state (figure 2): updated on stable storage before the server answers.
+  // Persistent state (figure 2), updated on stable storage before the server responds.
   durable currentTerm: Term = 0
   durable votedFor: Option<Server> = None
   durable log: Seq<Entry, MaxLog> = []
@@ -65,27 +65,27 @@ process Server as s[1..Servers] {
   // Volatile state on all servers.
   volatile role: Role = Follower
   volatile commitIndex: Index = 0
-  volatile lastApplied: Index = 0  // a state machine in memory: after a failure it is built again from the log
+  volatile lastApplied: Index = 0  // the state machine is in memory, and is rebuilt from the log after a restart
 
-  // Volatile state of a candidate and of a leader; empty on everybody else.
+  // Volatile state on candidates and leaders, reset on all other servers.
   volatile votesGranted: Set<Server> = {}
   volatile nextIndex: Map<Server, 1..MaxLog+1> = { p: 1 for p in Server }
   volatile matchIndex: Map<Server, Index> = { p: 0 for p in Server }
 
-  /// The entry that this server's state machine was given at each index, last time that it was: also before a failure.
+  /// The entry most recently applied at each index. This history survives restarts.
   ghost applied: Map<Slot, Option<Entry>> = { i: None for i in Slot }
 
   define lastLogIndex = len(log)
   define termAt(index: Index) = if index = 0 then 0 else log[index].term
   define lastLogTerm = termAt(lastLogIndex)
 
-  /// Who belongs to the cluster, and which of them are enough to decide; `raft-membership.spec` changes both.
+  /// The cluster's members and its quorum rule. `raft-membership.spec` overrides both.
   define members = Server
   define agrees(servers: Set<Server>) = isQuorum(servers)
 
   // ---------------------------------------------------------------------------------------- §5.2 leader election
 
-  /// §5.2: a follower that hears from no leader, or a candidate whose election came to nothing, starts an election.
+  /// §5.2: a follower that hears from no leader, or a candidate whose election times out, starts a new election.
   action timeout when role ≠ Leader bound currentTerm < MaxTerm ∧ elections < MaxElections {
     elections += 1
     currentTerm += 1
@@ -94,12 +94,12 @@ process Server as s[1..Servers] {
     votesGranted := {self}
   }
 
-  /// §5.2: a candidate asks the others for their votes, and again while it has not got them.
+  /// §5.2: a candidate requests a vote from each peer, and retries until the vote is granted.
   action requestVote(peer in Server) when role = Candidate ∧ peer ∈ members ∖ votesGranted {
     send RequestVote { term: currentTerm, lastLogIndex, lastLogTerm } to peer
   }
 
-  /// §5.2 and §5.4.1: one vote a term, first come first served, and only for a log that is at least as up-to-date.
+  /// §5.2, §5.4.1: a server grants one vote per term, first come first served, and only if the candidate's log is up to date.
   on RequestVote from candidate {
     if msg.term > currentTerm { stepDown(msg.term) }
     let upToDate = msg.lastLogTerm > lastLogTerm ∨ (msg.lastLogTerm = lastLogTerm ∧ msg.lastLogIndex ≥ lastLogIndex)
@@ -108,7 +108,7 @@ process Server as s[1..Servers] {
     reply RequestVoteResponse { term: currentTerm, voteGranted: grant }
   }
 
-  /// §5.2: votes from a majority make a leader.
+  /// §5.2: a candidate with votes from a majority becomes leader.
   on RequestVoteResponse from voter {
     if msg.term > currentTerm { stepDown(msg.term) }
     if role = Candidate ∧ msg.term = currentTerm ∧ msg.voteGranted {
@@ -125,7 +125,7 @@ process Server as s[1..Servers] {
     insert self into leaders[currentTerm]
   }
 
-  /// §5.1: whoever sees a newer term takes it over and becomes a follower.
+  /// §5.1: a server that sees a higher term adopts it and becomes a follower.
   procedure stepDown(newTerm: Term) {
     currentTerm := newTerm
     votedFor := None
@@ -141,14 +141,14 @@ process Server as s[1..Servers] {
 
   // -------------------------------------------------------------------------------------- §5.3 log replication
 
-  /// §5.3: a client's command becomes an entry of the leader's log.
+  /// §5.3: the leader appends a client's command to its log.
   action clientRequest(value in Value) when role = Leader bound lastLogIndex < MaxLog ∧ value ∉ asked {
     if AskOnce { insert value into asked }
     append { term: currentTerm, value: value } to log
     insert { term: currentTerm, value: value } into proposed
   }
 
-  /// §5.3: the leader sends what follows nextIndex, and commitIndex with it; without entries this is a heartbeat.
+  /// §5.3: the leader sends the entries from nextIndex onwards, along with commitIndex. With no entries, this is a heartbeat.
   action appendEntries(follower in Server)
       when role = Leader
         ∧ follower ∈ members ∖ {self}
@@ -164,13 +164,13 @@ process Server as s[1..Servers] {
     } to follower
   }
 
-  /// §5.3 and figure 2, the receiver's rules 1 to 5.
+  /// §5.3 and figure 2: receiver implementation, rules 1 to 5.
   on AppendEntries from leader {
     if msg.term > currentTerm { stepDown(msg.term) }
     if msg.term < currentTerm {
       reply AppendEntriesResponse { term: currentTerm, success: False, matchIndex: 0 }  // rule 1
     } else {
-      becomeFollower()  // §5.2: it lost
+      becomeFollower()  // §5.2: a candidate recognizes the leader of its term
       if msg.prevLogIndex > lastLogIndex ∨ termAt(msg.prevLogIndex) ≠ msg.prevLogTerm {
         reply AppendEntriesResponse { term: currentTerm, success: False, matchIndex: 0 }  // rule 2
       } else {
@@ -186,7 +186,7 @@ process Server as s[1..Servers] {
     }
   }
 
-  /// §5.3: a success says how far the follower's log matches; after a failure the leader tries one entry earlier.
+  /// §5.3: on success the leader updates matchIndex and nextIndex. On failure it decrements nextIndex and retries.
   on AppendEntriesResponse from follower {
     if msg.term > currentTerm { stepDown(msg.term) }
     if role = Leader ∧ msg.term = currentTerm {
@@ -202,7 +202,7 @@ process Server as s[1..Servers] {
 
   // ------------------------------------------------------------------------------- §5.3 and §5.4.2 commit and apply
 
-  /// §5.4.2: an entry is committed once a majority stores it, if it is of the current term; older ones are with it.
+  /// §5.4.2: an entry from the current term is committed once a majority stores it. Earlier entries are committed with it.
   procedure advanceCommitIndex() {
     for n in commitIndex+1..lastLogIndex {
       if log[n].term = currentTerm ∧ agrees({ p for p in Server where p = self ∨ matchIndex[p] ≥ n }) {
@@ -214,14 +214,14 @@ process Server as s[1..Servers] {
 
   procedure commitUpTo(index: Index) { commitIndex := max(commitIndex, index) }
 
-  /// §5.3 and figure 2, rules for all servers: what is committed is applied, one entry after the other.
+  /// §5.3 and figure 2, rules for all servers: apply committed entries in log order.
   action apply when commitIndex > lastApplied {
     lastApplied += 1
     applied[lastApplied] := Some(log[lastApplied])
   }
 
-  /// For the properties: what the leader commits up to `index`, and in which term it was committed first. What its
-  /// commitIndex covers was recorded by whoever committed it.
+  /// Records the newly committed entries up to `index` for the properties, with the term in which each was first
+  /// committed. Entries up to commitIndex were already recorded by the leader that committed them.
   procedure recordCommitted(index: Index) {
     for i in commitIndex+1..index {
       committed[i] := if committed[i] = None then Some({ entry: log[i], term: currentTerm }) else committed[i]
@@ -231,37 +231,37 @@ process Server as s[1..Servers] {
 
 // ----------------------------------------------------------------------------------------------------------- faults
 
-/// A server fails and comes back: what is volatile is gone, what is durable is still there. Nobody can tell a server that is
-/// down from one that is slow, so failing and coming back in one step (`restart`) loses little and saves many states.
+/// A restart loses volatile state and keeps durable state. A crashed server is indistinguishable from a slow one, so
+/// modelling the crash and the recovery as one step (`restart`) loses little and saves many states.
 fault restart { total: 1 }
-/// The same in two steps: in between, the server is down.
+/// A crash and a recovery as separate steps, between which the server is down.
 fault crash { atOnce: 1, total: 0 }
 fault loss
-/// Each message may also arrive twice: in logs of the implementation, and where a configuration says so.
+/// Duplication is off by default. It is declared so that implementation logs may contain duplicates and checks can enable it.
 fault duplication { total: 0 }
 
 // ------------------------------------------------------------------------------------------- §5.2 to §5.4, figure 3
 
-/// Every server that has ever been leader, by the term in which it was.
+/// The servers that have been leader in each term.
 ghost leaders: Map<Term, Set<Server>> = { t: {} for t in Term }
-/// Every entry that has ever been committed, with the term in which it was.
+/// The entry committed at each index, and the term in which it was committed.
 ghost committed: Map<Slot, Option<{ entry: Entry, term: Term }>> = { i: None for i in Slot }
-/// Every entry that a client has asked for through a leader.
+/// Every entry that a leader has created for a client request.
 ghost proposed: Set<Entry> = {}
 
-/// §5.2: at most one leader can be elected in a term, whether it still leads or not; and nobody leads without that.
+/// §5.2: at most one leader is elected in a term. This counts former leaders and any server that currently acts as leader.
 invariant ElectionSafety cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.2, figure 3": ∀ t ∈ Term:
   len(leaders[t] ∪ { s for s in Server where s.role = Leader ∧ s.currentTerm = t }) ≤ 1
 
-/// §5.3: a leader never overwrites or deletes entries of its log, it only appends.
+/// §5.3: a leader never overwrites or deletes entries in its log; it only appends.
 step invariant LeaderAppendOnly cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.3, figure 3": ∀ s ∈ Server:
   old(s.role) = Leader ∧ s.role = Leader → s.log[1..len(old(s.log))] = old(s.log)
 
-/// §5.3: logs with an entry of the same index and term are identical up to there.
+/// §5.3: if two logs have an entry with the same index and term, they are identical up to that index.
 invariant LogMatching cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.3, figure 3": ∀ a, b ∈ Server, i ∈ Slot:
   i ≤ len(a.log) ∧ i ≤ len(b.log) → (a.log[i].term = b.log[i].term → a.log[1..i] = b.log[1..i])
 
-/// §5.4: what was committed in a term is in the logs of the leaders of all later terms.
+/// §5.4: an entry committed in a term is in the log of the leader of every later term.
 invariant LeaderCompleteness cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.4, figure 3": ∀ s ∈ Server:
   s.role = Leader
     → ∀ i ∈ Slot: match committed[i] {
@@ -273,12 +273,12 @@ invariant LeaderCompleteness cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.
 invariant StateMachineSafety cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.4.3, figure 3": ∀ a, b ∈ Server, i ∈ Slot:
   a.applied[i] ≠ None ∧ b.applied[i] ≠ None → a.applied[i] = b.applied[i]
 
-/// §5.3: a state machine is given the log's entries in their order, none is left out, and only what is committed.
+/// §5.3: a server applies only committed entries, in log order and without gaps.
 invariant AppliedInOrder cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.3, figure 2": ∀ s ∈ Server, i ∈ Slot:
   (s.applied[i] ≠ None → ∀ j ∈ 1..i: s.applied[j] ≠ None)
   ∧ (i ≤ s.lastApplied → i ≤ s.commitIndex ∧ i ≤ len(s.log) ∧ s.applied[i] = Some(s.log[i]))
 
-/// Each index of the log is a consensus of its own. What is agreed on is the entry, not only its value.
+/// Each log index is a separate instance of consensus, on the whole entry (term and value).
 satisfies Consensus for (i in Slot) with {
   Process = Server,
   Value = Entry,
@@ -288,7 +288,7 @@ satisfies Consensus for (i in Slot) with {
 }
   except Termination because "elections may fail for ever (Fischer, Lynch & Paterson, 1985), and here their number is bounded"
 
-/// F_crash: being down changes nothing that was stored, and who is down does not lead.
+/// The crash fault model: stable storage is unchanged while a server is down, and a crashed server is not a leader.
 satisfies Faults with {
   Node = Server,
   Memory = Stored,
@@ -303,7 +303,7 @@ satisfies Services with {
   failed = { s for s in Server where ¬up(s) }
 }
 
-/// §2: the servers together are one state machine that does not fail, and what is committed is its log.
+/// §2: together the servers implement a single reliable state machine, whose log is the sequence of committed entries.
 refines ReplicatedLog with {
   log = [committed[i].value.entry.value for i in Slot where committed[i] ≠ None],
   Server.executed = [applied[i].value.value for i in Slot where applied[i] ≠ None]
@@ -312,11 +312,11 @@ refines ReplicatedLog with {
 reachable LeaderElected: ∃ s ∈ Server: s.role = Leader
 reachable EntryCommitted: ∃ s ∈ Server: s.role = Leader ∧ s.commitIndex > 0
 reachable EveryoneApplied: ∀ s ∈ Server: s.lastApplied = MaxLog
-/// §5.3: a leader knows that a follower has an entry, and sends it what comes after.
+/// §5.3: a leader's nextIndex for a follower has moved past the first entry.
 reachable FollowerCaughtUp: ∃ s, p ∈ Server: s.role = Leader ∧ p ≠ s ∧ s.nextIndex[p] > 1
 reachable SecondLeader: leaders[1] ≠ {} ∧ leaders[2] ≠ {}
 
-// ---------------------------------------------------------------------------------------------------------- stories
+// -------------------------------------------------------------------------------------------------------- scenarios
 
 /// §5.2, §5.3: a server is elected, a client's command is replicated to a majority, committed, and applied.
 run electsReplicatesAndCommits {
@@ -343,7 +343,7 @@ run electsReplicatesAndCommits {
   expect s2.applied[1] = Some({ term: 1, value: v1 })
 }
 
-/// §5.2: two candidates in one term. The third server has one vote, and the first to ask gets it.
+/// §5.2: two candidates run in the same term. The third server grants its single vote to the first that asks.
 run oneVoteATerm {
   s1.timeout; s2.timeout
   s1.requestVote(s3)
@@ -355,7 +355,7 @@ run oneVoteATerm {
   expect s1.role = Leader ∧ s2.role = Candidate
 }
 
-/// §5.2: a vote is on stable storage. A server that fails and comes back does not vote again.
+/// §5.2: votedFor is on stable storage, so a server that restarts does not vote twice in one term.
 run voteSurvivesRestart {
   s1.timeout; s2.timeout
   s1.requestVote(s3)
@@ -368,8 +368,8 @@ run voteSurvivesRestart {
   deliver RequestVoteResponse { voteGranted: False } from s3 to s2
 }
 
-/// §5.3: the log is on stable storage, the state machine is not. It is built again from the log, once the server hears again
-/// how much of it is committed.
+/// §5.3: the log survives a restart but the state machine does not. The server rebuilds it from the log once the leader
+/// has sent the commit index again.
 run stateMachineIsBuiltAgain {
   s1.timeout
   s1.requestVote(s2)
@@ -394,7 +394,7 @@ run stateMachineIsBuiltAgain {
   expect s2.lastApplied = 1 ∧ s2.applied = s1.applied
 }
 
-/// §5.3: a message is lost, and the leader sends it again.
+/// §5.3: a message is lost, and the leader resends it.
 run sentAgain {
   s1.timeout
   s1.requestVote(s2)
@@ -409,7 +409,7 @@ run sentAgain {
   expect s3.log = s1.log
 }
 
-/// §5.3: an entry that no majority has may be replaced. The old leader learns of the new one and takes over its log.
+/// §5.3: an uncommitted entry may be overwritten. The old leader hears from the new leader and adopts its log.
 run newLeaderReplacesWhatWasNotCommitted {
   s1.timeout
   s1.requestVote(s2)
@@ -429,7 +429,7 @@ run newLeaderReplacesWhatWasNotCommitted {
   expect s1.role = Follower ∧ s1.log = [{ term: 2, value: v1 }]
 }
 
-/// §5.4.1: a server that lacks a committed entry gets no vote from one that has it.
+/// §5.4.1: a server that has a committed entry does not vote for a candidate that lacks it.
 run onlyTheUpToDateAreElected {
   s1.timeout
   s1.requestVote(s3)
@@ -449,23 +449,23 @@ run onlyTheUpToDateAreElected {
 }
 
 check default { } expect holds
-/// Longer logs, without faults: followers that lack several entries, and logs that differ in more than one.
+/// Longer logs without restarts: followers can lack several entries, and logs can differ in more than one entry.
 check logs { MaxLog = 2, restart.total = 0 } expect holds
-/// Servers that stay down for a while.
+/// A server crashes and stays down for a while.
 check crashes { restart.total = 0, crash.total = 1 } expect holds
 /// Two values and heartbeats.
 check values { Values = 2, Heartbeats = True, restart.total = 0 } expect holds
-/// Four terms: whose votes count, and what an entry of an earlier term is worth (figure 8).
+/// Four terms, which covers votes from old terms and the commitment of entries from earlier terms (figure 8).
 check terms { MaxTerm = 4, MaxElections = 4, restart.total = 0, loss.total = 0 } expect holds
-/// Two servers need each other's votes: who has led in one term votes for the other in the next.
+/// With two servers, each needs the other's vote, so a former leader must vote for its successor.
 check two { Servers = 2, restart.total = 0, loss.total = 0 } expect holds
-/// Five servers, so that a vote is not a majority yet.
+/// With five servers, one vote besides the candidate's own is not yet a majority.
 check five { Servers = 5, MaxElections = 3, restart.total = 0, loss.total = 0 } checks ElectionSafety expect holds
-/// Messages overtake each other: what a follower is told late must not undo what it was told since.
+/// Messages can be reordered. A delayed AppendEntries must not undo a later one.
 check reordered { MaxLog = 2, MaxElections = 1, InFlight = 2, restart.total = 0, loss.total = 0 }
   checks LogMatching, LeaderCompleteness, StateMachineSafety, AppliedInOrder
   expect holds
-/// Three terms, two entries, two values, a crash, and any number of losses: for the compiled engine.
+/// Three terms, two entries, two values, one crash and unlimited message loss. Use the compiled engine for this check.
 check deep {
   MaxTerm = 3,
   MaxLog = 2,

@@ -1,5 +1,5 @@
-/// State machine replication as a problem: there is one log, which only grows, and every server's state machine is given its
-/// commands one after the other. Who stores what where, who leads, and who has failed is no part of it.
+/// The abstract specification of state machine replication: there is one append-only log, and every server executes its
+/// commands in order. Storage, leadership and failures are left to the protocols that refine it.
 model ReplicatedLog
   cites "Schneider, ACM Computing Surveys 1990", "§3: replica coordination"
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§2"
@@ -11,20 +11,20 @@ param Values = 2
 type Value = symmetric v[1..Values]
 type Commands = Seq<Value, MaxLog>
 
-/// What has been decided, for ever.
+/// The commands decided so far. A decision is final.
 state log: Commands = []
 
 process Server as s[1..Servers] {
-  /// The commands that its state machine has been given.
+  /// The commands that this server's state machine has executed.
   shared executed: Commands = []
 
-  /// Several may be executed at once: from a snapshot, or when what was missing arrives.
+  /// A server may execute several commands in one step, for example from a snapshot or when a gap is filled.
   action execute(many in 1..MaxLog) when len(executed) + many ≤ len(log) {
     for i in 1..many { append log[len(executed) + 1] to executed }
   }
 }
 
-/// Several commands may be decided at once.
+/// Several commands may be decided in one step.
 action decide(commands in Commands) when commands ≠ [] ∧ len(log) + len(commands) ≤ MaxLog {
   for i in 1..len(commands) { append commands[i] to log }
 }
@@ -33,7 +33,7 @@ invariant Prefixes: ∀ s ∈ Server: s.executed = log[1..len(s.executed)]
 step invariant Grows: log[1..len(old(log))] = old(log)
 reachable Everything: len(log) = MaxLog ∧ ∀ s ∈ Server: s.executed = log
 
-/// The log is full, and everybody has executed all of it.
+/// The system may stop once the log is full.
 terminal when len(log) = MaxLog
 
 check default { } expect holds

@@ -1,28 +1,28 @@
 use "../spec/transactions.spec"
 use "../spec/eventual.spec"
 
-/// Sagas after Garcia-Molina and Salem (SIGMOD 1987): a long transaction is a sequence T1, T2, … Tn of short ones that
-/// commit one by one, and each Ti has a compensating transaction Ci. A saga ends with T1 … Tn done, or with T1 … Tj done and
-/// then Cj … C1, in reverse order. Other sagas see what happens in between: the whole is not isolated.
+/// Sagas (Garcia-Molina and Salem, SIGMOD 1987). A long-lived transaction is a sequence T1, T2, … Tn of short
+/// transactions that commit one at a time, and each Ti has a compensating transaction Ci. A saga either runs T1 … Tn,
+/// or runs T1 … Tj followed by Cj … C1. Sagas are not isolated: other sagas can see the intermediate states.
 ///
-/// The database of the paper is distributed here: each Ti and Ci is done by a service of its own, over a network that loses
-/// and doubles messages. So a request is repeated until it is answered, and a service remembers what it has done for whom.
-/// The saga execution component, here the coordinator, writes a log and goes on from it after a failure.
+/// The paper has a single database. Here each Ti and Ci runs at a separate service, over a network that can lose and
+/// duplicate messages, so requests are retried and each service deduplicates them per saga. The coordinator (the
+/// paper's saga execution component) keeps a log and resumes from it after a crash.
 model Saga
   cites "Day 49: 高级分布式系统语义分析", "分布式事务实现"
   cites "分布式架构理论", "§5.1"
   cites "Garcia-Molina & Salem, Sagas, SIGMOD 1987", "§1, §2, §4"
 
-/// The n of T1 … Tn.
+/// n: the number of transactions in a saga.
 param Steps = 2
 param Sagas = 2
-/// Ti takes one place at service i, and Ci gives it back: seats of a flight, rooms of a hotel.
+/// The capacity of each service, such as seats on a flight or hotel rooms. Ti reserves one unit, and Ci releases it.
 param Places = 1
-/// How many messages may be on their way at the same time.
+/// The maximum number of messages in flight.
 param InFlight = 1
 
 type Status = Running | Compensating | Committed | Aborted
-/// What a service remembers of a saga.
+/// A service's record of a saga.
 type Outcome = Unknown | Done | Refused | Compensated
 
 message Execute from Coordinator to Service
@@ -31,23 +31,23 @@ message Refuse from Service to Coordinator
 message Compensate from Coordinator to Service
 message Undone from Service to Coordinator
 
-network unordered capacity InFlight overflow drop  // what does not fit is lost
+network unordered capacity InFlight overflow drop  // messages beyond the capacity are lost
 
 process Coordinator as saga[1..Sagas] {
-  // The log (§4): what it says is on stable storage before anything is sent.
+  // The saga log (§4). Each record reaches stable storage before any message is sent.
   durable status: Status = Running
-  durable begun: 0..Steps = 0  // the last "begin transaction", minus what has been compensated
-  durable ended: 0..Steps = 0  // the last "end transaction"
+  durable begun: 0..Steps = 0  // the last "begin transaction" record, less the compensated transactions
+  durable ended: 0..Steps = 0  // the last "end transaction" record
 
   // --------------------------------------------------------------------------------------- §1: T1, T2, … Tn
 
-  /// The next transaction begins when the one before has ended; the log says so first.
+  /// The next transaction begins once the previous one has ended. The coordinator logs this before sending the request.
   action beginTransaction when status = Running ∧ begun = ended ∧ begun < Steps {
     begun += 1
     send Execute to Service[begun]
   }
 
-  /// Request or answer may be lost: it asks again, also after a failure.
+  /// The request or the response may be lost, so the coordinator retries, including after a crash.
   action retry when status = Running ∧ ended < begun { send Execute to Service[begun] }
 
   on Executed from service {
@@ -59,7 +59,7 @@ process Coordinator as saga[1..Sagas] {
 
   // ---------------------------------------------------------------------------- §4: backward recovery, Cj … C1
 
-  /// A transaction could not be done: those before it are compensated.
+  /// A transaction was refused, so the earlier ones must be compensated.
   on Refuse from service {
     if status = Running ∧ index(service) = begun {
       status := Compensating
@@ -67,10 +67,10 @@ process Coordinator as saga[1..Sagas] {
     }
   }
 
-  /// §2, abort-saga: the user's wish, or a time-out. Nobody knows whether the transaction that was begun last is done.
+  /// §2, abort-saga: a user request or a timeout. The coordinator may not know whether the latest transaction has run.
   action abortSaga when status = Running { status := Compensating }
 
-  /// §4: the last one first, and again until it is done: a compensation may not be given up.
+  /// §4: compensations run in reverse order. Each is retried until it succeeds, because it must not be abandoned.
   action compensate when status = Compensating ∧ begun > 0 { send Compensate to Service[begun] }
 
   on Undone from service {
@@ -84,7 +84,7 @@ process Service as t[1..Steps] ordered {
   durable outcome: Map<Coordinator, Outcome> = { c: Unknown for c in Coordinator }
   durable free: 0..Places = Places
 
-  /// Ti: done once, however often it is asked for. It can be refused because nothing is left, and for reasons of its own.
+  /// Ti runs at most once, even if the request is repeated. The service may refuse it for lack of capacity or for any other reason.
   on Execute from saga_ {
     if outcome[saga_] = Unknown {
       pick possible in Bool
@@ -94,7 +94,7 @@ process Service as t[1..Steps] ordered {
     if outcome[saga_] = Done { reply Executed } else { reply Refuse }
   }
 
-  /// Ci: undoes Ti if it was done. If it was not, then it is never done any more: a late request for it is refused.
+  /// Ci undoes Ti if it has run. Otherwise it blocks Ti, so that a delayed request is refused.
   on Compensate from saga_ {
     if outcome[saga_] = Done { free += 1 }
     outcome[saga_] := Compensated
@@ -106,20 +106,20 @@ fault crash { total: 1 }
 fault loss
 fault duplication { total: 0 }
 
-/// §1: what is in effect of a saga is always T1 … Tj for some j. So transactions are done in their order, and compensated in
-/// the reverse order.
+/// §1: the transactions of a saga that are in effect always form a prefix T1 … Tj. They therefore run in order and are
+/// compensated in reverse order.
 invariant PrefixInEffect cites "Garcia-Molina & Salem, Sagas, SIGMOD 1987", "§1": ∀ c ∈ Coordinator, t, u ∈ Service:
   t < u ∧ u.outcome[c] = Done → t.outcome[c] = Done
 
-/// §1: all of T1 … Tn, or nothing that is not compensated.
+/// §1: a committed saga has all of T1 … Tn in effect, and an aborted saga has none.
 invariant AllOrNothing cites "Garcia-Molina & Salem, Sagas, SIGMOD 1987", "§1": ∀ c ∈ Coordinator, t ∈ Service:
   (c.status = Committed → t.outcome[c] = Done) ∧ (c.status = Aborted → t.outcome[c] ≠ Done)
 
-/// Each transaction takes effect once and is undone once, however often it is asked for.
+/// Each transaction takes effect at most once and is undone at most once, even if requests are repeated.
 invariant ExactlyOnce: ∀ t ∈ Service: t.free = Places - count(c in Coordinator where t.outcome[c] = Done)
 
-/// A saga is atomic when it has ended; until then, its outcome is open. It does not ask for consent: the services that come
-/// last have not been asked when the first ones commit.
+/// A saga is atomic once it has ended, and counts as undecided until then. The Consent axiom does not apply, because
+/// the first services commit before the later ones have been asked.
 satisfies Transactions only { Atomicity, Durability, Termination } for (c in Coordinator) with {
   Participant = Service,
   outcome = {
@@ -129,14 +129,14 @@ satisfies Transactions only { Atomicity, Durability, Termination } for (c in Coo
   agreed = { t for t in Service where t.outcome[c] = Done }
 }
 
-/// Every saga that was asked for is answered at last, with a commit or an abort.
+/// Every saga eventually commits or aborts.
 satisfies Base with {
   Request = Coordinator,
   asked = Coordinator,
   answered = { c for c in Coordinator where c.status ∈ {Committed, Aborted} }
 }
 
-/// Whoever can go on does so; and a message that is sent again and again arrives again and again.
+/// Enabled coordinator steps and restarts eventually happen, and a message sent infinitely often is delivered infinitely often.
 fair weak Coordinator.beginTransaction, Coordinator.retry, Coordinator.endSaga
 fair weak Coordinator.compensate, Coordinator.endCompensation, restart
 fair strong deliver Execute for each from, to
@@ -148,12 +148,12 @@ fair strong deliver Undone for each from, to
 reachable Commits: ∃ c ∈ Coordinator: c.status = Committed
 reachable CompensatesAll: ∃ c ∈ Coordinator: c.status = Aborted ∧ ∀ t ∈ Service: t.outcome[c] = Compensated
 reachable EveryoneAborts: ∀ c ∈ Coordinator: c.status = Aborted
-/// A transaction of one saga is refused because of another saga, which is compensated afterwards: sagas are not isolated.
+/// Sagas are not isolated: one saga's transaction can be refused because of another saga that is later compensated.
 reachable NotIsolated: ∃ t ∈ Service, c, d ∈ Coordinator:
   t.outcome[c] = Refused ∧ t.outcome[d] = Compensated ∧ c.status = Aborted ∧ d.status = Aborted
 terminal when ∀ c ∈ Coordinator: c.status ∈ {Committed, Aborted}
 
-/// T1, T2, end-saga; an answer is lost, and the request is repeated.
+/// T1, T2, end-saga. One response is lost, and the request is retried.
 run commits {
   saga1.beginTransaction
   deliver Execute from saga1 to t1 with { possible: True }
@@ -170,7 +170,7 @@ run commits {
   expect saga1.status = Committed
 }
 
-/// T1 is done and T2 refused: C1.
+/// T1 succeeds and T2 is refused, so C1 runs.
 run compensates {
   saga1.beginTransaction
   deliver Execute from saga1 to t1 with { possible: True }
@@ -187,7 +187,7 @@ run compensates {
   expect saga1.status = Aborted
 }
 
-/// The coordinator fails with a transaction begun, and compensates it before it was done. The request comes late, and in vain.
+/// The coordinator crashes after beginning T1, and then compensates it although it never ran. The service now blocks T1.
 run compensatesWhatWasNotDone {
   saga1.beginTransaction
   crash saga1
@@ -202,9 +202,9 @@ run compensatesWhatWasNotDone {
 }
 
 check default { } expect holds
-/// Messages that come twice, and one that comes while another is on its way.
+/// Messages can be duplicated, and two can be in flight at once.
 check doubled { Sagas = 1, InFlight = 2, duplication.total = 1 }
   checks PrefixInEffect, AllOrNothing, ExactlyOnce, Atomicity, Durability, Termination, deadlock
   expect holds
-/// Three services, and three messages on their way.
+/// Three services, and three messages in flight.
 check deep { Steps = 3, InFlight = 3, crash.total = 0 } expect holds

@@ -1,5 +1,5 @@
-/// Transactions as a problem: they are executed one after the other, each in one step. Whatever runs them at the same time is
-/// serializable if it can't be told from this, which is what `refines SerialExecution` says of a protocol.
+/// The abstract specification of transactions: they run one at a time, each in a single step. A concurrent protocol is
+/// serializable if it is indistinguishable from this model, which is what `refines SerialExecution` checks.
 model SerialExecution
   cites "Day 49: 高级分布式系统语义分析", "分布式一致性安全保证: 隔离性"
   cites "Kung & Robinson, On Optimistic Methods for Concurrency Control, TODS 1981", "§3.1"
@@ -9,7 +9,7 @@ param Objects = 2
 
 type Object = symmetric x[1..Objects]
 type Content = Present | Absent
-/// An object of the database, with the number of times that it has been written.
+/// The stored state of an object, with the number of times it has been written.
 type Version = { content: Content, number: 0..Transactions }
 type Copies = Map<Object, Option<Version>>
 type Writes = Map<Object, Option<Content>>
@@ -18,11 +18,11 @@ state database: Map<Object, Version> = { o: { content: Present, number: 0 } for 
 
 process Transaction as t[1..Transactions] {
   durable done_: Bool = False
-  /// What it has read, and what it has written.
+  /// The versions that the transaction read, and the values that it wrote.
   durable copies: Copies = { o: None for o in Object }
   durable writes: Writes = { o: None for o in Object }
 
-  /// It reads some objects and writes some. It deletes only while an object is left that it has seen.
+  /// A transaction reads and writes any objects. It deletes an object only if it knows that another remains present.
   action execute when ¬done_ {
     pick reads in subsets(Object), changes in Writes
     require (∃ o ∈ Object: changes[o] = Some(Absent))
@@ -36,7 +36,7 @@ process Transaction as t[1..Transactions] {
   }
 }
 
-/// What each transaction sees to by itself stays true when they follow each other.
+/// Each transaction preserves this constraint on its own, so any serial execution preserves it too.
 invariant OneIsThere: ∃ o ∈ Object: database[o].content = Present
 
 reachable OneReadsWhatAnotherWrote: ∃ t ∈ Transaction, o ∈ Object: t.copies[o] ≠ None ∧ t.copies[o].value.number > 0

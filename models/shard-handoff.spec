@@ -1,7 +1,7 @@
 use "../spec/storage.spec"
 
-/// Keys lie on shards, and each shard on several servers. A router writes to all of them, and moves a shard from one server to
-/// another: copy, switch, drop. A copy that is taken while a write is under way may lack it for good. Nothing fails here.
+/// Shard migration, without failures. Each key belongs to a shard, which is replicated on several servers. A router writes to all
+/// replicas and moves a shard in three steps: copy, switch, drop. A copy taken during a write may miss that write permanently.
 model ShardHandoff
   cites "Day 49: 高级分布式系统语义分析", "公理 49.2"
 
@@ -10,7 +10,7 @@ param Copies = 2
 param Shards = 2
 param Keys = 2
 param Values = 1
-/// False: a move does not wait for the shard's write.
+/// If False, a move does not wait for the shard's pending write to finish.
 param Drains = True
 assume Copies < Servers
 
@@ -33,7 +33,7 @@ network unordered capacity Shards * (Copies + 1)
 
 process Router as router {
   durable owners: Map<Shard, Set<Server>> = { s: { n for n in Server where index(n) ≤ Copies } for s in Shard }
-  /// Who has not yet acknowledged the shard's write.
+  /// The servers that have not yet acknowledged each shard's pending write.
   durable awaited: Map<Shard, Set<Server>> = { s: {} for s in Shard }
   durable leaving: Map<Shard, Option<Server>> = { s: None for s in Shard }
 

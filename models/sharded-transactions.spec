@@ -1,9 +1,9 @@
 use "serial-execution.spec"
 
-/// Optimistic transactions without shared memory. The pages of a database are spread over stores; a coordinator takes one
-/// transaction at a time through Kung and Robinson's phases: read, validate, write. Their counter of transactions has no place
-/// here, so each page counts its versions, and each store validates for its own pages. Its answer is a vote of two-phase commit.
-/// What is in a page is left out: a version stands for it.
+/// Distributed optimistic transactions. The pages of a database are sharded across stores, and each coordinator runs
+/// one transaction at a time through Kung and Robinson's read, validation and write phases. There is no global
+/// transaction counter, so each page has a version number and each store validates its own pages. The result of
+/// validation is the store's vote in two-phase commit. Page contents are omitted and represented by their version.
 model ShardedTransactions
   cites "Day 49: 高级分布式系统语义分析", "execute_distributed_transaction, should_commit"
   cites "Kung & Robinson, On Optimistic Methods for Concurrency Control, TODS 1981", "§2, §3.1, §5"
@@ -11,9 +11,9 @@ model ShardedTransactions
 param Coordinators = 2
 param Stores = 2
 param Pages = 2
-/// How often a coordinator begins.
+/// The number of attempts that each coordinator may begin.
 param Attempts = 1
-/// Whether it is followed beyond its first commit. The serial execution has only one transaction for each.
+/// Whether a coordinator continues after its first commit. SerialExecution allows only one transaction per coordinator.
 param GoesOn = False
 
 type Page = p[1..Pages] ordered
@@ -36,15 +36,15 @@ network set
 
 process Coordinator as c[1..Coordinators] {
   durable attempt: Attempt = 0
-  /// The last attempt that has committed with each store. A store votes for none while it is in doubt of an earlier one.
+  /// The last attempt that committed at each store. One is enough: a store votes no while it is in doubt about an earlier attempt.
   durable committed: Map<Store, Attempt> = { s: 0 for s in Store }
   volatile phase: Idle | Reading | Validating = Idle
   volatile wanted: Option<Page> = None
   volatile copies: Copies = { p: None for p in Page }
   volatile writes: Set<Page> = {}
-  /// The stores whose votes are missing.
+  /// The stores that have not voted yet.
   volatile awaited: Set<Store> = {}
-  /// Of its last commit.
+  /// The reads and writes of this coordinator's last committed transaction.
   ghost hasRead: Copies = { p: None for p in Page }
   ghost hasWritten: Set<Page> = {}
 
@@ -68,7 +68,7 @@ process Coordinator as c[1..Coordinators] {
     wanted := None
   }
 
-  /// §2, tend. It has written to some of its copies.
+  /// §2, tend. The write set is any subset of the pages that were read.
   action end when phase = Reading ∧ wanted = None ∧ participants ≠ {} {
     pick changed in subsets(pagesOf(copies))
     phase := Validating
@@ -82,7 +82,7 @@ process Coordinator as c[1..Coordinators] {
 
   on Vote from store when msg.valid {
     if phase ≠ Idle ∧ msg.attempt = attempt { remove store from awaited } else {
-      // Presumed abort: what is over, and not on record, has not committed.
+      // Presumed abort: a finished attempt with no commit record has aborted.
       reply Decision { attempt: msg.attempt, commit: committed[store] = msg.attempt }
     }
   }
@@ -95,7 +95,7 @@ process Coordinator as c[1..Coordinators] {
     finish(True)
   }
 
-  /// After a vote against it, or because it has waited too long.
+  /// The coordinator aborts after a no vote or a timeout.
   action abort when phase ≠ Idle { finish(False) }
 
   procedure finish(outcome: Bool) {
@@ -109,19 +109,19 @@ process Coordinator as c[1..Coordinators] {
 }
 
 process Store as s[1..Stores] ordered {
-  /// Those that have been written.
+  /// The version of each page that has been written.
   durable pages: Copies = { p: None for p in Page }
-  /// The last attempt of each coordinator that was valid here.
+  /// The last attempt of each coordinator that passed validation here.
   durable validated: Map<Coordinator, Attempt> = { c: 0 for c in Coordinator }
-  /// §5: those of them whose write phase is not over.
+  /// §5: the validated attempts whose write phase has not finished.
   durable active: Map<Coordinator, Option<Access>> = { c: None for c in Coordinator }
 
   define versionOf(page: Page) = if pages[page] = None then 0 else pages[page].value
 
   on Read { reply Copy { attempt: msg.attempt, page: msg.page, version: versionOf(msg.page) } }
 
-  /// §3.1: who has finished has not written what it read (condition 2), nor does who is active (condition 3). Stores may validate
-  /// in different orders, so the latter is asked both ways.
+  /// §3.1: neither a finished transaction (condition 2) nor an active one (condition 3) writes to the read set. Stores
+  /// may validate in different orders, so conflicts with active transactions are checked in both directions.
   on Validate from coordinator when msg.attempt > validated[coordinator] {
     let reads = pagesOf(msg.copies)
     let others = { active[c].value for c in Coordinator where active[c] ≠ None }
@@ -145,17 +145,17 @@ process Store as s[1..Stores] ordered {
 
 fault restart { total: 0 }
 
-/// The database if each transaction were executed in the moment of its commit.
+/// The page versions that would result if each transaction ran atomically at its commit point.
 ghost serial: Map<Page, Version> = { p: 0 for p in Page }
 
-/// §3.1: who may commit has read what those who have committed have written.
+/// §3.1: a transaction that is ready to commit has read the latest committed version of each page.
 invariant SerialEquivalence cites "Kung & Robinson, On Optimistic Methods for Concurrency Control, TODS 1981", "§3.1": ∀ c ∈ Coordinator:
   c.phase = Validating ∧ c.awaited = {} → ∀ p ∈ pagesOf(c.copies): c.copies[p] = Some(serial[p])
 
 define isOwed(c: Coordinator, s: Store, p: Page) =
   s.active[c] ≠ None ∧ s.validated[c] = c.committed[s] ∧ p ∈ s.active[c].value.writes
 
-/// What is committed is written, or its store has it ready; and nothing else is written.
+/// Every committed write is either applied or pending at its store, and no other write is applied.
 invariant AllOrNothing: ∀ p ∈ Page:
   serial[p] = home(p).versionOf(p) + count(c in Coordinator where isOwed(c, home(p), p))
 
@@ -179,11 +179,11 @@ reachable AllWriteAll: ∀ c ∈ Coordinator: c.hasWritten = Page ∧ pagesOf(c.
 reachable GivenUp: ∃ c ∈ Coordinator, s ∈ Store: ¬c.hasCommitted ∧ s.validated[c] > 0 ∧ s.active[c] = None
 
 check default { } expect holds
-/// Messages of one attempt come during the next one.
+/// Messages from one attempt arrive during the next.
 check again { Coordinators = 1, Attempts = 2, GoesOn = True, restart.total = 1 }
   checks SerialEquivalence, AllOrNothing
   expect holds
-/// The next transaction is about other pages of a store that is still in doubt.
+/// The next transaction uses different pages of a store that is still in doubt about the previous one.
 check oneStore { Coordinators = 1, Stores = 1, Attempts = 2, GoesOn = True } checks AllOrNothing expect holds
-/// Each may abort the other, and try again.
+/// Two coordinators may abort each other and retry.
 check deep { Stores = 1, Pages = 1, Attempts = 2, restart.total = 3 } expect holds

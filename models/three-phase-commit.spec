@@ -1,12 +1,12 @@
 use "../spec/transactions.spec"
 
-/// Three-phase commit: the central-site protocol of Skeen's "Nonblocking Commit Protocols" (SIGMOD 1981) with its termination
-/// protocol. Between "everybody has agreed" and "it is committed" stands one more state, Prepared, so that no site can be
-/// committed while another does not know that all have agreed. So whoever is left after a failure can decide.
+/// Three-phase commit: the central site protocol of Skeen's "Nonblocking Commit Protocols" (SIGMOD 1981), with its
+/// termination protocol. An extra state, Prepared, separates voting from committing, so no site commits until every
+/// operational site knows that all votes were yes. The sites that survive a failure can therefore always decide.
 ///
-/// Skeen's assumptions: the network delivers what is sent, and tells every site at some moment which others have failed, and
-/// never wrongly (action `notice`). In a partition it does tell so wrongly, and the protocol breaks: see the configuration
-/// `partitioned`. The names of states are his: q, w, p, a and c are Initial, Waiting, Prepared, Aborted and Committed here.
+/// Skeen assumes a reliable network that eventually reports every site failure and never reports a false one (action
+/// `notice`). A partition causes false reports and breaks the protocol: see the `partitioned` configuration. The
+/// paper's states q, w, p, a and c are called Initial, Waiting, Prepared, Aborted and Committed here.
 model ThreePhase
   cites "分布式架构理论", "§5.1"
   cites "Skeen, Nonblocking Commit Protocols, SIGMOD 1981", "the central site 3PC protocol", "termination protocols"
@@ -21,23 +21,23 @@ message Vote { yes: Bool } from Site to Site
 message Prepare from Site to Site
 message Ack from Site to Site
 message Decision { commit: Bool } from Site to Site
-/// The termination protocol's: make your state the backup coordinator's, and tell when you have.
+/// Termination protocol: Align asks a site to adopt the backup coordinator's state, and Aligned acknowledges it.
 message Align { phase: Phase } from Site to Site
 message Aligned from Site to Site
-/// A site that has come back says that it has failed.
+/// A restarted site announces that it had failed.
 message Recovered from Site to Site
 
-network set  // what was sent stays: it may arrive late, and after its sender or its receiver has failed
+network set  // sent messages stay in the network, so they may arrive after the sender or receiver has crashed
 
-process Site as s[1..Sites] ordered {  // s1 is the coordinator, and who follows is a backup in this order
+process Site as s[1..Sites] ordered {  // s1 is the coordinator; the others become backups in index order
   durable phase: Phase = Initial
-  /// The coordinator that it obeys: the first one, or the last backup that it has heard of. Messages of earlier ones are late.
+  /// The current coordinator: s1, or the latest backup this site has heard from. Messages from earlier coordinators are stale.
   durable coordinator: Site = s1
-  /// The sites of which it knows no failure.
+  /// The sites that this site does not know to have failed.
   volatile operational: Set<Site> = Site
-  /// Who has voted yes, acknowledged Prepare, or acknowledged Align; and whether it has asked for that.
+  /// The sites that have responded in the current phase: with a yes vote, Ack or Aligned.
   volatile answers: Set<Site> = {}
-  /// It has been down, and waits for a decision instead of taking part.
+  /// Whether this site has restarted. A restarted site only waits for the decision.
   durable recovering: Bool = False
 
   define decided = phase ∈ {Committed, Aborted}
@@ -52,7 +52,7 @@ process Site as s[1..Sites] ordered {  // s1 is the coordinator, and who follows
     broadcast Transaction
   }
 
-  /// q → w or q → a: a site votes. Who votes no has decided.
+  /// q → w or q → a: a site votes. A site that votes no aborts immediately.
   on Transaction from site when phase = Initial ∧ site = coordinator ∧ ¬recovering {
     pick yes in Bool
     phase := if yes then Waiting else Aborted
@@ -63,14 +63,14 @@ process Site as s[1..Sites] ordered {  // s1 is the coordinator, and who follows
 
   // ------------------------------------------------------------------------------------------ second phase: prepare
 
-  /// w1 → p1: all have voted yes. Nobody may be committed before everybody knows that.
+  /// w1 → p1: all sites have voted yes. No site may commit until every operational site knows that.
   action prepare when phase = Waiting ∧ self = s1 ∧ leads ∧ answers = Site ∖ {self} {
     phase := Prepared
     answers := {}
     broadcast Prepare
   }
 
-  /// w1 → a1: somebody has voted no, or has failed without a vote.
+  /// w1 → a1: some site has voted no, or has failed before voting.
   action abort
       when phase = Waiting
         ∧ self = s1
@@ -89,10 +89,10 @@ process Site as s[1..Sites] ordered {  // s1 is the coordinator, and who follows
 
   on Ack from site when phase = Prepared ∧ leads ∧ self = s1 { insert site into answers }
 
-  /// p1 → c1: all sites that have not failed are prepared.
+  /// p1 → c1: all operational sites are prepared.
   action commit when phase = Prepared ∧ self = s1 ∧ leads ∧ everybodyElse { decide(True) }
 
-  /// p → c, w → a, q → a, whoever says so: nobody decides otherwise. Also for a site that has been down.
+  /// p → c, w → a, q → a. All decisions agree, so any site, even a restarted one, accepts a decision from any sender.
   on Decision when ¬decided {
     phase := if msg.commit then Committed else Aborted
   }
@@ -105,21 +105,21 @@ process Site as s[1..Sites] ordered {  // s1 is the coordinator, and who follows
 
   // -------------------------------------------------------------------------------- termination protocol
 
-  /// The network tells that a site has failed. One that has come back tells so itself.
+  /// The network reports that a site has failed. A restarted site reports its own failure with Recovered.
   action notice(site in Site) when site ∈ operational ∧ site ≠ self ∧ (¬up(site) ∨ partitioned(self, site)) {
     remove site from operational
   }
   on Recovered from site when site ∈ operational { remove site from operational }
 
-  /// The first of those that are left is the backup coordinator. Its phase 1 moves all others to its own state. A backup
-  /// that has decided goes to phase 2 at once.
+  /// The lowest operational site becomes the backup coordinator. In phase 1 it moves all other sites to its own state. A
+  /// backup that has already decided skips to phase 2.
   action takeOver when coordinator ∉ operational ∧ (∀ p ∈ operational: self ≤ p) ∧ ¬recovering {
     coordinator := self
     answers := {}
     if decided { broadcast Decision { commit: phase = Committed } } else { broadcast Align { phase } }
   }
 
-  /// Whoever has decided stays: no state that can occur together with the backup's contradicts it.
+  /// A site that has decided keeps its decision, which cannot conflict with any state concurrent with the backup's.
   on Align from backup when backup ≥ coordinator ∧ ¬recovering {
     coordinator := backup
     answers := {}
@@ -129,13 +129,13 @@ process Site as s[1..Sites] ordered {  // s1 is the coordinator, and who follows
 
   on Aligned from site when leads ∧ ¬decided { insert site into answers }
 
-  /// Its phase 2, by the decision rule for backup coordinators: who is in p commits, because somebody may have; who is in w or q
-  /// aborts, because nobody can.
+  /// Phase 2, the decision rule for backup coordinators: commit in state p, because some site may have committed, and
+  /// abort in w or q, because no site can have.
   action terminate when self ≠ s1 ∧ leads ∧ ¬decided ∧ everybodyElse { decide(phase = Prepared) }
 
   // ------------------------------------------------------------------------------------------------- recovery
 
-  /// A site that had not voted knows that nobody has committed. All others have to hear what was decided.
+  /// A site that had not voted can abort, because no site can have committed. Any other site must wait for the decision.
   on restart {
     recovering := True
     if phase = Initial { phase := Aborted }
@@ -143,40 +143,40 @@ process Site as s[1..Sites] ordered {  // s1 is the coordinator, and who follows
   }
 }
 
-/// A site fails and comes back with what it wrote down.
+/// A site may crash and restart with its durable state.
 fault crash { total: 2 }
-/// Not among Skeen's assumptions.
+/// Partitions are outside Skeen's assumptions.
 fault partition { total: 0 }
-/// Who can go on does so at last, and what is sent arrives at last.
+/// Enabled steps eventually happen, and sent messages are eventually delivered.
 fair weak Site, heal, restart
 
-/// With Termination: whoever fails comes back and hears of the decision, and one of three sites does not fail.
+/// Termination holds because crashed sites restart and learn the decision, and at least one of the three sites never fails.
 satisfies Transactions with {
   Participant = Site,
   outcome = { s: match s.phase { Committed: Committed, Aborted: Aborted, _: Undecided } for s in Site },
   agreed = { s for s in Site where s.phase ∈ {Waiting, Prepared, Committed} }
 }
 
-/// The theorem that makes a protocol nonblocking: no state can occur together with a commit and with an abort elsewhere, and
-/// no site is committed while one that takes part has not learned that everybody agrees.
+/// The fundamental nonblocking theorem: no local state is concurrent with both a commit and an abort, and no site
+/// commits while a participating site does not know that all votes were yes.
 invariant NobodyIsAhead cites "Skeen, Nonblocking Commit Protocols, SIGMOD 1981", "the fundamental nonblocking theorem": ∀ a, b ∈ Site:
   a.phase = Committed ∧ up(b) ∧ ¬b.recovering → b.phase ∈ {Prepared, Committed}
 
-/// Nonblocking: a site that does not fail decides, whoever else fails.
+/// Nonblocking: a site that never fails eventually decides, regardless of which other sites fail.
 property NonBlocking: ∀ s ∈ Site: □ (up(s) ∧ ¬s.recovering) → ◇ s.decided
 
 reachable EveryoneCommits: ∀ s ∈ Site: s.phase = Committed
 reachable EveryoneAborts: ∀ s ∈ Site: s.phase = Aborted
-/// A backup coordinator commits, and one aborts what another site was prepared to commit.
+/// A backup coordinator can commit, and can also abort a transaction that the coordinator was prepared to commit.
 reachable BackupCommits: ∃ b ∈ Site: b ≠ s1 ∧ b.leads ∧ b.phase = Committed ∧ s1.phase = Prepared
 reachable BackupAborts: ∃ b ∈ Site: b ≠ s1 ∧ b.leads ∧ b.phase = Aborted ∧ s1.phase = Prepared
-/// The first backup fails too, and the second one decides.
+/// The first backup also fails, and the second backup decides.
 reachable SecondBackup: ∃ a, b ∈ Site: s1 < a ∧ a < b ∧ a.coordinator = a ∧ ¬up(a) ∧ b.leads ∧ b.phase = Committed
 reachable LearnedAfterwards: ∃ s ∈ Site: s.recovering ∧ s.phase = Committed
 
 terminal when ∀ s ∈ Site: up(s) → s.decided
 
-/// All agree, all are prepared, all commit.
+/// All sites vote yes, prepare and commit.
 run everyoneCommits {
   s1.begin
   deliver Transaction from s1 to s2 with { yes: True }
@@ -195,7 +195,7 @@ run everyoneCommits {
   expect s1.phase = Committed ∧ s2.phase = Committed ∧ s3.phase = Prepared
 }
 
-/// The coordinator fails with one site prepared and the other not. Nobody can be committed, so the backup, which waits, aborts.
+/// The coordinator crashes with s3 prepared and s2 still waiting. No site can have committed, so s2, the backup, aborts.
 run backupAborts {
   s1.begin
   deliver Transaction from s1 to s2 with { yes: True }
@@ -217,13 +217,13 @@ run backupAborts {
 }
 
 check default { } expect holds
-/// Nobody comes back: those that are left decide without them.
+/// Crashed sites never restart, and the survivors decide without them.
 check gone { crash.total = 2, crash.restart = False }
   checks Atomicity, Consent, Durability, NobodyIsAhead, NonBlocking, deadlock
   expect holds
-/// All three fail: those that come back wait for each other, and none of them knows.
+/// Total failure: all three sites crash, and after restarting they wait for a decision that none of them knows.
 check everybodyFails { crash.total = 3 } expect deadlocks
-/// A partition looks like failures to both sides: one commits, and the other aborts.
+/// Each side of a partition believes that the other has failed, so one side commits and the other aborts.
 check partitioned { crash.total = 0, partition.total = 1 } expect violates Atomicity
-/// Four sites, and three failures.
+/// Four sites and three crashes.
 check deep { Sites = 4, crash.total = 3 } expect holds

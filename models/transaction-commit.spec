@@ -1,5 +1,5 @@
-/// Transaction commit as a problem, before anybody exchanges a message: every manager sees the votes of all others. What
-/// protocols of atomic commitment refine. Actions and their guards are those of TCommit.tla.
+/// The abstract specification of transaction commit, which atomic commitment protocols refine. There are no messages:
+/// each resource manager sees the state of all the others. The actions and their guards are those of TCommit.tla.
 model TCommit
   cites "Gray & Lamport, TODS 2006", "§2"
   cites "TCommit.tla", "tlaplus/Examples, specifications/transaction_commit"
@@ -16,12 +16,12 @@ process ResourceManager as r[1..Managers] {
   action abort when vote ∈ {Working, Prepared} ∧ notCommitted { vote := Aborted }
 }
 
-/// Nobody commits before all are prepared.
+/// A resource manager may commit only once all are prepared.
 define canCommit = ∀ m ∈ ResourceManager: m.vote ∈ {Prepared, Committed}
-/// Nobody aborts after anybody has committed.
+/// A resource manager may abort only if none has committed.
 define notCommitted = ∀ m ∈ ResourceManager: m.vote ≠ Committed
 
-/// Every manager decides at last.
+/// Every resource manager eventually decides.
 fair weak ResourceManager
 
 invariant Consistent: ∀ m, n ∈ ResourceManager: ¬(m.vote = Aborted ∧ n.vote = Committed)
@@ -30,7 +30,7 @@ property Decided: ∀ m ∈ ResourceManager: ◇ (m.vote ∈ {Committed, Aborted
 reachable EveryoneCommits: ∀ m ∈ ResourceManager: m.vote = Committed
 reachable EveryoneAborts: ∀ m ∈ ResourceManager: m.vote = Aborted
 
-/// All have decided, and that is the end.
+/// The system may stop once all resource managers have decided.
 terminal when ∀ m ∈ ResourceManager: m.vote ∈ {Committed, Aborted}
 
 check default { } expect holds, states 34, transitions 94

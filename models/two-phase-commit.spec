@@ -3,13 +3,13 @@ use "../spec/system.spec"
 use "../spec/faults.spec"
 use "transaction-commit.spec"
 
-/// Two-phase commit after Gray and Lamport ("Consensus on Transaction Commit", 2006): TwoPhase.tla, state for state and step
-/// for step. A transaction manager, here the coordinator, asks nobody: the resource managers prepare when they are ready.
-/// The commit decision needs all of them, an abort needs nobody; the messages that say so are never lost for good.
+/// Two-phase commit, from Gray and Lamport's "Consensus on Transaction Commit" (2006), with the same states and transitions
+/// as TwoPhase.tla. The coordinator (the paper's transaction manager) sends no prepare request; resource managers prepare
+/// spontaneously. It can commit only if all are prepared, but can abort unilaterally. No message is lost permanently.
 ///
-/// TwoPhase.tla has no crashes, and in the configuration `default` there are none either. Where a `check` asks for them, a
-/// process comes back with what it wrote down; of the coordinator that is that it has committed, and nothing else (presumed
-/// abort: Mohan, Lindsay and Obermarck, TODS 1986).
+/// Like TwoPhase.tla, the `default` configuration has no crashes. In checks that enable them, a process restarts with
+/// its durable state. The coordinator logs only its decision to commit, and otherwise presumes an abort (Mohan, Lindsay
+/// and Obermarck, TODS 1986).
 model TwoPhase
   cites "分布式架构理论", "§5.1"
   cites "分布式系统深度分析", "两阶段提交 (2PC)"
@@ -24,29 +24,29 @@ message Ready from ResourceManager to Coordinator
 message Commit from Coordinator to ResourceManager
 message Abort from Coordinator to ResourceManager
 
-network set  // what was sent stays: it may arrive late, twice, or never
+network set  // sent messages stay in the network, so they may be delayed, duplicated or never delivered
 
 process Coordinator as coordinator {
-  /// All that is written down: it follows from `decision` while the coordinator is up, and `decision` from it afterwards.
+  /// The commit record, which is the coordinator's only durable state. After a restart, `decision` is recovered from it.
   durable committed: Bool = False
   volatile decision: Decision = if committed then Committed else Open
   volatile prepared: Set<ResourceManager> = {}
 
   // ------------------------------------------------------------------------------------------ phase 1: prepare
 
-  /// §3.1: the coordinator counts who is prepared, for as long as it has not decided.
+  /// §3.1: until it decides, the coordinator records which resource managers are prepared.
   on Ready from manager when decision = Open { insert manager into prepared }
 
   // ------------------------------------------------------------------------------------------- phase 2: commit
 
-  /// §3.1: it commits when everybody is prepared, and tells everybody.
+  /// §3.1: once all resource managers are prepared, the coordinator commits and broadcasts the decision.
   action commit when decision = Open ∧ prepared = ResourceManager {
     committed := True
     decision := Committed
     broadcast Commit
   }
 
-  /// §3.1: it may abort at any moment before that: because it waited long enough, say.
+  /// §3.1: the coordinator may abort at any time before it decides, for example on a timeout.
   action abort when decision = Open { decideToAbort() }
 
   procedure decideToAbort() {
@@ -56,30 +56,30 @@ process Coordinator as coordinator {
 
   // ------------------------------------------------------------------------------------------------- recovery
 
-  /// Who finds no commit in its log has told nobody to commit, and does not know who was prepared: it aborts.
+  /// With no commit record, the coordinator cannot have sent Commit. It has lost the votes, so it aborts.
   on restart { if decision = Open { decideToAbort() } }
 }
 
 process ResourceManager as r[1..Managers] {
   durable vote: Vote = Working
 
-  /// §3.1: from here on the manager can commit, and can no longer abort on its own.
+  /// §3.1: a prepared resource manager is able to commit, and can no longer abort unilaterally.
   action prepare when vote = Working {
     vote := Prepared
     send Ready to coordinator
   }
 
-  /// §3.1: before that, it may refuse. Nobody needs to be told: the coordinator waits in vain and aborts.
+  /// §3.1: before preparing, a resource manager may abort. It sends nothing, and the coordinator eventually aborts too.
   action chooseToAbort when vote = Working { vote := Aborted }
 
   on Commit { vote := Committed }
   on Abort { vote := Aborted }
 }
 
-/// Processes may fail and come back, and managers may be cut off from the coordinator: both only where a `check` says so.
+/// Crashes and partitions are off by default. Some of the checks below enable them.
 fault crash { total: 0 }
 fault partition { total: 0 }
-/// Whoever can go on does so at last, and what is sent arrives at last: without that nobody need ever decide.
+/// Enabled steps eventually happen, and sent messages are eventually delivered. Termination depends on this.
 fair weak Coordinator, ResourceManager, heal, restart
 
 satisfies Transactions with {
@@ -88,7 +88,7 @@ satisfies Transactions with {
   agreed = { r for r in ResourceManager where r.vote ∈ {Prepared, Committed} }
 }
 
-/// C: a link in each direction between the coordinator and every manager; there is none between managers.
+/// There is one link in each direction between the coordinator and each resource manager, and none between managers.
 type Link = ToCoordinator(manager: ResourceManager) | ToManager(manager: ResourceManager)
 
 define arrived =
@@ -110,14 +110,14 @@ satisfies NetworkFaults with {
   receivedOver = arrived
 }
 
-/// The protocol does what it is for: seen without its messages, each step is one of TCommit, or changes nothing there.
+/// The protocol implements TCommit: with the messages hidden, every step is a TCommit step or a stuttering step.
 refines TCommit with { ResourceManager.vote = vote }
 
 reachable EveryoneCommits: ∀ r ∈ ResourceManager: r.vote = Committed
 reachable EveryoneAborts: ∀ r ∈ ResourceManager: r.vote = Aborted
 reachable RefusesByItself: ∃ r ∈ ResourceManager: r.vote = Aborted ∧ coordinator.decision = Open
 
-/// All are prepared, the coordinator commits, and one manager learns it before the others do.
+/// All resource managers prepare, the coordinator commits, and r2 learns the decision first.
 run everyoneCommits {
   r1.prepare; r2.prepare; r3.prepare
   deliver Ready from r1 to coordinator
@@ -133,7 +133,7 @@ run everyoneCommits {
   expect ∀ r ∈ ResourceManager: r.vote = Committed
 }
 
-/// One manager refuses, so the coordinator can't commit any more.
+/// One resource manager aborts, so the coordinator can no longer commit.
 run oneRefuses {
   r1.prepare; r2.chooseToAbort
   deliver Ready from r1 to coordinator
@@ -143,7 +143,7 @@ run oneRefuses {
   expect r1.vote = Aborted
 }
 
-/// A manager that is prepared is bound: it can't abort any more, and has to wait for the coordinator.
+/// A prepared resource manager cannot abort, and must wait for the coordinator.
 run preparedIsBound {
   r1.prepare
   expect disabled r1.chooseToAbort
@@ -152,13 +152,13 @@ run preparedIsBound {
 
 check default { } expect holds, states 288, transitions 1146
 check seven { Managers = 7 } expect holds, states 296448
-/// The price of the protocol: when the coordinator fails, everybody who is prepared waits for ever.
+/// Two-phase commit is blocking: if the coordinator crashes permanently, prepared resource managers wait forever.
 check blocks { crash.of = Coordinator, crash.total = 1, crash.restart = False } expect deadlocks
-/// The same said as a property of behaviours: they vote, and never learn what became of the transaction.
+/// The same weakness as a liveness violation: resource managers vote but never learn the outcome.
 check blocksForEver { crash.of = Coordinator, crash.total = 1, crash.restart = False } expect violates Termination
-/// Whoever fails comes back, the coordinator and managers, also twice.
+/// Up to two crashes of any process, each followed by a restart.
 check recovers { crash.total = 2 } expect holds
-/// A partition that heals only delays.
+/// A partition that heals only delays the decision.
 check partitioned { partition.total = 1 } expect holds
-/// Six managers, and two failures anywhere.
+/// Six resource managers, and up to two crashes of any process.
 check deep { Managers = 6, crash.total = 2 } expect holds

@@ -1,18 +1,18 @@
-/// Two vectors that are often confused. A vector clock counts all events of each site, and says which happened before which
-/// (Fidge; Mattern). A version vector counts only the updates that a copy of a file reflects, and says whether one copy may
-/// replace another (Parker et al.). Here sites update a file and send each other their copies, and keep both.
+/// Vector clocks and version vectors, which are often confused. A vector clock counts all events at each site and captures the
+/// happened-before relation (Fidge; Mattern). A version vector counts only the updates in a copy of a file, and determines
+/// whether one copy may replace another (Parker et al.). Here sites update a file, exchange copies, and maintain both vectors.
 model VectorClocks
   cites "06-软件架构理论体系-分布式系统理论", "§2.2"
   cites "Mattern, Virtual Time and Global States of Distributed Systems, 1989"
   cites "Parker et al., Detection of Mutual Inconsistency in Distributed Systems, IEEE TSE 1983"
 
 param Sites = 3
-/// Of all sites together. The protocol knows no such limit.
+/// The total number of events across all sites. This bounds the search; the protocol has no such limit.
 param Events = 5
-/// How many messages may be on their way at the same time.
+/// The maximum number of messages in flight.
 param InFlight = 2
 
-/// What events are compared by. The sum of a vector clock's entries is a scalar clock in Lamport's sense.
+/// The timestamp used to compare events. The sum of a vector clock's entries is a valid Lamport (scalar) clock.
 type Stamp = VectorClock | ScalarClock | VersionVector
 param stamp: Stamp = VectorClock
 
@@ -25,15 +25,15 @@ define join(a: Vector, b: Vector): Vector = { s: max(a[s], b[s]) for s in Site }
 
 message Copy { clock: Vector, version: Vector } from Site to Site
 
-network unordered capacity InFlight overflow drop  // what does not fit is lost
+network unordered capacity InFlight overflow drop  // messages beyond the capacity are lost
 
 process Site as n[1..Sites] {
   durable clock: Vector = zero
   durable version: Vector = zero
-  /// The version of a copy that is in conflict with its own. Further ones have to come again.
+  /// The version of a received copy that conflicts with the local one. Further conflicting copies are dropped and must be resent.
   durable rival: Option<Vector> = None
 
-  /// What the three stand for: the events that have led here, and the updates in each of the two copies.
+  /// The sets that `clock`, `version` and `rival` encode: the site's causal past, and the updates in each of the two copies.
   ghost past: Ids = {}
   ghost updates: Ids = {}
   ghost rivalUpdates: Ids = {}
@@ -42,7 +42,7 @@ process Site as n[1..Sites] {
 
   action update bound clock[self] < Events { change() }
 
-  /// Parker: a reconciled copy has the greater of each entry, and is an update of the site that has made it.
+  /// Parker: reconciling takes the maximum of each entry, and counts as an update by the reconciling site.
   action reconcile when rival ≠ None bound clock[self] < Events {
     version := join(version, rival.value)
     updates := updates ∪ rivalUpdates
@@ -50,13 +50,13 @@ process Site as n[1..Sites] {
     change()
   }
 
-  /// Mattern: a message carries the time of its sending.
+  /// Mattern: a message carries the timestamp of its send event.
   action send(peer in Site) when peer ≠ self bound clock[self] < Events {
     advance()
     send Copy { clock, version } to peer
   }
 
-  /// Mattern: the receiver takes the greater of each entry. Parker: a copy gives way only to one that dominates it.
+  /// Mattern: the receiver takes the maximum of each entry. Parker: a copy is replaced only by one that dominates it.
   on Copy from sender {
     clock := join(clock, msg.clock)
     past := past ∪ sender.events[msg.clock[sender]].past
@@ -79,7 +79,7 @@ process Site as n[1..Sites] {
 
   procedure settle() { rival := None; rivalUpdates := {} }
 
-  /// Mattern: each event advances its site's own entry.
+  /// Mattern: every event increments the site's own entry.
   procedure advance() {
     clock[self] += 1
     insert next into past
@@ -104,15 +104,15 @@ define seemsBefore(e: Event, f: Event) = match stamp {
   VersionVector: isLess(e.version, f.version)
 }
 
-/// Lamport: a cause has an earlier time than its effect. Each new event is compared with all others.
+/// Lamport's clock condition: a cause has a lower timestamp than its effect. Each new event is compared with all others.
 step invariant ClockCondition: ∀ p ∈ Site:
   p.next ≠ old(p.next) → ∀ s ∈ Site, e ∈ s.events: happenedBefore(e, last(p.events)) → seemsBefore(e, last(p.events))
-/// Mattern: and nothing else has, so concurrent events can be told.
+/// Mattern's strong clock condition adds the converse, so concurrent events have incomparable timestamps.
 step invariant StrongClockCondition: ∀ p ∈ Site:
   p.next ≠ old(p.next)
     → ∀ s ∈ Site, e ∈ s.events:
         happenedBefore(e, last(p.events)) ∨ ¬(seemsBefore(e, last(p.events)) ∨ seemsBefore(last(p.events), e))
-/// Parker: a version dominates another exactly when its copy has all updates of the other.
+/// Parker: one version dominates another exactly when its copy includes all updates of the other.
 invariant VersionsAreExact: ∀ p, q ∈ Site: covers(p.version, q.version) ⇔ q.updates ⊆ p.updates
 invariant NoFalseConflict: ∀ s ∈ Site: s.rival ≠ None → ¬(s.rivalUpdates ⊆ s.updates) ∧ ¬(s.updates ⊆ s.rivalUpdates)
 step invariant NoLostUpdate: ∀ s ∈ Site: old(s.updates) ⊆ s.updates
@@ -121,11 +121,11 @@ reachable Reconciled: ∃ s ∈ Site: ∃ i ∈ 2..len(s.events):
   (s, i) ∈ s.updates ∧ len(s.events[i].updates) > len(s.events[i - 1].updates) + 1
 
 check default { } expect holds
-/// A reconciled copy comes back to a site that knows of the conflict too.
+/// A reconciled copy returns to a site that has also detected the conflict.
 check longer { Sites = 2, Events = 9, InFlight = 1, loss.total = 0 } expect holds
 check faults { Sites = 2, Events = 5, restart.total = 1, duplication.total = 1 } expect holds
-/// One number orders events that have nothing to do with each other.
+/// A scalar clock orders events that are concurrent.
 check scalar { stamp = ScalarClock } expect violates StrongClockCondition
-/// A version vector is no clock: it does not see messages.
+/// A version vector is not a clock, because it does not count sends and receives.
 check versions { stamp = VersionVector } expect violates ClockCondition
 check deep { Events = 7, restart.total = 1, duplication.total = 1 } expect holds

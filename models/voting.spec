@@ -1,7 +1,7 @@
 use "consensus.spec"
 
-/// Voting: acceptors vote in numbered ballots, in such a way that only one value can ever be chosen. How an acceptor knows
-/// what the others have done and will never do is left open; Paxos is one way to know it.
+/// The abstract voting algorithm: acceptors vote in numbered ballots so that at most one value is chosen. Acceptors
+/// read each other's votes and promises directly here. Paxos implements that with messages.
 model Voting
   cites "Lamport, Paxos Made Simple, 2001", "§2.2"
   cites "Voting.tla", "tlaplus/Examples, specifications/PaxosHowToWinATuringAward"
@@ -12,12 +12,12 @@ param Values = 2
 
 type Value = symmetric v[1..Values]
 type Ballot = 1..Ballots
-type Ballot0 = 0..Ballots  // 0 is below every ballot
+type Ballot0 = 0..Ballots  // 0 is lower than every ballot
 type Vote = { ballot: Ballot, value: Value }
 
 process Acceptor as a[1..Acceptors] {
   shared votes: Set<Vote> = {}
-  /// It has promised to cast no vote below this ballot.
+  /// The acceptor has promised not to vote in any ballot lower than this.
   shared promised: Ballot0 = 0
 
   define votedFor(b: Ballot, v: Value) = { ballot: b, value: v } ∈ votes
@@ -25,7 +25,7 @@ process Acceptor as a[1..Acceptors] {
 
   action promise(b in Ballot) when b > promised { promised := b }
 
-  /// One vote a ballot; everybody who votes in a ballot votes for the same value; and the value is safe there.
+  /// An acceptor votes at most once per ballot, all votes in a ballot are for the same value, and that value is safe at the ballot.
   action vote(b in Ballot, v in Value)
       when ∧ b ≥ promised
            ∧ silentAt(b)
@@ -38,8 +38,8 @@ process Acceptor as a[1..Acceptors] {
 
 define quorums = { Q for Q in subsets(Acceptor) where isQuorum(Q) }
 
-/// No other value has been chosen below this ballot, or ever will be: nobody in Q votes there any more, and the latest vote
-/// that somebody in Q has cast was for this value.
+/// Q shows that no other value has been or can be chosen below ballot b: every acceptor in Q has promised not to vote
+/// below b, and the latest vote cast below b by any of them, if there is one, was for v.
 define showsSafeAt(Q: Set<Acceptor>, b: Ballot, v: Value) =
   (∀ a ∈ Q: a.promised ≥ b)
   ∧ (∃ c ∈ Ballot0:
@@ -54,7 +54,7 @@ refines Consensus with { chosen = { v for v in Value where ∃ b ∈ Ballot: cho
 invariant OneValueInABallot: ∀ a, c ∈ Acceptor, b ∈ Ballot, v, w ∈ Value: a.votedFor(b, v) ∧ c.votedFor(b, w) → v = w
 reachable Chosen: ∃ b ∈ Ballot, v ∈ Value: chosenAt(b, v)
 
-/// Ballots come to an end.
+/// The ballots are bounded, so any state may be final.
 terminal when True
 
 check default { } expect holds

@@ -1,12 +1,12 @@
 use "../spec/consensus.spec"
 
-/// Zab, the atomic broadcast of ZooKeeper: a primary broadcasts transactions, and every server delivers them in the order in
-/// which they were broadcast, across changes of the primary. Phases, steps (f.1.1, l.1.1, …) and names are those of
-/// Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN 2011), §IV.
+/// Zab, ZooKeeper's atomic broadcast protocol. A primary broadcasts transactions, and every server delivers them in
+/// broadcast order, even across changes of primary. Phases, step numbers (f.1.1, l.1.1, …) and names follow §IV of
+/// Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN 2011).
 ///
-/// Who is to lead is left to an oracle, as in the paper: any server may follow any server at any moment, and give up again.
-/// Channels are first in, first out. What is in one when a server gives up stays there; it is known by its epoch.
-/// In the paper, a connection that breaks ends the following. Here it loses messages and goes on: a follower has to see the gap.
+/// As in the paper, leader election is left to an oracle: any server may start or stop following any other at any time.
+/// Channels are FIFO. Messages stay in a channel when a server abandons its leader, and are recognized as stale by their
+/// epoch. In the paper a broken connection ends the session; here it only loses messages, so a follower must detect the gap.
 model Zab
   cites "Junqueira, Reed & Serafini, DSN 2011", "§III, §IV"
   cites "Day 49: 高级分布式系统语义分析", "共识算法实现"
@@ -14,23 +14,23 @@ model Zab
 param Servers = 3
 param MaxLog = 2
 param Values = 1
-/// How many messages a channel holds: as many as there ever are in one, unless a server restarts.
+/// The capacity of each channel. The default is never exceeded unless a server restarts.
 param InFlight = 6
-/// How often a server may take itself for the leader. The protocol knows no such number.
+/// The maximum number of times that a server becomes a prospective leader. This bounds the search; the protocol has no such limit.
 param MaxElections = 2
-/// How often a server may give up whom it follows, or its leading.
+/// The maximum number of times that a server stops following or leading.
 param MaxGivingUp = 1
-/// Whether leaders send heartbeats, and how many. Without clocks, they only matter where something is lost.
+/// Whether leaders send heartbeats, and how many. The model has no clocks, so heartbeats matter only after message loss.
 param Heartbeats = False
 param MaxHeartbeats = 1
-assume Servers > 1  // a leader hears of the quorum that it has by a message
+assume Servers > 1  // a leader checks for a quorum only when it receives a message
 
-/// Each election begins one epoch at most.
+/// Each election starts at most one epoch.
 type Epoch = 0..MaxElections
 type Index = 0..MaxLog
 type Slot = 1..MaxLog
 type Value = symmetric v[1..Values]
-/// ⟨v, z⟩: a zxid z is an epoch and a counter. It says who has broadcast it, so that one value is enough to tell them apart.
+/// ⟨v, z⟩, where the zxid z is an epoch and a counter. Recording the primary keeps transactions distinct even with a single value.
 type Transaction = { epoch: Epoch, counter: Slot, primary: Server, value: Value }
 type History = Seq<Transaction, MaxLog>
 type Phase = Election | Discovery | Synchronization | Broadcast
@@ -43,7 +43,7 @@ message AckLeader { epoch: Epoch, upTo: Index }
 message Propose { epoch: Epoch, transaction: Transaction }
 message Ack { epoch: Epoch, upTo: Index }
 message Commit { epoch: Epoch, upTo: Index }
-/// `epoch` is 0 as long as the leader is a prospective one.
+/// A heartbeat. `epoch` is 0 while the sender is only a prospective leader.
 message Ping { epoch: Epoch, proposed: Index, committed: Index }
 
 network fifo capacity InFlight each overflow bound
@@ -53,26 +53,26 @@ state givenUp: 0..MaxGivingUp = 0
 state heartbeats: 0..MaxHeartbeats = 0
 
 process Server as s[1..Servers] {
-  // Persistent state, §IV: f.p is the last epoch that a follower has promised, f.a the last whose leader it has accepted.
+  // Persistent state (§IV): f.p, the last epoch promised, and f.a, the last epoch whose leader was accepted.
   durable acceptedEpoch: Epoch = 0
   durable currentEpoch: Epoch = 0
   durable history: History = []
 
   volatile phase: Phase = Election
-  volatile leader: Option<Server> = None  // whom it follows; itself, if it leads
-  volatile delivered: Index = 0  // how much of its history it has given to the application, which keeps nothing
+  volatile leader: Option<Server> = None  // the server it follows, or itself if it leads
+  volatile delivered: Index = 0  // the prefix of the history delivered to the application, which is volatile
 
-  // The leader's; empty on everybody else.
-  volatile heard: Set<Server> = {}  // whose CEPOCH it has
-  volatile highestEpoch: Epoch = 0  // that it has heard of
-  volatile promised: Set<Server> = {}  // Q: whose ACK-E it has, and who has been sent the history since
-  volatile bestEpoch: Epoch = 0  // f.a of the follower whose history is the best so far
+  // Leader state, reset on all other servers.
+  volatile heard: Set<Server> = {}  // the followers whose CEPOCH has arrived
+  volatile highestEpoch: Epoch = 0  // the highest epoch in those messages
+  volatile promised: Set<Server> = {}  // Q: the followers that sent ACK-E or were admitted later
+  volatile bestEpoch: Epoch = 0  // f.a of the follower with the best history so far
   volatile bestHistory: History = []
-  volatile synced: Set<Server> = {}  // who has accepted the initial history
-  volatile acked: Map<Server, Index> = { p: 0 for p in Server }  // how far each has accepted what was proposed
+  volatile synced: Set<Server> = {}  // the followers that have accepted the initial history
+  volatile acked: Map<Server, Index> = { p: 0 for p in Server }  // the prefix that each server has acknowledged
   volatile committed: Index = 0
 
-  /// The transaction that this server has delivered at each place, last time that it did: also before a failure.
+  /// The transaction most recently delivered at each position. This history survives restarts.
   ghost deliveries: Map<Slot, Option<Transaction>> = { i: None for i in Slot }
 
   define leads = leader = Some(self)
@@ -80,14 +80,14 @@ process Server as s[1..Servers] {
 
   // -------------------------------------------------------------------------------- phase 0: leader election, §IV
 
-  /// The oracle names somebody else. Step f.1.1: the follower tells the prospective leader its last promise.
+  /// The oracle selects another server. Step f.1.1: the follower sends its last promise to the prospective leader.
   action follow(other in Server) when phase = Election ∧ other ≠ self {
     leader := Some(other)
     phase := Discovery
     send CEpoch { epoch: acceptedEpoch } to other
   }
 
-  /// The oracle names this server. It is one of its own followers.
+  /// The oracle selects this server. A leader also counts as one of its own followers.
   action lead when phase = Election bound elections < MaxElections {
     elections += 1
     leader := Some(self)
@@ -96,7 +96,7 @@ process Server as s[1..Servers] {
     highestEpoch := acceptedEpoch
   }
 
-  /// §IV: who hears no more from its leader, or from a quorum of followers, goes back to phase 0.
+  /// §IV: a follower that loses its leader, or a leader that loses its quorum, returns to phase 0.
   action giveUp when phase ≠ Election bound givenUp < MaxGivingUp {
     givenUp += 1
     leader := None
@@ -111,13 +111,13 @@ process Server as s[1..Servers] {
     committed := 0
   }
 
-  /// §IV: leader and followers exchange heartbeats. The leader's go to everybody, for the oracle to go by.
+  /// §IV: the leader and its followers exchange heartbeats. The leader sends them to all servers, as input for the oracle.
   action heartbeat when Heartbeats ∧ leads bound heartbeats < MaxHeartbeats {
-    heartbeats := min(heartbeats + 1, MaxHeartbeats)  // a log has thousands, for which no type has to grow
+    heartbeats := min(heartbeats + 1, MaxHeartbeats)  // saturates, so that logs with thousands of heartbeats fit the type
     broadcast Ping { epoch: if phase = Broadcast then currentEpoch else 0, proposed: len(history), committed }
   }
 
-  /// They make up for a COMMIT or an ACK that was lost.
+  /// Heartbeats also recover from a lost COMMIT or ACK.
   on Ping from sender when Heartbeats {
     if leader = Some(sender) ∧ phase = Broadcast ∧ msg.epoch = currentEpoch ∧ msg.proposed = len(history) {
       deliverUpTo(msg.committed)
@@ -127,8 +127,8 @@ process Server as s[1..Servers] {
 
   // --------------------------------------------------------------------------------------- phase 1: discovery
 
-  /// Step l.1.1: when a quorum has told its promises, the leader proposes an epoch that is later than all of them.
-  /// Step l.3.3: a follower that comes later is told the epoch, too. If it has promised it already, it only lacks the history.
+  /// Step l.1.1: with CEPOCH from a quorum, the leader proposes an epoch later than any that they have promised.
+  /// Step l.3.3: a late follower is also sent the epoch, or just the history if it has already promised that epoch.
   on CEpoch from follower {
     if ¬leads { return }
     if phase = Discovery ∧ promised = {} {
@@ -150,7 +150,7 @@ process Server as s[1..Servers] {
     broadcast NewEpoch { epoch: acceptedEpoch } to heard ∖ {self}
   }
 
-  /// Step f.1.2: the follower promises, unless it has promised as much already, and tells what it has accepted.
+  /// Step f.1.2: if the epoch is later than its last promise, the follower promises it and replies with its history.
   on NewEpoch from sender {
     if leader = Some(sender) ∧ phase = Discovery ∧ msg.epoch > acceptedEpoch {
       acceptedEpoch := msg.epoch
@@ -158,7 +158,7 @@ process Server as s[1..Servers] {
     }
   }
 
-  /// Step l.1.2: of a quorum's histories the leader takes the one with the latest epoch, and of those the longest.
+  /// Step l.1.2: from a quorum of histories, the leader selects the one with the latest epoch, breaking ties by length.
   on AckEpoch from follower {
     if leads ∧ self ∈ promised ∧ msg.epoch = acceptedEpoch {
       if phase = Discovery {
@@ -174,8 +174,8 @@ process Server as s[1..Servers] {
     }
   }
 
-  /// Step l.3.3: a follower that comes later is sent all that has been proposed so far. What is proposed from now on goes to
-  /// it, too, as in ZooKeeper. (The paper adds it to Q with its answer only, in l.3.4, and leaves open what happens between.)
+  /// Step l.3.3: a late follower is sent all proposals so far and, as in ZooKeeper, every new proposal from now on. The
+  /// paper adds it to Q only when it acknowledges (l.3.4), and does not specify what happens in between.
   procedure admit(follower: Server) {
     insert follower into promised
     send NewLeader { epoch: acceptedEpoch, history } to follower
@@ -183,7 +183,7 @@ process Server as s[1..Servers] {
 
   // --------------------------------------------------------------------------------- phase 2: synchronization
 
-  /// Step l.2.1: the leader proposes itself as the leader of the epoch, with the history in which the epoch begins.
+  /// Step l.2.1: the leader proposes itself as leader of the new epoch, along with the epoch's initial history.
   procedure synchronize() {
     phase := Synchronization
     currentEpoch := acceptedEpoch
@@ -193,7 +193,7 @@ process Server as s[1..Servers] {
     broadcast NewLeader { epoch: acceptedEpoch, history } to promised ∖ {self}
   }
 
-  /// Step f.2.1: the follower accepts the leader of the epoch that it has promised, and its history in place of its own.
+  /// Step f.2.1: the follower accepts the leader of the epoch it promised, and replaces its history with the leader's.
   on NewLeader from sender {
     if leader = Some(sender) ∧ phase = Discovery ∧ msg.epoch = acceptedEpoch {
       phase := Synchronization
@@ -203,9 +203,9 @@ process Server as s[1..Servers] {
     }
   }
 
-  /// Step l.2.2: a quorum has accepted the initial history: it is committed, and the leader is the primary of the epoch.
-  /// Step l.3.4: whoever accepts it later belongs to the quorum from then on, and is told what is committed. It has accepted all
-  /// that it was sent, also what was not committed then.
+  /// Step l.2.2: once a quorum has accepted the initial history, the leader commits it and becomes the epoch's primary.
+  /// Step l.3.4: a follower that accepts it later joins the quorum and is sent the commit point. Its acknowledgement
+  /// covers everything it was sent, including proposals that were not yet committed.
   on AckLeader from follower {
     if leads ∧ msg.epoch = acceptedEpoch ∧ phase ≠ Discovery {
       insert follower into synced
@@ -223,7 +223,7 @@ process Server as s[1..Servers] {
 
   // --------------------------------------------------------------------------------------- phase 3: broadcast
 
-  /// Step l.3.1: the primary proposes a transaction to those who follow it, with the next zxid of its epoch.
+  /// Step l.3.1: the primary proposes a transaction to its followers, with the next zxid in its epoch.
   action propose(value in Value) when leads ∧ phase = Broadcast bound len(history) < MaxLog {
     let transaction = { epoch: acceptedEpoch, counter: counter + 1, primary: self, value: value }
     append transaction to history
@@ -232,7 +232,7 @@ process Server as s[1..Servers] {
     broadcast Propose { epoch: acceptedEpoch, transaction } to promised ∖ {self}
   }
 
-  /// Step f.3.1: followers accept what is proposed in the order in which it comes, and nothing behind a gap.
+  /// Step f.3.1: a follower accepts proposals in order, and ignores any that arrive after a gap.
   on Propose from sender {
     if msg.transaction.counter ≠ counter + 1 { return }
     if leader = Some(sender) ∧ phase ∈ {Synchronization, Broadcast} ∧ msg.epoch = currentEpoch {
@@ -241,7 +241,7 @@ process Server as s[1..Servers] {
     }
   }
 
-  /// Step l.3.2: what a quorum has accepted is committed.
+  /// Step l.3.2: the leader commits a proposal once a quorum has acknowledged it.
   on Ack from follower {
     if leads ∧ msg.epoch = acceptedEpoch ∧ phase = Broadcast ∧ follower ∈ synced {
       acked[follower] := max(acked[follower], msg.upTo)
@@ -257,7 +257,7 @@ process Server as s[1..Servers] {
     broadcast Commit { epoch: acceptedEpoch, upTo: committed } to synced ∖ {self}
   }
 
-  /// Steps f.2.2 and f.3.2: what is committed is delivered, after all that comes before it.
+  /// Steps f.2.2 and f.3.2: a follower delivers a committed transaction after all transactions that precede it.
   on Commit from sender {
     if msg.upTo > len(history) { return }
     if leader = Some(sender) ∧ phase ∈ {Synchronization, Broadcast} ∧ msg.epoch = currentEpoch {
@@ -272,66 +272,66 @@ process Server as s[1..Servers] {
   }
 }
 
-/// A server fails and comes back: what is volatile is gone, and it is in phase 0.
+/// A restart loses volatile state and returns the server to phase 0.
 fault restart { total: 0 }
 fault loss
 
 // --------------------------------------------------------------------------------- §III, the properties of the broadcast
 
-/// What the primary of each epoch has broadcast, in its order.
+/// The transactions that each epoch's primary has broadcast, in order.
 ghost broadcasts: Map<Epoch, History> = { e: [] for e in Epoch }
-/// The primary of each epoch, as soon as there is one, and what it has delivered by then.
+/// The primary of each epoch, once it is established, and the history it had delivered at that point.
 ghost established: Map<Epoch, Option<{ primary: Server, initial: History }>> = { e: None for e in Epoch }
 
 define deliveredBy(s: Server) = { s.deliveries[i].value for i in Slot where s.deliveries[i] ≠ None }
-/// What s has delivered before u.
+/// The transactions that s delivered before u.
 define before(s: Server, u: Transaction) = {
   s.deliveries[i].value
   for j in { k for k in Slot where s.deliveries[k] = Some(u) }, i in Slot
   where i < j ∧ s.deliveries[i] ≠ None
 }
 
-/// §III: what somebody delivers, somebody has broadcast.
+/// §III, integrity: every delivered transaction was broadcast by some server.
 invariant ZabIntegrity cites "Junqueira, Reed & Serafini, DSN 2011", "§III, Integrity": ∀ s ∈ Server: ∀ t ∈ deliveredBy(
   s
 ):
   t ∈ toSet(broadcasts[t.epoch])
 
-/// §III: if somebody delivers t before u, whoever delivers u delivers t before it.
+/// §III, total order: if one server delivers t before u, every server that delivers u delivers t before it.
 invariant TotalOrder cites "Junqueira, Reed & Serafini, DSN 2011", "§III, Total order": ∀ p, q ∈ Server:
   p ≠ q → ∀ u ∈ deliveredBy(q): before(p, u) ⊆ before(q, u)
 
-/// §III: of two servers, one has delivered all that the other has.
+/// §III, agreement: for any two servers, one has delivered every transaction that the other has.
 invariant OneIsAhead cites "Junqueira, Reed & Serafini, DSN 2011", "§III, Agreement": ∀ p, q ∈ Server:
   deliveredBy(p) ⊆ deliveredBy(q) ∨ deliveredBy(q) ⊆ deliveredBy(p)
 
-/// §III: what one primary broadcasts is delivered in the order in which it has broadcast it, and without gaps.
+/// §III, local primary order: the transactions of one primary are delivered in broadcast order, without gaps.
 invariant LocalPrimaryOrder cites "Junqueira, Reed & Serafini, DSN 2011", "§III, Local primary order": ∀ e ∈ Epoch, j ∈ Slot:
   1 < j ∧ j ≤ len(broadcasts[e])
     → ∀ s ∈ Server:
         broadcasts[e][j] ∈ deliveredBy(s) → { broadcasts[e][i] for i in Slot where i < j } ⊆ before(s, broadcasts[e][j])
 
-/// §III: what primaries of different epochs broadcast is delivered in the order of the epochs.
+/// §III, global primary order: transactions from different epochs are delivered in epoch order.
 invariant GlobalPrimaryOrder cites "Junqueira, Reed & Serafini, DSN 2011", "§III, Global primary order": ∀ s ∈ Server: ∀ u ∈ deliveredBy(
   s
 ):
   { t for t in deliveredBy(s) where t.epoch < u.epoch } ⊆ before(s, u)
 
-/// §III: a primary broadcasts only after it has delivered whatever of earlier epochs anybody ever delivers.
+/// §III, primary integrity: before broadcasting, a primary has delivered every earlier-epoch transaction that any server delivers.
 invariant PrimaryIntegrity cites "Junqueira, Reed & Serafini, DSN 2011", "§III, Primary integrity": ∀ e ∈ Epoch: match established[e] {
   None: broadcasts[e] = [],
   Some(start): broadcasts[e] ≠ [] → ∀ s ∈ Server: ∀ t ∈ deliveredBy(s): t.epoch < e → t ∈ toSet(start.initial)
 }
 
-/// §IV: at most one primary in an epoch. (l.1.1 and f.1.2: a follower promises an epoch once.)
+/// §IV: each epoch has at most one primary, because a follower promises an epoch only once (l.1.1 and f.1.2).
 step invariant OnePrimaryPerEpoch: ∀ e ∈ Epoch: old(established[e]) ≠ None → established[e] = old(established[e])
 
-/// What the paper's proofs rest on: histories of servers that have accepted the same epoch are prefixes of one another.
+/// The paper's proofs rely on this: if two servers have accepted the same epoch, one's history is a prefix of the other's.
 invariant PrefixOfTheEpoch: ∀ p, q ∈ Server:
   p.currentEpoch = q.currentEpoch ∧ p.currentEpoch > 0
     → ∀ i ∈ Slot: i ≤ len(p.history) ∧ i ≤ len(q.history) → p.history[i] = q.history[i]
 
-/// Each place in the sequence of deliveries is a consensus of its own.
+/// Each position in the delivery sequence is a separate instance of consensus.
 satisfies Consensus for (i in Slot) with {
   Process = Server,
   Value = Transaction,
@@ -341,7 +341,7 @@ satisfies Consensus for (i in Slot) with {
 }
   except Termination because "the oracle may name another leader for ever (Fischer, Lynch & Paterson, 1985), and here elections are bounded"
 
-/// §IV: progress needs a leader that stays and a quorum that follows it.
+/// §IV: progress requires a stable leader with a quorum of followers.
 fair weak Server.on CEpoch, Server.on NewEpoch, Server.on AckEpoch, Server.on NewLeader, Server.on AckLeader
 fair weak Server.on Propose, Server.on Ack, Server.on Commit
 define following(l: Server) = {
@@ -353,17 +353,17 @@ property StableLeaderDelivers: ∀ l ∈ Server:
   ◇ □ (l ∈ following(l) ∧ isQuorum(following(l))) → □ ◇ l.delivered = len(l.history)
 
 reachable EveryoneDelivers: ∀ s ∈ Server: s.delivered = MaxLog
-/// An epoch that begins with what an earlier primary has broadcast.
+/// An epoch's initial history includes transactions broadcast by an earlier primary.
 reachable InheritedHistory: ∃ e ∈ Epoch: match established[e] { Some(start): start.initial ≠ [], None: False }
-/// What a primary has broadcast is dropped with it, and what another broadcasts takes its place.
+/// One primary's proposal is dropped, and a later primary's transaction is delivered in its position.
 reachable Dropped: ∃ s ∈ Server, e ∈ Epoch:
   broadcasts[e] ≠ [] ∧ s.deliveries[1] ≠ None ∧ s.deliveries[1].value.epoch > e
-/// A server that has missed the beginning of an epoch is admitted to it.
+/// A server that missed the start of an epoch joins it later.
 reachable LateFollower: ∃ l ∈ Server: l.leader = Some(l) ∧ l.committed > 0 ∧ l.synced = Server
-/// A heartbeat comes to a follower that has not heard of a commit.
+/// A heartbeat reaches a follower that has missed a commit.
 reachable Reminded: ¬Heartbeats ∨ ∃ l ∈ Server: ∃ s ∈ following(l): s.delivered < l.committed ∧ enabled(s.on Ping)
 
-/// §IV: s1 leads, with s2: discovery, synchronization, broadcast. Later s3 comes and is told everything.
+/// §IV: s1 leads s2 through discovery, synchronization and broadcast. s3 joins later and catches up.
 run threePhases {
   s1.lead; s2.follow(s1)
   deliver CEpoch from s2 to s1
@@ -395,7 +395,7 @@ run threePhases {
   expect s3.delivered = 1
 }
 
-/// §III: s1 fails after a quorum has accepted its transaction. The next primary, s3, finds it with s2 and delivers it first.
+/// §III: s1 loses its follower after a quorum has accepted its transaction. The next primary, s3, gets it from s2 and delivers it first.
 run theNextPrimaryDeliversIt {
   s1.lead; s2.follow(s1)
   deliver CEpoch from s2 to s1
@@ -421,23 +421,23 @@ run theNextPrimaryDeliversIt {
 }
 
 check default { loss.total = 0 } expect holds
-/// One leader, and nobody gives up.
+/// One leader, which no server abandons.
 check steady { MaxLog = 1, InFlight = 2, MaxGivingUp = 0, MaxElections = 1, loss.total = 0 }
   checks EveryoneDelivers, LateFollower
   expect holds
-/// Two servers give up, so that two who have been in an epoch meet in the next one.
+/// Two servers leave an epoch, so they can meet again in the next one.
 check epochs { MaxLog = 1, InFlight = 1, MaxGivingUp = 2, loss.total = 0 }
   checks ZabIntegrity, TotalOrder, OneIsAhead, PrimaryIntegrity, OnePrimaryPerEpoch, PrefixOfTheEpoch, Agreement, Integrity
   expect holds
-/// Three epochs: the third leader finds histories of two, and has to take the one of the later epoch (l.1.2).
+/// Three epochs: the third leader receives histories from two epochs and must select the one from the later epoch (l.1.2).
 check threeEpochs { MaxLog = 1, InFlight = 1, MaxElections = 3, MaxGivingUp = 3, loss.total = 0 }
   checks ZabIntegrity, TotalOrder, OneIsAhead, PrimaryIntegrity, OnePrimaryPerEpoch, PrefixOfTheEpoch, Agreement, Integrity
   expect holds
-/// A server gives up, and one fails and comes back.
+/// One server leaves its epoch, and one restarts.
 check restarts { MaxLog = 1, InFlight = 1, restart.total = 1, loss.total = 0 }
   checks ZabIntegrity, TotalOrder, OneIsAhead, PrimaryIntegrity, OnePrimaryPerEpoch, PrefixOfTheEpoch, Agreement, Integrity
   expect holds
-/// A connection breaks.
+/// A broken connection loses a message.
 check losses { Servers = 2, InFlight = 2, MaxElections = 1, Heartbeats = True, loss.total = 1 }
   checks ZabIntegrity, TotalOrder, OneIsAhead, LocalPrimaryOrder, PrefixOfTheEpoch, Agreement, Integrity, Reminded
   expect holds

@@ -1,6 +1,6 @@
-/// Causal order implies order at every node: who has seen an event has seen what led to it. The first document writes the
-/// implication the other way round (a node that has the cause has the effect), which no system could keep: an effect that has
-/// not happened yet would have to be known. What is meant is Lamport's order (CACM 1978), kept as Ahamad et al. (1995) ask.
+/// Causal consistency: a node that has seen an event has also seen its causes. The order is Lamport's happened-before (CACM
+/// 1978), applied as in Ahamad et al. (1995). Systems Analysis, "Causal consistency" (see docs/sources.md) states the converse,
+/// that a node with the cause has the effect. No system can satisfy that, because the effect may not have happened yet.
 theory CausalConsistency
   cites "分布式系统深度分析", "因果一致性"
   cites "分布式架构理论", "§3.2"
@@ -9,15 +9,15 @@ theory CausalConsistency
 type Node
 type Event
 
-/// The events that each node has seen, its own ones too.
+/// The events that each node has seen, including its own.
 state seen: Map<Node, Set<Event>>
-/// What led to each event that has happened: everything that its node had seen before. Of others it says nothing.
+/// The causes of each event: everything its node had seen beforehand. Unspecified for events that have not happened.
 state causes: Map<Event, Set<Event>>
 
 axiom CausalOrder: ∀ n ∈ Node, e ∈ seen[n]: causes[e] ⊆ seen[n]
 
-/// An event's causes have their own causes among them, and an event does not cause itself.
+/// Causality is irreflexive and transitive.
 axiom CausesAreAnOrder: ∀ e ∈ Event: e ∉ causes[e] ∧ ∀ c ∈ causes[e]: causes[c] ⊆ causes[e]
 
-/// Nobody forgets.
+/// A node never forgets an event.
 step axiom SeenForEver: ∀ n ∈ Node: old(seen[n]) ⊆ seen[n]

@@ -1,5 +1,5 @@
-/// The two letters of ACID that speak about what transactions read and write. Isolation as serializability, by the graph of
-/// Adya (MIT 1999, §3.1): a transaction depends on another when it must come later in every serial order that explains both.
+/// The I of ACID, defined as serializability over Adya's dependency graph (MIT 1999, §3.1). One transaction depends on
+/// another if it must come later in every equivalent serial order. `DataIntegrity` below covers the C of ACID.
 theory Isolation
   cites "Day 49: 高级分布式系统语义分析", "分布式一致性安全保证"
 
@@ -7,21 +7,21 @@ type Transaction
 
 /// The transactions that have committed.
 state committed: Set<Transaction>
-/// On which transactions each depends: it read or overwrote what they wrote (wr, ww), or they read what it overwrote (rw).
+/// Each transaction's dependencies: it read or overwrote their writes (wr, ww), or it overwrote a version that they read (rw).
 state dependsOn: Map<Transaction, Set<Transaction>>
 
-/// There is a serial order: no committed transactions depend on each other in a circle, so of every group of them one comes first.
+/// The dependency graph of committed transactions is acyclic: every nonempty group has a member that depends on no other member.
 axiom Isolation cites "Day 49: 高级分布式系统语义分析", "分布式一致性安全保证: 隔离性": ∀ group ∈ subsets(committed):
   group ≠ {} → ∃ t ∈ group: dependsOn[t] ∩ (group ∖ {t}) = {}
 
-/// Who has committed has committed.
+/// A committed transaction stays committed.
 step axiom CommittedForEver: old(committed) ⊆ committed
 
-/// Data obey their constraints after each transaction: C of ACID, which is a promise of the transactions as much as of the store.
+/// The C of ACID: the data satisfy their integrity constraints. This depends on the transactions as well as on the store.
 theory DataIntegrity
   cites "Day 49: 高级分布式系统语义分析", "分布式一致性安全保证: 一致性"
 
-/// Whether the data that are committed obey all constraints.
+/// Whether the committed data satisfy all constraints.
 state valid: Bool
 
 axiom Consistency: valid

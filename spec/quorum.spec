@@ -1,26 +1,26 @@
-/// Reading from R and writing to W of N replicas, after Gifford (SOSP 1979): with R + W > N each read meets each write that was
-/// acknowledged before it began. One, Quorum and All are R = 1, R = ⌊N/2⌋ + 1, R = N.
+/// Quorum systems (Gifford, SOSP 1979): read from R and write to W of N replicas. If R + W > N, every read overlaps every
+/// write that was acknowledged before the read began. The levels One, Quorum and All mean R = 1, R = ⌊N/2⌋ + 1 and R = N.
 theory Quorums
   cites "06-软件架构理论体系-分布式系统理论", "§5.2"
 
 type Replica
 
-/// The replicas that hold the last write that was acknowledged, or a later one; none before the first.
+/// The replicas that hold the last acknowledged write or a later one. Empty before the first acknowledgement.
 state acknowledged: Set<Replica>
-/// The replicas whose answers the last completed read went by; none before the first.
+/// The replicas whose responses the last completed read used. Empty before the first read.
 state answered: Set<Replica>
-/// The sets of replicas that are enough for a read, and for a write.
+/// The read quorums and the write quorums.
 state enoughToRead: Set<Set<Replica>>
 state enoughToWrite: Set<Set<Replica>>
 
 /// R + W > N.
 axiom MoreThanAll: ∀ r ∈ enoughToRead, w ∈ enoughToWrite: len(r) + len(w) > len(Replica)
 
-/// What it is for.
+/// Every read quorum intersects every write quorum, which is the purpose of R + W > N.
 axiom Overlap: ∀ r ∈ enoughToRead, w ∈ enoughToWrite: r ∩ w ≠ {}
 
-/// An acknowledgement means that a write quorum holds the write.
+/// A write is acknowledged only when a write quorum holds it.
 axiom AcknowledgedByEnough: acknowledged ≠ {} → ∃ w ∈ enoughToWrite: w ⊆ acknowledged
 
-/// An answer means that a read quorum was asked.
+/// A read returns only after a read quorum has responded.
 axiom AnsweredByEnough: answered ≠ {} → ∃ r ∈ enoughToRead: r ⊆ answered

@@ -1,6 +1,6 @@
-/// Storage as a function of data, shards and replicas: what is valid, on a shard that is, is the same on each of its replicas.
-/// The document's axiom has no time in it. Here a write that is still on its way to some replica makes its data unsettled,
-/// and of these nothing is said.
+/// Sharded, replicated storage, from Day 49, Definition 49.3 and Axiom 49.2 (see docs/sources.md): valid data on a
+/// valid shard are the same on all of the shard's replicas. The original axiom ignores time. This theory exempts data
+/// that are unsettled, meaning that a write is still in flight to some replica.
 theory Storage
   cites "Day 49: 高级分布式系统语义分析", "定义 49.3"
   cites "Day 49: 高级分布式系统语义分析", "公理 49.2"
@@ -10,23 +10,23 @@ type Shard
 type Replica
 type Content
 
-/// The shard on which data belong.
+/// The shard that owns each data item.
 state shardOf: Map<Data, Shard>
-/// The replicas of a shard.
+/// The replicas of each shard.
 state replicasOf: Map<Shard, Set<Replica>>
-/// What a replica holds.
+/// The contents of each replica.
 state content: Map<Replica, Map<Data, Option<Content>>>
-/// The shards that serve now; a shard that is being moved is not valid.
+/// The shards that are currently serving. A shard is not valid while it is being moved.
 state valid: Set<Shard>
-/// The data that are being written.
+/// The data items with a write in progress.
 state unsettled: Set<Data>
 
 axiom StorageConsistency: ∀ d ∈ Data:
   d ∉ unsettled ∧ shardOf[d] ∈ valid → ∀ r, q ∈ replicasOf[shardOf[d]]: content[r][d] = content[q][d]
 
-/// Data are kept where they belong: nothing is left behind on a replica of another shard.
+/// A data item is stored only on the replicas of its own shard.
 axiom OnItsShardOnly: ∀ d ∈ Data, r ∈ Replica:
   d ∉ unsettled ∧ shardOf[d] ∈ valid ∧ content[r][d] ≠ None → r ∈ replicasOf[shardOf[d]]
 
-/// A shard without replicas stores nothing.
+/// Every valid shard has at least one replica.
 axiom SomeReplica: ∀ s ∈ valid: replicasOf[s] ≠ {}

@@ -1,27 +1,27 @@
-/// A distributed system D = (N, C, S, P, F): nodes, communication links, services, protocols and failure modes. The second
-/// document says it as {Node₁ … Nodeₙ} × Network × Protocol. N and C are types here, P is the model that satisfies the
-/// theory, and S and F are what the two theories of this file speak about: what passes over the links, and who serves.
+/// Architecture Theory §1.1 (see docs/sources.md) defines a distributed system as D = (N, C, S, P, F): nodes, communication
+/// links, services, protocols and failure modes. Systems Analysis writes it as {Node₁ … Nodeₙ} × Network × Protocol. Here N
+/// and C are types and P is the model itself. `Channels` constrains the traffic on the links, and `Services` relates S to F.
 theory Channels
   cites "分布式架构理论", "§1.1"
   cites "分布式系统深度分析", "分布式系统定义"
 
-/// C: the links of the network. Each carries messages one way, from one node of the system to another.
+/// C: a one-way link from one node to another.
 type Link
 
-/// The links that are there: D's topology.
+/// The links that exist in the system's topology.
 state links: Set<Link>
-/// The links into which some node has put a message.
+/// The links on which a message has been sent.
 state sentOver: Set<Link>
-/// The links out of which some node has taken a message.
+/// The links on which a message has been received.
 state receivedOver: Set<Link>
 
-/// The protocol uses the links of the system and no others.
+/// The protocol uses only links in the topology.
 axiom OverTheLinks: sentOver ⊆ links
 
-/// The network invents nothing: what arrives over a link was put into it.
+/// The network creates no messages: a message arrives on a link only if one was sent on it.
 axiom NothingFromNowhere: receivedOver ⊆ sentOver
 
-/// What was sent can't be unsent.
+/// A send cannot be undone.
 step axiom SendingIsFinal: old(sentOver) ⊆ sentOver
 
 theory Services
@@ -31,13 +31,13 @@ theory Services
 /// N: the nodes.
 type Node
 
-/// S: the nodes that offer the system's service now: that take requests from outside.
+/// S: the nodes that currently accept external requests.
 state serving: Set<Node>
-/// F: the nodes that have failed and have not come back.
+/// F: the nodes that have failed and not recovered.
 state failed: Set<Node>
 
-/// Only a node that works can serve.
+/// A failed node does not serve requests.
 axiom ServedByTheLiving: serving ∩ failed = {}
 
-/// A node that has failed serves again only after it has come back: coming back and serving are two steps.
+/// A node recovers before it resumes serving: the two are separate steps.
 step axiom BackBeforeServing: serving ∩ old(failed) = {}

@@ -1,6 +1,6 @@
 use "peterson.spec"
 
-/// Nobody starves in Peterson's filter, for measuring: the graph goes round for ever, and each process is a case by itself.
+/// Benchmark: starvation freedom of Peterson's filter lock. The state graph is cyclic, and each process is checked separately.
 model PetersonLive from PetersonFilter
 
 fair weak Process

@@ -1,5 +1,5 @@
-/// Peterson's lock for N processes, the filter of his paper, for measuring. Each step is one read or write, but for the
-/// wait, which looks at all other levels at once; bench/spin/peterson.pml has the same steps.
+/// Benchmark: Peterson's filter lock for N processes. Each step is a single read or write, except `wait`, which reads
+/// all other levels atomically. bench/spin/peterson.pml has the same steps.
 model PetersonFilter
   cites "G. L. Peterson, Myths About the Mutual Exclusion Problem, IPL 1981", "the solution for n processes"
 
@@ -8,8 +8,8 @@ type Level = 0..N-1
 type Round = 1..N-1
 
 process Process as p[1..N] ordered {
-  shared level: Level = 0  // how far it wants to be
-  volatile at_: Round = 1  // the round that it is in
+  shared level: Level = 0  // the level that this process is trying to enter
+  volatile at_: Round = 1  // the current round
 
   task lock {
     step raise { level := at_ }
@@ -20,7 +20,7 @@ process Process as p[1..N] ordered {
     step critical { level := 0; at_ := 1; goto raise }
   }
 }
-state last: Map<Round, Process> = { r: p1 for r in Round }  // who came last into each round
+state last: Map<Round, Process> = { r: p1 for r in Round }  // the last process to enter each round
 
 invariant Exclusion: ∀ p, q ∈ Process: p at critical ∧ q at critical → p = q
 reachable Entered: ∃ p ∈ Process: p at critical

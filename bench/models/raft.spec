@@ -1,5 +1,5 @@
-/// Raft without membership changes, as the showcase of another checker writes it, so that state counts can be compared.
-/// Written after raft.tla of danwt/specl; state for state.
+/// Benchmark: Raft without membership changes, translated from raft.tla in the danwt/specl showcase. It has exactly the
+/// same states as the original, so state counts can be compared.
 model Raft
   cites "raft.tla", "danwt/specl, specl/examples/showcase"
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5"
@@ -118,7 +118,7 @@ process Server as s[0..2] {
     commitIndex := k
   }
 
-  // UpdateTermReqVoteReq, …ReqVoteResp, …AEReq, …AEResp: one for each kind of message, which stays
+  // UpdateTermReqVoteReq, …ReqVoteResp, …AEReq, …AEResp: one action per message type. The message is not consumed.
   action updateByVoteRequest(m in voteRequests) when m.target = self ∧ m.term > term { follow(m.term) }
   action updateByVoteResponse(m in voteResponses) when m.target = self ∧ m.term > term { follow(m.term) }
   action updateByAppendRequest(m in appendRequests) when m.target = self ∧ m.term > term { follow(m.term) }
@@ -140,7 +140,7 @@ process Server as s[0..2] {
     remove m from voteResponses
   }
 
-  // RejectAppendEntriesRequest. TLC makes a step for each of the two disjuncts; they exclude each other.
+  // RejectAppendEntriesRequest. TLC generates a step for each of the two disjuncts, but they are mutually exclusive.
   action rejectAppend(m in appendRequests)
       when m.target = self ∧ (m.term < term ∨ (m.term = term ∧ role = Follower ∧ ¬matches(m))) {
     remove m from appendRequests

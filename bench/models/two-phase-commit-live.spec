@@ -1,4 +1,4 @@
-/// Two-phase commit for measuring, with fairness and what comes of it in the end.
+/// Benchmark: two-phase commit with fairness and liveness properties.
 model TwoPhaseCommitLive
   cites "TwoPhase.tla", "tlaplus/Examples"
 

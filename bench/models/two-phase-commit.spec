@@ -1,4 +1,4 @@
-/// Two-phase commit for measuring: the states and steps of TwoPhase.tla (Gray & Lamport, TODS 2006), any number of managers.
+/// Benchmark: two-phase commit with the states and transitions of TwoPhase.tla (Gray & Lamport, TODS 2006), for any size.
 model TwoPhaseCommit
   cites "TwoPhase.tla", "tlaplus/Examples"
 

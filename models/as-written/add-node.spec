@@ -1,22 +1,22 @@
-/// Joining, leaving and agreeing as the document sketches them. Two of the functions take a lock (`std::sync::Mutex`) and, while
-/// they hold it, call a function that takes the same lock. Such a lock can't be taken twice by one thread: the very first
-/// call never returns. With locks that may be taken twice there is a second flaw: one function takes the nodes and then the
-/// consensus, another the consensus and then the nodes, and each waits for what the other holds.
+/// Membership changes and consensus as written in Architecture Theory §4.1 (see docs/sources.md). Two functions hold a
+/// `std::sync::Mutex` while calling a function that locks it again. The mutex is not reentrant, so the very first call
+/// deadlocks. Reentrant locks would expose a second bug, a lock-order inversion: one function locks the nodes and then
+/// the consensus engine, and another locks them in the opposite order.
 ///
-/// The comments name the line of the document that a statement stands for. A guard is held until its function returns, as Rust
-/// has it. What is called and takes no lock is left out. A task that waits for a lock waits where it stands.
+/// Line numbers refer to that article. As in Rust, a lock guard is held until its function returns. Calls that take no
+/// lock are omitted. A task that needs a held lock blocks at its current step.
 model AddNode
   cites "分布式架构理论", "DistributedSystem::add_node, remove_node, start_consensus"
 
-/// False: as it is written. True: the twin, in which the named lines let go of the lock before they call.
+/// False: the code as written. True: the fixed version, which releases the lock before each nested call.
 param LetsGo = False
-/// Locks that the thread which holds them may take again: the second flaw is left.
+/// Makes the locks reentrant, which leaves only the lock-order inversion.
 param MayRelock = False
 
 type Lock = Nodes | Connections | Consensus
 type Caller = Adding | Leaving | Agreeing
 
-/// Who holds each lock.
+/// The current holder of each lock.
 state holder: Map<Lock, Option<Caller>> = { l: None for l in Lock }
 define mayTake(caller: Caller, lock: Lock) = holder[lock] = None ∨ (MayRelock ∧ holder[lock] = Some(caller))
 
@@ -24,7 +24,7 @@ process Add as add {
   task addNode {
     step lockNodes when mayTake(Adding, Nodes) { holder[Nodes] := Some(Adding) }  // add_node, line 270
     step call {
-      // add_node, line 274: the call; the guard of line 270 lives on. The twin differs here …
+      // add_node, line 274: calls with the guard of line 270 still held. Fix 1 of 3: release it first.
       if LetsGo { holder[Nodes] := None }
     }
     step relockNodes when mayTake(Adding, Nodes) { holder[Nodes] := Some(Adding) }  // establish_connections, line 407
@@ -57,27 +57,27 @@ process Agree as agree {
   task startConsensus {
     step lockConsensus when mayTake(Agreeing, Consensus) { holder[Consensus] := Some(Agreeing) }  // start_consensus, line 341
     step call {
-      // start_consensus, line 356: the call; the guard of line 341 lives on. … and here …
+      // start_consensus, line 356: calls with the guard of line 341 still held. Fix 2 of 3: release it first.
       if LetsGo { holder[Consensus] := None }
     }
     step relockConsensus when mayTake(Agreeing, Consensus) {
       holder[Consensus] := Some(Agreeing)  // handle_raft_consensus, line 459
     }
     step leader {
-      // handle_raft_consensus, line 462: it may be the leader. … and here: three lines, and nowhere else.
+      // handle_raft_consensus, line 462: this node may be the leader. Fix 3 of 3: release the lock before taking the next.
       if LetsGo { holder[Consensus] := None }
     }
     step lockNodes when mayTake(Agreeing, Nodes) { holder[Nodes] := Some(Agreeing) }  // handle_raft_consensus, line 464
     step return_ {
       holder[Nodes] := None  // handle_raft_consensus, line 472
-      // What the twin has let go by now may be somebody else's.
+      // The fixed version has already released this lock, so another caller may hold it now.
       if holder[Consensus] = Some(Agreeing) { holder[Consensus] := None }  // handle_raft_consensus, line 472
       goto done  // start_consensus, line 366
     }
   }
 }
 
-/// A lock keeps others out while its holder is behind it.
+/// Mutual exclusion: the two callers are never in their critical sections at the same time.
 invariant Exclusive: ¬(add at return_ ∧ leave at return_)
 reachable EverybodyReturns: add at done ∧ leave at done ∧ agree at done
 terminal when add at done ∧ leave at done ∧ agree at done

@@ -1,9 +1,9 @@
-/// A counter with strategies for merging as the document sketches it. Each increment goes to every replica already, so that a merge
-/// can only do harm: `IncrementMerge` counts it once for each replica, and `LastWriteWins` takes the value of the last replica in the
-/// list, also if an increment has not arrived there yet.
+/// A counter with merge strategies as written in Systems Analysis, "Distributed counter" (see docs/sources.md). Every increment
+/// is already sent to every replica, so merging can only corrupt the value. `IncrementMerge` counts an increment once per
+/// replica. `LastWriteWins` takes the value of the last replica in the list, even if an increment has not reached it yet.
 ///
-/// The comments name the line of the document that a statement stands for. `CounterReplica` is not in the document: here it is the
-/// other counter, which adds what it is sent, passes nothing on, and never fails. Nothing comes between the lines of a merge.
+/// Line numbers refer to that article, which does not define `CounterReplica`. The model treats it as the other
+/// counter: it adds what it receives, forwards nothing, and never fails. A merge is atomic.
 model CounterStrategiesAsWritten
   cites "分布式系统深度分析", "DistributedCounter::increment, merge"
 
@@ -11,11 +11,11 @@ type Strategy = IncrementMerge | LastWriteWins
 
 param Increments = 2
 param strategy: Strategy = IncrementMerge
-/// False: as it is written. True: the twin, in which a merge leaves the value alone.
+/// False: the code as written. True: the fixed version, in which a merge does not change the value.
 param KeepsValue = False
 
-state increments: 0..Increments = 0  // ours
-state merged: Bool = False  // ours: one merge is enough
+state increments: 0..Increments = 0  // model only
+state merged: Bool = False  // model only: one merge is enough to show the bug
 
 process Node as n[1..2] {
   shared value: 0..2*Increments = 0  // new, line 428
@@ -23,24 +23,24 @@ process Node as n[1..2] {
   define replica = choose p in Node where p ≠ self
 
   action increment when increments < Increments {
-    increments += 1  // ours
+    increments += 1  // model only
     value += 1  // increment, line 435
     for p in Node where p ≠ self { p.spawned += 1 }  // increment, lines 438 to 440
   }
   action receive when spawned > 0 { spawned -= 1; value += 1 }  // increment, line 441
   action merge when ¬merged {
-    merged := True  // ours
+    merged := True  // model only
     let values = [value, replica.value]  // merge, lines 451 to 456
     // merge, lines 463 and 464
     let result = match strategy { LastWriteWins: last(values), IncrementMerge: sum(v for v in values) }
-    // merge, line 468. The twin differs here, and nowhere else.
+    // merge, line 468: overwrites the value. Fix: keep it.
     if ¬KeepsValue { value := result }
   }
 }
 
-/// `get` (line 447) is never more than all have counted together …
+/// `get` (line 447) never exceeds the total number of increments.
 invariant CountedOnce cites "分布式系统深度分析", "分布式计数器": ∀ p ∈ Node: p.value ≤ increments
-/// … and no less, once everything has arrived.
+/// Once all increments are delivered, no replica's value is below the total.
 invariant NothingLost cites "分布式系统深度分析", "分布式计数器": (∀ p ∈ Node: p.spawned = 0) → ∀ p ∈ Node: p.value ≥ increments
 terminal when increments = Increments
 

@@ -1,22 +1,22 @@
 use "../../spec/eventual.spec"
 
-/// An eventually consistent put as the document sketches it. Each node stores what comes last, and nothing ever compares the nodes:
-/// after two puts at the same time they differ for good. Comparing the timestamps would not be enough: `Instant::now().elapsed()` is
-/// the time between two calls, not the time of day, and may well be the same for both.
+/// An eventually consistent put as written in Rust Analysis, "Consistency protocols" (see docs/sources.md). Each node keeps the value
+/// that arrives last and nodes never reconcile, so two concurrent puts can leave them permanently different. Comparing timestamps
+/// would not be enough: `Instant::now().elapsed()` is the time between two calls, not the time of day, so the timestamps may be equal.
 ///
-/// The comments name the line of the document that a statement stands for. There is one key. Each spawned task is one step, since it
-/// holds the node's lock (line 316).
+/// Line numbers refer to that article. The model has one key. Each
+/// spawned task is one step, because it holds the node's lock (line 316).
 model EventualPutAsWritten
   cites "Rust分布式系统深度分析 2025版", "DistributedKVStore::eventual_put, write_to_node"
 
 param Nodes = 2
 param Puts = 2
-/// False: as it is written. True: the twin, in which a node keeps the value with the later timestamp …
+/// False: the code as written. True: the first half of the fix, in which a node keeps the value with the later timestamp.
 param KeepsLater = False
-/// … and a later put has a later one.
+/// The second half of the fix: timestamps increase with each put.
 param ClockRuns = False
 
-type Value = { data: 1..Puts, timestamp: 0..Puts }  // a put is known by its number
+type Value = { data: 1..Puts, timestamp: 0..Puts }  // data is the number of the put
 
 state puts: 0..Puts = 0
 
@@ -26,14 +26,14 @@ process Node as n[1..Nodes] {
 
   action write(value in spawned) {
     remove value from spawned  // eventual_put, line 192
-    // The twin differs here, in its clock, and nowhere else.
+    // Fix: ignore a value that is not newer than the stored one. This also needs `ClockRuns`.
     if KeepsLater ∧ stored ≠ None ∧ stored.value.timestamp ≥ value.timestamp { return }
     stored := Some(value)  // write_to_node, line 317
   }
 }
 
 action put when puts < Puts {
-  puts += 1  // ours
+  puts += 1  // model only
   let timestamp = if ClockRuns then puts else 0  // eventual_put, line 181
   for p in Node { insert { data: puts, timestamp: timestamp } into p.spawned }  // eventual_put, lines 186 to 191
 }

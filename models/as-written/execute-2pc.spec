@@ -1,18 +1,18 @@
 use "../../spec/transactions.spec"
 
-/// The transaction manager's two-phase commit as the document sketches it. It looks at what `commit_all` returns, and where some
-/// commits have failed it calls `compensate_failed_commits` and reports a partial commit: what has been committed stays so, and
-/// the rest is undone.
+/// Two-phase commit as written in Day 49, "Transaction implementation" (see docs/sources.md). If `commit_all` reports
+/// that some commits failed, the transaction manager calls `compensate_failed_commits` and returns a partial commit.
+/// The participants that committed stay committed and the rest are rolled back, which violates atomicity.
 ///
-/// The comments name the line of the document that a statement stands for. Each `.await` ends a step. What the coordinator's calls
-/// do is not shown: `prepare_all` and `commit_all` are read as visits of everybody, `compensate_failed_commits` as undoing what
-/// was to be committed and was not. A call that fails as a whole (`?`) ends the function.
+/// Line numbers refer to that article. Each `.await` ends a step. The source omits the bodies of the coordinator's methods.
+/// The model assumes that `prepare_all` and `commit_all` call every participant, and that `compensate_failed_commits` rolls
+/// back the participants whose commit failed. A call that fails as a whole (`?`) ends the function.
 model Execute2pc
   cites "Day 49: 高级分布式系统语义分析", "execute_2pc"
   cites "Day 49: 高级分布式系统语义分析", "分布式事务实现"
 
 param Participants = 3
-/// False: as it is written. True: the twin, in which the named line completes what has failed.
+/// False: the code as written. True: the fixed version, which completes the failed commits.
 param Completes = False
 
 type Vote = Working | Prepared | Committed | Aborted
@@ -22,11 +22,11 @@ process Participant as p[1..Participants] {
 }
 
 process Manager as manager {
-  volatile failed: Set<Participant> = {}  // the results of commit_all that say that they have not committed
+  volatile failed: Set<Participant> = {}  // the participants for which commit_all reported a failure
 
   task execute2pc {
     step prepareAll {
-      pick able in subsets(Participant)  // prepare_all, line 1250: some can commit
+      pick able in subsets(Participant)  // prepare_all, line 1250: any subset may vote yes
       for p in Participant { p.vote := if p ∈ able then Prepared else Aborted }  // prepare_all, line 1250
       if able ≠ Participant { goto rollbackAll }  // execute_2pc, line 1252
     }
@@ -37,7 +37,7 @@ process Manager as manager {
       if failed = {} { goto done }  // execute_2pc, line 1257
     }
     step compensate {
-      // execute_2pc, line 1263: what has not committed is undone. The twin differs here and nowhere else.
+      // execute_2pc, line 1263: rolls back the failed commits. Fix: complete them instead.
       let outcome = if Completes then Committed else Aborted
       for p in failed { p.vote := outcome }  // compensate_failed_commits, line 1263
       goto done  // execute_2pc, line 1264
@@ -60,7 +60,7 @@ reachable PartialCommit: manager at compensate
 reachable Aborts: ∀ p ∈ Participant: p.vote = Aborted
 terminal when manager at done
 
-/// What the sketch is meant to do.
+/// The intended behaviour: all participants commit.
 run allCommit {
   manager.prepareAll with { able: {p1, p2, p3} }
   manager.commitAll with { committed: {p1, p2, p3} }

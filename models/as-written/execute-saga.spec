@@ -1,16 +1,16 @@
-/// The saga as the document sketches it: actions are executed one after the other, and when one fails, `compensate_actions` is
-/// given the list of those that were done, in the order in which they were done. It is awaited with `?`. So compensation runs
-/// forwards, and its first failure ends it: the saga is reported as failed, and some of it stays done.
+/// A saga as written in Day 49, "Transaction implementation" (see docs/sources.md). Actions run in sequence. When one fails,
+/// `compensate_actions` receives the completed actions in execution order and is awaited with `?`. Compensation therefore runs
+/// forwards and stops at its first failure, so a saga can be reported as failed while some of its actions remain in effect.
 ///
-/// The comments name the line of the document that a statement stands for. Each `.await` ends a step. The body of
-/// `compensate_actions` is not shown: it is read as a visit of the list that it is given, which ends at the first error as the
-/// function that calls it does.
+/// Line numbers refer to that article. Each `.await` ends a step. The source
+/// omits the body of `compensate_actions`. The model assumes that it iterates
+/// over the given list in order and, like its caller, returns at the first error.
 model ExecuteSaga
   cites "Day 49: 高级分布式系统语义分析", "execute_saga"
   cites "Day 49: 高级分布式系统语义分析", "分布式事务实现"
 
 param Actions = 3
-/// False: as it is written. True: the twin, in which the named lines go backwards, and try again.
+/// False: the code as written. True: the fixed version, which compensates in reverse order and retries failures.
 param Backwards = False
 
 type Action = 1..Actions
@@ -20,7 +20,7 @@ state done_: Map<Action, Bool> = { i: False for i in Action }
 
 process Saga as saga {
   volatile executed: Seq<Action, Actions> = []  // execute_saga, line 1274
-  volatile next: 1..Actions+1 = 1  // the loop's variable
+  volatile next: 1..Actions+1 = 1  // the loop variable
   volatile failed: Bool = False
 
   task executeSaga {
@@ -37,14 +37,14 @@ process Saga as saga {
       if executed = [] { goto done }  // execute_saga, line 1284
     }
     step compensate {
-      // compensate_actions, line 1283: the list as it was given, from its first. The twin differs here …
+      // compensate_actions, line 1283: starts with the first action in the list. Fix 1 of 2: start with the last.
       let index = if Backwards then len(executed) else 1
       pick works in Bool  // compensate_actions, line 1283: Ok or Err
       if works {
         done_[executed[index]] := False  // compensate_actions, line 1283
-        executed := if index = 1 then tail(executed) else executed[1..index-1]  // compensate_actions, line 1283: the next one
+        executed := if index = 1 then tail(executed) else executed[1..index-1]  // compensate_actions, line 1283: advance
       }
-      // execute_saga, line 1283: `?` ends it at the first error. … and here: two lines, and nowhere else.
+      // execute_saga, line 1283: `?` returns at the first error. Fix 2 of 2: retry.
       if ¬works ∧ ¬Backwards { goto done }
       if executed = [] { goto done }  // execute_saga, line 1284
       goto compensate  // compensate_actions, line 1283
@@ -52,10 +52,10 @@ process Saga as saga {
   }
 }
 
-/// Garcia-Molina & Salem (1987), §1: what is in effect is always T1 … Tj, so compensation goes backwards.
+/// Garcia-Molina & Salem (1987), §1: the actions in effect always form a prefix T1 … Tj, so compensation must run backwards.
 invariant PrefixInEffect cites "Garcia-Molina & Salem, Sagas, SIGMOD 1987", "§1": ∀ i, j ∈ Action:
   i < j ∧ done_[j] → done_[i]
-/// A saga that has failed has left nothing.
+/// A failed saga leaves no action in effect.
 invariant AllOrNothing cites "Garcia-Molina & Salem, Sagas, SIGMOD 1987", "§1":
   saga at done ∧ saga.failed → ∀ i ∈ Action: ¬done_[i]
 fair weak Saga
@@ -63,7 +63,7 @@ reachable Completes: ∀ i ∈ Action: done_[i]
 reachable Compensated: saga at done ∧ saga.failed ∧ ∀ i ∈ Action: ¬done_[i]
 terminal when saga at done
 
-/// What the sketch is meant to do: the second action fails, and the first one is compensated.
+/// The intended behaviour: the second action fails, and the first is compensated.
 run compensatesOne {
   saga.execute with { works: True }
   saga.execute with { works: False }
@@ -72,6 +72,6 @@ run compensatesOne {
 }
 
 check default { } expect violates PrefixInEffect
-/// It stops at its first failure.
+/// Compensation stops at its first failure.
 check stops { } expect violates AllOrNothing
 check twin { Backwards = True } expect holds

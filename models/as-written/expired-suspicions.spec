@@ -1,16 +1,16 @@
 use "../../spec/failure-detection.spec"
 
-/// A failure detector as the document sketches it. `cleanup_expired_suspicions` drops a suspicion because it is old, not because the
-/// node was heard of: a node that is down for good is trusted again and again.
+/// A failure detector as written in Rust Analysis, "Fault tolerance" (see docs/sources.md). `cleanup_expired_suspicions` drops
+/// a suspicion because of its age, not because the node responded, so a permanently crashed node is repeatedly trusted again.
 ///
-/// The comments name the line of the document that a statement stands for. The sketch has no `.await`: each call is one step. It does
-/// not say who calls. Here a node is suspected whenever it is down and trusted, and never by mistake, so that a heartbeat (line 793)
-/// has nothing to remove. A caller that renewed each suspicion before it expires would hide the flaw, and leave nothing to clean up.
+/// Line numbers refer to that article. The code has no `.await`, so each call is one step. The source shows no caller. The model
+/// suspects a node whenever it is down and not yet suspected, and never wrongly, so a heartbeat (line 793) has nothing to clear.
+/// A caller that renewed every suspicion before it expired would hide the bug, but would also make the cleanup pointless.
 model ExpiredSuspicionsAsWritten
   cites "Rust分布式系统深度分析 2025版", "FailureDetector::suspect_node, cleanup_expired_suspicions"
 
 param SuspicionTimeout = 1
-/// False: as it is written. True: the twin, in which age alone ends no suspicion.
+/// False: the code as written. True: the fixed version, in which suspicions do not expire.
 param Keeps = False
 
 process Node as n[1..2] {
@@ -20,7 +20,7 @@ process Node as n[1..2] {
 
   action suspect when ¬up(other) ∧ ¬isSuspected { start suspicion }  // suspect_node, line 797
   action cleanUp when expired(suspicion) {
-    // cleanup_expired_suspicions, lines 806 and 807. The twin differs here, and nowhere else.
+    // cleanup_expired_suspicions, lines 806 and 807. Fix: keep the suspicion.
     if ¬Keeps { stop suspicion }
   }
 }

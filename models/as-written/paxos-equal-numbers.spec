@@ -1,22 +1,22 @@
 use "../../spec/paxos-safety.spec"
 
-/// Proposal numbers as the documents sketch them: every proposer counts 1, 2, 3, … from 0, so that two proposers use the same
-/// numbers. "Paxos Made Simple" (Lamport, 2001, §2.5) asks for disjoint sets, and the suspicion is that two values could be
-/// chosen under one number. The checker finds nothing of the kind: an acceptor promises a number once, so only one of two
-/// proposers with the same number gets a majority, and the other one has to count on. What the sketches lose is time.
+/// Paxos proposal numbers as written in Systems Theory §4.1 and Rust Analysis, "Consistency protocols" (see docs/sources.md).
+/// Every proposer counts 1, 2, 3, …, although "Paxos Made Simple" (Lamport, 2001, §2.5) requires disjoint sets of numbers. This
+/// looks unsafe, but the checker finds no violation: an acceptor promises each number only once, so only one of two proposers
+/// with the same number gets a majority, and the other must retry with a higher number. The duplicate numbers only cost time.
 ///
-/// The comments name the document (D2: 06-软件架构理论体系-分布式系统理论, D4: Rust分布式系统深度分析 2025版), the function, and the line
-/// that a statement stands for. Requests and answers are messages that may be late, doubled or lost; the phases, which the
-/// second sketch leaves empty (D4, lines 514 and 519), are those of the paper, and look at what the promises carry.
+/// Comments give the source (ST: Systems Theory, RA: Rust Analysis), the function and the line for each statement. Requests
+/// and responses are messages that may be delayed, duplicated or lost. Rust Analysis leaves the two phases as stubs (lines 514
+/// and 519), so the model takes them from the paper: a proposer adopts the highest-numbered value reported in the promises.
 model PaxosEqualNumbers
   cites "06-软件架构理论体系-分布式系统理论", "Proposer::prepare"
   cites "Rust分布式系统深度分析 2025版", "PaxosNode::propose, receive_prepare, receive_accept"
 
 param Acceptors = 3
 param Proposers = 2
-/// How often each proposer calls `propose`.
+/// The number of times each proposer calls `propose`.
 param Calls = 2
-/// False: as it is written. True: the twin, in which the named line keeps the proposers' numbers apart.
+/// False: the code as written. True: the fixed version, in which proposers use disjoint numbers.
 param Disjoint = False
 
 type Value = v[1..Proposers] ordered
@@ -30,25 +30,25 @@ network set
 
 process Proposer as p[1..Proposers] ordered {
   durable calls: 0..Calls = 0
-  durable number: Number = 0  // D2 Proposer::new, line 771; D4 PaxosNode::new, line 487
+  durable number: Number = 0  // ST Proposer::new, line 771; RA PaxosNode::new, line 487
   durable promises: Set<Acceptor> = {}
   durable highest: Option<Proposal> = None
 
   task propose {
     step prepare when calls < Calls {
-      calls += 1  // ours: how often it has called
-      // D2 Proposer::prepare, line 777; D4 propose, line 502: += 1. The twin differs here and nowhere else.
+      calls += 1  // model only: counts the calls
+      // ST Proposer::prepare, line 777; RA propose, line 502: += 1. Fix: use disjoint numbers.
       number := if Disjoint then (calls - 1) * Proposers + index(self) else number + 1
-      promises := {}  // D2 prepare_phase, line 730
-      highest := None  // D2 prepare_phase, line 730
-      broadcast Prepare { number } to Acceptor  // D2 prepare_phase, line 733
+      promises := {}  // ST prepare_phase, line 730
+      highest := None  // ST prepare_phase, line 730
+      broadcast Prepare { number } to Acceptor  // ST prepare_phase, line 733
     }
     step accept {
-      // Whoever hears nothing, or too little, calls again: D2 propose_value, line 725.
+      // ST propose_value, line 725: without a quorum of promises, the proposer retries.
       if ¬isQuorum(promises) { goto prepare }
       let value = match highest { Some(proposal): proposal.value, None: Value[index(self)] }
-      broadcast Accept { number, value } to Acceptor  // D2 accept_phase, line 745
-      goto prepare  // D2 propose_value, line 720
+      broadcast Accept { number, value } to Acceptor  // ST accept_phase, line 745
+      goto prepare  // ST propose_value, line 720
     }
   }
 
@@ -61,25 +61,25 @@ process Proposer as p[1..Proposers] ordered {
 }
 
 process Acceptor as a[1..Acceptors] {
-  durable promised: Number = 0  // D4 PaxosNode::new, line 491
-  durable accepted: Option<Proposal> = None  // D4 PaxosNode::new, lines 492 and 493
+  durable promised: Number = 0  // RA PaxosNode::new, line 491
+  durable accepted: Option<Proposal> = None  // RA PaxosNode::new, lines 492 and 493
 
-  on Prepare from proposer when msg.number > promised {  // D4 receive_prepare, line 525
-    promised := msg.number  // D4 receive_prepare, line 526
-    reply Promise { number: msg.number, accepted }  // D4 receive_prepare, line 528
+  on Prepare from proposer when msg.number > promised {  // RA receive_prepare, line 525
+    promised := msg.number  // RA receive_prepare, line 526
+    reply Promise { number: msg.number, accepted }  // RA receive_prepare, line 528
   }
-  on Accept when msg.number ≥ promised {  // D4 receive_accept, line 543
-    promised := msg.number  // D4 receive_accept, line 544
-    accepted := Some({ number: msg.number, value: msg.value })  // D4 receive_accept, lines 545 and 546
+  on Accept when msg.number ≥ promised {  // RA receive_accept, line 543
+    promised := msg.number  // RA receive_accept, line 544
+    accepted := Some({ number: msg.number, value: msg.value })  // RA receive_accept, lines 545 and 546
     insert { number: msg.number, value: msg.value } into allAccepted
   }
-  /// Everything that it has ever accepted.
+  /// Every proposal that this acceptor has ever accepted.
   ghost allAccepted: Set<Proposal> = {}
 }
 
 define asked = { { number: n, value: v } for n in Number, v in Value where sent(Accept { number: n, value: v }) }
 
-/// The theorem's conditions hold without any care for the numbers, and so does what follows from them.
+/// The premises of the safety theorem hold even with duplicate numbers, and so does its conclusion.
 satisfies PaxosSafety with {
   Acceptor = Acceptor,
   Number = Number,

@@ -1,33 +1,33 @@
 use "../../spec/consensus.spec"
 
-/// Paxos as the document sketches it: `propose_value` gathers promises, counts them, and hands them on to `accept_phase`,
-/// which never looks at the values that they carry. So a proposer that comes later has its own value accepted by a majority
-/// after a majority has accepted another one, and the learners learn two values.
+/// Paxos as written in Systems Theory §4.1 (see docs/sources.md). `propose_value` collects and counts promises and
+/// passes them to `accept_phase`, which ignores the accepted values they report. A later proposer can therefore get its
+/// own value accepted by a majority after another value was chosen, and the learners learn two different values.
 ///
-/// The comments name the function of the sketch and the line of the document that a statement stands for. The sketch has
-/// no `.await`: each of its three phases is one call that visits all acceptors, or all learners, and is one step here. A
-/// visit may fail, and the acceptors' answers that are missing are passed over (lines 733 and 745), so any set of them may
-/// be the ones that are reached. `prepare_phase` hands the proposer's id to `Acceptor::prepare`, which takes a request: this
-/// is read as the request that `Proposer::prepare` makes. Both proposers count from 0, so their numbers are the same; the
-/// twin shows that this alone breaks nothing here, because an acceptor promises a number only once.
+/// Comments give the function and the line in that article for each statement. The code has no `.await`: each of the
+/// three phases is one call that visits all acceptors or all learners, and is one step in the model. A visit may fail,
+/// and missing responses are skipped (lines 733 and 745), so a phase may reach any subset of the acceptors.
+/// `prepare_phase` passes the proposer's id to `Acceptor::prepare`, which expects a request; the model passes the
+/// request built by `Proposer::prepare`. Both proposers count from 0 and so use the same numbers. The fixed version
+/// shows that this alone is harmless here, because an acceptor promises each number only once.
 model PaxosProposeValue
   cites "06-软件架构理论体系-分布式系统理论", "PaxosConsensus::propose_value"
   cites "06-软件架构理论体系-分布式系统理论", "§4.1"
 
 param Acceptors = 3
 param Proposers = 2
-/// How often each proposer calls `propose_value`, always with its own value.
+/// The number of times each proposer calls `propose_value`, always with its own value.
 param Calls = 2
-/// False: as it is written. True: the twin, in which the named line looks at what the promises carry.
+/// False: the code as written. True: the fixed version, which adopts the value reported in the promises.
 param LooksAtPromises = False
-/// Whether the phases of two calls may take turns, as they do between machines. In the sketch they do not.
+/// Whether the phases of two calls may interleave, as they would across machines. In the source they cannot.
 param Concurrent = False
 
 type Value = v[1..Proposers] ordered
 type Number = 0..Calls
 type Proposal = { number: Number, value: Value }
 
-/// Whether a call runs: it has all of `self` for itself (`&mut self`, line 706) until it returns.
+/// Whether a call is in progress. It borrows `self` exclusively (`&mut self`, line 706) until it returns.
 state borrowed: Bool = False
 
 process Acceptor as a[1..Acceptors] {
@@ -56,7 +56,7 @@ process Proposer as p[1..Proposers] ordered {
       borrowed := ¬Concurrent  // propose_value, line 706
     }
     step acceptPhase {
-      // propose_value, line 715: the value goes on as it came. The twin differs here and nowhere else.
+      // propose_value, line 715: passes its own value on unchanged. Fix: adopt the highest-numbered reported value.
       if LooksAtPromises { value := match reported { Some(proposal): proposal.value, None: value } }
       reported := None
       pick reached in subsets(Acceptor)  // accept_phase, line 744: for each acceptor
@@ -68,7 +68,7 @@ process Proposer as p[1..Proposers] ordered {
       if ¬isQuorum(accepting) { borrowed := False; goto preparePhase }  // propose_value, lines 717 and 722
     }
     step learnPhase {
-      pick reached in 0..2  // learn_phase, lines 754 and 755: one after the other, and `?` ends it at the first failure
+      pick reached in 0..2  // learn_phase, lines 754 and 755: in order, until `?` returns at the first failure
       for l in Learner { if index(l) ≤ reached { l.learned := Some(value) } }  // Learner::learn, line 860
       borrowed := False  // propose_value, line 720
       goto preparePhase  // propose_value, line 720
@@ -79,7 +79,7 @@ process Proposer as p[1..Proposers] ordered {
     if proposals = {} then None else Some(choose x in proposals where ∀ y ∈ proposals: y.number ≤ x.number)
 }
 
-/// The learners decide. That two of them have learned different values is what ignoring the promises leads to.
+/// The learners are the deciding processes. Ignoring the promises lets two of them learn different values.
 satisfies Consensus with {
   Process = Learner,
   Value = Value,
@@ -91,7 +91,7 @@ reachable BothPropose: ∀ p ∈ Proposer: p.number > 0
 reachable Learned: ∀ l ∈ Learner: l.learned ≠ None
 terminal when ∀ p ∈ Proposer: p.number = Calls
 
-/// What the sketch is meant to do: nobody is in the way, and the learners learn the value.
+/// The intended behaviour: a single proposer runs unopposed, and the learners learn its value.
 run oneProposer {
   p1.preparePhase with { reached: {a1, a2} }
   p1.acceptPhase with { reached: {a1, a2, a3} }
@@ -99,7 +99,7 @@ run oneProposer {
   expect l1.learned = Some(v1) ∧ l2.learned = Some(v1)
 }
 
-/// Both count from 0. The one who comes second has its number refused and tries the next one.
+/// Both proposers start with the same number. The second is rejected and retries with the next number.
 run sameNumberTwice {
   p1.preparePhase with { reached: {a1, a2} }
   p1.acceptPhase with { reached: {} }

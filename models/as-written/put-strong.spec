@@ -1,27 +1,27 @@
 use "../../spec/eventual.spec"
 
-/// A strongly consistent put as the document sketches it. It runs a two-phase commit that is given neither key nor value, and then
-/// stores them at home: the replicas agree to nothing, and never get the value.
+/// A strongly consistent put as written in Systems Analysis, "Distributed key-value store" (see docs/sources.md). It runs a
+/// two-phase commit that carries neither key nor value and then stores the pair locally, so the replicas never receive the value.
 ///
-/// The comments name the line of the document that a statement stands for. There is one put, at n0, and nothing fails; what an error
-/// does to this commit is in two-phase-commit-error.spec. Nothing else goes on, so each phase is one step.
+/// Line numbers refer to that article. The model has one put, at n0, and no failures (two-phase-commit-error.spec
+/// covers errors in this commit). Nothing runs concurrently, so each phase is one step.
 model PutStrongAsWritten
   cites "分布式系统深度分析", "KeyValueStore::put_strong"
 
 param Replicas = 2
-/// False: as it is written. True: the twin, whose transaction carries key and value.
+/// False: the code as written. True: the fixed version, whose transaction carries the key and the value.
 param Carries = False
 
 process Node as n[0..Replicas] ordered {
   shared hasValue: Bool = False  // new, line 297
-  shared prepared: Option<Bool> = None  // whether the transaction that it has agreed to has the value
+  shared prepared: Option<Bool> = None  // whether the prepared transaction carries the value
 }
 define replicas = Node ∖ {n0}
 
 process Caller as caller {
   task putStrong {
     step prepare {
-      // put_strong, line 313: the transaction is made of the replicas alone. The twin differs here, and nowhere else.
+      // put_strong, line 313: the transaction is built from the replica list alone. Fix: include the key and the value.
       let withValue = Carries
       for r in replicas { r.prepared := Some(withValue) }  // put_strong, line 316; prepare, lines 190 to 192
     }
@@ -33,7 +33,7 @@ process Caller as caller {
   }
 }
 
-/// Nothing is asked while the put goes on.
+/// No reads are served while the put is in progress.
 satisfies StrongConsistency with {
   Replica = Node,
   Answer = Bool,

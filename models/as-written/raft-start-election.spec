@@ -1,24 +1,24 @@
-/// An election as the document sketches it. `start_election` takes the write lock of the server's state and holds it until the
-/// function returns, also while it awaits the votes. The suspicion was that the term may have moved on by the time that they
-/// arrive. It can't: the lock keeps everybody out. But it keeps out those who ask this server for its vote as well, so two
-/// candidates wait for each other for ever.
+/// A Raft election as written in Day 49, "Consensus implementation" (see docs/sources.md). `start_election` holds the
+/// write lock on the server's state until it returns, including while it awaits the votes. The lock does prevent the
+/// term from changing before the votes arrive. However, it also blocks incoming vote requests, so two simultaneous
+/// candidates wait for each other and deadlock.
 ///
-/// `request_votes` is not shown, and leaves two things open. It may await every answer, or give up on those that do not come: then
-/// nobody waits for ever. And what it returns may be the votes of the others only, or the candidate's own as well. They are
-/// counted against the number of peers, who are the other servers. More than half of those, and the candidate, are a majority;
-/// but with the candidate among the votes two of four servers are enough, and each half elects a leader.
+/// The source omits `request_votes`, which leaves two questions open. It may await every response, or it may time out,
+/// which avoids the deadlock. Its result may or may not include the candidate's own vote. The votes are compared with the
+/// number of peers, that is, of other servers. More than half of the peers plus the candidate form a majority, but if the
+/// result includes the candidate's vote, two of four servers suffice and each half of the cluster can elect a leader.
 ///
-/// The comments name the line of the document that a statement stands for. Answering takes the peer's write lock, since a vote is
-/// written into the state that it guards. A server gives its vote as Raft's does (Ongaro & Ousterhout, USENIX ATC 2014, §5.2).
+/// Line numbers refer to that article. Responding needs the peer's write lock, because the vote is stored in the state
+/// it protects. Servers grant votes by Raft's rule (Ongaro & Ousterhout, USENIX ATC 2014, §5.2).
 model RaftStartElection
   cites "Day 49: 高级分布式系统语义分析", "RaftNode::start_election"
 
 param Servers = 3
 param MaxTerm = 2
-/// False: as it is written. True: the twin, in which the named lines let go of the lock while they wait, look at the term again
-/// afterwards, and ask for a majority of all servers.
+/// False: the code as written. True: the fixed version, which releases the lock while waiting, rechecks the term
+/// afterwards, and requires a majority of all servers.
 param LetsGo = False
-/// What `request_votes` means: whether it returns without the answers that do not come, and whether the own vote is among them.
+/// Interpretations of `request_votes`: whether it times out on missing responses, and whether it includes the candidate's vote.
 param GivesUp = False
 param CountsItself = False
 
@@ -33,16 +33,16 @@ process Server as s[1..Servers] {
   durable currentTerm: Term = 0
   durable votedFor: Option<Server> = None
   volatile role: Role = Follower
-  /// The write lock of `state`.
+  /// The write lock on `state`.
   volatile locked: Bool = False
-  /// The term of the election that goes on.
+  /// The term of the election in progress.
   volatile asking: Term = 0
   volatile answered: Set<Server> = {}
   volatile votes: Set<Server> = {}
 
   task startElection {
     step lock when ¬locked ∧ currentTerm < MaxTerm {
-      // line 1312: state.write().await, until the function returns. The twin differs here …
+      // line 1312: state.write().await, held until the function returns. Fix 1 of 3: do not hold it while waiting.
       locked := ¬LetsGo
       currentTerm += 1  // line 1313
       votedFor := Some(self)  // line 1314
@@ -54,13 +54,13 @@ process Server as s[1..Servers] {
     }
     step count when GivesUp ∨ answered = Server ∖ {self} {
       let returned = if CountsItself then votes ∪ {self} else votes  // line 1318
-      // line 1320: more than half of the peers. … and here …
+      // line 1320: more than half of the peers. Fix 2 of 3: require a majority of all servers.
       let enough = if LetsGo then isQuorum(votes ∪ {self}) else len(returned) > (Servers - 1) div 2
-      // line 1320: whatever the term is by now. … and here: three lines, and nowhere else.
+      // line 1320: the term is not rechecked. Fix 3 of 3: ignore the result if the term or role has changed.
       let counts = ¬LetsGo ∨ (currentTerm = asking ∧ role = Candidate)
       if counts { role := if enough then Leader else Follower }  // lines 1321 and 1325
       locked := False  // lines 1323 and 1326: the function returns
-      goto lock  // whoever is no leader tries again when its timeout comes
+      goto lock  // a server that lost tries again after its election timeout
     }
   }
 
@@ -70,7 +70,7 @@ process Server as s[1..Servers] {
     if granted { votedFor := Some(candidate) }
     reply Vote { term: msg.term, granted: granted }
   }
-  // The answer comes back to the call, and not to the state: no lock is in its way.
+  // A response returns to the pending call and does not touch the state, so it needs no lock.
   on Vote from voter {
     if msg.term = asking {
       insert voter into answered
@@ -79,16 +79,16 @@ process Server as s[1..Servers] {
   }
 }
 
-/// At most one leader in a term: the sketch keeps to it where the own vote is not counted, and its twin always.
+/// At most one leader per term. The original satisfies this only if the candidate's vote is excluded; the fixed version always does.
 invariant ElectionSafety cites "Day 49: 高级分布式系统语义分析", "Raft安全机制: 领导者选举": ∀ p, q ∈ Server:
   p.role = Leader ∧ q.role = Leader ∧ p.currentTerm = q.currentTerm → p = q
-/// The suspicion, which the checker does not confirm: while the votes are awaited, the term is the one they are asked for.
+/// The term cannot change while a candidate holds the lock and awaits votes.
 invariant StillInItsTerm: ∀ s ∈ Server: s.locked → s.currentTerm = s.asking
 reachable Elected: ∃ s ∈ Server: s.role = Leader
-// Who has had MaxTerm elections starts no more: that ends the model, and no server.
+// A server that has reached MaxTerm starts no more elections. This is a bound of the model, not a deadlock.
 terminal when ∃ s ∈ Server: s.currentTerm = MaxTerm
 
-/// What the sketch is meant to do: one server asks, the others are there to answer.
+/// The intended behaviour: one server requests votes, and the others are free to respond.
 run oneCandidate {
   s1.lock
   deliver RequestVote from s1 to s2; deliver RequestVote from s1 to s3
@@ -97,7 +97,7 @@ run oneCandidate {
   expect s1.role = Leader ∧ ¬s1.locked
 }
 
-/// Two are enough for the deadlock to be certain: each waits for an answer that only the other could give.
+/// Two candidates always deadlock: each waits for a response that only the other can send.
 run twoCandidates {
   s1.lock; s2.lock
   deliver RequestVote from s1 to s3; deliver RequestVote from s2 to s3
@@ -106,7 +106,7 @@ run twoCandidates {
 }
 
 check default { } expect deadlocks
-/// Nobody waits for ever. The two readings of `votes`, where half of the servers is no majority:
+/// With timeouts there is no deadlock. These checks try both interpretations of `votes` on an even number of servers.
 check othersVotes { Servers = 4, MaxTerm = 1, GivesUp = True } expect holds
 check ownVoteToo { Servers = 4, MaxTerm = 1, GivesUp = True, CountsItself = True } expect violates ElectionSafety
 check twinOfFour { Servers = 4, MaxTerm = 1, CountsItself = True, LetsGo = True } expect holds

@@ -1,29 +1,29 @@
-/// The choice of replicas as the document sketches it: "by consistent hashing", but the hash is computed and not used. All keys go to
-/// the first nodes of a hash map, and the others stay empty. A node that joins may come first in it, and is then asked for every key.
+/// Replica placement as written in Rust Analysis, "Consistency protocols" (see docs/sources.md). It claims consistent hashing but
+/// ignores the hash: all keys go to the first nodes of a hash map. A node that joins may come first and then gets every read.
 ///
-/// The comments name the line of the document that a statement stands for. The level is `Eventual`, the only one that stores
-/// anything. Calls take turns, so each is one step. A key is known by its hash, and there is one for each node.
+/// Line numbers refer to that article. The consistency level is `Eventual`, the only one that stores anything. Calls do
+/// not overlap, so each is one step. A key is identified by its hash, and there are as many keys as nodes.
 model ReplicaNodesAsWritten
   cites "Rust分布式系统深度分析 2025版", "DistributedKVStore::get_replica_nodes"
 
 param Nodes = 3
 param ReplicationFactor = 2
-/// False: as it is written. True: the twin, in which a key's replicas begin at its hash. It moves no data either: nobody joins it.
+/// False: the code as written. True: the fixed version, which places a key by its hash. It does not rebalance, so no node may join.
 param UsesHash = False
-/// How many of the nodes are added later.
+/// The number of nodes that join later.
 param Late = 0
 
 type Key = 0..Nodes-1
 
-state nodes: Seq<Node, Nodes> = [Node[i] for i in 1..Nodes-Late]  // get_replica_nodes, line 292: the order of the map
-state written: Set<Key> = {}  // ours
-state missed: Bool = False  // whether the last get has found nothing
+state nodes: Seq<Node, Nodes> = [Node[i] for i in 1..Nodes-Late]  // get_replica_nodes, line 292: the map's iteration order
+state written: Set<Key> = {}  // model only
+state missed: Bool = False  // whether the last get found nothing
 
 process Node as n[1..Nodes] ordered {
   shared data: Set<Key> = {}  // add_node, line 115
 }
 
-// get_replica_nodes, line 291: nothing reads `hash`. The twin differs here, and nowhere else.
+// get_replica_nodes, line 291: `hash` is never read. Fix: start at the key's hash.
 define skipped(key: Key) = if UsesHash then key else 0
 // get_replica_nodes, line 295: truncate.
 define replicas(key: Key) = (nodes[skipped(key)+1..Nodes] + nodes[1..skipped(key)])[1..ReplicationFactor]
@@ -37,9 +37,9 @@ action put(key in Key ∖ written) {
 }
 action get(key in written) { missed := key ∉ head(replicas(key)).data }  // eventual_get, lines 207 to 211, and 342
 
-/// Keys of all hashes leave no node empty.
+/// Once a key with every hash has been written, no node is empty.
 invariant Spread cites "Rust分布式系统深度分析 2025版", "get_replica_nodes": written = Key → ∀ p ∈ nodes: p.data ≠ {}
-/// A key that has reached all its replicas is found.
+/// A get finds any key that has reached all of its replicas.
 invariant Found cites "Rust分布式系统深度分析 2025版", "get_replica_nodes": ¬missed
 
 check default { } expect violates Spread

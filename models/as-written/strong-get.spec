@@ -1,27 +1,27 @@
-/// A strongly consistent get as the document sketches it: it asks all nodes, and fails if their values differ. They do whenever a put
-/// is half way through replacing a value. And since preparing locks nothing (line 346), one put can overtake another: then every
-/// get fails until the key is written again.
+/// A strongly consistent get as written in Rust Analysis, "Consistency protocols" (see docs/sources.md). It queries all
+/// nodes and fails if their values differ, which happens whenever a put is partway through replacing a value. Preparing
+/// takes no lock (line 346), so one put can also overtake another. Every get then fails until the key is written again.
 ///
-/// The comments name the line of the document that a statement stands for. `commit_node` is empty (line 349), so that to the letter
-/// no get finds anything; here it stores the value. There is one key, which each client puts once. Each visit of a node by a put is a
-/// step; nothing comes between the visits of a get.
+/// Line numbers refer to that article. `commit_node` is an empty stub (line 349), so taken literally no get would find
+/// anything; the model makes it store the value. There is one key, which each client writes once. A put takes one step
+/// per node, and a get queries all nodes in one atomic step.
 model StrongGetAsWritten
   cites "Rust分布式系统深度分析 2025版", "DistributedKVStore::strong_get, strong_put"
 
 param Nodes = 2
-/// False: as it is written. True: the twin, in which a prepared key is locked until the put is through.
+/// False: the code as written. True: the fixed version, which locks a prepared key until the put completes.
 param Locks = False
 
-state failed: Bool = False  // what the last get has said
+state failed: Bool = False  // whether the last get failed
 
 process Node as n[1..Nodes] ordered {
-  shared data: Option<Client> = None  // add_node, line 115: a value is known by who has put it
+  shared data: Option<Client> = None  // add_node, line 115: a value is identified by the client that wrote it
 }
 
 define underWay = ∃ c ∈ Client: c at commit
-// prepare_node, line 346: Ok(true). The twin differs here, and nowhere else.
+// prepare_node, line 346: always Ok(true). Fix: wait while another put holds the key.
 define isFree = ¬(Locks ∧ underWay)
-// strong_get, lines 163 to 172: a node without the key is passed over.
+// strong_get, lines 163 to 172: nodes without the key are skipped.
 define differ = len({ p.data for p in Node where p.data ≠ None }) > 1
 
 process Client as c[1..2] {
@@ -39,9 +39,9 @@ process Client as c[1..2] {
 
 action get when isFree { failed := differ }  // strong_get, lines 170 to 175
 
-/// Where no node fails, no get does.
+/// A get never fails unless a node fails.
 invariant GetSucceeds cites "Rust分布式系统深度分析 2025版", "一致性协议 · 定义与内涵": ¬failed
-/// At least none would while nobody writes.
+/// A weaker requirement: the nodes agree whenever no put is in progress.
 invariant AlikeAtRest cites "Rust分布式系统深度分析 2025版", "一致性协议 · 定义与内涵": ¬underWay → ¬differ
 reachable BothPut: ∀ c ∈ Client: c at done
 

@@ -1,18 +1,18 @@
 use "../../spec/transactions.spec"
 
-/// The key-value store's two-phase commit as the document sketches it: the coordinator commits as soon as more than half of
-/// the replicas are prepared, and then makes all of them commit, those that refused as well. A transaction that one of them
-/// has aborted is committed at another.
+/// The key-value store's two-phase commit as written in Rust Analysis, "Consistency protocols" (see docs/sources.md).
+/// The coordinator commits if more than half of the replicas are prepared, and then sends the commit to all of them,
+/// including those that refused. A transaction can therefore be aborted on one replica and committed on another.
 ///
-/// The comments name the function of the sketch and the line of the document that a statement stands for. Each `.await` of
-/// the sketch ends a step. A call that fails (`?`) ends the whole function: the task then just stands still, which every
-/// behaviour may do. What `prepare_node` answers is the replica's own choice, since the sketch leaves it open (line 345).
+/// Comments give the function and the line in that article for each statement. Each `.await` ends a step. A failed call
+/// (`?`) ends the whole function; this needs no step of its own, because any behaviour may stop at any point. The
+/// source leaves `prepare_node` as a stub (line 345), so each replica chooses its vote nondeterministically.
 model TwoPhaseCommitMajority
   cites "Rust分布式系统深度分析 2025版", "prepare_phase"
   cites "Rust分布式系统深度分析 2025版", "strong_put, commit_phase, abort_phase"
 
 param Replicas = 3
-/// False: as it is written. True: the twin, in which the named line asks for all replicas instead of a majority.
+/// False: the code as written. True: the fixed version, which requires all replicas instead of a majority.
 param Unanimous = False
 
 type Vote = Working | Prepared | Committed | Aborted
@@ -23,10 +23,10 @@ message Refuse from Replica to Coordinator
 message Commit from Coordinator to Replica
 message Abort from Coordinator to Replica
 message Done from Replica to Coordinator
-network unordered capacity 1 overflow block  // one call at a time: the coordinator awaits each answer
+network unordered capacity 1 overflow block  // one call at a time: the coordinator awaits each response
 
 process Coordinator as coordinator {
-  volatile node: 1..Replicas = 1  // the loops' variable
+  volatile node: 1..Replicas = 1  // the loop variable
   volatile preparedCount: 0..Replicas = 0
   volatile answered: Bool = False
 
@@ -53,10 +53,10 @@ process Coordinator as coordinator {
   }
 
   procedure callPrepare() { send Prepare to Replica[node] }  // prepare_phase, line 264: prepare_node(…).await
-  procedure callCommit() { send Commit to Replica[node] }  // commit_phase, line 276: whatever it answered before
+  procedure callCommit() { send Commit to Replica[node] }  // commit_phase, line 276: regardless of the replica's vote
   procedure callAbort() { send Abort to Replica[node] }  // abort_phase, line 284
 
-  // prepare_phase, line 270: prepared_count > nodes.len() / 2. The twin differs here and nowhere else.
+  // prepare_phase, line 270: prepared_count > nodes.len() / 2. Fix: require all replicas.
   define enough = if Unanimous then preparedCount = Replicas else preparedCount > Replicas div 2
 
   on Yes {
@@ -70,13 +70,13 @@ process Coordinator as coordinator {
 process Replica as r[1..Replicas] ordered {
   durable vote: Vote = Working
 
-  on Prepare { vote := Prepared; reply Yes }  // prepare_node, line 345: it can, …
-  on Prepare { vote := Aborted; reply Refuse }  // … or it can't, and gives the transaction up
+  on Prepare { vote := Prepared; reply Yes }  // prepare_node, line 345: the replica votes yes
+  on Prepare { vote := Aborted; reply Refuse }  // or it refuses and aborts the transaction locally
   on Commit { vote := Committed; reply Done }  // commit_node, line 349
   on Abort { vote := Aborted; reply Done }  // abort_node, line 353
 }
 
-/// What the majority breaks: no replica commits what another has aborted. The theory's Atomicity says the same.
+/// No replica commits a transaction that another has aborted (the theory's Atomicity). The majority rule violates this.
 invariant Agreement cites "Rust分布式系统深度分析 2025版", "prepare_phase": ∀ p, q ∈ Replica:
   ¬(p.vote = Committed ∧ q.vote = Aborted)
 
@@ -90,7 +90,7 @@ reachable Commits: ∀ r ∈ Replica: r.vote = Committed
 reachable Aborts: ∀ r ∈ Replica: r.vote = Aborted
 terminal when coordinator at done
 
-/// What the sketch is meant to do: everybody is prepared, and everybody commits.
+/// The intended behaviour: all replicas prepare and commit.
 run everybodyIsPrepared {
   coordinator.start
   deliver Prepare from coordinator to r1; deliver Yes from r1 to coordinator; coordinator.prepare
@@ -102,7 +102,7 @@ run everybodyIsPrepared {
   expect ∀ r ∈ Replica: r.vote = Committed
 }
 
-/// Nobody is prepared: both the sketch and its twin abort.
+/// No replica is prepared, so both the original and the fixed version abort.
 run everybodyRefuses {
   coordinator.start
   deliver Prepare from coordinator to r1; deliver Refuse from r1 to coordinator; coordinator.prepare

@@ -1,5 +1,5 @@
-/// Non-blocking atomic commitment (Babaoğlu and Toueg): participants forward a decision to each other before they decide.
-/// Written after ACP_NB.tla and ACP_SB.tla, which it extends; state for state and step for step.
+/// Non-blocking atomic commitment (Babaoğlu and Toueg): participants forward a decision to each other before they
+/// decide. Translated from ACP_NB.tla and its base module ACP_SB.tla, with the same states and transitions.
 model ACP_NB
   cites "ACP_NB.tla, ACP_SB.tla", "tlaplus/Examples, specifications/acp"
   cites "Babaoğlu & Toueg, Non-Blocking Atomic Commitment, 1993"
@@ -7,14 +7,14 @@ model ACP_NB
 // participants = {p0, p1}
 param Participants = 2
 
-// The constants of the module are cases of types here, and its TypeInvNB is these types.
+// The module's constants become cases of these types, which also replace TypeInvNB.
 type Vote = Yes | No
-type Ballot = Waiting | Voted(vote: Vote)  // what the coordinator knows of a participant's vote
+type Ballot = Waiting | Voted(vote: Vote)  // the coordinator's record of a participant's vote
 type Decision = Undecided | Commit | Abort
-type Relay = NotSent | Commit | Abort  // what was sent to a participant
+type Relay = NotSent | Commit | Abort  // the decision sent to a participant, if any
 
-// coordinator, a record with the fields below. The module has no messages: each side reads what the other has written,
-// and dying is a step like any other. Therefore the fields are `shared`, and no `fault` is declared.
+// coordinator, a record with the fields below. The module has no messages: each side reads the other's variables, and
+// a crash is an ordinary step. The fields are therefore `shared`, and the model declares no `fault`.
 process Coordinator as coordinator {
   shared requested: Set<Participant> = {}  // request[i]
   shared ballots: Map<Participant, Ballot> = { p: Waiting for p in Participant }  // vote[i]
@@ -43,8 +43,8 @@ process Coordinator as coordinator {
     decision := Commit
   }
 
-  // makeDecision, second disjunct: \E j \in participants : coordinator.vote[j] = no. TLC makes a step for each witness of
-  // an existential quantifier, also where the steps do not differ; a parameter does the same.
+  // makeDecision, second disjunct: \E j \in participants : coordinator.vote[j] = no. TLC generates a step for each
+  // witness of an existential quantifier, even if the steps are identical. An action parameter has the same effect.
   action decideAbort(j in Participant)
       when alive ∧ decision = Undecided ∧ (∀ k ∈ Participant: ballots[k] ≠ Waiting) ∧ ballots[j] = Voted(No) {
     decision := Abort
@@ -56,8 +56,8 @@ process Coordinator as coordinator {
   }
 }
 
-// participant[i]. Next says \E i, j \in participants : parDie(i) \/ parProgNB(i, j): also the steps that do not mention
-// j are made once for each j, and TLC counts them so. Hence the parameter j of every action here.
+// participant[i]. Next is \E i, j \in participants : parDie(i) \/ parProgNB(i, j), so TLC generates and counts each
+// step once per j, even if it does not use j. Every action here takes a parameter j to match.
 process Participant as p[0..Participants-1] {
   shared vote: Vote in {Yes, No}
   shared alive: Bool = True
@@ -72,7 +72,7 @@ process Participant as p[0..Participants-1] {
   // abortOnVote(i)
   action abortOnVote(j in Participant) when alive ∧ decision = Undecided ∧ voteSent ∧ vote = No { decision := Abort }
 
-  // abortOnTimeoutRequest(i): the coordinator died before it asked
+  // abortOnTimeoutRequest(i): the coordinator died before requesting this vote
   action abortUnasked(j in Participant)
       when alive ∧ decision = Undecided ∧ ¬coordinator.alive ∧ self ∉ coordinator.requested {
     decision := Abort
@@ -89,7 +89,7 @@ process Participant as p[0..Participants-1] {
     forwarded[self] := j.forwarded[self]
   }
 
-  // abortOnTimeout(i): nobody who lives can still learn a decision
+  // abortOnTimeout(i): no live participant can still learn a decision
   action abortOnTimeout(j in Participant)
       when ∧ alive
            ∧ decision = Undecided
@@ -104,7 +104,7 @@ process Participant as p[0..Participants-1] {
     forwarded[self] := coordinator.relays[self]
   }
 
-  // decideNB(i): everybody has been told
+  // decideNB(i): the decision has been forwarded to every participant
   action decide(j in Participant) when alive ∧ (∀ k ∈ Participant: forwarded[k] ≠ NotSent) {
     decision := if forwarded[self] = Commit then Commit else Abort
   }
@@ -116,24 +116,24 @@ action coordinatorDies when coordinator.alive {
   coordinator.faulty := True
 }
 
-// parDie(i), also once for each j
+// parDie(i), also generated once per j
 action participantDies(i in Participant, j in Participant) when i.alive {
   i.alive := False
   i.faulty := True
 }
 
-// fairnessNB: the programs of every participant and of the coordinator go on. Dying is no part of them, and stands outside
-// of the processes for this reason.
+// fairnessNB: weak fairness for the program of each participant and of the coordinator. The crash actions are declared
+// outside the processes so that fairness does not apply to them.
 fair weak Participant, Coordinator
 
-// AC1: those that decide, decide the same
+// AC1: all participants that decide reach the same decision
 invariant AC1: ∀ i, j ∈ Participant: i.decision ≠ Commit ∨ j.decision ≠ Abort
-// AC2: committing needs every vote
+// AC2: a commit requires that every participant voted yes
 invariant AC2: (∃ i ∈ Participant: i.decision = Commit) → ∀ j ∈ Participant: j.vote = Yes
-// AC3_1: aborting needs a reason
+// AC3_1: an abort requires a no vote or a failure
 invariant AC3_1:
   (∃ i ∈ Participant: i.decision = Abort) → (∃ j ∈ Participant: j.vote = No ∨ j.faulty) ∨ coordinator.faulty
-// AC4_alt: who has decided does not change its mind
+// AC4_alt: a decision is irreversible
 step invariant AC4: ∀ i ∈ Participant: old(i.decision) ≠ Undecided → i.decision = old(i.decision)
 
 // AC3_2 and AC5: liveness

@@ -1,5 +1,5 @@
-/// What termination detection is, when messages take time. Written after AsyncTerminationDetection.tla; state for state and
-/// step for step, with the state constraint of its configuration.
+/// The abstract specification of termination detection with asynchronous messages. Translated from
+/// AsyncTerminationDetection.tla, with the same states and transitions under the state constraint of its configuration.
 model AsyncTerminationDetection
   cites "AsyncTerminationDetection.tla", "tlaplus/Examples, specifications/ewd998"
 
@@ -8,21 +8,21 @@ param N = 4
 param MostPending = 3
 assume N > 0
 
-// The module's TypeOK is these types. One more than the constraint allows: what lies outside it is looked at, not explored.
+// Replaces TypeOK. The range exceeds the constraint by one, because states just outside it are generated but not explored.
 type Count = 0..MostPending+1
 
 process Node as n[1..N] {
   shared active: Bool in {False, True}
   shared pending: Count = 0
 
-  // Terminate(i): detecting it at once is possible, but not necessary; the set has one or two values
+  // Terminate(i): termination may or may not be detected in the same step, so the set has one or two values
   action terminate when active {
     active := False
     pick detection in {detected, terminated}
     detected := detection
   }
 
-  // SendMsg(i, j), also to itself
+  // SendMsg(i, j), where j may equal i
   action sendMessage(j in Node) when active { j.pending += 1 }
 
   // RcvMsg(i)
@@ -32,8 +32,8 @@ process Node as n[1..N] {
   }
 }
 
-// terminationDetected \in {FALSE, terminated}. State of the model starts before the fields of processes, and so cannot start
-// with what depends on them; `initially` keeps of all initial states the ones that the module has.
+// terminationDetected \in {FALSE, terminated}. Global state is initialized before process fields and cannot depend on
+// them, so `initially` filters the initial states down to those of the module.
 state detected: Bool in {False, True}
 initially detected → terminated
 

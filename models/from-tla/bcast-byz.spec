@@ -1,8 +1,8 @@
-/// One round of reliable broadcast with byzantine processes (Srikanth and Toueg): whoever has heard enough echoes, echoes,
-/// and whoever has heard more, accepts. Written after bcastByz.tla; state for state and step for step.
+/// One round of reliable broadcast with Byzantine processes (Srikanth and Toueg): a process echoes after N - 2T echoes
+/// and accepts after N - T. Translated from bcastByz.tla, with the same states and transitions.
 ///
-/// The language has byzantine processes of its own; this model does as the module does, and keeps who is faulty in
-/// variables.
+/// Lockstep has built-in Byzantine faults, but this model follows the
+/// module and keeps the set of faulty processes in ordinary variables.
 model bcastByz
   cites "bcastByz.tla", "tlaplus/Examples, specifications/bcastByz"
   cites "Srikanth & Toueg, Distributed Computing 2(2), 1987", "Fig. 7"
@@ -13,27 +13,27 @@ param T = 1
 param F = 1
 assume N > 3 * T ∧ T ≥ F ∧ F ≥ 0
 
-// SpecNoBcast is Spec with InitNoBcast for Init: nobody has received INIT
+// False gives SpecNoBcast, which starts from InitNoBcast: no process has received INIT
 param Broadcast = True
 
-// V0: has not received INIT; V1: has received it; SE: has sent its echo; AC: has accepted. The module's TypeOK is these types.
+// V0: INIT not received; V1: INIT received; SE: echo sent; AC: accepted. These types replace TypeOK.
 type Place = V0 | V1 | SE | AC
 
-// Corr: any N - F of the processes, and Faulty the others. Neither ever changes.
+// Corr is any N - F of the processes, and Faulty is the rest. Both are constant.
 state honest: Set<Process> in { S for S in subsets(Process) where len(S) = N - F }
 state faulty: Set<Process> = Process ∖ honest
 
-// `sent`: the correct processes whose echo was sent. The module has pairs <<p, "ECHO">>, but "ECHO" is the only message:
-// the sender says it all. An echo may come from a faulty process at any time, so ByzMsgs is `faulty`.
+// `sent`: the correct processes that have sent their echo. The module stores pairs <<p, "ECHO">>, but "ECHO" is the
+// only message, so the sender is enough. A faulty process may echo at any time, so ByzMsgs is simply `faulty`.
 state echoed: Set<Process> = {}
 
 process Process as p[1..N] {
   shared place: Place in if Broadcast then {V0, V1} else {V0}  // pc
   shared received: Set<Process> = {}  // rcvd
 
-  // Step(self) receives any set of echoes, ReceiveFromAnySender(self), and then does one of four things; `\E newMessages`
-  // is a `pick`, and each of the four an action. In the module a disjunct may speak about rcvd' before it is chosen; here
-  // `require` after the assignment says the same: the branch is a step only if it holds.
+  // Step(self) receives any set of echoes (ReceiveFromAnySender) and then takes one of four branches. `\E newMessages`
+  // becomes a `pick`, and each branch becomes an action. In TLA+ a disjunct may constrain rcvd' before it is chosen.
+  // Here a `require` after the assignment does the same: the step exists only if the condition holds.
 
   // UponV1(self)
   action echo when self ∈ honest ∧ place = V1 {
@@ -70,18 +70,18 @@ process Process as p[1..N] {
   }
 }
 
-// UNCHANGED vars, the last disjunct of Next: every state has a step to itself, which TLC counts, and none is a deadlock
+// UNCHANGED vars, the last disjunct of Next. TLC counts this self-loop, and it means that no state is a deadlock.
 action stutter { }
 
-// FCConstraints, what is not said by the types
+// The parts of FCConstraints that the types do not already enforce
 invariant Faults:
   ∧ honest ∪ faulty = Process
   ∧ faulty = Process ∖ honest
   ∧ len(honest) ≥ N - T
   ∧ len(faulty) ≤ T
 
-// Unforg: where nobody has received INIT, no correct process accepts. CorrLtl and RelayLtl are left out: they hold under
-// fairness of steps that receive from correct senders only, which are not actions of their own.
+// Unforg: if no process received INIT, no correct process accepts. CorrLtl and RelayLtl are omitted, because they need
+// fairness for steps that receive only from correct senders, and those are not separate actions.
 invariant Unforgeability: Broadcast ∨ ∀ p ∈ honest: p.place ≠ AC
 
 check default { } expect holds, states 14424, transitions 227344

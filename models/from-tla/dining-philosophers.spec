@@ -1,5 +1,5 @@
-/// The dining philosophers of Chandy and Misra, who clean a dirty fork and hand it on. Written after the PlusCal algorithm
-/// in DiningPhilosophers.tla; label for label and step for step.
+/// Chandy and Misra's dining philosophers, who clean a dirty fork and pass it to their neighbour. Translated from the
+/// PlusCal algorithm in DiningPhilosophers.tla, with one step per label and the same transitions.
 model DiningPhilosophers
   cites "DiningPhilosophers.tla", "tlaplus/Examples, specifications/DiningPhilosophers"
 
@@ -7,14 +7,14 @@ model DiningPhilosophers
 param NP = 5
 assume NP > 0
 
-// The module's TypeOK is these types.
+// These types replace TypeOK.
 type Seat = 1..NP
 type Fork = { holder: Philosopher, clean: Bool }
 
-// forks = [fork \in 1..NP |-> …]: the lower neighbour holds each fork, and all are dirty
+// forks = [fork \in 1..NP |-> …]: each fork starts dirty, held by the lower-numbered neighbour
 state forks: Map<Seat, Fork> = { f: { holder: Philosopher[if f = 2 then 1 else f], clean: False } for f in Seat }
 
-// fair process Philosopher \in 1..NP. Neighbours are counted: `ordered`.
+// fair process Philosopher \in 1..NP. It is `ordered` because neighbours are found by index.
 process Philosopher as p[1..NP] ordered {
   shared hungry: Bool = True
 
@@ -23,11 +23,11 @@ process Philosopher as p[1..NP] ordered {
   define holdsBoth = forks[left].holder = self ∧ forks[right].holder = self
   define canEat = holdsBoth ∧ forks[left].clean ∧ forks[right].clean
 
-  // A PlusCal process is a task, a label is a step, and pc[self] is a hidden variable that `at` reads.
+  // A PlusCal process becomes a task and a label becomes a step. pc[self] is a hidden variable, read with `at`.
   task body {
     step loop {
-      // PlusCal translates the operator CanEat to one over forks, not forks': it sees the forks as they were before this
-      // step. So does this `let`.
+      // The PlusCal translation evaluates CanEat on forks, not forks', so it
+      // sees the forks as they were before this step. This `let` does the same.
       let ready = canEat
       if forks[left].holder = self ∧ ¬forks[left].clean {
         forks[left] := { holder: Philosopher[if left = 1 then NP else left - 1], clean: True }

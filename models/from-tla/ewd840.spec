@@ -1,5 +1,5 @@
-/// Termination detection on a ring (Dijkstra, Feijen and van Gasteren): a token goes round and asks whether every node is
-/// passive. Written after EWD840.tla; state for state.
+/// Termination detection on a ring (Dijkstra, Feijen and van Gasteren): a token circulates to check that every node is
+/// passive. Translated from EWD840.tla, with the same states.
 model EWD840
   cites "EWD840.tla", "tlaplus/Examples, specifications/ewd840"
   cites "Dijkstra, Feijen & van Gasteren, EWD 840"
@@ -8,11 +8,11 @@ model EWD840
 param N = 3
 assume N > 0
 
-// The module's TypeOK is these types.
+// These types replace TypeOK.
 type Color = White | Black
 
-// Nodes are numbered: the token goes down, and a message that goes up makes its sender black. So their kind is `ordered`,
-// and there is no symmetry to use. `in` gives a variable several initial values: active \in [Node -> BOOLEAN].
+// The token moves to lower indices, and a message to a higher index turns its sender black, so nodes are `ordered` and
+// have no symmetry. `in` gives a variable several initial values: active \in [Node -> BOOLEAN].
 process Node as n[0..N-1] ordered {
   shared active: Bool in {False, True}
   shared color: Color in {White, Black}
@@ -20,23 +20,23 @@ process Node as n[0..N-1] ordered {
 state token: Node in Node  // tpos
 state tokenColor: Color = Black  // tcolor
 
-// InitiateProbe. TLC makes one step for each disjunct of a guard that is true, also where they lead to the same state;
-// here an action's guard is true or false, and true is one step. Therefore the transitions are 1817 and not TLC's 2001.
-// The test splits these two guards into one step per disjunct, and then gets 2001.
+// InitiateProbe. TLC generates a step for each true disjunct of a guard, even if they lead to the same state, whereas
+// Lockstep generates one step per enabled action. This model therefore has 1817 transitions to TLC's 2001. The test
+// suite splits this guard and the next into one action per disjunct, and then gets 2001.
 action initiateProbe when token = n0 ∧ (tokenColor = Black ∨ n0.color = Black) {
   token := Node[N - 1]
   tokenColor := White
   n0.color := White
 }
 
-// PassToken(i), \E i \in Node \ {0}. In the order of the module: i's color is read before it becomes white.
+// PassToken(i), \E i \in Node \ {0}. As in the module, the colour of i is read before it is reset to white.
 action passToken(i in Node) when i ≠ n0 ∧ token = i ∧ (¬i.active ∨ i.color = Black ∨ tokenColor = Black) {
   token := Node[index(i) - 1]
   if i.color = Black { tokenColor := Black }
   i.color := White
 }
 
-// SendMsg(i): \E j \in Node \ {i} is a second parameter
+// SendMsg(i): \E j \in Node \ {i} becomes a second parameter
 action sendMessage(i in Node, j in Node) when i.active ∧ j ≠ i {
   j.active := True
   if index(j) > index(i) { i.color := Black }
@@ -65,6 +65,6 @@ property Liveness: terminated ⇝ detected
 // CHECK_DEADLOCK FALSE
 terminal when True
 
-// The module's non-properties TokenAlwaysBlack and FalseLiveness are left out: its configuration does not check them.
+// The module's non-properties TokenAlwaysBlack and FalseLiveness are omitted, because its configuration does not check them.
 check default { } expect holds, states 302, transitions 1817
 check four { N = 4 } expect holds, states 1566

@@ -1,5 +1,5 @@
-/// Termination detection with messages on their way (Safra): the token counts them. Written after EWD998.tla with the
-/// configuration EWD998Small.cfg; state for state, with the constraint of its configuration.
+/// Safra's termination detection, in which the token counts the messages in flight. Translated from EWD998.tla with the
+/// configuration EWD998Small.cfg, with the same states under its state constraint.
 model EWD998Small
   cites "EWD998.tla", "tlaplus/Examples, specifications/ewd998"
   cites "Dijkstra, EWD 998"
@@ -8,7 +8,7 @@ model EWD998Small
 param N = 3
 assume N > 0
 
-// The module's TypeOK has all integers; these intervals hold everything that a step from inside the constraint can reach.
+// TypeOK allows all integers. These ranges cover every state that is one step from a state within the constraint.
 type Color = White | Black
 type Pending = 0..4
 type Counter = -3*N..4
@@ -18,12 +18,12 @@ type Token = { at_: Node, sum: Sum, color: Color }
 process Node as n[0..N-1] ordered {
   shared active: Bool in {False, True}
   shared color: Color in {White, Black}
-  shared counter: Counter = 0  // messages sent less messages received
-  shared pending: Pending = 0  // messages on their way to this node
+  shared counter: Counter = 0  // messages sent minus messages received
+  shared pending: Pending = 0  // messages in flight to this node
 }
 state token: Token in { { at_: n, sum: 0, color: Black } for n in Node }
 
-// InitiateProbe: TLC makes a step for each of the three disjuncts that is true, here they are one guard
+// InitiateProbe: TLC generates a step for each true disjunct, whereas here the three form a single guard
 action initiateProbe when token.at_ = n0 ∧ (token.color = Black ∨ n0.color = Black ∨ n0.counter + token.sum > 0) {
   token := { at_: Node[N - 1], sum: 0, color: White }
   n0.color := White
@@ -39,7 +39,7 @@ action passToken(i in Node) when i ≠ n0 ∧ ¬i.active ∧ token.at_ = i {
   i.color := White
 }
 
-// SendMsg(i): \E j \in Node \ {i} is a second parameter
+// SendMsg(i): \E j \in Node \ {i} becomes a second parameter
 action sendMessage(i in Node, j in Node) when i.active ∧ j ≠ i {
   i.counter += 1
   j.pending += 1
@@ -82,5 +82,5 @@ property Liveness: terminated ⇝ detected
 terminal when True
 
 check default { N = 2 } expect holds, states 6876
-// The published configuration. TLC makes 11238019 transitions, because of the disjuncts of InitiateProbe.
+// The published configuration. TLC generates 11238019 transitions because of the disjuncts in InitiateProbe.
 check deep { } expect holds, states 1520618, transitions 10507635

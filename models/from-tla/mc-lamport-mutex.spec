@@ -1,5 +1,5 @@
-/// Lamport's mutual exclusion by logical clocks. Written after LamportMutex.tla with the configuration MCLamportMutex.cfg;
-/// state for state and step for step, with the constraint of its configuration.
+/// Lamport's mutual exclusion algorithm with logical clocks. Translated from LamportMutex.tla with the configuration
+/// MCLamportMutex.cfg, with the same states and transitions under its state constraint.
 model MCLamportMutex
   cites "LamportMutex.tla, MCLamportMutex.tla", "tlaplus/Examples, specifications/lamport_mutex"
   cites "Lamport, CACM 21(7), 1978"
@@ -8,19 +8,19 @@ model MCLamportMutex
 param N = 3
 param MaxClock = 6
 
-// The module's TypeOK is these types. A clock may be one larger than the constraint allows: such a state is looked at, not
-// explored. 0 in a table of requests is "none".
+// These types replace TypeOK. A clock may exceed the constraint by one, because such states are generated but not
+// explored. In the request table, 0 means no request.
 type Clock = 1..MaxClock+1
 type Entry = 0..MaxClock+1
 
-// network[p][q], a queue from p to q, is the network. Its capacity is the module's invariant BoundedNetwork: a fourth
-// message in one channel would be an error.
+// network[p][q], a queue from p to q, becomes a FIFO network. Its capacity replaces the invariant BoundedNetwork: a
+// fourth message in one channel would be reported as an error.
 message Request { clock: Clock } from Process to Process
 message Acknowledge from Process to Process
 message Release from Process to Process
 network fifo capacity 3 each
 
-// Ties are broken by number: `ordered`.
+// Processes are `ordered` because ties are broken by index.
 process Process as p[1..N] ordered {
   durable clock: Clock = 1
   durable requests: Map<Process, Entry> = { q: 0 for q in Process }  // req[p]
@@ -40,7 +40,7 @@ process Process as p[1..N] ordered {
     broadcast Request { clock }
   }
 
-  // Enter(p): no guard against entering twice
+  // Enter(p): as in the module, it stays enabled inside the critical section
   action enter when acknowledged = Process ∧ (∀ q ∈ Process ∖ {self}: beats(q)) { critical := True }
 
   // Exit(p)

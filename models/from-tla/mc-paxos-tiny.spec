@@ -1,5 +1,5 @@
-/// Single-decree Paxos, with the messages that were sent as its only memory of the leaders. Written after Paxos.tla with the
-/// configuration MCPaxosTiny.cfg; state for state.
+/// Single-decree Paxos, in which leaders have no state apart from the messages they have sent. Translated from
+/// Paxos.tla with the configuration MCPaxosTiny.cfg, with the same states.
 model MCPaxosTiny
   cites "Paxos.tla, MCPaxos.tla", "tlaplus/Examples, specifications/PaxosHowToWinATuringAward"
   cites "Lamport, The Part-Time Parliament, TOCS 1998"
@@ -12,10 +12,10 @@ type Value = symmetric v[1..Values]
 type Quorum = Set<Acceptor>
 define quorums = { Q for Q in subsets(Acceptor) where len(Q) = 2 }
 
-// A vote is a ballot and a value; <<-1, None>> is None here. The module's TypeOK is these types.
+// A vote is a ballot and a value, and <<-1, None>> becomes None. These types replace TypeOK.
 type Vote = { ballot: Ballot, value: Value }
 
-// msgs, one set for each type of message, which nothing is removed from
+// msgs, split into one set per message type. Messages are never removed.
 state prepares: Set<Ballot> = {}  // 1a
 state promises: Set<Promise> = {}  // 1b
 state accepts: Set<Vote> = {}  // 2a
@@ -29,7 +29,7 @@ process Acceptor as a[1..3] {
   define below(b: Ballot) = match promised { None: True, Some(p): p < b }
   define atMost(b: Ballot) = match promised { None: True, Some(p): p ≤ b }
 
-  // Phase1b(a): \E m \in msgs is a parameter
+  // Phase1b(a): \E m \in msgs becomes a parameter
   action promise(b in prepares) when below(b) {
     promised := Some(b)
     insert { acceptor: self, ballot: b, last: last } into promises
@@ -43,11 +43,11 @@ process Acceptor as a[1..3] {
   }
 }
 
-// Phase1a(b): no guard, so that it also does nothing, again and again
+// Phase1a(b): it has no guard, so repeating it is a self-loop
 action prepare(b in Ballot) { insert b into prepares }
 
-// Phase2a(b, v). TLC makes a step for each quorum and each witness of the existential quantifiers in this guard, here it
-// is one step: 23563 generated states there, 22995 transitions here.
+// Phase2a(b, v). TLC generates a step for each quorum and each witness of the existential quantifiers in this guard,
+// whereas Lockstep generates one. TLC reports 23563 generated states, and this model has 22995 transitions.
 action propose(b in Ballot, v in Value) when (∀ m ∈ accepts: m.ballot ≠ b) ∧ (∃ Q ∈ quorums: shows(Q, b, v)) {
   insert { ballot: b, value: v } into accepts
 }
@@ -67,7 +67,7 @@ invariant ProposalsSafe: ∀ m ∈ accepts:
 invariant VotesProposed: ∀ a ∈ Acceptor: ∀ m ∈ votes[a]:
   m ∈ accepts ∧ match a.last { None: False, Some(n): n.ballot ≥ m.ballot }
 
-// V!ShowsSafeAt(Q, b, v) of Voting.tla; the ballot -1 is the second line
+// V!ShowsSafeAt(Q, b, v) from Voting.tla. The first disjunct is the case of ballot -1.
 define safe(Q: Quorum, b: Ballot, v: Value) =
   (∀ a ∈ Q: ¬a.below(b))
   ∧ (∨ (∀ d ∈ Ballot, a ∈ Q: d < b → ∀ m ∈ votes[a]: m.ballot ≠ d)

@@ -1,5 +1,5 @@
-/// Voting: acceptors vote in numbered ballots so that only one value can ever be chosen, without saying how they know of
-/// each other. Written after Voting.tla with the configuration MCVoting.cfg; state for state.
+/// The abstract voting algorithm: acceptors read each other's state and vote in numbered ballots so that at most one
+/// value is chosen. Translated from Voting.tla with the configuration MCVoting.cfg, with the same states.
 model MCVoting
   cites "Voting.tla, MCVoting.tla", "tlaplus/Examples, specifications/PaxosHowToWinATuringAward"
 
@@ -12,7 +12,7 @@ type Quorum = Set<Acceptor>
 type Vote = { ballot: Ballot, value: Value }
 define quorums = { Q for Q in subsets(Acceptor) where len(Q) = 2 }
 
-// The module's TypeOK is these types; the ballot -1 is None.
+// These types replace TypeOK. Ballot -1 becomes None.
 process Acceptor as a[1..3] {
   shared votes: Set<Vote> = {}
   shared promised: Option<Ballot> = None  // maxBal
@@ -26,8 +26,8 @@ process Acceptor as a[1..3] {
   // IncreaseMaxBal(a, b)
   action promise(b in Ballot) when below(b) { promised := Some(b) }
 
-  // VoteFor(a, b, v). TLC makes a step for each quorum, and for each witness of the existential quantifiers in
-  // ShowsSafeAt; here the guard is true or false: 41017 generated states there, 26905 here.
+  // VoteFor(a, b, v). TLC generates a step for each quorum and each witness of the existential quantifiers in ShowsSafeAt,
+  // whereas Lockstep generates one. TLC reports 41017 generated states, and this model has 26905 transitions.
   action vote(b in Ballot, v in Value)
       when ∧ atMost(b)
            ∧ (∀ m ∈ votes: m.ballot ≠ b)
@@ -38,7 +38,7 @@ process Acceptor as a[1..3] {
   }
 }
 
-// ShowsSafeAt(Q, b, v); the ballot -1 is the second line
+// ShowsSafeAt(Q, b, v). The first disjunct is the case of ballot -1.
 define showsSafeAt(Q: Quorum, b: Ballot, v: Value) =
   (∀ a ∈ Q: ¬a.below(b))
   ∧ (∨ (∀ d ∈ Ballot, a ∈ Q: d < b → a.silentAt(d))

@@ -1,5 +1,5 @@
-/// Non-blocking atomic commitment with crashes and a failure detector that may say anything (Raynal). Written after
-/// nbacc_ray97.tla; state for state and step for step.
+/// Non-blocking atomic commitment with crashes and an unconstrained failure detector (Raynal). Translated from
+/// nbacc_ray97.tla, with the same states and transitions.
 model nbacc_ray97
   cites "nbacc_ray97.tla", "tlaplus/Examples, specifications/nbacc_ray97"
   cites "Raynal, High-Assurance Systems Engineering Workshop, 1997"
@@ -7,7 +7,7 @@ model nbacc_ray97
 // CONSTANT N
 param N = 2
 
-// The module's TypeOK is these types; M is Vote, and a message is a pair of its sender and a vote.
+// These types replace TypeOK. M is Vote, and a message is a pair of a sender and a vote.
 type Vote = Yes | No
 type Letter = { sender: Process, vote: Vote }
 type Place = Yes | No | Sent | Abort | Commit | Crash
@@ -19,9 +19,9 @@ process Process as p[1..N] {
   shared received: Set<Letter> = {}  // rcvd
   shared suspects: Bool in {False, True}  // fd
 
-  // Step(self) receives any larger part of what was sent, Receive(self), hears anything from the failure detector,
-  // UpdateFailureDetector(self), and does one of five things. Each of the five is an action that begins with these picks,
-  // and a disjunction inside one of the five is several actions.
+  // Step(self) receives any further sent messages (Receive), reads an arbitrary failure detector output
+  // (UpdateFailureDetector), and takes one of five branches. Each branch becomes an action that starts with those two
+  // picks, and a branch that contains a disjunction becomes one action per disjunct.
 
   // UponYes(self)
   action sendYes when place = Yes {
@@ -50,7 +50,7 @@ process Process as p[1..N] {
     place := Abort
   }
 
-  // UponSent(self), second disjunct: it reads rcvd, not rcvd', and TLC makes a step for each witness
+  // UponSent(self), second disjunct: it reads rcvd, not rcvd', and TLC generates a step for each witness
   action abortOnNo when place = Sent {
     pick no in received where no.vote = No
     learn()
@@ -75,5 +75,5 @@ process Process as p[1..N] {
   }
 }
 
-// The configuration checks TypeOK only. Validity, which the module defines, is false of it: it does not hold after a commit.
+// The configuration checks only TypeOK. The module also defines Validity, but that is false after a commit.
 check default { } expect holds, states 3016, transitions 49592

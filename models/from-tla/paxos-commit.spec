@@ -1,4 +1,4 @@
-/// Paxos Commit: an instance of Paxos for the vote of each resource manager. Written after PaxosCommit.tla; state for state.
+/// Paxos Commit: one Paxos instance per resource manager's vote. Translated from PaxosCommit.tla, with the same states.
 model PaxosCommit
   cites "PaxosCommit.tla", "tlaplus/Examples, specifications/transaction_commit"
   cites "Gray & Lamport, TODS 2006", "§4"
@@ -7,7 +7,7 @@ model PaxosCommit
 param Managers = 2
 param MaxBallot = 1
 
-// The module's PCTypeOK is these types; the ballot -1 with the value "none" is None.
+// These types replace PCTypeOK. Ballot -1 with the value "none" becomes None.
 type Ballot = 0..MaxBallot
 type Choice = Prepared | Aborted
 type Status = Working | Prepared | Committed | Aborted
@@ -19,7 +19,7 @@ type Accept = { instance: ResourceManager, vote: Vote, acceptor: Acceptor }
 type Majority = Set<Acceptor>
 define majorities = { M for M in subsets(Acceptor) where len(M) = 2 }
 
-// msgs, one set for each type of message
+// msgs, split into one set per message type
 state asks: Set<Ask> = {}  // phase1a
 state promises: Set<Promise> = {}  // phase1b
 state proposals: Set<Propose> = {}  // phase2a
@@ -65,8 +65,8 @@ process Acceptor as a[1..3] {
 // Phase1a(bal, rm)
 action ask(b in Ballot, r in ResourceManager) when b > 0 { insert { instance: r, ballot: b } into asks }
 
-// Phase2a(bal, rm): \E MS \in Majority is a pick, because the value depends on it. All promises of a ballot report the same
-// vote of the same earlier ballot, so that CHOOSE has one candidate.
+// Phase2a(bal, rm): \E MS \in Majority becomes a `pick`, because the value depends on it. Promises that report the
+// same earlier ballot report the same vote, so CHOOSE has a single candidate.
 action propose(b in Ballot, r in ResourceManager)
     when b > 0 ∧ (∀ m ∈ proposals: ¬(m.instance = r ∧ m.vote.ballot = b)) {
   pick M in majorities where ∀ a ∈ M: ∃ m ∈ promises: m.instance = r ∧ m.ballot = b ∧ m.acceptor = a
@@ -76,14 +76,14 @@ action propose(b in Ballot, r in ResourceManager)
   insert { instance: r, vote: { ballot: b, choice: choice } } into proposals
 }
 
-// Decide. TLC makes a step for each ballot and majority that shows a decision; here a decision is there or not, so that
-// there are fewer transitions than its 16959159.
+// Decide. TLC generates a step for each ballot and majority that shows a decision, whereas Lockstep generates one.
+// This model therefore has fewer transitions than TLC's 16959159.
 define decided(r: ResourceManager, c: Choice) = ∃ b ∈ Ballot, M ∈ majorities: ∀ a ∈ M:
   { instance: r, vote: { ballot: b, choice: c }, acceptor: a } ∈ acceptances
 action decideCommit when ∀ r ∈ ResourceManager: decided(r, Prepared) { commitSent := True }
 action decideAbort when ∃ r ∈ ResourceManager: decided(r, Aborted) { abortSent := True }
 
-// THEOREM PCSpec => TC!TCSpec: what of TCommit is an invariant
+// THEOREM PCSpec => TC!TCSpec: only the invariant of TCommit is checked here
 invariant Consistent: ∀ m, n ∈ ResourceManager: ¬(m.status = Aborted ∧ n.status = Committed)
 
 check default { Managers = 1 } expect holds, states 1461

@@ -1,13 +1,13 @@
-/// Readers and writers who queue, so that nobody waits for ever. Written after ReadersWriters.tla; state for state and step
-/// for step.
+/// A readers-writers lock with a FIFO queue, so that no actor starves. Translated from ReadersWriters.tla, with the
+/// same states and transitions.
 model ReadersWriters
   cites "ReadersWriters.tla", "tlaplus/Examples, specifications/ReadersWriters"
 
 // CONSTANT NumActors
 param Actors = 3
 
-// The module's TypeOK is these types. Nobody waits twice for the same, so the queue is no longer than this; were it longer,
-// that would be an error and not a cut.
+// These types replace TypeOK. An actor queues at most one read and one write, which bounds the queue. A longer queue
+// would be reported as an error, not silently truncated.
 type Kind = Read | Write
 type Wish = { kind: Kind, actor: Actor }
 type Actor = symmetric a[1..Actors]
@@ -28,7 +28,7 @@ action tryWrite(actor in Actor) when ¬waits({ kind: Write, actor: actor }) {
   append { kind: Write, actor: actor } to waiting
 }
 
-// ReadOrWrite, which does Read(actor) or Write(actor) for the head of the queue
+// ReadOrWrite: Read(actor) or Write(actor) for the head of the queue
 action readOrWrite when waiting ≠ [] ∧ writers = {} {
   let first = head(waiting)
   match first.kind {

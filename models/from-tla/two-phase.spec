@@ -1,5 +1,5 @@
-/// Two-phase commit: a transaction manager learns which resource managers have prepared, and decides. Written after
-/// TwoPhase.tla; state for state and step for step.
+/// Two-phase commit: a transaction manager learns which resource managers have prepared, and then decides. Translated
+/// from TwoPhase.tla, with the same states and transitions.
 model TwoPhase
   cites "TwoPhase.tla", "tlaplus/Examples, specifications/transaction_commit"
   cites "Gray & Lamport, TODS 2006", "§3"
@@ -7,12 +7,12 @@ model TwoPhase
 // CONSTANT RM = {r1, r2, r3}
 param Managers = 3
 
-// The module's TPTypeOK is these types and the declarations of the messages.
+// These types and the message declarations replace TPTypeOK.
 type Vote = Working | Prepared | Committed | Aborted
-type Decision = Open | Committed | Aborted  // tmState; Open is its "init"
+type Decision = Open | Committed | Aborted  // tmState; Open is "init"
 
-// VARIABLE msgs, the set of all messages ever sent, is a network. `set` means what the module means: receiving a message
-// does not remove it, and sending it twice is sending it once.
+// VARIABLE msgs, the set of all messages ever sent, becomes `network set`, which has the same semantics: receiving a
+// message does not remove it, and sending it again has no effect.
 message Ready from ResourceManager to TransactionManager  // [type |-> "Prepared", rm |-> rm]
 message Commit from TransactionManager to ResourceManager
 message Abort from TransactionManager to ResourceManager
@@ -22,11 +22,11 @@ process TransactionManager as manager {
   durable decision: Decision = Open  // tmState
   durable prepared: Set<ResourceManager> = {}  // tmPrepared
 
-  // TMRcvPrepared(rm): one step for each message of this kind that was sent
+  // TMRcvPrepared(rm): one step for each Ready message that has been sent
   on Ready from sender when decision = Open { insert sender into prepared }
 
-  // TMCommit. The module keeps one copy of the message for all; here there is one for each receiver, all sent in the same
-  // step and never removed, so that the states correspond one to one.
+  // TMCommit. The module has a single message for all receivers, and this model has one per receiver. They are all sent
+  // in the same step and never removed, so the states still correspond one to one.
   action commit when decision = Open ∧ prepared = ResourceManager {
     decision := Committed
     broadcast Commit
@@ -51,12 +51,12 @@ process ResourceManager as r[1..Managers] {
   // RMChooseToAbort(rm)
   action chooseToAbort when vote = Working { vote := Aborted }
 
-  // RMRcvCommitMsg(rm), RMRcvAbortMsg(rm): no guard, also in the module
+  // RMRcvCommitMsg(rm), RMRcvAbortMsg(rm): no guard, as in the module
   on Commit { vote := Committed }
   on Abort { vote := Aborted }
 }
 
-// THEOREM TPSpec => TC!TCSpec: what of TCommit is an invariant, TC!TCConsistent, in terms of this model.
+// THEOREM TPSpec => TC!TCSpec: only the invariant of TCommit, TC!TCConsistent, is checked here.
 invariant Consistent: ∀ m, n ∈ ResourceManager: ¬(m.vote = Aborted ∧ n.vote = Committed)
 
 check default { } expect holds, states 288, transitions 1146

@@ -1,14 +1,14 @@
 use "../three-phase-commit.spec"
 
-/// Three-phase commit (`three-phase-commit.spec`) with a termination protocol that has no first phase: the backup coordinator
-/// applies the decision rule to its own state, and does not move the others to that state before. If the backup fails after it
-/// has decided, the next one decides by a state of its own, which may be another. Skeen (1981) has the first phase for that.
+/// Three-phase commit (`three-phase-commit.spec`) without the first phase of Skeen's termination protocol (1981). The
+/// backup coordinator applies the decision rule to its own state without first moving the other sites to that state. If
+/// it crashes after deciding, the next backup may be in a different state and reach the opposite decision.
 model BackupDecidesAtOnce from ThreePhase
   cites "Skeen, Nonblocking Commit Protocols, SIGMOD 1981", "termination protocols"
 
 process Site {
-  /// The bug: it does not wait until the others are in its state. The decision rule for backup coordinators: who is in p commits,
-  /// because somebody may have; who is in w or q aborts, because nobody can.
+  /// The bug: the backup decides without waiting for the other sites to adopt its state. The decision rule is to commit
+  /// in state p, because some site may have committed, and to abort in w or q, because no site can have.
   replace action terminate when self ≠ s1 ∧ leads ∧ ¬decided { decide(phase = Prepared) }
 }
 

@@ -1,17 +1,17 @@
 use "../multi-paxos.spec"
 
-/// Multi-Paxos (`multi-paxos.spec`) with acceptors that keep their promise in memory only. Lamport (2001, §2.2) has an acceptor
-/// remember, also when it fails, the highest number of a prepare request that it has answered. One that forgets it accepts a
-/// proposal that the promise should have kept out, and two values are chosen for one slot.
+/// Multi-Paxos (`multi-paxos.spec`) with acceptors that keep their promise only in memory. Lamport (2001, §2.2)
+/// requires an acceptor to remember, across crashes, the highest-numbered prepare request that it has responded to. An
+/// acceptor that forgets it can accept a proposal that it promised to reject, and two values are chosen for one slot.
 model MultiPaxosForgottenPromise from MultiPaxos
   cites "Lamport, Paxos Made Simple, 2001", "§2.2, §3"
 
 process Acceptor {
-  /// The bug: the highest number that it has answered is not on stable storage.
+  /// The bug: the highest promised number is not on stable storage.
   replace volatile promised: Number = 0
 }
 
-/// a2 promises p2 to accept nothing below 2, fails, and accepts p1's proposal, of which p2 has not been told.
+/// a2 promises p2 to reject proposals below 2, restarts, and then accepts p1's proposal 1 without p2's knowledge.
 run forgetsItsPromise {
   p1.prepare
   deliver Prepare from p1 to a1

@@ -1,13 +1,13 @@
 use "../pbft.spec"
 
-/// PBFT (`pbft.spec`) with view changes that do not say what has prepared. Castro and Liskov (1999, §4.4) have each replica send
-/// P, a certificate for every request that has prepared at it: what has committed somewhere has prepared at 2f + 1 replicas, so
-/// some correct one among any 2f + 1 view changes tells of it. Without P the new primary gives the number to another request.
+/// PBFT (`pbft.spec`) with view-change messages that omit P, the set of prepared certificates (Castro and Liskov, 1999, §4.4).
+/// A committed request has prepared at 2f + 1 replicas, so any 2f + 1 view-change messages normally include its certificate
+/// from at least one correct replica. Without P, the new primary assigns the same sequence number to another request.
 model PbftWithoutCertificate from Pbft
   cites "Castro & Liskov, OSDI 1999", "§4.4"
 
 process Replica {
-  /// The bug: a backup that has waited too long stops taking part, and says nothing of what has prepared at it.
+  /// The bug: a backup that times out starts a view change without reporting its prepared requests.
   replace action suspect bound view < MaxView {
     view += 1
     active := False
@@ -16,7 +16,7 @@ process Replica {
   }
 }
 
-/// m1 commits at r0 in view 0. The view changes say nothing of it, and in view 1 its number goes to m2.
+/// m1 commits at r0 in view 0. The view-change messages omit it, so view 1 assigns its sequence number to m2.
 run losesWhatHasCommitted {
   client.request(m1); client.request(m2)
   r0.prePrepare(m1, 1)

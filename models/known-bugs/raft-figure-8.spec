@@ -1,13 +1,13 @@
 use "../raft.spec"
 
-/// Raft (`raft.spec`) with a leader that commits an entry of an earlier term as soon as a majority stores it: figure 8 of the
-/// paper. A majority that stores the old entry does not keep a server with a newer one from being elected, and that one overwrites
-/// what was committed. Three servers show it as well as the paper's five.
+/// Raft (`raft.spec`) with a leader that commits an entry from an earlier term as soon as a majority stores it, as in
+/// figure 8 of the paper. A server whose last entry has a later term can still be elected, and it then overwrites the
+/// committed entry. The paper uses five servers, but three are enough.
 model RaftFigureEight from Raft
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.4.2, figure 8"
 
 process Server {
-  /// The bug: an entry is committed once a majority stores it, of whatever term it is.
+  /// The bug: an entry is committed once a majority stores it, regardless of its term.
   replace procedure advanceCommitIndex() {
     for n in commitIndex+1..lastLogIndex {
       if agrees({ p for p in Server where p = self ∨ matchIndex[p] ≥ n }) {
@@ -18,8 +18,8 @@ process Server {
   }
 }
 
-/// Figure 8. (a) s1 leads in term 1 and has an entry. (b) s3 leads in term 2 and has another one. (c) s1 leads in term 3, and
-/// s2 gets the entry of term 1: a majority has it. (d) s3 is elected in term 4, because its last entry is newer.
+/// Figure 8. (a) s1 leads term 1 and appends an entry. (b) s3 leads term 2 and appends a different entry. (c) s1 leads term
+/// 3 and replicates its term 1 entry to s2, forming a majority. (d) s3 wins term 4, because its last entry has a later term.
 run figureEight {
   s1.timeout; s1.requestVote(s3); deliver RequestVote; deliver RequestVoteResponse
   s1.clientRequest(v1)

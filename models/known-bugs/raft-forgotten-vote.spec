@@ -1,16 +1,16 @@
 use "../raft.spec"
 
-/// Raft (`raft.spec`) with a vote that is kept in memory only. Figure 2 lists votedFor among what is on stable storage before a
-/// server answers: one that fails and comes back in the same term would vote again, and the term would have two leaders.
+/// Raft (`raft.spec`) with a vote that is kept only in memory. Figure 2 requires votedFor to be on stable storage before
+/// a server responds. Otherwise a server that restarts can vote twice in one term, and the term can have two leaders.
 model RaftForgottenVote from Raft
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.2, figure 2"
 
 process Server {
-  /// The bug: whom it has voted for is not on stable storage.
+  /// The bug: votedFor is not on stable storage.
   replace volatile votedFor: Option<Server> = None
 }
 
-/// s3 votes for s1, fails, comes back, and votes for s2 in the same term.
+/// s3 votes for s1, restarts, and votes for s2 in the same term.
 run votesTwice {
   s1.timeout; s2.timeout
   s1.requestVote(s3); deliver RequestVote; deliver RequestVoteResponse

@@ -1,14 +1,14 @@
 use "../raft.spec"
 
-/// Raft (`raft.spec`) with a leader that takes a success for everything that it has in its log by now. Gjengset ("Students' Guide
-/// to Raft", 2016) names this as a common mistake: entries may have come since the message was sent, and matchIndex has to follow
-/// from what was in it. The leader commits an entry that nobody else has.
+/// Raft (`raft.spec`) with a leader that treats a successful AppendEntries response as covering its entire current log.
+/// Gjengset ("Students' Guide to Raft", 2016) lists this as a common bug: the log may have grown since the request was
+/// sent, so matchIndex must be computed from the request. The leader ends up committing an entry that no other server has.
 model RaftMatchIndex from Raft
   cites "Gjengset, Students' Guide to Raft, 2016", "nextIndex and matchIndex"
   cites "Ongaro & Ousterhout, USENIX ATC 2014", "§5.3, figure 2"
 
 process Server {
-  /// The bug: a success is taken for all entries that the leader has now, and not for those that were sent.
+  /// The bug: matchIndex is set to the end of the leader's current log instead of the last entry that was sent.
   replace on AppendEntriesResponse from follower {
     if msg.term > currentTerm { stepDown(msg.term) }
     if role = Leader ∧ msg.term = currentTerm {
@@ -23,7 +23,7 @@ process Server {
   }
 }
 
-/// The answer to a heartbeat arrives after a client's request: s1 commits what only s1 has, and s3 is elected without it.
+/// A heartbeat response arrives after a client request. s1 commits an entry that only it has, and s2 is elected without it.
 run answersToAHeartbeat {
   s1.timeout; s1.requestVote(s2); deliver RequestVote; deliver RequestVoteResponse
   s1.appendEntries(s2); deliver AppendEntries

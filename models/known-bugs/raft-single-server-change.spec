@@ -1,11 +1,11 @@
 use "../raft-membership.spec"
 
-/// Raft's changes of one server at a time as the thesis has them (`raft-membership.spec` with one rule less): a new leader may
-/// change the membership at once. Ongaro found the mistake later ("bug in single-server membership changes", raft-dev, 10 July
-/// 2015). Two leaders of different terms each remove a server. Neither knows the other's change, because none is committed, and
-/// majorities of the two configurations need not overlap: what the one has committed, the other overwrites.
+/// Single-server membership changes as described in Ongaro's thesis: `raft-membership.spec` without the rule that a new leader
+/// must first commit an entry in its own term. Ongaro later reported the bug ("bug in single-server membership changes",
+/// raft-dev, 10 July 2015). Two leaders in different terms each remove a server, neither having seen the other's uncommitted
+/// change. Majorities of the two configurations need not overlap, so one leader can overwrite what the other has committed.
 ///
-/// Ongaro's example adds a fifth server; removing two of four does the same with fewer.
+/// Ongaro's example adds a fifth server. Removing servers from a cluster of four shows the same bug in a smaller model.
 model RaftSingleServerChange from RaftMembership
   cites "Ongaro, raft-dev, 10 July 2015", "bug in single-server membership changes"
   cites "Ongaro, Consensus: Bridging Theory and Practice, 2014", "§4.1"
@@ -15,8 +15,8 @@ process Server {
   replace define committedInThisTerm = True
 }
 
-/// The scenario of the message to raft-dev. (1) s1 leads in term 1 and removes s2, on its own log only. (2) s2 leads in term 2
-/// with s3 and s4, removes s1, and commits that with s3. (3) s1 leads in term 3: s1 and s4 are a majority of s1, s3 and s4.
+/// The raft-dev scenario. (1) s1 leads term 1 and removes s2, in its own log only. (2) s2 wins term 2 with s3 and s4,
+/// removes s1, and commits the change with s3. (3) s1 wins term 3, because s1 and s4 are a majority of {s1, s3, s4}.
 run twoChangesAtOnce {
   s1.timeout
   s1.requestVote(s2); deliver RequestVote; deliver RequestVoteResponse

@@ -1,21 +1,21 @@
 use "../saga.spec"
 
-/// Sagas (`saga.spec`) with a service that keeps no mark of a compensation that had nothing to undo. A request that was late
-/// and arrives after its compensation is then carried out: what it did stays for ever, although the saga is aborted. That a
-/// message may come late, twice, and after what it should precede is what Helland asks every recipient to be prepared for
-/// (CIDR 2007, §5).
+/// Sagas (`saga.spec`) with a service that keeps no record of a compensation that had nothing
+/// to undo. A delayed request that arrives after its own compensation is then executed, and its
+/// effect is permanent even though the saga has aborted. Helland (CIDR 2007, §5) requires every
+/// recipient to tolerate messages that are delayed, duplicated or delivered out of order.
 model SagaLateRequest from Saga
   cites "Helland, Life beyond Distributed Transactions, CIDR 2007", "§5"
 
 process Service {
-  /// The bug: Ci undoes Ti if it was done. If it was not, then nothing is to be done and nothing remembered.
+  /// The bug: if Ti has not run, Ci does nothing and leaves no record that would block a late Ti.
   replace on Compensate from saga_ {
     if outcome[saga_] = Done { free += 1; outcome[saga_] := Compensated }
     reply Undone
   }
 }
 
-/// T1's request is still on its way when C1 has answered; then it arrives.
+/// The request for T1 is still in flight when C1 completes, and is executed afterwards.
 run doneAfterItWasCompensated {
   saga1.beginTransaction
   saga1.abortSaga

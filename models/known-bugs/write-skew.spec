@@ -1,13 +1,13 @@
 use "../optimistic-transactions.spec"
 
-/// Optimistic transactions (`optimistic-transactions.spec`) that are validated as snapshot isolation does it: the first committer
-/// wins, which compares what transactions write, and not what they have read. Lost updates are found, but write skew is not,
-/// phenomenon A5B of Berenson and others (SIGMOD 1995): both doctors see the other one on call, and both leave.
+/// Optimistic transactions (`optimistic-transactions.spec`) with the first-committer-wins validation of snapshot
+/// isolation, which compares write sets and ignores read sets. This prevents lost updates but allows write skew,
+/// phenomenon A5B of Berenson et al. (SIGMOD 1995): two doctors each see that the other is on call, and both go off call.
 model WriteSkew from OptimisticTransactions
   cites "Berenson, Bernstein, Gray, Melton, O'Neil & O'Neil, A Critique of ANSI SQL Isolation Levels, SIGMOD 1995", "§4.2, A5B write skew"
 
 process Transaction {
-  /// The bug: transactions that finished while this one was reading, or are still writing, have not written what it writes.
+  /// The bug: validation compares only this transaction's write set, not its read set, with the writes of concurrent transactions.
   replace define isValid =
     (∀ t ∈ Transaction: startNumber < t.number ∧ t.number ≤ finishNumber → writeSetOf(t) ∩ writeSet = {})
     ∧ (∀ t ∈ finishActive: writeSetOf(t) ∩ writeSet = {})
@@ -27,5 +27,5 @@ run doctorsOnCall {
 
 check default { } expect violates Consistency
 check isolation { } expect violates Isolation
-/// Lost updates are found.
+/// Lost updates are still prevented.
 check oneObject { Objects = 1 } checks Consistency expect holds

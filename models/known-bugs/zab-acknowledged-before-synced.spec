@@ -1,19 +1,19 @@
 use "../zab.spec"
 
-/// Zab (`zab.spec`) with servers that answer before what they have accepted is on disk. Step f.2.1 has a follower accept the
-/// leader's epoch and history before it acknowledges the leader, and f.3.1 each proposal. ZooKeeper has done it the other way
-/// round more than once (ZOOKEEPER-4646: committed transactions are lost when followers crash after they have acknowledged
-/// NEWLEADER and before they have written the transactions; ZOOKEEPER-3911: the same with a quorum's data that was not synced).
+/// Zab (`zab.spec`) with servers that acknowledge before writing to disk. A follower must persist the leader's epoch and
+/// history before acknowledging the leader (step f.2.1), and each proposal before acknowledging it (f.3.1). ZooKeeper has
+/// had this bug more than once. In ZOOKEEPER-4646, committed transactions are lost when followers crash after acknowledging
+/// NEWLEADER but before writing the transactions. ZOOKEEPER-3911 is a similar loss of data that a quorum had not synced.
 model ZabAcknowledgedBeforeSynced from Zab
   cites "Apache ZooKeeper, issue tracker", "ZOOKEEPER-4646", "ZOOKEEPER-3911"
   cites "Junqueira, Reed & Serafini, DSN 2011", "§IV, f.2.1, f.3.1"
 
 process Server {
-  /// The bug: what it has accepted is in memory when it acknowledges it, and not on disk.
+  /// The bug: the accepted history is only in memory when the server acknowledges it.
   replace volatile history: History = []
 }
 
-/// s1 delivers what s2 has acknowledged. s2 fails, and only knows whom it has accepted; s3 begins its epoch with nothing.
+/// s1 delivers a transaction that s2 acknowledged. s2 restarts with its epoch but no history, so s3 starts an epoch without it.
 run losesWhatItHasAcknowledged {
   s1.lead; s2.follow(s1)
   deliver CEpoch; deliver NewEpoch; deliver AckEpoch; deliver NewLeader; deliver AckLeader

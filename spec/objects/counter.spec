@@ -1,4 +1,4 @@
-/// A number that is added to.
+/// An integer counter.
 theory CounterObject
 type Count = Int
 

@@ -1,4 +1,4 @@
-/// A lease may end at any time, so the lock can always be had. What protects the resource is the fencing token.
+/// A lock whose lease may expire at any time, so `acquire` always succeeds. The fencing token protects the resource.
 theory LeasedLockObject
 type Token = Int
 

@@ -1,11 +1,11 @@
-/// Lists that are read and appended to in transactions, as in Elle's list-append workload. Linearizable here is strictly serializable.
+/// Transactional reads and appends, as in Elle's list-append workload. Linearizability of `txn` is strict serializability.
 theory ListsObject
 type Key
 type Value
-param Length = 1000000000  // of a list and of a transaction: enough for any log; a model sets its own
+param Length = 1000000000  // maximum list and transaction length; large enough for any log, and models override it
 
 type Items = Seq<Value, Length>
-/// The items of a read are filled in by the result.
+/// One operation of a transaction. The result fills in the items of each read.
 type Access = Append(key: Key, item: Value) | R(key: Key, items: Items)
 type Accesses = Seq<Access, Length>
 

@@ -1,4 +1,4 @@
-/// One client at a time. False: the lock could not be had, or was not the client's to give back.
+/// A lock with an owner. `acquire` returns False if the lock is held, and `release` returns False if the caller is not the holder.
 theory LockObject
 type Client
 

@@ -1,7 +1,7 @@
-/// First in, first out.
+/// A FIFO queue.
 theory QueueObject
 type Value
-param Capacity = 1000000000  // enough for any log; a model sets its own
+param Capacity = 1000000000  // large enough for any log; models override it
 
 object Queue {
   state queue: Seq<Value, Capacity> = []

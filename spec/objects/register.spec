@@ -1,4 +1,4 @@
-/// A place for one value. `cas` is compare-and-set.
+/// A register that holds one value. `cas` is compare-and-set.
 theory RegisterObject
 type Value
 

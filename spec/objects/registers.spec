@@ -1,12 +1,12 @@
-/// Several registers, read and written in transactions: linearizable here is strictly serializable.
+/// Registers that are read and written in transactions. Linearizability of `txn` is strict serializability.
 theory RegistersObject
 type Key
 type Value
-param Length = 1000000000  // of a transaction: enough for any log; a model sets its own
+param Length = 1000000000  // maximum transaction length; large enough for any log, and models override it
 
-/// Read or write, the register, and the value. That of a read is filled in by the answer.
+/// One operation of a transaction: read or write, the register, and the value. The result fills in the value of each read.
 type Access = (Mode, Key, Option<Value>)
-type Mode = R | W  // a model declares the same, and says `with { Mode = Mode }`
+type Mode = R | W  // a model declares the same type and maps it using `with { Mode = Mode }`
 type Accesses = Seq<Access, Length>
 
 define written(accesses: Accesses, key: Key) = [a.2 for a in accesses where a.0 = W ∧ a.1 = key]

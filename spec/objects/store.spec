@@ -1,4 +1,4 @@
-/// A key–value store: a register for each key. `remove` is a `delete` that says whether there was a value.
+/// A key-value store with one register per key. `remove` is like `delete`, but returns whether the key had a value.
 theory StoreObject
 type Key
 type Value
@@ -20,10 +20,10 @@ object Store {
   }
 }
 
-param Length = 1000000000  // enough for any log; a model sets its own
+param Length = 1000000000  // large enough for any log; models override it
 type Text = Seq<Value, Length>
 
-/// The same with values that grow: texts, or lists.
+/// A key-value store whose values are strings or lists that can be appended to.
 object AppendStore {
   state value: Map<Key, Option<Text>> = { k: None for k in Key }
   op get(key: Key): Option<Text> { return value[key] }

@@ -55,22 +55,22 @@ describe.each(sketches)("models/as-written/%s", (name) => {
     expect(savedTraces(name)).not.toEqual([]);
   });
 
-  it("differs from its twin in few lines of code, and the line above each says so", () => {
+  it("marks each line that the fix changes with a numbered comment above it", () => {
     const parameter = lines.map((line) => /^param (\w+) = False/.exec(line)?.[1]).find((found) => found !== undefined);
     const uses = lines.flatMap((line, at) =>
       code(line).includes(parameter ?? "?") && !/^(param|check) /.test(line) ? [lines[at - 1] ?? ""] : [],
     );
     expect(uses.length).toBeGreaterThan(0);
-    expect(uses.filter((above) => !/[Tt]he twin differs here|… and here/.test(above))).toEqual([]);
-    expect(uses.at(-1)).toContain("nowhere else.");
+    const labels = uses.map((_, at) => (uses.length === 1 ? "Fix:" : `Fix ${at + 1} of ${uses.length}:`));
+    expect(uses.map((above) => /Fix( \d+ of \d+)?:/.exec(above)?.[0])).toEqual(labels);
   });
 
-  // What only the model needs, such as a count that keeps it finite, is said to be `ours`.
-  it("says for every assignment, call and jump of its tasks which line of the sketch it is", () => {
+  // A statement with no counterpart in the source, such as a counter that bounds the model, is marked `model only`.
+  it("cites a source line for every assignment, call and jump in its tasks", () => {
     const starts = lines.flatMap((line, at) => (/^ {2}task /.test(line) ? [at] : []));
     const tasks = starts.flatMap((start) => lines.slice(start + 1, lines.indexOf("  }", start)));
     const bookkeeping = /^(answered|reported) := (False|None)$|^node := 1$|^goto abort$/;
-    const told = /\/\/.*(lines? \d+|ours)/;
+    const told = /\/\/.*(lines? \d+|model only)/;
     const silent = tasks.filter((line, index, all) => {
       const statement = code(line).trim();
       if (!/:=|\+=|^pick|^goto|^call/.test(statement) || bookkeeping.test(statement)) return false;

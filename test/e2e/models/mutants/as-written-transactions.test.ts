@@ -4,14 +4,14 @@ import { mutants } from "./mutants.ts";
 mutants("models/as-written/two-phase-commit-error.spec", [
   {
     what: "the twin does not abort those that are prepared",
-    edits: [["goto abort  // ours: only the twin does it", "goto done"]],
+    edits: [["goto abort  // model only: part of the fix", "goto done"]],
     breaks: "NobodyWaits",
     config: "twin",
     only: ["NobodyWaits"],
   },
   {
     what: "the twin goes on to commit after a refusal",
-    edits: [["goto abort  // ours: only the twin does it", "goto commit"]],
+    edits: [["goto abort  // model only: part of the fix", "goto commit"]],
     breaks: "Consent",
     config: "twin",
     only: ["Consent"],
@@ -20,7 +20,7 @@ mutants("models/as-written/two-phase-commit-error.spec", [
     what: "the twin passes over who did not answer the commit",
     edits: [
       [
-        "goto commit  // ours: only the twin does it",
+        "goto commit  // model only: part of the fix",
         "if next < Participants { next += 1; goto commit } else { goto done }",
       ],
     ],
@@ -30,7 +30,7 @@ mutants("models/as-written/two-phase-commit-error.spec", [
   },
   {
     what: "the twin aborts from the second participant on",
-    edits: [["      p.vote := Aborted  // ours\n", "      if next > 1 { p.vote := Aborted }\n"]],
+    edits: [["      p.vote := Aborted  // model only\n", "      if next > 1 { p.vote := Aborted }\n"]],
     breaks: "NobodyWaits",
     config: "twin",
     only: ["NobodyWaits"],

@@ -22,7 +22,7 @@ mutants("models/pbft.spec", [
   },
   {
     what: "§4.2: 2f commits are enough",
-    edits: [["≥ 2 * F + 1\n\n/// q's view change", "≥ 2 * F\n\n/// q's view change"]],
+    edits: [["≥ 2 * F + 1\n\n/// Whether q's view-change", "≥ 2 * F\n\n/// Whether q's view-change"]],
     breaks: "CommittedForAllViews",
     only: ["CommittedForAllViews", "Agreement"],
   },
