@@ -1,4 +1,4 @@
-/** `--junit FILE` and `--sarif FILE`: the report files that every checking command offers. */
+/** The report files that every checking command can write. To add a format, add a row to `reportFormats`. */
 import { basename } from "node:path";
 import type { Command } from "commander";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -6,30 +6,61 @@ import { saveText } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";
 import { type Checked, type Conclusion, junitText, sarifText } from "../../../output/report/index.ts";
 
-/** Part of the request of every command that `offerReports` was called for. */
-export interface ReportRequest {
-  readonly junit?: string;
-  readonly sarif?: string;
+interface ReportInput {
+  readonly conclusion: Conclusion;
+  readonly warnings: readonly Checked[];
+  /** The path that the report is written to. */
+  readonly file: string;
+  /** The version of Lockstep. */
+  readonly version: string;
+}
+
+interface ReportFormat {
+  /** The option's description in `--help`. */
+  readonly help: string;
+  readonly render: (input: ReportInput) => string;
+}
+
+/** Each key is a lower-case word that names both the option (`--junit <file>`) and the field of `ReportRequest`. */
+const reportFormats = {
+  junit: {
+    help: "write a JUnit XML report with one test case per check",
+    render: ({ conclusion }) => junitText(conclusion.checks),
+  },
+  sarif: {
+    help: "write the problems found as SARIF 2.1.0, for code scanning",
+    render: ({ conclusion, warnings, file, version }) =>
+      sarifText(conclusion, { version, warnings, category: basename(file).replace(/(\.sarif)?(\.json)?$/, "") }),
+  },
+} satisfies Record<string, ReportFormat>;
+
+type FormatName = keyof typeof reportFormats;
+
+export const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
+
+/** The options that `offerReports` adds (an output path per format), and `--json`. */
+export interface ReportRequest extends Readonly<Partial<Record<FormatName, string>>> {
   readonly json?: boolean;
 }
 
-export const offerReports = (command: Command): Command =>
-  command
-    .option("--junit <file>", "save what was checked as JUnit XML, a test for each check")
-    .option("--sarif <file>", "save what is wrong as SARIF 2.1.0, for code hosts");
+/** Adds an option for each report format to `command`. */
+export function offerReports(command: Command): Command {
+  for (const name of reportFormatNames) command.option(`--${name} <file>`, reportFormats[name].help);
+  return command;
+}
 
-/** Writes the files that `request` asks for. Returns a diagnostic for each file that could not be written. */
+/** Writes the reports that `request` asks for. Returns a diagnostic for each file that could not be written. */
 export function saveReports(
-  { junit, sarif }: ReportRequest,
+  request: ReportRequest,
   conclusion: Conclusion,
   warnings: readonly Checked[],
   host: Host,
 ): readonly Diagnostic[] {
-  const category = basename(sarif ?? "").replace(/(\.sarif)?(\.json)?$/, "");
-  return [
-    junit === undefined ? undefined : saveText(junitText(conclusion.checks), junit, host),
-    sarif === undefined
-      ? undefined
-      : saveText(sarifText(conclusion, { version: host.version, category, warnings }), sarif, host),
-  ].filter((failure) => failure !== undefined);
+  return reportFormatNames.flatMap((name) => {
+    const file = request[name];
+    if (file === undefined) return [];
+    return (
+      saveText(reportFormats[name].render({ conclusion, warnings, file, version: host.version }), file, host) ?? []
+    );
+  });
 }
