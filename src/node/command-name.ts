@@ -38,7 +38,8 @@ function isWithin(path: string, folder: string): boolean {
   return below.split(sep)[0] !== ".." && !isAbsolute(below);
 }
 
-const subcommands = "cluster|code|conform|explain|fmt|history|lockstep|lsp|mcp|merge|new|node|show|simulate|types|view";
+const subcommands =
+  "cluster|code|compare|conform|explain|fmt|history|lockstep|lsp|mcp|merge|new|node|show|simulate|types|view";
 
 /** Our own texts call the program `check`, in backticks or at the start of an indented example. This names it `command` instead. */
 export const withCommand = (text: string, command: string): string =>

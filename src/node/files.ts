@@ -26,7 +26,9 @@ export const withTexts = <T extends Files>(files: T, texts: ReadonlyMap<string, 
 const mostBytes = 32 * 1024 * 1024;
 /** What else the first word of a command line may be: near enough, it was meant. */
 export const subcommandNames =
-  "view fmt show explain new conform types lockstep simulate code node cluster merge history lsp mcp".split(" ");
+  "view fmt show explain new conform types compare lockstep simulate code node cluster merge history lsp mcp".split(
+    " ",
+  );
 
 /** The text of one file, or why there is none. */
 export function readSource(

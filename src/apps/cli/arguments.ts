@@ -8,14 +8,14 @@ import { symmetries } from "../../checker/checker/index.ts";
 import { runCheck } from "./check/check.ts";
 import { replayTrace } from "./check/replay.ts";
 import { type CheckRequest, type TraceRequest, tableFormats } from "./check/requests.ts";
-import { subcommands } from "./commands/index.ts";
+import { subcommandAliases, subcommands } from "./commands/index.ts";
 import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
 import { offerPictures, withPictures } from "./invocation/pictures.ts";
 import { offerReports } from "./invocation/reports.ts";
 import { atLeast, collect, type Subcommand, type Work } from "./invocation/subcommand.ts";
 
 type Parsed =
-  | { readonly kind: "work"; readonly work: Work }
+  | { readonly kind: "work"; readonly work: Work; readonly paths: readonly string[] }
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "mistake"; readonly diagnostic: Diagnostic; readonly json: boolean };
 
@@ -53,12 +53,13 @@ function seconds(text: string): number {
   return value;
 }
 
-/** What `args` (without the program's name) asks for. */
+/** Parses `args`, which exclude the program's name. `exists` reports whether a path is a file or folder. */
 export async function parseArguments(
   args: readonly string[],
   command: string,
   version: string,
   columns: number,
+  exists: (path: string) => boolean = () => false,
 ): Promise<Parsed> {
   const parse = async (names: readonly string[]) => {
     const declared = names.map(async (name) => [name, await subcommands.get(name)?.()] as const);
@@ -66,8 +67,16 @@ export async function parseArguments(
   };
   const names = [...subcommands.keys()];
   // A subcommand that is not named does not run. Help lists them all, and a mistake may be about any of them.
-  const parsed = await parse(names.filter((name) => args.includes(name)));
-  return parsed.kind === "work" ? parsed : parse(names);
+  const isNamed = (name: string) => args.some((arg) => arg === name || arg === subcommandAliases.get(name));
+  const parsed = await parse(names.filter(isNamed));
+  if (parsed.kind === "work") return parsed;
+  // Releases 0f38c42 and 7ab3765 had no subcommand `compare`, so `check compare` checked the path of that name. It still does
+  // if that is the only operand, since the subcommand needs one of its own.
+  if (parsed.kind === "mistake" && args.includes("compare") && exists("compare")) {
+    const asPath = await parse([]);
+    if (asPath.kind === "work" && asPath.paths.length === 1 && asPath.paths[0] === "compare") return asPath;
+  }
+  return parse(names);
 }
 
 function parseWith(
@@ -189,19 +198,23 @@ function parseWith(
       const named = paths.concat(request.replay ?? []);
       work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, named, context);
     });
-  for (const [name, subcommand] of declared)
-    subcommand?.declare(configure(program.command(name)), (called) => (work = called));
+  for (const [name, subcommand] of declared) {
+    const child = configure(program.command(name));
+    const alias = subcommandAliases.get(name);
+    if (alias) child.alias(alias);
+    subcommand?.declare(child, (called) => (work = called));
+  }
 
   try {
     program.parse(withFileOfCoverage(args), { from: "user" });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { kind: "text", text };
-    const invoked = program.commands.find((one) => one.name() === args[0]) ?? program;
+    const invoked = program.commands.find((one) => [one.name(), ...one.aliases()].includes(args[0] ?? "")) ?? program;
     return { kind: "mistake", diagnostic: mistake(error, invoked, programs), json: args.includes("--json") };
   }
   if (!work) return { kind: "text", text: program.helpInformation() };
-  return { kind: "work", work };
+  return { kind: "work", work, paths: program.processedArgs[0] ?? [] };
 }
 
 /** The file behind `--coverage` may be absent: what follows is one when its name says so, and else a path to check. */

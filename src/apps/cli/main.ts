@@ -17,7 +17,13 @@ export async function main(args: readonly string[], given: Host, listener?: Comm
   const context = createContext(given, listener);
   const { host } = context;
   try {
-    const parsed = await parseArguments(args, host.command, host.version, host.output.columns);
+    const parsed = await parseArguments(
+      args,
+      host.command,
+      host.version,
+      host.output.columns,
+      (path) => host.kind(path) !== undefined,
+    );
     switch (parsed.kind) {
       case "text":
         host.output.write(parsed.text.endsWith("\n") ? parsed.text : `${parsed.text}\n`);

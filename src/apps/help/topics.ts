@@ -47,12 +47,23 @@ const sectionsOf = (host: Host): readonly Page[] =>
 function pagesOf(host: Host): readonly Page[] {
   const docs = join(host.packageFolder, "docs");
   const files = host.kind(docs) ? host.list(docs).filter((name) => name.endsWith(".md")) : [];
+  const hasGuide = host.kind(join(host.packageFolder, "CONTRIBUTING.md")) === "file";
+  const paths = [...files.map((file) => `docs/${file}`), ...(hasGuide ? ["CONTRIBUTING.md"] : [])];
   return [
     { name: "language", text: () => skillText(host) },
     ...sectionsOf(host),
-    ...files.map((file) => ({ name: `docs/${file}`, text: () => pageText(host, `docs/${file}`) })),
+    ...paths.map((path) => ({ name: path, text: () => pageText(host, path) })),
   ];
 }
+
+/** Other names of pages: their former names, and `compare` for the page about that subcommand. */
+const pageAliases: ReadonlyMap<string, string> = new Map([
+  ["page", "docs/web-ui.md"],
+  ["docs/page.md", "docs/web-ui.md"],
+  ["changing-lockstep", "CONTRIBUTING.md"],
+  ["docs/changing-lockstep.md", "CONTRIBUTING.md"],
+  ["compare", "docs/lockstep.md"],
+]);
 
 /** The names of pages, rules and statistics. */
 export const topicNames = (host: Host): readonly string[] => [
@@ -74,9 +85,11 @@ export function explanationOf(topic: string, host: Host): Explanation | undefine
   const name = word === plain ? Object.keys(entries).find((one) => one === plain) : Object.keys(entries).find(isNamed);
   const rule = name === undefined ? undefined : { name, ...entries[name]! };
   const pages = pagesOf(host);
-  let page = pages.find((one) => isNamed(one.name));
+  let page = pages.find((one) => isNamed(one.name) || one.name === pageAliases.get(wanted));
   if (!page && !rule)
-    page = word ? sectionAbout(word, host) : pages.find((one) => one.name.split(/[ /.]/).includes(wanted));
+    page = word
+      ? sectionAbout(word, host)
+      : pages.find((one) => one.name.toLowerCase().split(/[ /.]/).includes(wanted));
   return rule || word || page ? { rule, meanings: word ? meaningsOf(word) : [], page } : undefined;
 }
 

@@ -14,7 +14,7 @@ export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
   ["new", async () => (await import("./new.ts")).newModel],
   ["conform", async () => (await import("./conform.ts")).conformCommand],
   ["types", async () => (await import("./types.ts")).types],
-  ["lockstep", async () => (await import("./lockstep.ts")).lockstep],
+  ["compare", async () => (await import("./lockstep.ts")).lockstep],
   ["simulate", async () => (await import("./simulate.ts")).simulateCommand],
   ["code", async () => (await import("./code.ts")).code],
   ["node", async () => (await import("../cluster/node.ts")).node],
@@ -24,3 +24,6 @@ export const subcommands: ReadonlyMap<string, Load> = new Map<string, Load>([
   ["lsp", async () => (await import("./lsp.ts")).lsp],
   ["mcp", async () => (await import("./mcp.ts")).mcp],
 ]);
+
+/** The second name of a subcommand, by its key in `subcommands`. Help lists both names; hints use the key. */
+export const subcommandAliases: ReadonlyMap<string, string> = new Map([["compare", "lockstep"]]);

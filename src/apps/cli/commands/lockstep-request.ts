@@ -20,7 +20,7 @@ export function again(name: string, request: LockstepRequest, { host }: CommandC
   const option = (flag: string, value: string | undefined) => (value === undefined ? [] : [flag, shellWord(value)]);
   return [
     host.command,
-    "lockstep",
+    "compare",
     shellWord(name),
     ...request.run.flatMap((text) => option("--run", text)),
     ...option("--model", request.model),

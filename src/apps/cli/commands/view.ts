@@ -60,7 +60,7 @@ function ownOrPackaged(path: string, host: Host): string {
 const otherCommands = [
   [/\.itf\.json$/, "`check --replay`"],
   [/\.(?:jsonl?|ndjson|edn|log)$/, "`check conform` or `check history`"],
-  [/\.[cm]?[jt]s$/, "`check lockstep`"],
+  [/\.[cm]?[jt]s$/, "`check compare`"],
 ] as const;
 
 /** Mistakes in the model are no reason: the page shows them. */

@@ -58,3 +58,16 @@ it("prints a section of the reference, and suggests a keyword for a misspelt one
   expect(explainTopic("faults", newHost()).report).toContain("About faults.");
   expect(await explain("netwrk")).toEqual({ code: 151, text: expect.stringContaining("did you mean `network`?") });
 });
+
+it.each([
+  ["docs/web-ui.md", ["web-ui", "docs/web-ui.md", "page", "docs/page.md"]],
+  ["CONTRIBUTING.md", ["contributing", "CONTRIBUTING.md", "changing-lockstep", "docs/changing-lockstep.md"]],
+  ["docs/lockstep.md", ["lockstep", "compare"]],
+])("finds %s under each of its names", async (path, names) => {
+  for (const name of names) {
+    const host = newHost();
+    host.files.set(`package/${path}`, "The text of the page.\n");
+    expect(await main(["explain", name], host), name).toBe(0);
+    expect(host.written.map(({ text }) => text).join(""), name).toBe("The text of the page.\n");
+  }
+});

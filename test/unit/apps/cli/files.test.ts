@@ -1,6 +1,6 @@
 /** Files that are no UTF-8 text, and words of a command line that are nearly those of a subcommand. */
 import { expect, test } from "vitest";
-import { subcommands } from "../../../../src/apps/cli/commands/index.ts";
+import { subcommandAliases, subcommands } from "../../../../src/apps/cli/commands/index.ts";
 import { readSource, subcommandNames } from "../../../../src/node/files.ts";
 import { createFakeHost } from "./fake-host.ts";
 
@@ -34,5 +34,5 @@ test("UTF-8 is read, also with a mark; what is neither is no text", () => {
 });
 
 test("every subcommand's name may have been meant", () => {
-  expect([...subcommandNames].sort()).toEqual([...subcommands.keys()].sort());
+  expect([...subcommandNames].sort()).toEqual([...subcommands.keys(), ...subcommandAliases.values()].sort());
 });

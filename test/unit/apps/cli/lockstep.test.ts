@@ -50,7 +50,7 @@ it("shows the first step that the model can't do, and the command that shows it 
   const { exit, text } = await run([forgetful, "--fault", "crash.total=2"]);
   expect(exit).toBe(12);
   expect(text).toContain("server.holder on disk  None      Some(c1)");
-  expect(text.replace(/\s+/g, " ")).toContain(`lockstep ${forgetful} --fault crash.total=2`);
+  expect(text.replace(/\s+/g, " ")).toContain(`compare ${forgetful} --fault crash.total=2`);
   expect((await run([right, "--quiet"])).text).toBe("");
 });
 

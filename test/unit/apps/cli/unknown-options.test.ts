@@ -9,7 +9,7 @@ async function errorOf(...args: readonly string[]): Promise<string> {
   return host.written.map(({ text }) => text.replace(/\s+/g, " ")).join("");
 }
 
-it.each(["lockstep", "simulate", "conform", "history"])("says that --workers is not an option of %s", async (name) => {
+it.each(["compare", "simulate", "conform", "history"])("says that --workers is not an option of %s", async (name) => {
   const text = await errorOf(name, "a", "b", "--workers", "1");
   expect(text).toContain(`it is an option of \`check\`, not of \`check ${name}\``);
   expect(text).not.toContain("did you mean");
