@@ -1,6 +1,7 @@
 /**
- * The command line's grammar, by commander: arguments in, the work to do out. Commander's own messages and exit codes are
- * not ours: a mistake becomes a diagnostic with a "did you mean", text that was asked for (help, version) is returned.
+ * Parses the command line with commander and returns the work to run. Commander's own output and exit codes are not
+ * used: a usage error becomes a diagnostic, with a suggestion where possible, and requested text (help, version) is
+ * returned.
  */
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
@@ -49,7 +50,7 @@ function memorySize(text: string): number {
 function seconds(text: string): number {
   const value = Number(text);
   if (text.trim() === "" || !Number.isFinite(value) || value <= 0)
-    throw new InvalidArgumentError("expected a number of seconds, more than 0");
+    throw new InvalidArgumentError("expected a positive number of seconds");
   return value;
 }
 
@@ -66,7 +67,7 @@ export async function parseArguments(
     return parseWith(await Promise.all(declared), args, command, version, columns);
   };
   const names = [...subcommands.keys()];
-  // A subcommand that is not named does not run. Help lists them all, and a mistake may be about any of them.
+  // To start quickly, load only the subcommands that appear in `args`. Help and usage errors need all of them.
   const isNamed = (name: string) => args.some((arg) => arg === name || arg === subcommandAliases.get(name));
   const parsed = await parse(names.filter(isNamed));
   if (parsed.kind === "work") return parsed;
@@ -98,77 +99,97 @@ function parseWith(
         .showSuggestionAfterError(false)
         .allowExcessArguments(false)
         .configureOutput({ writeOut: (written) => (text += written), writeErr: () => {} })
-        // Defaults stand in the descriptions, in words.
+        // The descriptions state the defaults, so commander must not append them.
         .configureHelp({ helpWidth, optionDescription: (option) => option.description })
     );
   };
   const program = configure(new Command(command))
-    // An option behind a subcommand is the subcommand's, also where both have one of that name.
+    // An option after a subcommand belongs to the subcommand, even if the main command has one of the same name.
     .enablePositionalOptions()
     .description(
-      "Checks models of distributed systems: every reachable state, and a shortest counterexample when one is bad.",
+      "Check models of distributed systems: explore every reachable state, and print a shortest counterexample if a property is violated.",
     )
-    .argument("[paths...]", "models to check: .spec files, or folders with such files below them")
+    .argument("[paths...]", "models to check: .spec files, or folders to search for them")
     .version(version, "-V, --version", "print the version")
     .helpOption("-h, --help", "print this help")
     .helpCommand(false)
     .option("-c, --config <name>", "check this configuration instead of `default`")
-    .option("-s, --set <parameter=value>", "give a parameter another value (repeatable)", collect, [])
-    .option("-f, --fault <fault.setting=value>", "give a fault another budget: crash.total=1 (repeatable)", collect, [])
-    .option("-a, --all", "check every configuration but `deep`, and compare with what it expects")
-    .option("--continue", "look for all violations, not only the first")
-    .option("--only <property>", "check this property only (repeatable)", collect, [])
-    .addOption(new Option("--model <name>", "check this model of the file only").conflicts("replay"))
-    .option("--scenario <name>", "run this scenario only, without a search")
-    .option("--max-states <n>", "stop after this many states", atLeast(1, true))
-    .option("--max-depth <n>", "stop at this depth; the initial state has depth 1", atLeast(1, true))
-    .option("--max-time <seconds>", "stop after this time", seconds)
-    .option("-w, --workers <n>", "search with this many threads (default: all cores)", atLeast(1, true))
-    .option("--memory <size>", "memory for the search: 2GiB, 500MB (default: 70% of what is free)", memorySize)
-    .option("--exact", "compare whole states instead of 64-bit fingerprints: slower, and no state can be missed")
-    .option("--seed <n>", "other random keys for the fingerprints, or other random walks", atLeast(0, true))
-    .option("--simulate", "take random walks instead of visiting every state: for models that are too large")
-    .option("--walks <n>", "with --simulate: how many walks (10,000)", atLeast(1, true))
-    .option("--depth <n>", "with --simulate: states of a walk, at most (100)", atLeast(1, true))
+    .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
+    .option(
+      "-f, --fault <fault.setting=value>",
+      "override a fault budget, e.g. crash.total=1 (repeatable)",
+      collect,
+      [],
+    )
+    .option("-a, --all", "check every configuration except `deep`, and compare each verdict with its `expect` clause")
+    .option("--continue", "continue after the first violation and report all of them")
+    .option("--only <property>", "check only this property (repeatable)", collect, [])
+    .addOption(new Option("--model <name>", "check only this model of the file").conflicts("replay"))
+    .option("--scenario <name>", "run only this scenario, without exploring the state space")
+    .option("--max-states <n>", "maximum number of states to explore", atLeast(1, true))
+    .option("--max-depth <n>", "maximum search depth; the initial state has depth 1", atLeast(1, true))
+    .option("--max-time <seconds>", "time limit in seconds", seconds)
+    .option("-w, --workers <n>", "number of worker threads (default: one per CPU core)", atLeast(1, true))
+    .option(
+      "--memory <size>",
+      "memory limit for the search, e.g. 2GiB or 500MB (default: 70% of free memory)",
+      memorySize,
+    )
+    .option(
+      "--exact",
+      "store full states instead of 64-bit fingerprints; slower, but no hash collision can hide a state",
+    )
+    .option("--seed <n>", "random seed for the fingerprints or for --simulate", atLeast(0, true))
+    .option("--simulate", "run random walks instead of an exhaustive search, for models that are too large")
+    .option("--walks <n>", "number of walks for --simulate (default: 10,000)", atLeast(1, true))
+    .option("--depth <n>", "maximum number of states per walk for --simulate (default: 100)", atLeast(1, true))
     .addOption(
-      new Option("--engine <which>", "compiled, or the interpreter that defines the language: slow")
+      new Option("--engine <which>", "`compiled` (default), or `interpreter` for the slow reference interpreter")
         .choices(["compiled", "interpreter"])
         .default("compiled"),
     )
     .addOption(
       new Option(
         "--symmetry <use>",
-        "auto: states that differ only in the names of members are one, where that is sound; off: all states",
+        "`auto` (default) merges states that differ only by a permutation of members, where that is sound; `off` disables symmetry reduction",
       ).choices(symmetries),
     )
-    .option("--profile", "how often each action is enabled and fires, sizes of variables, where the time goes")
+    .option(
+      "--profile",
+      "report how often each action is enabled and fires, the sizes of variables, and where time is spent",
+    )
     .option(
       "--coverage [file.lcov]",
-      "what is never evaluated or never true; also as lcov into a file named .lcov or .info",
+      "report code that is never evaluated or never true; also write LCOV if a .lcov or .info file is given",
     )
     .option(
       "--trace <what>",
-      "how counterexamples are shown: changes (as they are by default), full, or steps N-M",
+      "how to print counterexamples: `changes` (default), `full` states, or a range of steps N-M",
       traceRequest,
       {
         full: false,
       },
     )
-    .option("--trace-out <file>", "save the counterexample as ITF (.itf.json)")
+    .option("--trace-out <file>", "save the counterexample in ITF format (.itf.json)")
     .option(
       "--replay <file>",
-      "is this saved counterexample still one? exit 0 when it is, 1 when it went stale; a path says where its model is now",
+      "replay a saved counterexample; exit 0 if it still reproduces, 1 if it is stale (pass the model's path if it has moved)",
     )
-    .option("--dot", "print the states and steps of a small model for Graphviz, instead of a verdict")
+    .option("--dot", "print the state graph of a small model in Graphviz format instead of checking it")
     .option("--as-run", "print the counterexample as a `run` scenario of the model")
     .addOption(
-      new Option("--format <which>", "of theories: how the table of their axioms is printed").choices(tableFormats),
+      new Option("--format <which>", "output format of the axiom table, when checking theories").choices(tableFormats),
     )
-    .option("--models <folder>", "of theories: where their models are (default: models/ beside them)", collect, [])
-    .option("--strict", "exit 15 when there are warnings: actions never enabled, implications about nothing, …")
-    .option("--watch", "check again whenever a file is saved")
+    .option(
+      "--models <folder>",
+      "folder of the models that claim the theories being checked (default: models/ next to their folder)",
+      collect,
+      [],
+    )
+    .option("--strict", "exit 15 on warnings, such as actions that are never enabled or vacuous implications")
+    .option("--watch", "check again whenever an input file changes")
     .option("--json", "print one JSON document instead of text")
-    .option("-q, --quiet", "print violations and mistakes only");
+    .option("-q, --quiet", "print only violations and errors");
   offerReports(offerPictures(program))
     .addHelpText("after", `${checkHelp(command)}\n${examplesHelp(command)}\n${exitCodesHelp}`)
     .action((paths: string[], options: Record<string, unknown>) => {
@@ -217,14 +238,17 @@ function parseWith(
   return { kind: "work", work, paths: program.processedArgs[0] ?? [] };
 }
 
-/** The file behind `--coverage` may be absent: what follows is one when its name says so, and else a path to check. */
+/**
+ * The value of `--coverage` is optional. The next argument is its value only if it ends in `.lcov` or `.info`;
+ * otherwise it is a path to check.
+ */
 function withFileOfCoverage(args: readonly string[]): string[] {
   return args.map((arg, at) =>
     arg === "--coverage" && !/\.(lcov|info)$/.test(args[at + 1] ?? "") ? "--coverage=" : arg,
   );
 }
 
-/** Commander's error in our words. `commands` are all commands, the `invoked` one included. */
+/** Converts a commander error to a diagnostic. `commands` lists all commands, including `invoked`. */
 function mistake(error: CommanderError, invoked: Command, commands: readonly Command[]): Diagnostic {
   const message =
     error.message
@@ -235,7 +259,7 @@ function mistake(error: CommanderError, invoked: Command, commands: readonly Com
   if (invalid)
     return {
       rule: "usage",
-      message: `\`${invalid[1]} ${invalid[2]}\` cannot be understood`,
+      message: `invalid value \`${invalid[2]}\` for \`${invalid[1]}\``,
       expected: invalid[3]?.replace(/^(expected|Allowed choices are) /, ""),
     };
   const lacking = /option '(?:-\w, )?(--\S+) (\S+)' argument missing/.exec(message);
@@ -245,7 +269,7 @@ function mistake(error: CommanderError, invoked: Command, commands: readonly Com
   return {
     rule: "usage",
     message: message.replace(/'([^']*)'/g, "`$1`"),
-    hint: hint ?? `\`${fullName(invoked)} --help\` lists what there is`,
+    hint: hint ?? `see \`${fullName(invoked)} --help\``,
   };
 }
 
@@ -258,12 +282,14 @@ const flagsOf = (command: Command): readonly string[] =>
     .visibleOptions(command)
     .flatMap(({ long, short }) => [long ?? [], short ?? []].flat());
 
-/** An option of another command is not a typing error, so no similar option is suggested for it. */
+/**
+ * Returns a hint for an unknown option. If another command has the option, it is not a typo, so the hint names that
+ * command instead of a similar option.
+ */
 function unknownOptionHint(option: string, invoked: Command, commands: readonly Command[]): string | undefined {
   const owners = commands.filter((one) => flagsOf(one).includes(option)).map((one) => `\`${fullName(one)}\``);
   const name = fullName(invoked);
-  if (owners.length > 0)
-    return `it is an option of ${owners.join(", ")}, not of \`${name}\`; \`${name} --help\` lists what there is`;
+  if (owners.length > 0) return `it is an option of ${owners.join(", ")}, not of \`${name}\`; see \`${name} --help\``;
   const near = closest(option, flagsOf(invoked));
   return near && `did you mean \`${near}\`?`;
 }

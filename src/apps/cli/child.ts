@@ -1,4 +1,7 @@
-/** The program as `host/apart.ts` starts it: its arguments come as a message, and it tells what it reads and how far it is. */
+/**
+ * Entry point of the child process that `runApart` starts. It receives its arguments in an IPC message, and reports the
+ * files it reads and its progress to the parent.
+ */
 import { once } from "node:events";
 import { resolve, sep } from "node:path";
 import { Worker } from "node:worker_threads";
@@ -18,7 +21,7 @@ function tellingInputs(host: Host): Host {
   return {
     ...host,
     kind(path) {
-      // A folder's stamp stands for the names below it.
+      // A folder's stamp covers the names of the entries below it.
       if (folders.some((folder) => resolve(path).startsWith(folder))) return host.kind(path);
       note(path);
       const kind = host.kind(path);
@@ -32,7 +35,7 @@ function tellingInputs(host: Host): Host {
   };
 }
 
-/** Progress is what a terminal would write over. */
+/** Wraps `host` so that progress lines (the lines that a terminal would overwrite) are sent to the parent. */
 function tellingProgress(host: Host): Host {
   const write = (text: string) => {
     if (!text.startsWith(guardedEraseLine)) host.errors.write(text);
@@ -41,7 +44,8 @@ function tellingProgress(host: Host): Host {
   return { ...host, errors: { write, isTerminal: true, columns: 120 } };
 }
 
-// No search outlives a parent that was killed. It takes a thread to see to that: this one may never pause.
+// Exit if the parent is killed. The watchdog needs its own thread, because the search may never yield to the event
+// loop.
 const watchdog = `setInterval(() => {
   try { if (process.ppid === ${process.ppid}) return process.kill(process.ppid, 0); } catch {}
   process.kill(process.pid, "SIGKILL");

@@ -1,35 +1,35 @@
-/** The longer parts of `--help`. */
+/** The sections of `--help` that follow the list of options. */
 
 export const checkHelp = (command: string) => `
-\`${command} FILE\` checks the configuration \`default\` (or the file's first) and runs its
-scenarios; its exit code is the verdict's, or 1 if an expected violation is gone.
-\`--all\` checks every configuration and compares each verdict with its expectation.
-A subcommand's name wins over a file's: write ./fmt for a file called fmt.`;
+\`${command} FILE\` checks the configuration \`default\` (or the first one in the file) and runs its
+scenarios. The exit code reflects the verdict, and is 1 if an expected violation is not found.
+\`--all\` checks every configuration and compares each verdict with its \`expect\` clause.
+Subcommand names take precedence over file names: write ./fmt to check a file named fmt.`;
 
 export const examplesHelp = (command: string) => `
 Examples:
   ${command} models/raft.spec                               check one model
   ${command} models/raft.spec --set Servers=5 --fault crash.total=2
-  ${command} models --all                                   every model, against what it expects
-  ${command} models/raft.spec --trace-out raft.itf.json     save the counterexample …
-  ${command} --replay raft.itf.json                         … and ask later whether it still is one
+  ${command} models --all                                   check all expected verdicts
+  ${command} models/raft.spec --trace-out raft.itf.json     save the counterexample
+  ${command} --replay raft.itf.json                         replay a saved counterexample
   ${command} fmt models --check
-  ${command} new lock                                       a first model, lock.spec`;
+  ${command} new lock                                       create a starter model, lock.spec`;
 
 export const exitCodesHelp = `
 Exit codes:
-    0  holds; a replayed counterexample still is one
-    1  an expectation was missed, a scenario failed, a replay went stale,
-       \`fmt --check\` found a file that it would change
-    3  inconclusive: something that was asked for is undecided
+    0  all properties hold, or a replayed counterexample still reproduces
+    1  an expectation was not met, a scenario failed, a replayed trace is stale,
+       or \`fmt --check\` found an unformatted file
+    3  inconclusive: a requested check is undecided
    10  an assumption is false
    11  deadlock
    12  a safety property is violated, or a \`reachable\` is not reached
    13  a liveness property is violated
    14  an assertion failed
    15  there are warnings, and \`--strict\` was given
-   70  an error of this program
-   75  model error: a range, a capacity, a partial read
+   70  internal error
+   75  model error: value out of range, capacity exceeded, or undefined value read
   130  interrupted
-  150  a mistake in a file
-  151  a mistake on the command line, or a file that cannot be read`;
+  150  error in an input file
+  151  usage error, or a file cannot be read`;

@@ -1,6 +1,6 @@
 /**
- * The whole program as a function: arguments and a host in, an exit code out. It decides which command runs, and turns our
- * own errors into one short message: a user never sees a stack trace that was not asked for.
+ * The command-line program as a function from arguments and a host to an exit code. It dispatches to the command and
+ * prints internal errors as a short message, with a stack trace only if `LOCKSTEP_DEBUG` is set.
  */
 
 import type { CommandListener } from "../../api/internal/listener.ts";
@@ -44,11 +44,12 @@ export async function main(args: readonly string[], given: Host, listener?: Comm
   }
 }
 
-/** The same, as all that a process does. */
+/** Runs `main` as the whole process and sets `process.exitCode`. */
 export async function mainOfProcess(args: readonly string[], host: Host): Promise<void> {
-  // A mapping may end this process, or wait for what never comes: then Node ends with 0 or 13, which are verdicts of ours.
+  // A user's mapping may call `process.exit` or await a promise that never settles. Node would then exit with 0 or 13,
+  // which would be mistaken for verdicts.
   const onEarlyExit = () => {
-    process.stderr.write("There is no verdict: the program was ended from within, or waits for what never comes.\n");
+    process.stderr.write("No verdict: user code exited the process, or awaited a promise that never settles.\n");
     process.exitCode = 70;
   };
   process.once("exit", onEarlyExit);
@@ -56,14 +57,14 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
   process.off("exit", onEarlyExit);
 }
 
-/** An error of ours. */
+/** Reports a bug in Lockstep itself. */
 function confess(error: unknown, host: Host): ExitCode {
   const message = error instanceof Error ? error.message : String(error);
-  host.errors.write(`${host.command}: an error inside the checker itself: ${message.split("\n")[0]}\n`);
+  host.errors.write(`${host.command}: internal error: ${message.split("\n")[0]}\n`);
   host.errors.write(
-    "This is a mistake of ours, not yours, and no verdict. Please report it with the model that caused it.\n",
+    "This is a bug in Lockstep, not a verdict on your model. Please report it with the model that caused it.\n",
   );
   if (host.environment.LOCKSTEP_DEBUG && error instanceof Error) host.errors.write(`${error.stack}\n`);
-  else host.errors.write("LOCKSTEP_DEBUG=1 shows where it happened.\n");
+  else host.errors.write("Set LOCKSTEP_DEBUG=1 to print a stack trace.\n");
   return exitCodes.internal;
 }

@@ -1,6 +1,7 @@
 /**
- * `check PATH…`: reads the files, explores the chosen configurations one after the other, and prints what came of each.
- * Without `--all` the exit code is the verdict's; with it, whether every expectation of the files was met.
+ * `check PATH…`: reads the files, explores the selected configurations in turn, and prints each result. Without
+ * `--all`, the exit code reflects the verdict. With `--all`, it reflects whether every expectation in the files was
+ * met.
  */
 
 import { parseSettings } from "../../../api/internal/settings.ts";
@@ -57,8 +58,8 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
   const settings = parseSettings(request.set, request.fault);
   if (!settings.value) return refuse(request, context, settings.diagnostics, exitCodes.usage);
   if (request.paths.length === 0) {
-    const hint = `\`${context.host.command} models/raft.spec\` checks a model, \`${context.host.command} new NAME\` writes a first one`;
-    return refuse(request, context, [{ rule: "usage", message: "no file was given", hint }], exitCodes.usage);
+    const hint = `\`${context.host.command} models/raft.spec\` checks a model; \`${context.host.command} new NAME\` creates a starter model`;
+    return refuse(request, context, [{ rule: "usage", message: "no input file", hint }], exitCodes.usage);
   }
   const mixed = mixture(request);
   if (mixed) return refuse(request, context, [mixed], exitCodes.usage);
@@ -95,11 +96,15 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
     if (code !== undefined) return code;
   }
   if (request.format !== undefined && request.format !== "text" && request.format !== "json") {
-    const hint = "give a theory, or a folder of theories, that has models";
-    const mistake: Diagnostic = { rule: "usage", message: "`--format` is about the table of theories", hint };
+    const hint = "pass a theory that has models, or a folder of such theories";
+    const mistake: Diagnostic = {
+      rule: "usage",
+      message: "`--format` applies only to the axiom table of theories",
+      hint,
+    };
     return refuse(request, context, [...mistakes, mistake], exitCodes.usage);
   }
-  // What no model has is a mistake; what some lack leaves those out.
+  // A requested name that no model has is an error. If only some models lack it, they are skipped.
   const skipped = jobs.length > 0 ? lacking : [];
   if (jobs.length === 0) mistakes.push(...lacking.map(({ mistake }) => mistake));
   context.tell(mistakes);
@@ -155,10 +160,13 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
 const leftOut = ({ model, mistake: { rule, span, message } }: Lack): Diagnostic => ({
   rule,
   span,
-  message: `${message}: ${model} is left out`,
+  message: `${message}; skipping ${model}`,
 });
 
-/** Checks one configuration or family, and adds it to `results`. A limit that comes before its search leaves it undecided. */
+/**
+ * Checks one configuration or family and adds it to `results`. If a limit is reached before its search starts, it is
+ * recorded as undecided.
+ */
 async function checkOne(
   job: Job | Family,
   request: CheckRequest,
@@ -189,12 +197,15 @@ const unchecked = ({ name, path, configuration }: Job | Family, limit: "time" | 
   cause: limit === "interrupted" ? "interrupt" : undefined,
 });
 
-/** `verdicts`: the codes of what was checked; `faulty`: how many files could not be; `deep`: what `--all` left out. */
+/**
+ * Prints the final summary line. `verdicts` has the exit code of each checked configuration, `faulty` counts the files
+ * that could not be checked, and `deep` counts the configurations that `--all` skipped.
+ */
 function summary(verdicts: readonly ExitCode[], faulty: number, deep: number, { print, paint }: CommandContext): void {
   const failed = verdicts.filter((code) => code !== exitCodes.holds).length;
-  const outcome = failed === 0 ? "all as they should be" : `${failed} not as they should be`;
+  const outcome = failed === 0 ? "all passed" : `${failed} did not pass`;
   const others = faulty === 0 ? "" : `; ${plural(faulty, "file")} could not be checked`;
   const text = `${plural(verdicts.length, "configuration")} checked, ${outcome}${others}`;
   print(`\n${failed + faulty === 0 ? paint.good(text) : paint.bad(text)}`);
-  if (deep > 0) print(paint.faint(`${deep} called deep left out: \`--config deep\``));
+  if (deep > 0) print(paint.faint(`skipped ${plural(deep, "configuration")} named deep; use \`--config deep\``));
 }

@@ -1,4 +1,7 @@
-/** `check FILE --dot`: the states and steps of a small model, for Graphviz. It draws what is wrong, and gives no verdict. */
+/**
+ * `check FILE --dot`: prints the state graph of a small model for Graphviz. Violations are marked in the graph, but
+ * there is no verdict.
+ */
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -15,7 +18,7 @@ import type { CheckRequest } from "./requests.ts";
 const understood =
   "dot model config set fault only max-states max-depth max-time memory workers quiet continue exact".split(" ");
 
-/** `flags`: the names of those that were given. */
+/** `flags` lists the names of the options given on the command line. */
 export async function writeDot(
   request: CheckRequest,
   flags: readonly string[],
@@ -47,20 +50,20 @@ function choose(
   const other = flags.find((flag) => !understood.includes(flag) && !(flag === "symmetry" && symmetry === "off"));
   if (other)
     return usage(
-      `\`--dot\` does not go with \`--${other}\``,
-      "it draws all states of one configuration, and does nothing else",
+      `\`--dot\` cannot be combined with \`--${other}\``,
+      "`--dot` only draws the full state graph of one configuration",
     );
   const { files, diagnostics } = expandPaths(host, paths);
   if (diagnostics.length > 0) return diagnostics;
   if (files.length !== 1)
-    return usage("`--dot` draws one model", `\`${host.command} FILE --dot | dot -Tsvg > states.svg\``);
+    return usage("`--dot` needs exactly one model file", `\`${host.command} FILE --dot | dot -Tsvg > states.svg\``);
   const found = jobsOf(files[0]!, { model, config, only, settings, faults }, host);
   if ("diagnostics" in found) return found.diagnostics;
   const { jobs } = found;
   if (jobs.length > 1)
     return usage(
-      `\`--dot\` draws one model, and here are ${jobs.map(({ name }) => name).join(", ")}`,
-      "name one with `--model`",
+      `\`--dot\` draws one model, but the file has several: ${jobs.map(({ name }) => name).join(", ")}`,
+      "select one with `--model`",
     );
   const limits = limitsOfJobs(jobs);
   return limits.length > 0 ? limits : jobs[0];
@@ -71,7 +74,9 @@ function draw(job: Job, request: CheckRequest, context: CommandContext, watch: W
   const stepper = watch.endable(() => new Stepper(job, createMachine(job.model)));
   const [failure] = stepper.initial.failures;
   if (failure) {
-    context.tell([{ rule: "no-verdict", message: `the start fails: ${failure.message}`, span: failure.span }]);
+    context.tell([
+      { rule: "no-verdict", message: `cannot compute the initial state: ${failure.message}`, span: failure.span },
+    ]);
     return exitCodes.modelError;
   }
   const limits = { bytes: memory, levels: maxDepth ?? Number.POSITIVE_INFINITY };
@@ -82,12 +87,12 @@ function draw(job: Job, request: CheckRequest, context: CommandContext, watch: W
     return exitCodes.holds;
   }
   const remedies = [
-    `\`${context.host.command} view ${shellWord(job.path)}\` folds them`,
+    `\`${context.host.command} view ${shellWord(job.path)}\` groups the states`,
     ...(depth > 1 ? [`\`--max-depth ${depth - 1}\` draws the first ${count(atlas.levels.at(-1)!)}`] : []),
     ...(job.model.parameters.length > 0 ? ["`--set` makes the model smaller"] : []),
-    `\`${end === "memory" ? "--memory" : "--max-states"}\` allows more`,
+    `\`${end === "memory" ? "--memory" : "--max-states"}\` raises the limit`,
   ];
-  const message = `${job.name} has more ${end === "memory" ? "states than fit into memory" : `than ${count(maxStates)} states`}: too many to draw`;
+  const message = `${job.name} is too large to draw: it has more ${end === "memory" ? "states than fit in memory" : `than ${count(maxStates)} states`}`;
   context.tell([{ rule: "usage", message, hint: remedies.join("; ") }]);
   return exitCodes.inconclusive;
 }

@@ -1,6 +1,7 @@
 /**
- * For each theory a configuration that should keep all its axioms, and one that should violate some. They are chosen by what the
- * files expect, and from the shortest models, which are mostly the quickest to check and to read.
+ * Selects two example configurations for each theory: one expected to satisfy all its axioms, and one expected to
+ * violate some. The selection uses the `expect` clauses and prefers the shortest models, which are usually the quickest
+ * to check and to read.
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -9,12 +10,12 @@ import { couldFail } from "../../../checker/counterexample/index.ts";
 import { type Configuration, configurations, type Library, violationsOf } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 
-/** A model that says it `satisfies` these theories. */
+/** A model that declares that it `satisfies` these theories. */
 export interface Claimant {
   readonly path: string;
   readonly unit: Unit;
   readonly theories: readonly Unit[];
-  /** It is there to show a mistake: its standard configuration expects one. */
+  /** Whether the model demonstrates a bug, i.e. its default configuration expects a violation or deadlock. */
   readonly isFlawed: boolean;
   readonly isVariant: boolean;
 }
@@ -39,7 +40,10 @@ export class Examples {
     this.#library = library;
   }
 
-  /** Of a model's configurations, the one in which most axioms could fail; one must. */
+  /**
+   * Returns the configuration in which the most axioms are non-vacuous (could fail), from the first model in which at
+   * least one is.
+   */
   satisfying(theory: Unit): Job | undefined {
     const axioms = axiomsOf(theory).map(({ name }) => name.text);
     for (const claimant of this.#claimants.toSorted((a, b) => Number(a.isFlawed) - Number(b.isFlawed))) {
@@ -61,7 +65,10 @@ export class Examples {
     return undefined;
   }
 
-  /** The configurations that have the axioms which `wanted` names for them, with these only; of a family, its first member. */
+  /**
+   * Yields a job for each configuration for which `wanted` returns axioms, restricted to those axioms. A family is
+   * represented by its first member.
+   */
   *#jobs(
     { path, unit, theories }: Claimant,
     theory: Unit,

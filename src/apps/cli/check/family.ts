@@ -1,6 +1,7 @@
 /**
- * `check NAME for p in S`: one member after the other, each held against what the check expects. The first that misses it is
- * shown in full, all of them in a summary. `--max-time` is for the whole family, the other limits are for each member.
+ * Checks a family, `check NAME for p in S`: each member in turn, against the expected verdict. The first member that
+ * does not match is printed in full, and all members appear in a summary. `--max-time` applies to the whole family; the
+ * other limits apply to each member.
  */
 import { checkMembers, type Family, type JobRequest, limitOf, Watch } from "../../../checker/checker/index.ts";
 import {
@@ -26,13 +27,13 @@ export async function checkFamily(
 ): Promise<void> {
   const { host, paint, print, width } = context;
   const world = worldOf(host, family.name, hidesProgress(request, host));
-  // What is expected says nothing about another choice of properties.
+  // The expected verdict does not apply when `--only` selects other properties.
   const asked: JobRequest = { ...jobRequest(request), compares: request.only.length === 0 };
   const showsEach = asked.profile || asked.coverage || request.asRun;
   const summary = new FamilySummary(family);
   const watch = new Watch(world, request);
 
-  // A member that has a line of its own says there what it says alone.
+  // A member that is listed on its own line must report the same result as when it is checked alone.
   const mayRetrace = !showsEach && !summary.listsEach;
 
   const first = results.checks.length;

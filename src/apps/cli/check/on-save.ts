@@ -1,4 +1,4 @@
-/** `--watch`: the same check again whenever something is saved that the last one has read, or has looked for in vain. */
+/** `--watch`: reruns the check whenever a file changes that the last run read or tried to find. */
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { runApart } from "../../../node/apart.ts";
@@ -7,7 +7,9 @@ import { watchSaves } from "../../../node/saves.ts";
 import { type ExitCode, eraseLine, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 
-/** `args`: the command line without `--watch`. Its own lines go to the errors, so that the output is that of the checks. */
+/**
+ * `args` is the command line without `--watch`. Status lines go to stderr, so stdout has only the output of the checks.
+ */
 export async function checkOnSave(
   args: readonly string[],
   paths: readonly string[],
@@ -20,7 +22,7 @@ export async function checkOnSave(
   return code;
 }
 
-/** An exit code when there is to be no other check. */
+/** Runs one check and waits for a change. Returns an exit code to stop watching, or undefined to check again. */
 async function checkUntilSaved(
   args: readonly string[],
   paths: readonly string[],
@@ -46,15 +48,16 @@ async function checkUntilSaved(
   };
   const { code, errors } = await runApart(args, host, { sharesOutput: true, signal: stop.signal, onInput });
   if (stop.signal.aborted) note("Stopped.");
-  else if (code === undefined) note(errors.trim() || "No verdict: the system ended the check. `--memory` may help.");
+  else if (code === undefined)
+    note(errors.trim() || "No verdict: the operating system killed the check. Try setting `--memory`.");
   if (hasInputs && !stop.signal.aborted) {
-    note("\nWaiting for a save; Ctrl-C ends.");
+    note("\nWatching for changes. Press Ctrl-C to exit.");
     await stopped;
   }
   watcher.close();
   forget();
   if (isInterrupted) return exitCodes.interrupted;
-  // It was refused before it came to its files, so no save can mend it.
+  // The check failed before it read its input files, so editing them cannot fix it.
   if (!hasInputs) return code === exitCodes.usage ? code : exitCodes.internal;
   const others = saved.length > 1 ? ` and ${saved.length - 1} more` : "";
   const title = `── ${new Date().toTimeString().slice(0, 8)}  ${saved.at(-1)}${others} changed `;

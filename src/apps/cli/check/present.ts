@@ -1,4 +1,4 @@
-/** What one configuration came to, as text for people or as JSON. */
+/** Formats the result of one configuration as text or JSON. */
 import { type Job, type JobResult, witnessesOf } from "../../../checker/checker/index.ts";
 import { account, asRun, type Finding } from "../../../checker/counterexample/index.ts";
 import { shellWord } from "../../../node/shell-word.ts";
@@ -33,7 +33,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
   const { job, machine, verdict, runs } = result;
   const [first] = verdict.findings;
   const isRefinement = first !== undefined && "property" in first && first.property?.kind === "refinement";
-  // Hundreds of traces that were expected would bury the one that was not.
+  // Omit expected traces of family members: hundreds of them would bury an unexpected one.
   const isBrief = job.member.length > 0 && result.expectation?.met === true;
   const documents = (findings: readonly Finding[]) =>
     isBrief ? [] : findings.flatMap((finding) => traceDocument(finding, job, request));
@@ -59,7 +59,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
   });
 }
 
-/** `saves`: whether the first counterexample of this result is the one that `--trace-out` keeps. */
+/** Prints a result as text. `saves` is true if `--trace-out` saves this result's first counterexample. */
 export function present(
   result: JobResult,
   checks: readonly Checked[],
@@ -127,7 +127,7 @@ function findingCard(
   });
 }
 
-/** The command that shows the same again: from the saved trace when it is this one. */
+/** Returns the command that reproduces a result. It replays the trace file if this counterexample was saved. */
 export function checkAgain(job: Job, request: CheckRequest, command: string, saved: boolean): string {
   if (saved && request.traceOut !== undefined) return `${command} --replay ${shellWord(request.traceOut)}`;
   const options = [
@@ -151,10 +151,13 @@ const walksAgain = ({ simulate, walks, depth, seed }: CheckRequest): readonly st
       ]
     : [];
 
-/** The step that ends in a model error or a failed assertion: it leads to no state, so the trace ends in front of it. */
+/**
+ * The step that caused a model error or a failed assertion. It has no successor state, so the trace ends just before
+ * it.
+ */
 export const failingStep = (finding: Finding) => (finding.kind === "error" ? finding.label : undefined);
 
-/** `AgreementViolated`: a name for the scenario that the trace becomes. */
+/** Returns an unused name, such as `violatesAgreement`, for the scenario generated from a trace. */
 function runName(finding: Finding, job: Job): string {
   const base = (() => {
     switch (finding.kind) {

@@ -1,6 +1,7 @@
 /**
- * `--replay FILE`: is a saved counterexample still one? Its model is read as it is now, with the parameters of then. Exit
- * 0: it is still a behaviour and still bad, so the file says the truth. Exit 1: it went stale, and why is said.
+ * `--replay FILE`: replays a saved counterexample on the current model, with the saved parameters. Exits with 0 if the
+ * trace is still a behaviour of the model and still violates the property. Otherwise it prints why the trace is stale
+ * and exits with 1.
  */
 
 import { dirname, isAbsolute, join } from "node:path";
@@ -40,13 +41,13 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     );
   const { document, origin } = opened;
   if (request.paths.length > 1) {
-    const hint = "one file may be named beside it: where its model is now";
-    return refuse([{ rule: "usage", message: "`--replay` is about one saved trace", hint }], exitCodes.usage);
+    const hint = "the only other argument allowed is the path of the model, if it has moved";
+    return refuse([{ rule: "usage", message: "too many paths for `--replay`", hint }], exitCodes.usage);
   }
   const path = request.paths[0] ?? (isAbsolute(origin.source) ? origin.source : join(dirname(file), origin.source));
   if (host.kind(path) !== "file") {
-    const message = `cannot replay \`${file}\`: its model \`${path}\` is not there`;
-    const hint = `\`--replay ${file} models/that.spec\` says where it is now`;
+    const message = `cannot replay \`${file}\`: its model \`${path}\` does not exist`;
+    const hint = `pass the model's new path: \`--replay ${file} models/that.spec\``;
     return refuse([{ rule: "missing-file", message, hint }], exitCodes.usage);
   }
   const settings = parseSettings([...origin.set, ...request.set], [...origin.fault, ...request.fault]);
@@ -83,11 +84,11 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   if (result.kind !== "stale") context.listener?.({ kind: "replay", job, machine, finding: result.finding });
   const check: Checked = {
     suite: job.name,
-    name: "the saved counterexample still is one",
+    name: "the saved counterexample still reproduces",
     file,
     seconds: (host.now() - started) / 1000,
     ...(result.kind === "stale"
-      ? { verdict: "violated", rule: "stale", reason: `${file} went stale: ${result.reason}` }
+      ? { verdict: "violated", rule: "stale", reason: `${file} is stale: ${result.reason}` }
       : { verdict: "holds" }),
   };
   const told = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
@@ -98,7 +99,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   });
   if (request.json) return code;
   if (result.kind === "stale") {
-    say(`${paint.bad("✗")} ${file} went stale: ${result.reason}`);
+    say(`${paint.bad("✗")} ${file} is stale: ${result.reason}`);
     return code;
   }
   if (request.asRun && "trace" in result.finding && result.finding.trace) {
@@ -107,7 +108,7 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
   }
   if (!request.quiet) {
     print(`${card(account(result.finding, machine), { width, paint, trace: request.trace, shortest: false, path })}\n`);
-    say(`${paint.good("✓")} ${file} is still a behaviour of ${job.name}, and still ends badly`);
+    say(`${paint.good("✓")} ${file} is still a counterexample for ${job.name}`);
   }
   return code;
 }

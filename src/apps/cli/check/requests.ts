@@ -1,4 +1,4 @@
-/** What a check asks for, with every value in its type. Made by `arguments.ts`, carried out by the other files. */
+/** The parsed options of the main `check` command, as produced by `arguments.ts`. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { JobRequest } from "../../../checker/checker/index.ts";
@@ -10,25 +10,25 @@ export interface CheckRequest extends Omit<JobRequest, "compares" | "coverage">,
   readonly model?: string;
   readonly config?: string;
   readonly scenario?: string;
-  /** The texts behind `--set` and `--fault`, in order. */
+  /** The values of `--set` and `--fault`, in order. */
   readonly set: readonly string[];
   readonly fault: readonly string[];
-  /** Every configuration, and what the files expect of them. */
+  /** Check every configuration and compare each verdict with its expectation. */
   readonly all: boolean;
   readonly only: readonly string[];
-  /** The file for lcov, or empty for the terminal only. */
+  /** The LCOV output path, or the empty string to print coverage only. */
   readonly coverage?: string;
   readonly trace: TraceRequest;
   readonly traceOut?: string;
   readonly replay?: string;
   readonly asRun: boolean;
   readonly json: boolean;
-  /** How the table of theories is written. */
+  /** The output format of the axiom table. */
   readonly format?: TableFormat;
-  /** Folders in which the models of theories are looked for. */
+  /** Folders to search for models that claim the theories. */
   readonly models: readonly string[];
   readonly quiet: boolean;
-  /** Warnings make it fail. */
+  /** Treat warnings as failures. */
   readonly strict: boolean;
 }
 
@@ -44,21 +44,25 @@ export const hidesProgress = ({ quiet, json }: CheckRequest, { errors }: Host): 
 export const tableFormats = ["text", "md", "html", "json"] as const;
 type TableFormat = (typeof tableFormats)[number];
 
-/** How much of a trace is shown: changes of every step, whole states, or steps N to M only. */
+/** How to print a trace: the changes in each step, full states, or only steps `first` to `last`. */
 export interface TraceRequest {
   readonly full: boolean;
   readonly first?: number;
   readonly last?: number;
 }
 
-/** What the request mixes that does not go together. */
+/** Returns a usage error if the request combines incompatible options. */
 export function mixture(request: CheckRequest): Diagnostic | undefined {
   const given = (flags: Readonly<Record<string, unknown>>) =>
     Object.keys(flags).find((flag) => flags[flag] !== undefined && flags[flag] !== false);
   if (!request.simulate) {
     const flag = given({ "--walks": request.walks, "--depth": request.depth });
     if (flag === undefined) return undefined;
-    return { rule: "usage", message: `\`${flag}\` is about random walks`, hint: `add \`--simulate\`, or leave it out` };
+    return {
+      rule: "usage",
+      message: `\`${flag}\` requires \`--simulate\``,
+      hint: `add \`--simulate\`, or remove \`${flag}\``,
+    };
   }
   const flag = given({
     "--exact": request.exact,
@@ -70,6 +74,10 @@ export function mixture(request: CheckRequest): Diagnostic | undefined {
     "--engine interpreter": request.engine === "interpreter",
   });
   if (flag === undefined) return undefined;
-  const hint = flag.startsWith("--max") ? "`--walks` and `--depth` limit a simulation" : undefined;
-  return { rule: "usage", message: `\`${flag}\` is about visiting every state, and \`--simulate\` does not`, hint };
+  const hint = flag.startsWith("--max") ? "use `--walks` and `--depth` to limit a simulation" : undefined;
+  return {
+    rule: "usage",
+    message: `\`${flag}\` applies only to an exhaustive search and cannot be combined with \`--simulate\``,
+    hint,
+  };
 }

@@ -1,4 +1,7 @@
-/** What one call of `check` has found so far: each result is shown when it comes, and kept as far as files and JSON want it. */
+/**
+ * Collects the results of one `check` invocation. Each result is printed as it arrives; only the data needed for JSON
+ * and output files is kept.
+ */
 
 import type { ModelNews } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -22,20 +25,20 @@ export class Results {
   readonly json: JsonResult[] = [];
   readonly families: object[] = [];
   readonly checks: Checked[] = [];
-  /** Without `--strict`, which makes them checks. */
+  /** Empty with `--strict`, which turns warnings into checks. */
   readonly warnings: Checked[] = [];
-  /** Those that showed only in a later member of a family. */
+  /** Errors that appeared only in a later member of a family. */
   readonly mistakes: Diagnostic[] = [];
-  /** Limits that ended a configuration before its search began. */
+  /** Limits that were reached before a configuration's search began. */
   readonly stops: Diagnostic[] = [];
-  /** Files that could not be written. */
+  /** Errors for output files that could not be written. */
   readonly unwritten: Diagnostic[] = [];
   readonly #deprecated = new Set<string>();
   readonly #request: CheckRequest;
   readonly #context: CommandContext;
   #traceOut: string | undefined;
   #lcov = "";
-  /** The one that stands for the family at hand. */
+  /** The member that represents the current family. */
   #member: ModelNews | undefined;
 
   constructor(request: CheckRequest, context: CommandContext) {
@@ -44,7 +47,7 @@ export class Results {
     this.#traceOut = request.traceOut;
   }
 
-  /** `checks`: the result's list, from `checksOfResult`. */
+  /** Adds a result. `checks` is its list from `checksOfResult`. */
   add(result: JobResult, checks: readonly Checked[], isShown = true): void {
     const request = this.#request;
     const warnings = this.unreported(result.warnings);
@@ -64,12 +67,12 @@ export class Results {
     this.#context.listener?.(news);
   }
 
-  /** A deprecated form is printed once, however many configurations have it. */
+  /** Removes deprecation warnings that were already printed, so that each appears once for all configurations. */
   unreported(warnings: readonly Diagnostic[]): readonly Diagnostic[] {
     return warnings.filter((warning) => warning.rule !== "deprecated" || !this.#deprecated.has(placeOf(warning)));
   }
 
-  /** After its members. */
+  /** Adds the summary of a family. Call it after adding the members. */
   addFamily(summary: FamilySummary): void {
     const member = this.#member;
     this.#member = undefined;
@@ -81,7 +84,7 @@ export class Results {
   saveCoverage(): void {
     const path = this.#request.coverage;
     if (path && this.#lcov !== "")
-      this.#tell(saveText(this.#lcov, path, this.#context.host), `coverage saved in ${path}`);
+      this.#tell(saveText(this.#lcov, path, this.#context.host), `coverage saved to ${path}`);
   }
 
   #saveFirstTrace({ job, verdict }: JobResult): void {
@@ -90,10 +93,10 @@ export class Results {
     const [trace] = verdict.findings.flatMap((finding) => traceDocument(finding, job, this.#request));
     if (!trace) return;
     this.#traceOut = undefined;
-    this.#tell(saveTrace(trace, path, this.#context.host), `trace saved in ${path}`);
+    this.#tell(saveTrace(trace, path, this.#context.host), `trace saved to ${path}`);
   }
 
-  /** Says that a file was written, or why not. */
+  /** Prints `note` if a file was written, or reports the failure. */
   #tell(failure: Diagnostic | undefined, note: string): void {
     const { tell, print, paint } = this.#context;
     if (failure) {

@@ -1,4 +1,4 @@
-/** `check FILE --scenario NAME`: one `run` of a model, without the search that may take minutes. */
+/** `check FILE --scenario NAME`: runs one `run` scenario of a model and skips the search, which can take minutes. */
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
@@ -14,7 +14,7 @@ import type { CheckRequest } from "./requests.ts";
 
 const understood = ["scenario", "model", "max-time", "html", "mermaid"];
 
-/** `flags`: the names of those that were given. */
+/** `flags` lists the names of the options given on the command line. */
 export function checkScenario(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
   const watch = new Watch(context.host, request);
   try {
@@ -32,11 +32,11 @@ function tryNamed(
   const refuse = (...mistakes: readonly Diagnostic[]) => refuseWith({}, context, mistakes);
   const other = flags.find((flag) => !understood.includes(flag));
   if (other || paths.length !== 1) {
-    const message = `\`--scenario\` ${other ? `does not go with \`--${other}\`` : "needs one file"}`;
+    const message = `\`--scenario\` ${other ? `cannot be combined with \`--${other}\`` : "needs exactly one file"}`;
     return refuse({
       rule: "usage",
       message,
-      hint: "it runs one scenario with the file's own settings, and nothing else",
+      hint: "`--scenario` only runs one scenario with the settings in the file",
     });
   }
   const found = jobsOf(paths[0]!, { model }, context.host);
@@ -49,7 +49,7 @@ function tryNamed(
   const near = closest(scenario, names);
   return refuse({
     rule: "usage",
-    message: `there is no scenario \`${scenario}\``,
+    message: `unknown scenario \`${scenario}\``,
     expected: names.join(", ") || undefined,
     hint: near && `did you mean \`${near}\`?`,
   });

@@ -1,6 +1,6 @@
 /**
- * What `check` prints of theories: where their models are known, the table of `traceability.ts` and an exit code from its
- * verdicts; otherwise only that they are well-typed.
+ * Prints the results for theories. If their models can be found, it prints the axiom table from `traceability.ts` and
+ * derives the exit code from its verdicts. Otherwise it reports only that the theories are well-typed.
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -32,7 +32,7 @@ export interface WellTyped {
   readonly warnings: readonly Diagnostic[];
 }
 
-/** Prints the warnings about `theories`. Gives the items that `--strict` makes of them, and their JSON field. */
+/** Prints the warnings about `theories`. Returns the checks that `--strict` turns them into, and their JSON field. */
 export function tellWarnings(theories: readonly WellTyped[], { quiet, strict }: CheckRequest, context: CommandContext) {
   const warnings = onceEach(theories.flatMap((theory) => theory.warnings));
   if (!quiet || strict) context.tell(warnings, "warning");
@@ -42,7 +42,7 @@ export function tellWarnings(theories: readonly WellTyped[], { quiet, strict }: 
   return { checks, json: warnings.length > 0 ? { warnings: warnings.map(jsonDiagnostic) } : {} };
 }
 
-/** Undefined when no folder of models is known: then there is nothing to decide. */
+/** Returns undefined if there is no folder of models to check the theories against. */
 export async function checkTheories(
   theories: readonly WellTyped[],
   library: SpecLibrary,
@@ -82,7 +82,7 @@ export const checkOfTypes = ({ name, path }: WellTyped): Checked => ({
   verdict: "holds",
 });
 
-/** One item for each axiom in each model that claims it. */
+/** Returns one check for each axiom in each model that claims it. */
 const checksOfTheory = ({ name: suite, path: file, axioms }: TracedTheory): readonly Checked[] =>
   axioms.flatMap(({ name, line, claims }) =>
     claims.map(({ model, config, verdict }) => ({

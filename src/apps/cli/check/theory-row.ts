@@ -1,4 +1,4 @@
-/** What the table says of one theory, from the verdicts of its models. */
+/** Builds one theory's row of the axiom table from the verdicts of its models. */
 
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import { axiomsOf, type CheckedAxiom, type Job } from "../../../checker/checker/index.ts";
@@ -7,20 +7,20 @@ import type { Unit } from "../../../language/syntax/index.ts";
 import { type Claim, type Example, type TracedTheory, within } from "../../../output/report/index.ts";
 
 export class TheoryRow {
-  /** Models that claim it and whose turn is with `--all`. */
+  /** Models that claim the theory but are checked only with `--all`. */
   readonly skipped: string[] = [];
   readonly #path: string;
   readonly #unit: Unit;
   readonly #satisfying: Job | undefined;
   readonly #checked: CheckedAxiom[] = [];
 
-  /** `kept` and `broken`: what became of the axioms in its two examples. */
+  /** `kept` and `broken` are the axiom verdicts in the satisfying and the violating example. */
   constructor(path: string, unit: Unit, kept: readonly CheckedAxiom[], broken: readonly CheckedAxiom[]) {
     this.#path = path;
     this.#unit = unit;
     const holds = kept.every(({ verdict }) => verdict.kind === "holds" || verdict.kind === "trivial");
     this.#satisfying = holds ? kept[0]?.job : undefined;
-    // That search has ended at the violation, and says nothing of other axioms.
+    // The search of the violating example stops at the violation, so it decides no other axioms.
     this.add([...kept, ...(broken.some(isViolated) ? broken.filter(isViolated) : broken)]);
   }
 
@@ -28,7 +28,7 @@ export class TheoryRow {
     return this.#satisfying !== undefined;
   }
 
-  /** Those that are about this theory, and say something new of their model. */
+  /** Adds the verdicts that concern this theory, without duplicates for the same model. */
   add(all: readonly CheckedAxiom[]): void {
     for (const one of all) {
       const isSame = ({ axiom, job, verdict }: CheckedAxiom) =>
@@ -61,7 +61,10 @@ export class TheoryRow {
     };
   }
 
-  /** Why there can't be one is a paragraph of the theory's comment: `No model satisfies it: …`. */
+  /**
+   * Describes the example. If there is none, the reason comes from a paragraph of the theory's doc comment:
+   * `No model satisfies it: …`.
+   */
   #example(job: Job | undefined, verb: "satisfies" | "violates"): Example | undefined {
     if (job) return { model: job.model.name, file: job.path, config: job.configuration.name };
     const because = this.#unit.doc

@@ -1,4 +1,4 @@
-/** Counterexamples as ITF documents, and their files. */
+/** Converts counterexamples to ITF documents and saves them. */
 import { dirname, isAbsolute, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Job } from "../../../checker/checker/index.ts";
@@ -14,7 +14,10 @@ import type { Host } from "../../../node/host.ts";
 import { jsonText } from "../../../output/report/index.ts";
 import type { CheckRequest } from "./requests.ts";
 
-/** The document of a finding, if it has a trace. The model's path is relative to where the trace is to be saved. */
+/**
+ * Returns the ITF document of a finding, or nothing if it has no trace. The model's path is stored relative to the
+ * trace file.
+ */
 export function traceDocument(
   finding: Finding,
   job: Job,
@@ -53,7 +56,7 @@ export function saveTrace(trace: ItfDocument, path: string, host: Host): Diagnos
   return saveText(`${layOut(storedDocument(trace))}\n`, path, host);
 }
 
-/** One line per state, so that a change of a saved trace can be read as a difference. */
+/** Formats a trace with one line per state, so that changes to a saved trace give readable diffs. */
 function layOut(trace: ItfDocument): string {
   const { states, ...rest } = trace;
   const head = jsonText(rest, 1).replace(/\n}$/, "");

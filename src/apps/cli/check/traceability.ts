@@ -1,7 +1,8 @@
 /**
- * `check spec/`: for each theory a model that satisfies it and one that does not, and what became of each axiom there. Its other
- * models are checked with `--all`, or where none satisfies it. They are looked for in the folder `models` beside the theories, or
- * where `--models` says; configurations called `deep` are left out.
+ * `check spec/`: for each theory, checks one model that satisfies it and one that violates it, and records the verdict
+ * of each axiom. The theory's other models are checked with `--all`, or if no satisfying example is found. Models are
+ * read from `--models`, or from the `models` folder next to the theories' folder. Configurations named `deep` are
+ * skipped.
  */
 import { dirname, join } from "node:path";
 import type { Phase } from "../../../base/source/index.ts";
@@ -22,7 +23,7 @@ interface Theory {
   readonly unit: Unit;
 }
 
-/** The folders in which models of these theories are looked for. */
+/** Returns the folders to search for models of these theories. */
 export function modelFolders(
   paths: readonly string[],
   { models }: CheckRequest,
@@ -47,7 +48,7 @@ export async function traceTheories(
   );
   const expanded = expandPaths(context.host, folders);
   const diagnostics = [...expanded.diagnostics];
-  const watch = new Watch(worldOf(context.host, "the table", hidesProgress(request, context.host)), {});
+  const watch = new Watch(worldOf(context.host, "axiom table", hidesProgress(request, context.host)), {});
   try {
     watch.enter("theories");
     const claimants = expanded.files.flatMap((path, at) => {
@@ -73,7 +74,7 @@ export async function traceTheories(
       rows.set(unit, new TheoryRow(path, unit, kept, bad ? await check([bad], [unit], place, false) : []));
     }
     for (const [at, { path, unit, theories: spoken, isFlawed, isVariant }] of claimants.entries()) {
-      // It inherits what its base satisfies, and is no model of it.
+      // A buggy variant inherits the `satisfies` clauses of its base, but is not a model of the theory.
       if (isFlawed && isVariant) continue;
       const open = spoken.filter((theory) => request.all || !rows.get(theory)?.isSatisfied);
       for (const theory of spoken) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
@@ -97,7 +98,7 @@ export async function traceTheories(
   }
 }
 
-/** Whether the text of a file has `satisfies` with one of these theories, whatever errors it has. */
+/** Whether a file's text has a `satisfies` clause for one of these theories. Works on files with errors. */
 function namesTheory(path: string, theories: readonly Theory[], { host }: CommandContext): boolean {
   const read = readSource(host, path);
   const claims = "source" in read ? [...read.source.text.matchAll(/^\s*satisfies\s+([\p{L}\p{N}_]+)/gmu)] : [];
@@ -114,7 +115,7 @@ function claimantsIn(path: string, all: readonly Theory[], library: SpecLibrary)
   });
 }
 
-/** Those of `theories` that the model says it satisfies. */
+/** Returns the subset of `theories` that the model claims to satisfy. */
 function satisfied(
   unit: Unit,
   theories: readonly Theory[],
@@ -124,6 +125,6 @@ function satisfied(
   return theories.flatMap(({ unit: theory }) => (names.some((name) => known?.get(name) === theory) ? [theory] : []));
 }
 
-/** It has nothing for a model to satisfy. */
+/** Whether a theory declares only objects and no axioms for a model to satisfy. */
 const isOnlyObject = ({ declarations }: Unit): boolean =>
   declarations.some(({ kind }) => kind === "object") && declarations.every(({ kind }) => kind !== "property");

@@ -6,11 +6,14 @@
 import { createMachine, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { type Action, blocksOf, type Model, type Stmt } from "../../../language/ir/index.ts";
 
-/** Of each search. Without a delivery within this limit, a message needs an answer if its handler has a reply. */
+/**
+ * The state limit of each search. If no delivery is found within it, a message needs an answer if its handler contains
+ * a reply.
+ */
 const maxStates = 2000;
 const normalKinds: readonly Action["kind"][] = ["action", "step", "handler", "round", "tick"];
 
-/** `clients`: the processes of the model that have no code. */
+/** `clients` lists the processes of the model that have no implementation. */
 export function isAnsweredInModel(model: Model, clients: readonly string[], type: string): boolean {
   const machine = createMachine(model);
   const actions = model.actions.filter(({ kind }) => normalKinds.includes(kind));
@@ -41,7 +44,7 @@ function hasReply(handler: Action, body: readonly Stmt[]): boolean {
   );
 }
 
-/** Breadth first. */
+/** Breadth-first search for a step that satisfies `isWanted`. */
 function findStep(
   machine: Machine,
   initial: readonly State[],

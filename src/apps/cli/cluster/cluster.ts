@@ -1,6 +1,6 @@
 /**
- * `cluster PROTOCOL`: starts the nodes of a system as processes, or connects to nodes that were started by hand, and does
- * what it is told: what clients ask, and what goes wrong. With `--trace-dir` it leaves a trace of all that happened.
+ * `cluster PROTOCOL`: starts a system's nodes as processes, or connects to running nodes, and executes commands: client
+ * requests and injected faults. With `--trace-dir`, it records a log of the whole run.
  */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -45,20 +45,32 @@ export const cluster: Subcommand = {
   declare(command, call) {
     withSystem(
       command
-        .description("runs a whole system of nodes, as processes of this machine, with a small client")
-        .argument("<protocol>", "the folder that defines it, or the name of one of the package")
-        .option("--nodes <n>", "how many nodes, of the kind that the model numbers", atLeast(1, true))
-        .option("--data <folder>", "keep what the nodes store here; without it, all is gone at the end")
+        .description("Run a cluster of nodes as local processes, with an interactive client")
+        .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
+        .option(
+          "--nodes <n>",
+          "number of nodes, for the process type whose count is a model parameter",
+          atLeast(1, true),
+        )
+        .option("--data <folder>", "folder for the nodes' durable state (default: a temporary folder, deleted on exit)")
         .option(
           "--key <file>",
-          "what nodes and clients know, made if it is not there (default: `key` in the data folder)",
+          "shared secret of nodes and clients, created if missing (default: `key` in the data folder)",
         )
-        .option("--trace-dir <folder>", "write traces of nodes and clients there, and all of them in trace.jsonl")
-        .option("--connect <addresses>", "start no nodes, but talk to these: :7001,:7002,:7003")
-        .option("--do <commands>", 'do this and end, instead of asking: "put x 1; get x" (repeatable)', collect, [])
+        .option(
+          "--trace-dir <folder>",
+          "write the logs of nodes and clients to this folder, and merge them into trace.jsonl",
+        )
+        .option("--connect <addresses>", "connect to running nodes instead of starting them, e.g. :7001,:7002,:7003")
+        .option(
+          "--do <commands>",
+          'run these commands and exit instead of prompting, e.g. "put x 1; get x" (repeatable)',
+          collect,
+          [],
+        )
         .option(
           "--answer-timeout <seconds>",
-          "how long to wait for the answer to a request (default: 10)",
+          "how long to wait for the response to a request (default: 10)",
           atLeast(0, false),
         ),
     ).action((protocol: string, request: ClusterRequest) => call((context) => runCluster(protocol, request, context)));
@@ -86,12 +98,12 @@ async function runCluster(name: string, request: ClusterRequest, context: Comman
 }
 
 interface Run {
-  /** As it was asked for: the nodes are told the same. */
+  /** The protocol argument as given; it is passed on to the nodes. */
   readonly name: string;
   readonly system: RunnableSystem;
   readonly request: ClusterRequest;
   readonly context: CommandContext;
-  /** Told by the user and the system, and by a disk that is full. */
+  /** Aborted by a signal, by Ctrl-C, or when the disk is full. */
   readonly ending: AbortController;
 }
 
@@ -101,8 +113,8 @@ function connect(run: Run, peers: Parameters<typeof addressesOf>[0]): Promise<Ex
   if (isFailure(addresses)) return exitWith(addresses, context);
   const file = request.key ?? (request.data === undefined ? undefined : join(request.data, "key"));
   if (file === undefined) {
-    const hint = "`--key FILE`: the file that the nodes have";
-    return exitWith({ about: "usage", failure: "the nodes let nobody in without their key", hint }, context);
+    const hint = "pass the nodes' key file with `--key FILE`";
+    return exitWith({ about: "usage", failure: "a key is required to connect to the nodes", hint }, context);
   }
   const key = openKey(file, false);
   return isFailure(key) ? exitWith(key, context) : converse(run, { addresses, key: key.bytes }, undefined, true);
@@ -114,7 +126,7 @@ async function startNodes(run: Run): Promise<ExitCode> {
   const made = request.data ?? makeFolder();
   if (isFailure(made)) return exitWith(made, context);
   const folder = made;
-  // No node starts beside the data of a newer version.
+  // Start no node if any data folder was written by a newer version.
   const newer = nodes.map((node) => storedIdentity(join(folder, node))).find(isFailure);
   if (newer) return exitWith(newer, context);
   const continues = nodes.some((node) => existsSync(join(folder, node)));
@@ -146,9 +158,9 @@ async function startNodes(run: Run): Promise<ExitCode> {
 }
 
 const makeFolder = () =>
-  attempt("data", `cannot make a folder in \`${tmpdir()}\``, () => mkdtempSync(join(tmpdir(), "lockstep-cluster-")));
+  attempt("data", `cannot create a folder in \`${tmpdir()}\``, () => mkdtempSync(join(tmpdir(), "lockstep-cluster-")));
 
-/** Does what is asked, stops the nodes, and joins what they and their clients wrote. */
+/** Runs the commands, stops the nodes, and merges the logs of nodes and clients. */
 async function converse(
   { name, system, request, context, ending }: Run,
   reach: Reach,
@@ -157,7 +169,7 @@ async function converse(
 ): Promise<ExitCode> {
   const { addresses } = reach;
   const { traceDir } = request;
-  // A history with holes is no evidence: when it can't be written any more, all of it ends.
+  // An incomplete history cannot be checked, so the whole run stops if a write fails.
   let lost: Failure | undefined;
   const fail = (failure: Failure) => {
     lost ??= failure;
@@ -200,7 +212,7 @@ async function converse(
   return code === exitCodes.holds ? merged : code;
 }
 
-/** A node that ends by itself has not finished its work, whichever command caused that. */
+/** Returns one check per node. A node that exited on its own is undecided, whichever command caused the exit. */
 function nodeResults(names: readonly string[], nodes: Cluster | undefined): readonly CommandResult[] {
   return names.map((node): CommandResult => {
     const name = `${node} does not fail`;

@@ -1,6 +1,6 @@
 /**
- * A conversation with a running system: commands come from `--do`, a terminal or a pipe, one a line; what they give is
- * printed. Beside what clients can ask, nodes can be killed, paused and started again.
+ * The command loop of `cluster`. It reads commands from `--do`, a terminal or a pipe, one per line, and prints their
+ * results. In addition to client requests, there are commands to kill, pause and restart nodes.
  */
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,30 +13,30 @@ import { diagnosticOf } from "./options.ts";
 
 interface Conversation {
   readonly shell: Shell;
-  /** The nodes, if they are ours to kill. */
+  /** The node processes, if this command started them. */
   readonly nodes: Cluster | undefined;
   readonly names: readonly string[];
   readonly legacy: LegacyProtocol | undefined;
-  /** Commands; the standard input is asked when there are none. */
+  /** The commands from `--do`. If empty, commands are read from stdin. */
   readonly script: readonly string[];
   readonly context: CommandContext;
-  /** Whoever may tell it to end: the user, the system, a disk that is full. */
+  /** Aborted by a signal, by Ctrl-C, or when the disk is full. */
   readonly ending: AbortController;
 }
 
 const always: readonly (readonly [string, string])[] = [
-  ["wait SECONDS", "lets time pass"],
-  ["quit", "stops everything"],
+  ["wait SECONDS", "sleep for this long"],
+  ["quit", "stop the cluster and exit"],
 ];
 const aboutNodes: readonly (readonly [string, string])[] = [
-  ["kill NODE", "ends its process, as kill -9 does"],
-  ["start NODE", "starts it again, with its data"],
-  ["pause NODE", "it takes no steps"],
-  ["resume NODE", "it goes on"],
-  ["nodes", "which nodes run"],
+  ["kill NODE", "kill the node's process, like kill -9"],
+  ["start NODE", "restart the node with its stored data"],
+  ["pause NODE", "suspend the node"],
+  ["resume NODE", "resume a paused node"],
+  ["nodes", "list the nodes and their status"],
 ];
 
-/** What became of one command. */
+/** The outcome of one command. */
 export type CommandResult = CheckOutcome & { readonly name: string };
 
 type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;
@@ -55,7 +55,7 @@ export async function holdConversation(conversation: Conversation): Promise<read
     signal.addEventListener("abort", () => resolve());
   });
   const results: CommandResult[] = [];
-  /** Whether an interrupt now would leave commands undone. */
+  /** Whether an interrupt at this point would leave commands unfinished. */
   let isBusy = script.length > 0;
   await Promise.race([script.length > 0 ? readScript() : readInput(), ended]);
   if (isTerminal) return [];
@@ -89,7 +89,7 @@ export async function holdConversation(conversation: Conversation): Promise<read
 
   async function readInput(): Promise<void> {
     const reader = createInterface({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
-    if (isTerminal) context.print("`help` lists what can be asked, Ctrl-C ends it all");
+    if (isTerminal) context.print("type `help` for a list of commands, or press Ctrl-C to exit");
     // In a terminal, Ctrl-C goes to the reader and not to the process.
     reader.on("SIGINT", () => ending.abort());
     void ended.then(() => reader.close());
@@ -115,7 +115,7 @@ async function obey(line: string, conversation: Conversation): Promise<CheckOutc
   }
   const seconds = Number(words[1]);
   if (words[0] === "wait" && words.length === 2 && seconds >= 0 && seconds <= maxWaitSeconds) {
-    // An interrupt rejects the wait, and `holdConversation` reports it.
+    // An interrupt rejects the sleep; `runCommandLoop` reports it.
     await sleep(1000 * seconds, undefined, { signal: ending.signal }).catch(() => {});
     return done;
   }
@@ -143,7 +143,7 @@ async function handleNode(
   if (!nodes) return undefined;
   if (verb === "nodes" && words.length === 1) {
     for (const name of names)
-      context.print(`${name} ${nodes.isRunning(name) ? `runs as process ${nodes.processOf(name)}` : "is down"}`);
+      context.print(`${name} ${nodes.isRunning(name) ? `is running (pid ${nodes.processOf(name)})` : "is down"}`);
     return done;
   }
   if (words.length !== 2 || node === undefined || !names.includes(node)) return undefined;
@@ -159,19 +159,22 @@ async function handleNode(
   return done;
 }
 
-/** Of words that are no command, and can't be asked of a node. */
+/** Explains why `words` is neither a valid command nor a valid client request. */
 function whyNone(words: readonly string[], conversation: Conversation): { message: string; hint: string } {
   const { nodes, names } = conversation;
   const [verb = "", name, ...others] = words;
   const line = words.join(" ");
   const isVerb = ([command]: readonly [string, string]) => command.split(" ")[0] === verb;
   if (!nodes && aboutNodes.some(isVerb))
-    return { message: `\`${line}\` is for nodes that were started here`, hint: "these were started by hand" };
+    return {
+      message: `\`${line}\` works only on nodes that this command started`,
+      hint: "with `--connect`, manage the node processes yourself",
+    };
   const known = commandsOf(conversation).find(isVerb);
   if (known?.[0] === `${verb} NODE` && name !== undefined && others.length === 0)
-    return { message: `there is no node \`${name}\``, hint: `the nodes are ${names.join(", ")}` };
-  if (known) return { message: `\`${line}\` can't be understood`, hint: `\`${known[0]}\`: ${known[1]}` };
-  return { message: `\`${line}\` is none of the commands`, hint: "`help` lists them" };
+    return { message: `unknown node \`${name}\``, hint: `the nodes are ${names.join(", ")}` };
+  if (known) return { message: `invalid arguments in \`${line}\``, hint: `\`${known[0]}\`: ${known[1]}` };
+  return { message: `unknown command \`${line}\``, hint: "type `help` for a list of commands" };
 }
 
 const commandsOf = ({ shell, nodes }: Conversation): Shell["commands"] => [
