@@ -1,7 +1,7 @@
 /**
- * What may happen without a line in the log: time and its drift, which nobody logs; what the mapping declares, with its reason; faults,
- * where the header says that they are not logged and the model declares them. And what must have happened by the end:
- * messages that the log calls lost.
+ * Determines which steps may happen without a log line: clock ticks and drift, the silent actions that the mapping
+ * declares, and faults that the model declares but the log does not record. Also checks, at the end of the log, that
+ * the logged losses were possible.
  */
 import { type Action, type Model, mostTicks } from "../../language/ir/index.ts";
 import { byzantineIn } from "./byzantine.ts";
@@ -16,7 +16,7 @@ import type { SilentSteps } from "./moves.ts";
 
 const usualAtMost = 4;
 
-/** Nothing may be heard until a timer has run out. */
+/** The longest timer in ticks. A node may log nothing until a timer expires. */
 const longestTimer = ({ variables }: Model): number =>
   Math.max(0, ...variables.map(({ role, type }) => (role === "timer" ? mostTicks(type) : 0)));
 
@@ -33,7 +33,7 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
     if (kind === "partition" || kind === "pause" || kind === "byzantine" || kind === "drift") continue;
     if (isAlwaysTold(kind, survey) || (kind === "loss" && !inOrder)) continue;
     faults.set(kind, total);
-    // Whoever crashes comes back: that is no other fault.
+    // Restarting a crashed node does not count as another fault.
     if (kind === "crash" && !faults.has("restart")) faults.set("restart", undefined);
   }
   const inGaps = new Set([...faults.keys()].filter((kind) => isToldOutsideGaps(kind, survey)));
@@ -48,11 +48,14 @@ const isFault = (kind: Action["kind"]): boolean =>
   kind === "partition" ||
   kind === "pause";
 
-/** A message that was lost was sent, and not received: at the end it is still on its way, for ever. */
+/**
+ * Checks the logged losses against the final state: a lost message was sent and never received, so it must still be in
+ * flight. Returns an error message otherwise.
+ */
 export function missingAtTheEnd(matcher: Matcher, survey: Survey, { state }: LogPosition): string | undefined {
   const { model } = matcher.machine;
   const { msg } = survey.header.logged;
-  // Which of several messages was received is a guess then, and so is which one was lost.
+  // Unless received messages are logged, which copy was received is a guess, and so is which one was lost.
   if (!isAlwaysTold("loss", survey) || !msg || survey.losses.length === 0) return undefined;
   const copied = survey.duplications.length > 0 && !model.actions.some(({ kind }) => kind === "duplication");
   if (copied) return undefined;
@@ -64,7 +67,7 @@ export function missingAtTheEnd(matcher: Matcher, survey: Survey, { state }: Log
     const message = model.messages.find(({ name }) => text.startsWith(`${name} `));
     if (!message || !unorderedNetwork(model, message)) continue;
     if ((found?.count ?? 0) < count)
-      return `the log tells of ${count === 1 ? "a loss" : `${count} losses`} of ${text}, of which ${found?.count ?? 0} can have been lost`;
+      return `the log records ${count === 1 ? "a loss" : `${count} losses`} of ${text}, but only ${found?.count ?? 0} can have been lost`;
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * From JSON to values of the model, as its types say. Members of an interchangeable type have no names that mean
- * something: whatever the log says there stands for a member of its own, in the order of first appearance. By symmetry
- * that is as good as any other choice.
+ * Converts JSON to model values according to the model's types. Members of a symmetric type have no meaningful names,
+ * so each distinct logged value is assigned a fresh member in order of first appearance. By symmetry, any other
+ * assignment is equivalent.
  */
 
 import type { Json } from "../../base/log/index.ts";
@@ -16,7 +16,7 @@ import { cardinality, type SymmetricType, type Type } from "../../language/ir/in
 import { isObject } from "./log/parse-line.ts";
 import { type Meanings, Misread, misread, modelValue, readEntries, readItems } from "./model-value.ts";
 
-/** More different values than the type has members: the model has to be made larger. */
+/** Thrown if the log has more distinct values than the type has members, so the model must be enlarged. */
 export class TooFewMembers extends Error {
   override readonly name = "TooFewMembers";
   readonly type: string;
@@ -30,13 +30,16 @@ export class TooFewMembers extends Error {
 }
 
 export class ValueReader {
-  /** By type: what the log says, and the member that it stands for. */
+  /** For each symmetric type, maps logged values to members. */
   readonly members = new Map<string, Map<string, string>>();
   private readonly meanings: Meanings;
 
   private readonly isByName: boolean;
 
-  /** `nodes`: processes of the model by the names that the log has for them; `isByName`: members are called as in the model. */
+  /**
+   * `nodes` maps the log's node names to model processes. If `isByName` is set, members of symmetric types must use
+   * their model names.
+   */
   constructor(nodes: ReadonlyMap<string, string>, isByName = false) {
     this.isByName = isByName;
     this.meanings = {
@@ -50,13 +53,13 @@ export class ValueReader {
     return modelValue(type, json, this.meanings);
   }
 
-  /** A value that is written as a delta to `before`, or as it is. */
+  /** Reads a value that is logged either in full or as a delta from `before`. */
   readChange(type: Type, json: Json, before: Value): Value {
     if (!isObject(json)) return this.read(type, json);
     if (type.kind === "seq" && typeof json["#keep"] === "number") {
       const list = before as List<Value>;
       const keep = json["#keep"];
-      if (keep > list.size) throw new Misread(`${keep} items can't stay: the sequence has ${list.size}`);
+      if (keep > list.size) throw new Misread(`cannot keep ${keep} items: the sequence has only ${list.size}`);
       return list.slice(0, keep).concat(this.readList(type.item, json["#append"]));
     }
     if (type.kind === "set" && (json["#insert"] !== undefined || json["#remove"] !== undefined))
@@ -95,7 +98,7 @@ export class ValueReader {
   }
 }
 
-/** The same text for objects that differ in the order of their fields only. */
+/** Serializes JSON with sorted keys, so that field order does not matter. */
 function canonical(json: Json): string {
   if (Array.isArray(json)) return `[${json.map(canonical).join(",")}]`;
   if (!isObject(json)) return JSON.stringify(json);

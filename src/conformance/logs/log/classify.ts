@@ -19,7 +19,10 @@ const kindNames = Object.keys(kinds) as readonly Kind[];
 const has = (value: Json | undefined): boolean => value !== undefined && value !== null;
 const howMany = (...facts: readonly boolean[]): number => facts.filter(Boolean).length;
 
-/** `nodes` are those of the header, once it was read. Undefined for other output. */
+/**
+ * Returns the kind of log line, or undefined for other output. `nodes` holds the header's nodes once the header has
+ * been read.
+ */
 export function kindOf(record: JsonObject, nodes: ReadonlySet<Json | undefined>, isWrapped: boolean): Kind | undefined {
   return kindByContent(record, nodes) ?? (isWrapped ? undefined : kindByNames(record)) ?? misspeltKind(record, nodes);
 }
@@ -41,7 +44,7 @@ function kindByContent(record: JsonObject, nodes: ReadonlySet<Json | undefined>)
   return isObject(end) && Object.keys(end).length === 0 ? "end" : undefined;
 }
 
-/** Without any field of a logger, a record that has only the fields of one kind is of that kind. */
+/** Classifies a record without logger fields: if it has only the fields of one kind, it is of that kind. */
 function kindByNames(record: JsonObject): Kind | undefined {
   const keys = Object.keys(record);
   if (keys.some((key) => loggerFields.has(key) && !isObject(record[key]) && !Array.isArray(record[key])))
@@ -65,7 +68,7 @@ function misspeltKind(record: JsonObject, nodes: ReadonlySet<Json | undefined>):
   return undefined;
 }
 
-/** The field that `key` is a misspelling of: one that is absent, has nearly this name, and could have this value. */
+/** Returns the field that `key` is a misspelling of: an absent field with a similar name that accepts this value. */
 export function intendedField(key: string, record: JsonObject, fields: Fields): string | undefined {
   if (!isNearSomeField(key) || !has(record[key])) return undefined;
   for (const [name, { shape }] of fields) {
@@ -81,7 +84,7 @@ function isNear(key: string, name: string): boolean {
 }
 
 const fieldNames = [...Object.values(kinds), messagesFields, messageFields].flatMap((fields) => [...fields.keys()]);
-/** A program uses few keys, and uses them on every line. */
+/** Caches `isNearSomeField`: a program uses few keys and repeats them on every line. */
 const nearKeys = new Map<string, boolean>();
 const maxNearKeys = 1000;
 
@@ -94,7 +97,7 @@ function isNearSomeField(key: string): boolean {
   return known;
 }
 
-/** Equal, or equal after one character is added, removed or replaced, or two neighbours are swapped. */
+/** Whether two strings differ by at most one insertion, deletion, substitution or swap of adjacent characters. */
 function isOneEditApart(one: string, other: string): boolean {
   if (Math.abs(one.length - other.length) > 1) return false;
   let at = 0;

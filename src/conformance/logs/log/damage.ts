@@ -1,19 +1,20 @@
 /**
- * What is wrong with a log itself: diagnostics that mark a line of it, though the log as a whole is never in memory. What
- * can't be read says nothing; what can be read and contradicts itself says something that can't have happened.
+ * Collects diagnostics about the log itself, each pointing to a line without keeping the log in memory. It
+ * distinguishes unreadable lines, which prove nothing, from contradictions, which describe a run that cannot have
+ * happened.
  */
 import type { Diagnostic, RuleId, Span } from "../../../base/source/index.ts";
 import { lineSpan } from "../../input/index.ts";
 
-/** More than these are not told: a file that is no log at all has a mistake in each line. */
+/** The maximum number of diagnostics to keep: a file that is not a log has an error on every line. */
 const mostTold = 20;
-/** Of a line, so much is kept to be shown. */
+/** The number of characters of a line that are kept for display. */
 const mostShown = 400;
 
 export class Damage {
   readonly diagnostics: Diagnostic[] = [];
   readonly path: string;
-  /** All, also those that are not told. */
+  /** The number of errors, including those beyond `maxDiagnostics`. */
   count = 0;
   private contradictions = 0;
 
@@ -21,7 +22,7 @@ export class Damage {
     this.path = path;
   }
 
-  /** Everything can be read, to the end, and it contradicts itself: no run has happened as it says. */
+  /** Whether the log is complete and readable but contradicts itself, so that no run can have produced it. */
   get isContradiction(): boolean {
     return this.contradictions > 0 && this.contradictions === this.count;
   }
@@ -43,6 +44,6 @@ export class Damage {
   }
 }
 
-/** A place in a file of which only one line is known. */
+/** Returns a source span for one line of a file that is not in memory. */
 export const spanOfLine = (path: string, line: number, text: string): Span =>
   lineSpan(path, line, text.slice(0, mostShown).replace(/\s*\n\s*/g, " "));

@@ -1,7 +1,7 @@
 /**
- * The second look at a log: what each node has done, in its order, read from the file only as far as the search has come.
- * What lies behind the search is forgotten. Numbers that are missing without a `gap` line are taken for gaps, so that what
- * is there can be checked all the same; the survey has told of them.
+ * The second pass over a log: provides each node's items in order, reading only as far as the search needs and
+ * discarding what it has committed. Sequence numbers that are missing without a `gap` line are treated as gaps so that
+ * the rest can still be checked; the survey has already reported them.
  */
 import type { EventLine, FaultLine, HeaderLine } from "../../../base/log/index.ts";
 import { type ByteSource, Ledger } from "../../input/index.ts";
@@ -12,16 +12,16 @@ import { type Interval, intervalOf } from "./times.ts";
 
 type NodeFault = Extract<FaultLine, { readonly node: string }>;
 
-/** One place in the life of a node. */
+/** One entry in a node's sequence: an event, a fault or a gap. */
 export type Item =
   | ({ readonly kind: "event"; readonly event: EventLine; readonly time?: Interval } & Origin & Whole)
   | ({ readonly kind: "fault"; readonly fault: NodeFault } & Origin & Whole)
-  /** Events `from` to `to` happened and are not known; without `to`, nobody knows how many. */
+  /** Events `from` through `to` happened but were not logged. Without `to`, their number is unknown. */
   | ({ readonly kind: "gap"; readonly from: number; readonly to?: number } & Origin);
 
 interface Origin {
   readonly line: number;
-  /** Its number among the entries of the file. It orders items that share a line, as in a compact array. */
+  /** The entry's index in the file. It orders items that share a line, as in a compact array. */
   readonly index?: number;
 }
 
@@ -29,21 +29,28 @@ interface Origin {
 export const isWrittenBefore = (one: Item, other: Item): boolean =>
   one.line === other.line ? (one.index ?? 0) < (other.index ?? 0) : one.line < other.line;
 
-/** Whether the times say that `one` happened before `other`. Only events of a log that is ordered by `ts` have times. */
+/**
+ * Whether the timestamps show that `one` happened before `other`. Events have timestamps only if the log is ordered by
+ * `ts`.
+ */
 export function isTimedBefore(one: Item, other: Item): boolean {
   if (one.kind !== "event" || other.kind !== "event" || !one.time || !other.time) return false;
   return one.time[1] < other.time[0];
 }
 
-/** Several events that are one step of code are one item. */
+/** Fields of an item that joins several events belonging to one implementation step. */
 interface Whole {
-  /** The number of the first: whoever knows of it knows what was sent with it. */
+  /**
+   * The sequence number of the first event. A clock that includes it can have received any message that the step sent.
+   */
   readonly first?: number;
-  /** The node died amidst it. What is told was sent and is durable; what it had in mind nobody knows. */
+  /**
+   * The node crashed during the step. The logged sends and durable writes happened; the rest of the step is unknown.
+   */
   readonly isCut?: boolean;
 }
 
-/** More items than these at a time are not kept: the lines of some node come too late in the file. */
+/** The maximum number of buffered items. It is exceeded if some node's lines appear much too late in the file. */
 const mostKept = 4_000_000;
 
 export class LogTooWide extends Error {
@@ -54,14 +61,14 @@ type Step = Extract<Item, { readonly kind: "event" | "fault" }>;
 
 interface Queue {
   readonly items: Item[];
-  /** How many were forgotten. */
+  /** The number of items discarded from the front. */
   forgotten: number;
-  /** The number of the event that comes next. */
+  /** The sequence number of the next expected event. */
   next: number;
   readonly early: Map<number, Item[]>;
-  /** A step that goes on. */
+  /** A step whose continuation has not been read yet. */
   open: Step | undefined;
-  /** Ranges of numbers that no line speaks of. */
+  /** Ranges of sequence numbers that no line covers. */
   readonly missing: readonly (readonly [number, number])[];
 }
 
@@ -73,7 +80,7 @@ export class LogItems {
   private kept = 0;
   private over = false;
 
-  /** Items of `nodes`, by their places in this list. */
+  /** Nodes are identified by their index in the header's list. */
   constructor(open: ByteSource, survey: Survey) {
     const names = [...survey.nodes.keys()];
     this.places = new Map(names.map((name, place) => [name, place]));
@@ -86,7 +93,7 @@ export class LogItems {
     this.lines = entries(open, survey.header);
   }
 
-  /** What `node` does at `position` of its life; undefined when that is its end. */
+  /** Returns the item of `node` at `position`, or undefined past the node's last item. */
   at(node: number, position: number): Item | undefined {
     const queue = this.queues[node];
     if (!queue) return undefined;
@@ -94,10 +101,10 @@ export class LogItems {
     return queue.items[position - queue.forgotten];
   }
 
-  /** Nothing before `position` of `node` is asked for any more. */
+  /** Allows the items of `node` before `position` to be discarded. */
   forget(node: number, position: number): void {
     const queue = this.queues[node];
-    // Forgetting one by one would move the rest each time.
+    // Discard in batches, because each removal shifts the remaining items.
     if (!queue || position - queue.forgotten < 1000) return;
     const count = position - queue.forgotten;
     queue.items.splice(0, count);
@@ -122,10 +129,11 @@ export class LogItems {
       const { line, index, from, to } = value;
       this.placeAt(queue, from, { kind: "gap", line, index, from, ...(to === undefined ? {} : { to }) });
     }
-    if (this.kept > mostKept) throw new LogTooWide(`more than ${mostKept} events wait for those of other nodes`);
+    if (this.kept > mostKept)
+      throw new LogTooWide(`more than ${mostKept} events are waiting for events of other nodes`);
   }
 
-  /** An event or a gap, which begins with number `i`. */
+  /** Enqueues an event or a gap that starts at sequence number `i`. */
   private placeAt(queue: Queue, i: number, item: Item): void {
     const missing = queue.missing.find(([from, to]) => from <= queue.next && queue.next <= to);
     if (i > queue.next && !missing && !this.endsOpenGap(queue)) {

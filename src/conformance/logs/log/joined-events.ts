@@ -1,4 +1,7 @@
-/** One step of code that was logged as several events, because it had to write or send something in between. */
+/**
+ * Joins the events of one implementation step that was logged in parts because it had to write or send something in
+ * between.
+ */
 import type { EventLine, FaultLine, Json, Variables } from "../../../base/log/index.ts";
 import { isObject } from "../../input/index.ts";
 import type { Interval } from "./times.ts";
@@ -17,7 +20,10 @@ type Restart = {
   readonly first?: number;
 };
 
-/** The first one says what was received, and has its place in the order of lines; the last one has number and clock. */
+/**
+ * Appends an event to a started step. The received message and the line position come from the first part; the sequence
+ * number and clock come from the last.
+ */
 export function joinEvents<Begun extends Event | Restart>(begun: Begun, { event, time }: Event): Begun {
   const before = begun.kind === "event" ? begun.event : (begun.fault as FaultLine & { readonly fault: "restart" });
   const sent = [...(before.msg?.sent ?? []), ...(event.msg?.sent ?? [])];
@@ -45,7 +51,7 @@ function joinChanges(before: Variables, after: Variables): Variables {
   return { ...before, ...Object.fromEntries(joined) };
 }
 
-/** Only sequences and maps are logged as what is added to them. */
+/** Composes two changes to one variable. Only sequences and maps are logged as deltas here. */
 function joinChange(before: Json | undefined, after: Json): Json {
   if (isObject(before) && isObject(after) && Array.isArray(after["#put"])) {
     const form = ["#put", "#map"].find((name) => Array.isArray(before[name]));

@@ -70,28 +70,28 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
     ),
     order: required(arrayOf(among("vc", "ts", "lines")), 'a list of "vc", "ts", "lines"'),
     watched: optional(isNames, "a list of names"),
-    source: optional(isText, "a text"),
+    source: optional(isText, "a string"),
   }),
   action: fields({
     action: optional(
       (value) => isText(value) || isNames(value),
-      "a name, a list of names, or null where none is known",
+      "a name, a list of names, or null if the action is unknown",
     ),
     node: name,
-    i: required(isEventNumber, "a number from 1"),
+    i: required(isEventNumber, "a positive integer"),
     input: optional(isText, "a name"),
     args: optional(isObject, "an object"),
     set: optional(isObject, "an object"),
     pre: optional(isObject, "an object"),
     msg: optional(isMessages, "{received, sent} with messages {message, from, to, fields}"),
     continues: optional(isBoolean, "true or false"),
-    vc: optional(isClock, "an object from nodes to numbers"),
+    vc: optional(isClock, "an object that maps nodes to numbers"),
     ts: interval,
   }),
   fault: fields({
-    fault: required(isFault, "a fault of the language"),
+    fault: required(isFault, "one of crash, restart, pause, resume, loss, duplication, partition, heal"),
     node: optional(isText, "a name"),
-    i: optional(isCount, "a number"),
+    i: optional(isCount, "a non-negative integer"),
     start: optional(isAnything, ""),
     set: optional(isObject, "an object"),
     msg: optional(isObject, "a message, or {sent}"),
@@ -100,8 +100,8 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
   }),
   gap: fields({
     gap: name,
-    from: required(isEventNumber, "a number from 1"),
-    to: optional(isEventNumber, "a number from 1"),
+    from: required(isEventNumber, "a positive integer"),
+    to: optional(isEventNumber, "a positive integer"),
   }),
   operation: fields({
     operation: required(isOperationType, "invoke, ok, fail or info"),
@@ -111,7 +111,7 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
     result: optional(isAnything, ""),
     ts: interval,
   }),
-  end: fields({ end: required(isClock, "an object from nodes to numbers") }),
+  end: fields({ end: required(isClock, "an object that maps nodes to numbers") }),
 };
 
 /** The fields of the objects inside `msg`. */
@@ -121,14 +121,17 @@ export const messagesFields = fields({
 });
 export const messageFields = fields({ message: name, from: name, to: name, fields: optional(isObject, "an object") });
 
-/** What pino, winston, zap, slog, structlog and similar loggers add to a record. */
+/** The fields that pino, winston, zap, slog, structlog and similar loggers add to a record. */
 export const loggerFields: ReadonlySet<string> = new Set([
   ...loggerTimeFields,
   ...["level", "severity", "log_level", "levelname", "msg", "message", "event"],
   ...["pid", "hostname", "name", "v", "logger", "caller", "source", "service", "label", "stacktrace"],
 ]);
 
-/** Whether a field that the format also has holds the logger's value: a text in `msg`, a single time in `ts`. */
+/**
+ * Whether a field name shared with the log format holds a logger's value instead, such as a string in `msg` or a single
+ * time in `ts`.
+ */
 export function isLoggersValue(key: string, value: Json): boolean {
   if (key === "msg") return typeof value === "string";
   if (key === "ts") return typeof value === "string" || parseTimestamp(value) !== undefined;

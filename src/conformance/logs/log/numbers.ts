@@ -1,10 +1,13 @@
-/** A set of numbers from 1 that mostly come in order: kept as ranges, so that millions of them cost nothing. */
+/**
+ * A set of positive integers that mostly arrive in order. It is stored as ranges, so millions of them take almost no
+ * memory.
+ */
 export class Numbers {
-  /** Ascending, apart from each other. */
+  /** Inclusive ranges, sorted and non-adjacent. */
   private readonly ranges: [number, number][] = [];
   size = 0;
 
-  /** The greatest, or 0. */
+  /** The largest member, or 0 if the set is empty. */
   get last(): number {
     return this.ranges.at(-1)?.[1] ?? 0;
   }
@@ -30,7 +33,7 @@ export class Numbers {
     else ranges.splice(place, 0, [number, number]);
   }
 
-  /** All from `from` to `to`. */
+  /** Adds all integers from `from` through `to`. */
   addRange(from: number, to: number): void {
     const touching = this.ranges.filter(([low, high]) => low <= to + 1 && high >= from - 1);
     const low = Math.min(from, ...touching.map(([start]) => start));
@@ -40,7 +43,7 @@ export class Numbers {
     this.size += high - low + 1 - touching.reduce((sum, [start, end]) => sum + end - start + 1, 0);
   }
 
-  /** The ranges between 1 and the greatest that are not in it. */
+  /** Returns the ranges between 1 and the largest member that are not in the set. */
   missing(): readonly (readonly [number, number])[] {
     return this.ranges.flatMap(([from], at) => {
       const before = this.ranges[at - 1]?.[1] ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Reads the lines of a log (`docs/traces.md`) through the input layer. Each comes out as a `TraceLine` whose shape is
- * checked and which has only the format's own fields, or as a problem. Nothing is known here of the model.
+ * Parses the lines of a log (`docs/traces.md`) through the input layer. Each line yields either an error or a validated
+ * `TraceLine` that has only the format's fields. Parsing does not depend on the model.
  */
 import type { HeaderLine, Json, TraceLine } from "../../../base/log/index.ts";
 import {
@@ -38,7 +38,7 @@ export interface ParsedLine {
   readonly record: JsonObject;
   /** The line's own `ts`, or else the logger's. */
   readonly ts: Json | undefined;
-  /** Fields that are neither the format's nor a logger's. */
+  /** The names of fields that belong to neither the format nor a logger. */
   readonly ignored: readonly string[];
 }
 
@@ -47,7 +47,7 @@ export type LogEntry = JsonEntry<ParsedLine>;
 export const readLog = (open: ByteSource, ledger: Ledger): Generator<LogEntry> =>
   readJson(open, new LogFormat(), ledger);
 
-/** What is wrong with a line. It does not leave this file. */
+/** An error in a line. Thrown and caught only within this file. */
 class LineProblem {
   readonly problem: string;
   readonly hint: string | undefined;
@@ -100,7 +100,7 @@ class LogFormat implements JsonFormat<ParsedLine> {
     this.variables = new Set(Object.values(logged.variables).flat());
   }
 
-  /** An event is refused if a field that would be ignored holds what it lacks, or would make it a fault. */
+  /** Rejects an event if an unknown field appears to hold data that the event lacks, or would make it a fault line. */
   private checkIgnored(key: string, record: JsonObject, event: JsonObject): void {
     const value = record[key];
     if (isFault(value) && intendedField(key, record, kinds.fault) === "fault") throw misspelt(key, "fault");
@@ -117,11 +117,11 @@ class LogFormat implements JsonFormat<ParsedLine> {
 
 const misspelt = (key: string, meant: string): LineProblem =>
   new LineProblem(
-    `there is no field \`${key}\`: did you mean \`${meant}\`?`,
+    `unknown field \`${key}\`: did you mean \`${meant}\`?`,
     `if \`${key}\` is not meant for the checker, give it another name`,
   );
 
-/** Of a key that both the logger and the program wrote, the program's value. */
+/** For keys that both the logger and the program wrote, selects the program's value. */
 function withOwnValues(record: JsonObject, duplicates: ReadonlyMap<string, readonly Json[]>): JsonObject {
   const own = [...duplicates].map(([key, values]) => [key, ownValues(key, values)[0] ?? record[key]]);
   return { ...record, ...Object.fromEntries(own) };
@@ -137,8 +137,8 @@ function refuseDuplicates(duplicates: ReadonlyMap<string, readonly Json[]>, fiel
 }
 
 /**
- * The given fields of the record, checked: the record itself if it has no others. The names of unknown fields are added to
- * `ignored`.
+ * Validates the record and returns only the given fields (the record itself if it has no others). Appends the names of
+ * unknown fields to `ignored`.
  */
 function ownFields(record: JsonObject, fields: Fields, kind: string, ignored: string[]): Record<string, Json> {
   let required = 0;
@@ -160,7 +160,7 @@ function ownFields(record: JsonObject, fields: Fields, kind: string, ignored: st
   }
   if (required < fields.required.length) {
     const missing = fields.required.find((name) => record[name] === undefined);
-    throw new LineProblem(`this line (\`${kind}\`) has no field \`${missing}\``);
+    throw new LineProblem(`this \`${kind}\` line is missing the field \`${missing}\``);
   }
   if (!hasOthers) return record;
   const own: Record<string, Json> = {};
@@ -191,15 +191,17 @@ function checkFault(line: Record<string, Json>, ignored: string[]): void {
       throw new LineProblem("`msg` must be the message, {message, from, to, fields}");
     line.msg = ownMessage(msg, ignored);
   } else if (fault === "partition") {
-    if (line.side === undefined) throw new LineProblem("a partition has a `side`");
+    if (line.side === undefined) throw new LineProblem("a partition needs the field `side`");
   } else if (fault !== "heal") {
     if (line.node === undefined || line.i === undefined)
-      throw new LineProblem(`a ${String(fault)} says at which \`node\`, and after which event \`i\``);
+      throw new LineProblem(
+        `a ${String(fault)} needs the fields \`node\` and \`i\` (the number of the event before it)`,
+      );
     if (msg !== undefined && !isMessages(msg)) throw new LineProblem("`msg` must be {sent: […]}");
     if (msg !== undefined) line.msg = ownMessages(msg as JsonObject, ignored);
     return;
   }
-  // A fault of the network belongs to no node, even if the logger adds its own to every line.
+  // A network fault belongs to no node, even if the logger adds a node to every line.
   delete line.node;
   delete line.i;
 }

@@ -1,7 +1,7 @@
 /**
- * The first look at a log, from its first line to its last: is it whole, and what is in it? Everything that is wrong with
- * the log itself is found here, so that the search can rely on the order of what it is given. Numbers are kept, not lines:
- * a log may be longer than memory.
+ * The survey is the first pass over a log: it checks that the log is complete and consistent, and summarizes its
+ * contents. All errors in the log itself are found here, so the search can rely on the order of its input. It stores
+ * sequence numbers rather than lines, because a log may not fit in memory.
  */
 import type { EventLine, FaultLine, HeaderLine, Json, MessageView } from "../../../base/log/index.ts";
 import { type ByteSource, type InputSummary, Ledger, skipReasons } from "../../input/index.ts";
@@ -11,13 +11,13 @@ import { type LogEntry, type ParsedLine, readLog } from "./parse-line.ts";
 import { TimeCheck } from "./time-check.ts";
 
 interface NodeSurvey {
-  /** Events that were read, each number once. */
+  /** The sequence numbers of the events that were read. */
   readonly events: Numbers;
-  /** Those, and the ones that a `gap` line speaks of. */
+  /** `events` plus the numbers covered by `gap` lines. */
   readonly known: Numbers;
-  /** The number of its last event of each name; `null`: of those without one. */
+  /** For each action name, the sequence number of the node's last such event. The key `null` is for unnamed events. */
   readonly lastOf: Map<string | null, number>;
-  /** Whether some gap has no end. */
+  /** Whether the node has an open-ended gap. */
   openGap: boolean;
   crashes: number;
 }
@@ -28,27 +28,30 @@ export interface Survey {
   readonly nodes: ReadonlyMap<string, NodeSurvey>;
   readonly events: number;
   readonly operations: number;
-  /** Events of each action, with the line of the first. */
+  /** For each action, the number of events and the line of the first. */
   readonly actions: ReadonlyMap<string, { count: number; readonly line: number }>;
   readonly losses: readonly MessageView[];
   readonly duplications: readonly MessageView[];
   readonly faults: ReadonlyMap<FaultLine["fault"], number>;
-  /** Entries that are left out, by their index in the file: an earlier one is about the same event, or they are damaged. */
+  /** The indexes of entries that the search must skip because they are duplicate events or are damaged. */
   readonly skipped: ReadonlySet<number>;
-  /** What became of every line. */
+  /** How every line was classified. */
   readonly input: InputSummary;
-  /** How the log was read, where the result should say so: ignored fields, and how times were taken. */
+  /** Notes for the report on how the log was read: ignored fields and the interpretation of timestamps. */
   readonly notes: readonly string[];
 }
 
 const maxIgnoredShown = 8;
 
-/** Undefined when nothing can be checked: there is no header, or it is unclear which lines are events. */
+/**
+ * Surveys a log. Returns undefined if nothing can be checked: there is no header, or it is unclear which lines are
+ * events.
+ */
 export function survey(open: ByteSource, damage: Damage): Survey | undefined {
   return new Surveyor(damage).read(open);
 }
 
-/** An event with only `node` and `i`, beside fields that are not the format's. */
+/** Whether the line is an event with only `node` and `i`, plus fields that do not belong to the format. */
 const isBare = ({ line, record }: ParsedLine): boolean =>
   "action" in line &&
   line.action === null &&
@@ -69,10 +72,10 @@ class Surveyor {
   private readonly ledger = new Ledger();
   private readonly ignored = new Set<string>();
   private times: TimeCheck | undefined;
-  /** The first event that may be an ordinary log line, and how many there are. */
+  /** The first event that may really be an ordinary log line, and the number of such events. */
   private doubtful: { readonly line: number; readonly text: string; count: number } | undefined;
   private hasRepeatedEvent = false;
-  /** Entries that were skipped before the header, and between it and `end`, blank lines aside. */
+  /** The number of non-blank entries skipped before the header, and between the header and `end`. */
   private skippedBefore = 0;
   private skippedInside = 0;
   private index = 0;
@@ -100,7 +103,7 @@ class Surveyor {
     const ignored = [...this.ignored].map((name) => `\`${name}\``);
     const shown = `${ignored.slice(0, maxIgnoredShown).join(", ")}${ignored.length > maxIgnoredShown ? ", …" : ""}`;
     const notes = [
-      ...(ignored.length > 0 ? [`ignored fields that the log format does not have: ${shown}`] : []),
+      ...(ignored.length > 0 ? [`ignored fields that are not part of the log format: ${shown}`] : []),
       ...(this.times?.finish() ?? []),
     ];
     const { lines } = input;
@@ -111,17 +114,21 @@ class Surveyor {
     const isEmpty = this.skippedEntries() === 0;
     const message = isEmpty
       ? "the log is empty: it has no header"
-      : `the log has no header and no events: ${lines === 1 ? "its line is" : `all ${lines} lines are`} other output`;
+      : `the log has no header and no events: ${lines === 1 ? "its only line is" : `all ${lines} lines are`} unrelated output`;
     const hint = isEmpty ? undefined : 'a log begins with a JSON object that has `"trace":"lockstep/1"`';
     this.damage.report("trace-header", undefined, "", message, hint);
   }
 
-  /** A contradiction is not the system's fault if an ordinary log line may have been taken for an event. */
+  /**
+   * Reports a suspect line if it may have caused a contradiction: the system is not at fault if an ordinary log line
+   * was mistaken for an event.
+   */
   private reportDoubt(): boolean {
     const { doubtful, damage } = this;
     if (!doubtful || !damage.hasContradiction) return false;
     if (!this.hasRepeatedEvent && doubtful.count === this.events) return false;
-    const message = "this line was read as an event, and the log contradicts itself: is it an ordinary log line?";
+    const message =
+      "the log contradicts itself, possibly because this line was read as an event but is an ordinary log line";
     const hint = "remove lines that only quote or resemble events, or rename their fields `node` and `i`";
     damage.report("trace-line", doubtful.line, doubtful.text, message, hint);
     return true;
@@ -141,7 +148,7 @@ class Surveyor {
     this.damage.contradict(Math.max(1, this.number), this.text, message);
   }
 
-  /** Events are missing. That is a contradiction, unless a skipped line may be what is left of them. */
+  /** Reports missing events. This is a contradiction, unless a skipped line may be a damaged event. */
   private reportMissing(line: number | undefined, message: string, hint?: string): void {
     const text = line === undefined ? "" : this.text;
     if (this.skippedInside === 0) this.damage.contradict(line, text, message, hint);
@@ -155,7 +162,7 @@ class Surveyor {
       );
   }
 
-  /** False when there is no point in reading on. */
+  /** Returns false if reading should stop. */
   private readEntry(entry: LogEntry): boolean {
     this.index += 1;
     this.number = entry.line;
@@ -167,7 +174,7 @@ class Surveyor {
     }
     const { line, ignored } = entry.value;
     if (this.ended !== undefined) {
-      this.tell("trace-order", `there is a line after \`end\`, which is line ${this.ended}`);
+      this.tell("trace-order", `unexpected line after the \`end\` at line ${this.ended}`);
       this.skipped.add(this.index);
       return true;
     }
@@ -183,7 +190,11 @@ class Surveyor {
     const { line } = parsed;
     if ("trace" in line) {
       if (this.header) {
-        this.tell("trace-order", "a second header", "check each log by itself, or join them with `check merge`");
+        this.tell(
+          "trace-order",
+          "the log has a second header",
+          "check each log separately, or combine them with `check merge`",
+        );
         return true;
       }
       this.header = line;
@@ -214,14 +225,16 @@ class Surveyor {
     const node = this.known(event.node);
     if (!node) return;
     if (node.events.has(event.i)) {
-      this.contradict(`event ${event.i} of ${event.node} is there twice; this line is left out`);
+      this.contradict(`event ${event.i} of ${event.node} appears twice; this line is ignored`);
       this.hasRepeatedEvent = true;
       this.skipped.add(this.index);
       return;
     }
     const before = node.events.last;
     if (event.i < before)
-      this.contradict(`event ${event.i} of ${event.node} comes after event ${before}: put in its place`);
+      this.contradict(
+        `event ${event.i} of ${event.node} appears after event ${before}; it is checked in numerical order`,
+      );
     node.events.add(event.i);
     node.known.add(event.i);
     this.events += 1;
@@ -237,10 +250,13 @@ class Surveyor {
 
   private checkClock({ node, i, vc }: EventLine): void {
     if (!vc) {
-      this.contradict("the header promises vector clocks (`vc`), and this event has none");
+      this.contradict("the header declares vector clocks (`vc`), but this event has none");
       return;
     }
-    if (vc[node] !== i) this.contradict(`the clock's own entry is ${vc[node] ?? 0}, and must be i, which is ${i}`);
+    if (vc[node] !== i)
+      this.contradict(
+        `the node's own entry in the vector clock is ${vc[node] ?? 0}, but must equal \`i\`, which is ${i}`,
+      );
     const before = this.last.get(node);
     const past = before && before.i < i ? (before.vc ?? {}) : {};
     for (const other in vc) this.checkClockEntry(other, vc[other] ?? 0, past[other] ?? 0);
@@ -249,7 +265,8 @@ class Surveyor {
 
   private checkClockEntry(node: string, count: number, earlier: number): void {
     if (!this.known(node)) return;
-    if (count < earlier) this.contradict(`the clock goes back: ${node} was ${earlier}, and is ${count}`);
+    if (count < earlier)
+      this.contradict(`the vector clock goes backwards: the entry for ${node} drops from ${earlier} to ${count}`);
     if (count > (this.clocks.get(node)?.count ?? 0)) this.clocks.set(node, { count, line: this.number });
   }
 
@@ -270,7 +287,7 @@ class Surveyor {
     const node = this.known(name);
     if (!node) return;
     if (to !== undefined && to < from) {
-      this.tell("trace-line", `a gap from ${from} to ${to} is none`);
+      this.tell("trace-line", `invalid gap: \`from\` (${from}) is greater than \`to\` (${to})`);
       this.skipped.add(this.index);
       return;
     }
@@ -283,8 +300,8 @@ class Surveyor {
     if (!node) {
       this.tell(
         "trace-line",
-        `the header knows no node \`${name}\``,
-        `its nodes are ${[...this.nodes.keys()].join(", ")}`,
+        `the node \`${name}\` is not listed in the header`,
+        `the header lists ${[...this.nodes.keys()].join(", ")}`,
       );
       this.skipped.add(this.index);
     }
@@ -292,7 +309,7 @@ class Surveyor {
   }
 
   private nodeOf(name: string): void {
-    if (this.nodes.has(name)) this.tell("trace-header", `the node \`${name}\` is there twice`);
+    if (this.nodes.has(name)) this.tell("trace-header", `the node \`${name}\` is listed twice`);
     else
       this.nodes.set(name, {
         events: new Numbers(),
@@ -308,23 +325,29 @@ class Surveyor {
       const told = end[name] ?? 0;
       const read = node.events.size;
       if (told !== read && this.damage.count === 0)
-        this.reportMissing(this.number, `${name} has logged ${told} events, and there are ${read}`);
+        this.reportMissing(
+          this.number,
+          `\`end\` says that ${name} logged ${told} events, but the log contains ${read}`,
+        );
       else if (told > node.known.last && !node.openGap)
         this.reportMissing(
           this.number,
-          `${name} has logged ${told} events, and the last one here is ${node.events.last}`,
+          `\`end\` says that ${name} logged ${told} events, but its last event in the log is number ${node.events.last}`,
         );
     }
   }
 
-  /** What only the whole log shows: numbers that are missing, clocks that know of events which are not there, no end. */
+  /**
+   * Runs the checks that need the whole log: missing sequence numbers, clocks that refer to nonexistent events, and a
+   * missing `end`.
+   */
   private checkWhole(): void {
     for (const [name, node] of this.nodes) {
       for (const [from, to] of node.openGap ? [] : node.known.missing())
         this.reportMissing(
           undefined,
           from === to ? `event ${from} of ${name} is missing` : `events ${from} to ${to} of ${name} are missing`,
-          "where events are lost on purpose, a `gap` line says so",
+          "if events were dropped deliberately, declare them with a `gap` line",
         );
       const clock = this.clocks.get(name);
       const { last } = node.known;
@@ -332,10 +355,10 @@ class Surveyor {
         this.damage.contradict(
           clock.line,
           "",
-          `this clock knows of event ${clock.count} of ${name}, which has only ${last}`,
+          `this vector clock refers to event ${clock.count} of ${name}, which has only ${last}`,
         );
     }
-    const cut = `line ${this.number} is the last, and it is no \`end\`: the log was cut off`;
+    const cut = `the log was cut off: its last line, ${this.number}, is not an \`end\` line`;
     if (this.ended === undefined) this.damage.report("trace-order", undefined, "", cut);
   }
 }

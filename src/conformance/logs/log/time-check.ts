@@ -12,7 +12,7 @@ export class TimeCheck {
   private first: { readonly notation: string; readonly line: number } | undefined;
   private readonly latest = new Map<string, { readonly from: bigint; readonly i: number }>();
   private latestOfAll: bigint | undefined;
-  /** The first event whose time is before that of an earlier line. */
+  /** The first event whose timestamp is earlier than that of a preceding line. */
   private againstLines: { readonly line: number; readonly isOwnTime: boolean } | undefined;
   private untimed = 0;
   /** The first event without `ts` that has a logger's time under another name. */
@@ -50,13 +50,13 @@ export class TimeCheck {
     else if (interval[0] > interval[1]) report("`ts` ends before it begins");
     else if (before && before.i < event.i && interval[1] < before.from)
       report(
-        `by \`ts\`, event ${event.i} of ${event.node} happened before event ${before.i}`,
-        'widen the intervals by the error of the clock, or remove "ts" from the header\'s `order`',
+        `according to \`ts\`, event ${event.i} of ${event.node} happened before event ${before.i}`,
+        "widen the intervals by the clock's uncertainty, or remove \"ts\" from the header's `order`",
       );
     else this.latest.set(event.node, { from: interval[0], i: event.i });
   }
 
-  /** Reports what only the whole log shows, and returns notes for the result. */
+  /** Reports errors that need the whole log, and returns notes for the result. */
   finish(): readonly string[] {
     if (this.otherField && !this.first) {
       const { name, line, text } = this.otherField;
@@ -67,7 +67,7 @@ export class TimeCheck {
       this.first?.notation.startsWith("a single") && "each `ts` is a single time, taken as the moment of its event",
       this.untimed > 0 && `${this.untimed} of the events had no \`ts\`, and were not ordered by time`,
       this.againstLines &&
-        `${this.againstLines.isOwnTime ? "`ts`" : "the logger's time"} contradicts the order of lines at line ${this.againstLines.line}; the lines decide, because the header's \`order\` has no "ts"`,
+        `${this.againstLines.isOwnTime ? "`ts`" : "the logger's time"} contradicts the line order at line ${this.againstLines.line}; the line order is used, because the header's \`order\` has no "ts"`,
     ].filter((note) => typeof note === "string");
   }
 

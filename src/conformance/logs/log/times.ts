@@ -1,9 +1,11 @@
-/** The `ts` of an event as exact integers, so that times that differ in their last digit are ordered correctly. */
+/**
+ * Converts an event's `ts` to exact integers, so that times that differ only in their last digit are ordered correctly.
+ */
 import { splitNumber } from "lossless-json";
 import type { Json } from "../../../base/log/index.ts";
 import { parseTimestamp } from "../../input/index.ts";
 
-/** From and to, in 10^-18 of the log's unit. The unit of ISO 8601 times is the nanosecond. */
+/** The start and end, in units of 10^-18 of the log's time unit. The unit of ISO 8601 times is the nanosecond. */
 export type Interval = readonly [bigint, bigint];
 
 const decimals = 18;
@@ -11,7 +13,10 @@ const scale = 10n ** BigInt(decimals);
 const literal = String.raw`(-?\d[\d.eE+-]*)`;
 const writtenTimes = new RegExp(String.raw`"ts"\s*:\s*\[?\s*${literal}(?:\s*,\s*${literal})?`, "g");
 
-/** `ts` is a pair or a single time, and `text` the record, which has all digits of a fraction. */
+/**
+ * Parses `ts`, a pair or a single time. `text` is the record's source, from which the exact digits of fractions are
+ * taken.
+ */
 export function intervalOf(ts: Json | undefined, text: string): Interval | undefined {
   const [from, to] = (Array.isArray(ts) ? ts : [ts, ts]).map(parseTimestamp);
   return from === undefined || to === undefined ? undefined : [scaled(from, text, 0), scaled(to, text, -1)];
@@ -26,7 +31,7 @@ function scaled(time: number | bigint, text: string, end: 0 | -1): bigint {
   return length <= 0 || digits === "0" ? 0n : BigInt(sign + digits.padEnd(length, "0").slice(0, length));
 }
 
-/** How a time is written. Times in different notations cannot be compared. */
+/** Describes the notation of a time. Times in different notations cannot be compared. */
 export function notationOf(ts: Json): string {
   if (!Array.isArray(ts)) return typeof ts === "string" ? "a single ISO 8601 time" : "a single number";
   const texts = ts.filter((end) => typeof end === "string").length;

@@ -1,14 +1,14 @@
-/** Of what a log tells whenever it happens: which faults (all, none, or those that its header names), which variables. */
+/** Determines which faults (all, none, or those that the header lists) and which variables a log records completely. */
 import { type HeaderLine, variablesTold } from "../../../base/log/index.ts";
 import type { Survey } from "./survey.ts";
 
-/** Variables that events of some node mention whenever they change. */
+/** Returns the variables that at least one node logs whenever they change. */
 export const allVariablesTold = (header: HeaderLine): ReadonlySet<string> =>
   new Set(header.nodes.flatMap((node) => variablesTold(header, node)));
 
 /**
- * Faults that are named are told by the nodes that they befall. Where lines of a node are missing, its faults may be too;
- * who says that all are told knows of them by other means.
+ * Whether every fault of this kind is logged. Faults listed by name are logged by the affected node, so they may be
+ * missing if a node has an open-ended gap. `faults: true` asserts that they are all known by other means.
  */
 export function isAlwaysTold(kind: string, { header, nodes }: Pick<Survey, "header" | "nodes">): boolean {
   const { faults } = header.logged;
@@ -16,7 +16,7 @@ export function isAlwaysTold(kind: string, { header, nodes }: Pick<Survey, "head
   return faults.some((told) => told === kind) && [...nodes.values()].every(({ openGap }) => !openGap);
 }
 
-/** Whether such a fault of a node can be missing only where lines of that node are: inside of a gap without an end. */
+/** Whether a node fault of this kind can be missing only inside an open-ended gap of that node. */
 export const isToldOutsideGaps = (kind: string, { header }: Pick<Survey, "header">): boolean =>
   (kind === "crash" || kind === "restart") &&
   typeof header.logged.faults !== "boolean" &&

@@ -1,7 +1,8 @@
 /**
- * Which parameters of a model only bound its exploration. Such a parameter occurs in types, bounds, capacities, budgets
- * and properties, and nowhere in what processes do: a larger value adds states and takes none away. A log is longer than
- * the model that people explore, so these grow with it; all others are the system's, and stand in the log's header.
+ * Finds the model parameters that only bound exploration. Such a parameter occurs in types, bounds, capacities, budgets
+ * and properties, but never in process behaviour, so a larger value only adds states. A log is usually longer than the
+ * runs that are model checked, so these parameters grow to fit it. All other parameters belong to the system and appear
+ * in the log's header.
  */
 import { type Declaration, type Name, namesIn, nodesIn, type Unit } from "../../../language/syntax/index.ts";
 
@@ -14,7 +15,7 @@ export function boundingParameters(unit: Unit): ReadonlySet<string> {
   for (const name of bounding)
     if (lengths.some((type) => namesIn(type).includes(name)) || unit.declarations.some((node) => decides(node, name)))
       bounding.delete(name);
-  // What a parameter of the system is computed from is one too.
+  // A parameter from which a system parameter is computed is a system parameter too.
   for (let before = -1; before !== bounding.size; ) {
     before = bounding.size;
     for (const { name, value } of parameters)
@@ -23,7 +24,7 @@ export function boundingParameters(unit: Unit): ReadonlySet<string> {
   return bounding;
 }
 
-/** Whether what the model does depends on the parameter, where this is declared. */
+/** Whether the behaviour defined by this declaration depends on the parameter. */
 function decides(node: Declaration, name: string): boolean {
   switch (node.kind) {
     case "process":
@@ -58,7 +59,7 @@ function decidesCode(node: CodeDeclaration, name: string): boolean {
   }
 }
 
-/** Types of timers that are started without saying for how long: they run for the largest value. */
+/** Returns the types of timers that are started without a duration, and so run for the type's largest value. */
 function lengthsOfTimers(declarations: readonly Declaration[]): readonly unknown[] {
   const nodes = declarations.flatMap(nodesIn);
   const started = new Set(
@@ -69,7 +70,7 @@ function lengthsOfTimers(declarations: readonly Declaration[]): readonly unknown
   );
 }
 
-/** Whether an expression names it; types are no expressions. */
+/** Whether an expression mentions the name. Occurrences in types do not count. */
 function mentions(part: unknown, name: string): boolean {
   if (Array.isArray(part)) return part.some((item) => mentions(item, name));
   if (typeof part !== "object" || part === null || "text" in part) return false;

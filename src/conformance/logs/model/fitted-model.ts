@@ -1,7 +1,7 @@
 /**
- * The model that a log is held against: its parameters are those of the log's header, its bounds as large as the log
- * needs, its faults those that the log tells of. How large the bounds must be shows when a value does not fit: then they
- * grow, and the search begins again.
+ * Builds the model against which a log is checked: its parameters come from the log's header, its bounds are as large
+ * as the log needs, and its fault budgets match the logged faults. When a value does not fit, the bounds grow and the
+ * search restarts.
  */
 
 import type { Json } from "../../../base/log/index.ts";
@@ -23,7 +23,7 @@ import { leanModel, withoutBounds } from "./lean-model.ts";
 import type { Mapping } from "./mapping.ts";
 
 export interface FittedModel {
-  /** Its properties are the invariants and step invariants that are evaluated along the path. */
+  /** The full model. Its properties are the invariants and step invariants that are evaluated along the path. */
   readonly whole: Model;
   readonly lean: Model;
   /** The model's other properties. */
@@ -31,15 +31,15 @@ export interface FittedModel {
     readonly property: Pick<Property | TemporalProperty, "kind" | "name" | "span">;
     readonly isAboutHistory: boolean;
   }[];
-  /** The faults as the model and the command line declare them, before their budgets were lifted. */
+  /** The faults as declared by the model and the command line, before their budgets were adjusted to the log. */
   readonly declaredFaults: Model["faults"];
-  /** Budgets of faults as the model and the command line have them, by kind; without a number there is none. */
+  /** The declared budget of each fault kind; undefined means unlimited. */
   readonly budgets: ReadonlyMap<string, number | undefined>;
-  /** Those that were made larger than the model has them. */
+  /** The bounds that were raised above the model's values. */
   readonly lifted: readonly { readonly name: string; readonly from: number; readonly to: number }[];
 }
 
-/** Beyond this a bound is no bound any more. */
+/** Bounds stop growing at this value. */
 const largestBound = 2 ** 20;
 
 export class ModelFitter {
@@ -49,7 +49,7 @@ export class ModelFitter {
   private readonly before = new Map<string, number>();
   private readonly bounds = new Map<string, number>();
   private readonly declaredFaults: Model["faults"];
-  /** What is wrong with the header, seen from the model. */
+  /** Mismatches between the header and the model. */
   readonly diagnostics: readonly Diagnostic[];
 
   constructor(program: Program, unit: Unit, given: readonly Setting[], survey: Survey) {
@@ -69,7 +69,7 @@ export class ModelFitter {
     }
   }
 
-  /** Takes the mapping's bounds for a start. */
+  /** Uses the mapping's bounds as the initial values. */
   startWith({ bounds = {} }: Mapping): void {
     for (const [name, bound] of Object.entries(bounds)) {
       if (!this.before.has(name)) this.before.set(name, bound);
@@ -84,14 +84,14 @@ export class ModelFitter {
     if (!value) return { diagnostics };
     const span = value.networks.find(({ handshake }) => handshake)?.span;
     if (span) {
-      const message = "a handshake is a step of two nodes, and a log tells of one at a time";
+      const message = "a handshake is a joint step of two nodes, but each event in a log belongs to one node";
       return { diagnostics: [{ rule: "handshake", span, message, hint: "give the network a capacity of 1 or more" }] };
     }
     const grown = lifted.filter(({ from, to }) => from !== to);
-    // A monitor is for a few clients and values: the operations of a log are for `check history`.
+    // History monitors scale only to a few clients and values; use `check history` for the operations in a log.
     const needsMonitor = (one: Property | TemporalProperty) =>
       value.histories.some((history) => isAboutHistory(one, history, value));
-    // A refinement is a claim about the model; of a log, the bounds of what is refined would be in the way.
+    // Skip refinements: they are claims about the model, and a log would exceed the bounds of the abstract model.
     const properties = value.properties.filter(
       (one) => (one.kind === "invariant" || one.kind === "step invariant") && !needsMonitor(one),
     );
@@ -107,7 +107,10 @@ export class ModelFitter {
     };
   }
 
-  /** Makes the bounds larger that `limit` may come from, or all; false when there is nothing to make larger. */
+  /**
+   * Doubles the bounds from which `limit` may derive, or all bounds if none matches. Returns false if no bound can
+   * grow.
+   */
   grow(limit: number | undefined): boolean {
     const near = (distance: number) => [...this.bounds].filter(([, bound]) => bound === (limit ?? 0) + distance);
     const candidates = [near(0), near(-1), near(1), [...this.bounds]].find((found) => found.length > 0) ?? [];
@@ -119,7 +122,7 @@ export class ModelFitter {
 
 const parsed = (settings: readonly string[]) => readSettings("the log's header", settings);
 
-/** The header's constants as settings. */
+/** Converts the header's constants to settings. */
 function constants(unit: Unit, { header }: Survey) {
   const names = unit.declarations.flatMap((node) => (node.kind === "param" ? [node.name.text] : []));
   const diagnostics: Diagnostic[] = [];
@@ -130,14 +133,14 @@ function constants(unit: Unit, { header }: Survey) {
       const near = closest(name, names);
       diagnostics.push({
         rule: "trace-header",
-        message: `the log's constant \`${name}\` is no parameter of the model`,
+        message: `the log's constant \`${name}\` is not a parameter of the model`,
         expected: names.join(", ") || "no constants: the model has no parameters",
         ...(near === undefined ? {} : { hint: `did you mean \`${near}\`?` }),
       });
     } else if (text === undefined)
       diagnostics.push({
         rule: "trace-header",
-        message: `the log's constant \`${name}\` is no number, truth value or name`,
+        message: `the log's constant \`${name}\` must be an integer, a boolean or a name`,
       });
     else settings.push(`${name} = ${text}`);
   }
@@ -151,9 +154,9 @@ function constantText(value: Json): string | undefined {
 }
 
 /**
- * Budgets of the faults that the model declares: as many as the log tells of, where it tells of all. Losses in a network
- * without order need no step, because what is lost is as good as what never arrives. Pauses and partitions only hold
- * things up, unless something is urgent: time does not wait for who is paused.
+ * Sets the budget of each declared fault to the number of logged faults, if that kind is logged completely. Losses on
+ * an unordered network need no step, since a lost message is equivalent to one that never arrives. Pauses and
+ * partitions only delay steps, unless something is urgent: time does not wait for a paused process.
  */
 function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): readonly Setting[] {
   const { faults, nodes } = survey;
@@ -167,7 +170,7 @@ function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): r
   const pauses = unit.declarations.flatMap(nodesIn).some(({ urgent }) => urgent) ? count("pause") : 0;
   if (declared.has("partition")) settings.push("partition.total = 0");
   if (declared.has("pause")) settings.push(`pause.total = ${pauses}`);
-  // What the log tells of has happened, whether it tells of all or not.
+  // Logged faults did happen, whether or not the log records all of them.
   if (declared.has("crash") && (isAlwaysTold("crash", survey) || count("crash") > 0))
     settings.push(`crash.total = ${count("crash")}`, `crash.atOnce = ${Math.max(1, nodes.size)}`);
   if (declared.has("duplication") && count("duplication") > 0)

@@ -1,6 +1,6 @@
 /**
- * The parameters of an action, where a long run has too many to try them all: most often they stand in a message of the same step.
- * Who finds no explanation with these has to try the others.
+ * Guesses an action's parameters when a long run makes their domains too large to enumerate. The values usually appear
+ * in a message of the same step. If the guesses yield no explanation, the caller must try the remaining values.
  */
 import { ImmutableSet, type Value, type Variant } from "../../../checker/interpreter/index.ts";
 import { type Action, cardinality, compatible, type Message, type Type } from "../../../language/ir/index.ts";
@@ -12,7 +12,7 @@ interface ToldMessage {
 
 type Row = ReadonlyMap<string, Value>;
 
-/** Beyond the first number of values a guess pays; beyond the second there is no other way. */
+/** Domain sizes: above the first, guessing pays off; above the second, enumeration is infeasible. */
 export const [manyValues, tooManyValues] = [16, 2 ** 20];
 
 const openIn = ({ parameters }: Action, most: number) =>
@@ -20,7 +20,10 @@ const openIn = ({ parameters }: Action, most: number) =>
 
 export const isWorthGuessing = (action: Action): boolean => openIn(action, manyValues).length > 0;
 
-/** Whether all that it sends in any case is told. If not, it may have sent it to nobody, or to a network that had it already. */
+/**
+ * Whether every unconditional send of the action appears among the logged messages. If not, the action is still
+ * possible: it may have sent to no recipient, or to a network that already held the message.
+ */
 export const isLikely = ({ body }: Action, sent: readonly ToldMessage[]): boolean =>
   body.every((one) => one.kind !== "send" || sent.some(({ message }) => message.id === one.message.id));
 
@@ -36,13 +39,13 @@ export function guessesOf(action: Action, known: Row, messages: readonly ToldMes
   return rows;
 }
 
-/** Then no other value can explain a step whose messages are told. */
+/** Whether the action always sends this parameter in a message, in which case only logged values can match. */
 const isSentBy = ({ body }: Action, id: number): boolean =>
   body.some(
     (one) => one.kind === "send" && one.fields.some((field) => field.kind === "local" && field.local.id === id),
   );
 
-/** The value, or those of its arguments, that are of the type. */
+/** Collects the values of type `wanted` from a value and, recursively, from its variant arguments. */
 function within(value: Value, type: Type, wanted: Type): readonly Value[] {
   if (compatible(type, wanted)) return [value];
   if (type.kind !== "variant") return [];

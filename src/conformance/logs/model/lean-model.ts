@@ -1,8 +1,8 @@
 /**
- * The model as a log is held against it. Without bounds: nothing that only bounds an exploration is left (bounds,
- * capacities, constraints, budgets of faults). Lean: without what no step depends on as well (ghosts, and variables of the
- * model that are only read to be written). What steps are possible is otherwise the same. The properties are checked
- * afterwards, in the model with its ghosts, along the path that was found.
+ * Simplifies a model for log validation. `withoutBounds` removes everything that only bounds exploration (bounds,
+ * capacities, constraints, fault budgets). `leanModel` also removes state that no step depends on (ghosts, and global
+ * variables that are read only to update themselves). The enabled steps are otherwise unchanged. Properties are checked
+ * afterwards in the full model, along the path that was found.
  */
 import type { Action, Expr, Model, Place, Procedure, Stmt, Variable } from "../../../language/ir/index.ts";
 import { eachRead, eachStatement, looksFurther, variablesOf } from "./reads.ts";
@@ -20,12 +20,12 @@ export function withoutBounds(model: Model): Model {
   };
 }
 
-/** `model` is without bounds already. */
+/** Removes the variables that no step depends on. `model` must already be without bounds. */
 export const leanModel = (model: Model): Model => without(model, unneeded(model));
 
 /**
- * What was sent may come as often as one likes: whatever a model does whose network doubles messages, this one does as well. Nothing
- * where that is not so.
+ * Over-approximates message duplication by turning unordered networks into sets, on which a message can be delivered
+ * any number of times. Returns undefined if that would not be an over-approximation for this model.
  */
 export function withKeptMessages(model: Model): Model | undefined {
   const isInOrder = model.networks.some(({ discipline }) => discipline === "fifo");
@@ -38,14 +38,14 @@ export function withKeptMessages(model: Model): Model | undefined {
 
 const decisive = ({ conditions, guard, parameters, body }: Action) => [conditions, guard, parameters, body];
 
-/** As long as nothing that decides on steps reads them. */
+/** Removes the ghosts, unless a constraint reads one of them. */
 export function withoutGhosts(model: Model): Model {
   const ghosts = new Set(model.variables.filter(({ storage }) => storage === "ghost"));
   const isRead = [...variablesOf(model.constraints)].some((variable) => ghosts.has(variable));
   return isRead ? model : without(model, ghosts);
 }
 
-/** Without these variables; nor is it remembered who waits for an answer, where no step that is left depends on it. */
+/** Removes these variables, and also the tracking of pending requests if no remaining step depends on it. */
 function without(model: Model, dropped: ReadonlySet<Variable>): Model {
   const pending = model.variables.filter(({ role }) => role === "pending");
   const lean = dropping(model, new Set([...dropped, ...pending]));
@@ -59,7 +59,7 @@ function without(model: Model, dropped: ReadonlySet<Variable>): Model {
   return pending.some((variable) => read.has(variable)) ? dropping(model, dropped) : lean;
 }
 
-/** Without these variables, and without what is only about properties. */
+/** Removes these variables and everything that concerns only properties. */
 function dropping(model: Model, dropped: ReadonlySet<Variable>): Model {
   const strip = stripper(dropped);
   const kept = (variable: Variable) => !dropped.has(variable);
@@ -81,13 +81,16 @@ function dropping(model: Model, dropped: ReadonlySet<Variable>): Model {
 
 const faults = new Set<Action["kind"]>(["crash", "restart", "pause", "loss", "duplication", "partition", "drift"]);
 
-/** How often a fault may happen, and to how many at once: the only comparisons among a fault's conditions. */
+/**
+ * Whether a condition limits a fault's total or concurrent count. These are the only comparisons among a fault's
+ * conditions.
+ */
 const isBudget = ({ kind }: Action, condition: Expr): boolean =>
   faults.has(kind) && condition.kind === "compare" && condition.operator === "<";
 
 /**
- * Variables that no step depends on: ghosts, budgets, and variables of the model whose only readers are their own updates,
- * bounds, and others of their kind. Fields of processes stay, because the log may tell of them.
+ * Finds the variables that no step depends on: ghosts, budgets, and global variables that are read only by their own
+ * updates, by bounds, or by other such variables. Process fields are kept because the log may mention them.
  */
 function unneeded(model: Model): ReadonlySet<Variable> {
   const dropped = new Set(
@@ -127,7 +130,9 @@ const isDropped = ({ root }: Place, dropped: ReadonlySet<Variable>): boolean => 
 
 const placeOf = (statement: Stmt): Place | undefined => (statement.kind === "assign" ? statement.place : undefined);
 
-/** A statement without the blocks in it. An `assert` is about what must hold, not about what happens. */
+/**
+ * Returns the parts of a statement outside its nested blocks. An `assert` does not affect behaviour, so it has none.
+ */
 function shallow(statement: Stmt): unknown {
   switch (statement.kind) {
     case "if":

@@ -1,12 +1,12 @@
 /**
- * Whether one order of a log is as good as any other that happens-before allows: it is when every action touches its own
- * process and the messages only. Then steps of different nodes commute, nothing that one node does takes a step away from
- * another, and following one node as far as it goes loses nothing. What is proven here is proven from the model's text.
+ * Statically checks whether all interleavings of a log that respect happens-before are equivalent. They are if every
+ * action accesses only its own process and messages: steps of different nodes then commute and cannot disable each
+ * other, so advancing one node as far as possible loses nothing.
  */
 import type { Action, Model, Stmt, Variable } from "../../../language/ir/index.ts";
 import { eachRead, eachStatement } from "./reads.ts";
 
-/** The first reason against it; undefined when all actions are local. */
+/** Returns the first reason why some action is not local, or undefined if all are. */
 export function whyNotLocal(model: Model): string | undefined {
   if (model.byzantine) return "byzantine processes may send anything";
   const network = model.networks.find(({ discipline }) => discipline === "synchronous");
@@ -29,23 +29,23 @@ const rootOf = (statement: Stmt): Variable | undefined =>
 
 function reasonOf(action: Action, written: ReadonlySet<Variable>): string | undefined {
   let reason: string | undefined;
-  // Losing a message, doubling it: only what is logged is done, and it is about one message.
+  // Losses and duplications are applied only as logged, and each affects a single message.
   if (action.kind === "loss" || action.kind === "duplication") return undefined;
-  if (!action.process) return "is nobody's own step";
+  if (!action.process) return "does not belong to a process";
   const reader = {
     read: (variable: Variable, own: boolean) => {
-      if (!own && written.has(variable)) reason ??= `reads \`${variable.name}\`, which is not its own`;
+      if (!own && written.has(variable)) reason ??= `reads \`${variable.name}\`, which its process does not own`;
     },
     peek: (kind: string) => {
-      reason ??= kind === "sent" ? "asks what was sent" : "asks what is enabled";
+      reason ??= kind === "sent" ? "inspects the sent messages" : "tests whether an action is enabled";
     },
   };
   eachRead([action.conditions, action.guard, action.parameters, action.body], reader);
   eachStatement(action.body, (statement) => {
-    if (statement.kind === "send" && statement.from.kind !== "self") reason ??= "sends in the name of another";
+    if (statement.kind === "send" && statement.from.kind !== "self") reason ??= "sends on behalf of another process";
     if (statement.kind !== "assign") return;
     const { variable, owner } = statement.place.root;
-    if (owner?.kind !== "self") reason ??= `changes \`${variable.name}\`, which is not its own`;
+    if (owner?.kind !== "self") reason ??= `writes \`${variable.name}\`, which its process does not own`;
     eachRead(statement.place.path, reader);
   });
   return reason;

@@ -1,35 +1,37 @@
 /**
- * How the names of a log are those of a model. Where nothing is said they are the same. A mapping is written in TypeScript;
- * `check types --mapping` writes the types of a model, so that one which names an action or variable that the model does not have
- * does not compile. What is loaded was compiled by somebody else, so it is looked at again here.
+ * Defines and validates the mapping from a log's names to a model's names; unmapped names are the same in both. A
+ * mapping is written in TypeScript, and `check types --mapping` generates types so that an unknown action or variable
+ * is a compile error. A loaded mapping may not have been type-checked, so it is validated again here.
  */
 
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 
-/** The log's event stands for nothing in the model; the reason is shown with the verdict. */
+/** Marks an event or variable that has no counterpart in the model. The reason is shown with the verdict. */
 export interface Ignored {
   readonly ignore: string;
 }
 
 export interface Mapping {
-  /** The log's events: one action, several that happen as one event, or none. */
+  /** Maps each logged action to one model action, to several that happen as one event, or to none. */
   readonly events?: Readonly<Record<string, string | readonly string[] | Ignored>>;
-  /** The log's variables. */
+  /** Maps each logged variable to a model variable, or to none. */
   readonly variables?: Readonly<Record<string, string | Ignored>>;
   readonly messages?: Readonly<Record<string, string>>;
   readonly nodes?: Readonly<Record<string, string>>;
-  /** Actions that may happen without an event, each with the reason. */
+  /** Actions that may happen without being logged, each with a reason. */
   readonly silent?: Readonly<Record<string, string>>;
-  /** How many silent steps there may be between two events of a node. */
+  /** The maximum number of silent steps between two events of a node. */
   readonly silentAtMost?: number;
-  /** Values for parameters that only bound an exploration: found by growing without it. */
+  /**
+   * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
+   */
   readonly bounds?: Readonly<Record<string, number>>;
 }
 
 const parts = ["events", "variables", "messages", "nodes", "silent", "silentAtMost", "bounds"];
 
-/** What a loaded module says, if it is a mapping of this model. */
+/** Validates the export of a loaded module as a mapping for this model. */
 export function readMapping(
   value: unknown,
   model: Model,
@@ -38,12 +40,12 @@ export function readMapping(
   const complain = (message: string, hint?: string) =>
     diagnostics.push({ rule: "mapping", message, ...(hint === undefined ? {} : { hint }) });
   if (typeof value !== "object" || value === null) {
-    complain("the mapping file exports no `mapping`", "write `export const mapping: Mapping = { … }`");
+    complain("the mapping file does not export `mapping`", "write `export const mapping: Mapping = { … }`");
     return { diagnostics };
   }
   const mapping = value as Mapping;
   for (const name of Object.keys(value))
-    if (!parts.includes(name)) complain(`a mapping has no \`${name}\``, near(name, parts));
+    if (!parts.includes(name)) complain(`unknown mapping key \`${name}\``, near(name, parts));
   const check = (what: string, known: ReadonlySet<string>, names: readonly unknown[]) => {
     for (const name of names) {
       if (typeof name === "string" && known.has(name)) continue;
@@ -60,9 +62,9 @@ export function readMapping(
   check("process", new Set(model.processes.flatMap(({ members }) => members)), said(mapping.nodes));
   check("parameter", new Set(model.parameters.map(({ name }) => name)), Object.keys(mapping.bounds ?? {}));
   for (const [name, bound] of Object.entries(mapping.bounds ?? {}))
-    if (!Number.isSafeInteger(bound)) complain(`the bound \`${name}\` must be a whole number`);
+    if (!Number.isSafeInteger(bound)) complain(`the bound \`${name}\` must be an integer`);
   if (mapping.silentAtMost !== undefined && !(Number.isSafeInteger(mapping.silentAtMost) && mapping.silentAtMost >= 0))
-    complain("`silentAtMost` must be a whole number");
+    complain("`silentAtMost` must be a non-negative integer");
   return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
 }
 
@@ -73,5 +75,5 @@ function near(name: string, known: Iterable<string>): string | undefined {
   const candidates = [...known];
   const found = closest(name, candidates);
   if (found !== undefined) return `did you mean \`${found}\`?`;
-  return candidates.length > 0 ? `it has ${candidates.join(", ")}` : undefined;
+  return candidates.length > 0 ? `expected one of ${candidates.join(", ")}` : undefined;
 }
