@@ -1,23 +1,16 @@
 /**
- * Random numbers that depend on a seed and the number of a walk alone, so that a walk is the same whoever takes it: sfc32 by
- * Chris Doty-Humphrey, which passes PractRand and needs nothing but 32-bit arithmetic.
+ * Seeds the random numbers of a walk. They depend only on the seed and the walk's number, so a walk is the same whichever
+ * worker runs it.
  */
+import { sfc32 } from "../../../base/random/index.ts";
 
-/** The next whole number below `bound`, each equally likely up to bound / 2³². */
+/** Returns an integer in `[0, bound)`, uniform up to a bias of bound / 2³². */
 export type Generator = (bound: number) => number;
 
 const warmUp = 15;
 
+/** Creates the generator for walk number `walk`. Recorded seeds depend on this exact seeding. */
 export function createGenerator(seed: number, walk: number): Generator {
-  let [a, b, c, counter] = [seed >>> 0, Math.floor(seed / 2 ** 32) ^ 0x9e3779b9, walk >>> 0, 1];
-  const next = (): number => {
-    const result = (a + b + counter) | 0;
-    counter = (counter + 1) | 0;
-    a = b ^ (b >>> 9);
-    b = (c + (c << 3)) | 0;
-    c = (((c << 21) | (c >>> 11)) + result) | 0;
-    return result >>> 0;
-  };
-  for (let round = 0; round < warmUp; round++) next();
+  const next = sfc32([seed, Math.floor(seed / 2 ** 32) ^ 0x9e3779b9, walk], warmUp);
   return (bound) => Math.floor((next() / 2 ** 32) * bound);
 }
