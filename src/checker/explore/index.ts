@@ -2,8 +2,8 @@
 
 export { AbstractSteps } from "./compiled/abstract-steps.ts";
 export type { CompiledOutcome, CompiledSearchOptions, Engine, Resources } from "./compiled/engine.ts";
+export type { ExpandRequest, Report } from "./compiled/parallel-expander.ts";
 export { searchCompiled } from "./compiled/search.ts";
-export type { ExpandRequest, Report } from "./compiled/team.ts";
 export {
   type AbstractBehaviour,
   AbstractEngine,

@@ -1,7 +1,7 @@
 /** What a thread does when it is started with a task. */
 import { unreachable } from "../../base/source/index.ts";
-import type { ExpandRequest, SearchTask } from "./compiled/team.ts";
-import { joinTeam } from "./compiled/team-member.ts";
+import type { ExpandRequest, SearchTask } from "./compiled/parallel-expander.ts";
+import { createSearchHandler } from "./compiled/search-worker.ts";
 import { beginCases, beginExpanding, type CasesTask, type GraphTask } from "./liveness/index.ts";
 import type { StartWorkerFor } from "./search/worker.ts";
 import { Walker, type WalkOrder, type WalkTask } from "./simulation/walker.ts";
@@ -14,7 +14,7 @@ export type StartWorker = StartWorkerFor<Task>;
 export function beginTask(task: Task): (order: unknown) => unknown {
   switch (task.kind) {
     case "search": {
-      const carryOut = joinTeam(task.assignment);
+      const carryOut = createSearchHandler(task.assignment);
       return (order) => carryOut(order as ExpandRequest);
     }
     case "graph": {

@@ -9,7 +9,7 @@ import type { SearchOptions } from "../search/search.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import type { Explorer } from "./explorer.ts";
-import type { SearchTask } from "./team.ts";
+import type { SearchTask } from "./parallel-expander.ts";
 
 /** A model ready to run, for states of the machine that it was compiled from. */
 export interface Engine<State> {

@@ -17,9 +17,9 @@ import { Control } from "./control.ts";
 import { type CompiledOutcome, type CompiledSearchOptions, type Engine, type Resources, reduced } from "./engine.ts";
 import { examine, type Sighting } from "./examine.ts";
 import { type Counts, type Event, Explorer } from "./explorer.ts";
+import { ParallelExpander } from "./parallel-expander.ts";
 import { prepare } from "./prepare.ts";
 import { RecordedGraph } from "./recorded-graph.ts";
-import { Team } from "./team.ts";
 
 const millisecondsBetweenPauses = 100;
 const millisecondsOfPiece = 20;
@@ -79,7 +79,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   readonly #control: Control;
   readonly #explorer: Explorer;
   readonly #arrivals: Arrivals;
-  readonly #team: Team | undefined;
+  readonly #parallel: ParallelExpander | undefined;
   readonly #recorded: RecordedGraph<State>;
   #initial: readonly State[] = [];
   /** What was noticed, with the level in which it was. */
@@ -118,7 +118,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const { workers, startWorker } = options;
     this.#recorded = new RecordedGraph(engine, this.#explorer, this.#control);
     if (workers > 1 && startWorker && !engine.assembly.exact) {
-      this.#team = new Team(workers, startWorker, { program, shared, stopAtViolation }, this.#control);
+      this.#parallel = new ParallelExpander(workers, startWorker, { program, shared, stopAtViolation }, this.#control);
     }
   }
 
@@ -136,7 +136,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       if (isLackOfMemory(error)) return this.#abandoned("memory");
       throw error;
     } finally {
-      await this.#team?.end();
+      await this.#parallel?.terminate();
     }
   }
 
@@ -180,7 +180,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       }
       const reached = yield* this.#expandLevel(queue, size);
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
-      if (this.#team?.isUsed && this.#isBad) return "again";
+      if (this.#parallel?.isUsed && this.#isBad) return "again";
       const found = this.#sightings.some(({ event, level }) => level === this.#depth && !event.expanding);
       if (found && !continueAfterViolation) return this.#finish(undefined, before);
       const states = this.#states;
@@ -189,7 +189,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
         const waiting = states - before.states;
         return this.#finish(reached, { ...this.#figures(waiting), depth: this.#depth + (waiting > 0 ? 1 : 0) });
       }
-      this.#recorded.finishLevel(this.#team?.takeShares() ?? []);
+      this.#recorded.finishLevel(this.#parallel?.takeShares() ?? []);
       this.#explorer.frontier.clear(queue);
       size = states - before.states;
     }
@@ -224,16 +224,16 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   *#expandLevel(queue: 0 | 1, size: number): Stretches<Limit | undefined> {
     const { spreadFrom = defaultSpreadFrom } = this.#options;
     const target = queue === 0 ? 1 : 0;
-    const team = this.#team;
-    if (team && size >= spreadFrom) {
+    const parallel = this.#parallel;
+    if (parallel && size >= spreadFrom) {
       // Nobody keeps a log any more.
       this.#explorer.onLog = undefined;
-      const meanwhile = (idle: Promise<void>) => {
+      const meanwhile = (idle: Promise<unknown>) => {
         this.#recorded.catchUp();
         return this.#pause(idle);
       };
-      const limit = yield () => team.expand(queue, this.#recorded.shareOut(), meanwhile);
-      this.#note(team.takeEvents());
+      const limit = yield () => parallel.expand(queue, this.#recorded.shareOut(), meanwhile);
+      this.#note(parallel.takeEvents());
       return limit as Limit | undefined;
     }
     this.#arrivals.startLevel(this.#states);
@@ -317,7 +317,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #finish(limit: Limit | undefined, figures: Figures): CompiledOutcome<State, Step, Label, Failure> | "again" {
     const { continueAfterViolation = false } = this.#options;
     if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
-    if (this.#team?.isUsed && this.#isBad) return "again";
+    if (this.#parallel?.isUsed && this.#isBad) return "again";
     examine(
       this.#machine,
       this.#engine,
@@ -349,12 +349,12 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   get #marks(): Uint8Array {
-    const others = this.#team?.marks ?? new Uint8Array();
+    const others = this.#parallel?.marks ?? new Uint8Array();
     return this.#explorer.marks.map((mark, at) => mark | (others[at] ?? 0));
   }
 
   get #counts(): readonly Counts[] {
-    return [this.#explorer.counts, ...(this.#team?.counts ?? [])];
+    return [this.#explorer.counts, ...(this.#parallel?.counts ?? [])];
   }
 
   get #states(): number {

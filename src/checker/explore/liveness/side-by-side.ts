@@ -2,8 +2,9 @@
  * Cases of formulas on one graph, searched by workers ahead of being asked for. Whoever asks still does so in the order of the
  * text, and gets what it would have found itself: verdicts and lassos do not depend on who was faster.
  */
-import { Pool } from "../search/pool.ts";
+
 import type { StartWorkerFor } from "../search/worker.ts";
+import { WorkerPool } from "../search/worker-pool.ts";
 import type { FairCondition } from "./fairness/fair.ts";
 import { caseKey, type Disjunct } from "./formulas/cases.ts";
 import { Bits } from "./graph/bits.ts";
@@ -37,7 +38,7 @@ export class SideBySide {
   /** By key, in their order: those that nobody has begun. */
   #planned = new Map<string, Disjunct>();
   readonly #outcomes = new Map<string, Promise<CaseOutcome>>();
-  #pool: Pool<Disjunct, CaseOutcome> | undefined;
+  #pool: WorkerPool<Disjunct, CaseOutcome> | undefined;
   #idle = 0;
 
   constructor(workers: CaseWorkers) {
@@ -69,10 +70,10 @@ export class SideBySide {
 
   async end(): Promise<void> {
     this.#planned.clear();
-    await this.#pool?.end();
+    await this.#pool?.terminate();
   }
 
-  #start({ graph, conditions, core }: FairGraph): Pool<Disjunct, CaseOutcome> {
+  #start({ graph, conditions, core }: FairGraph): WorkerPool<Disjunct, CaseOutcome> {
     const task: CasesTask = {
       kind: "cases",
       graph: shareGraph(graph),
@@ -80,11 +81,11 @@ export class SideBySide {
       core: core?.words,
     };
     this.#idle = Math.min(this.#workers.count, this.#planned.size);
-    return new Pool(this.#idle, () => this.#workers.start(task));
+    return new WorkerPool(this.#idle, () => this.#workers.start(task));
   }
 
   /** One at a time for each worker, since nobody knows how long a case takes. */
-  #handOut(pool: Pool<Disjunct, CaseOutcome>): void {
+  #handOut(pool: WorkerPool<Disjunct, CaseOutcome>): void {
     const next = () => {
       this.#idle += 1;
       this.#handOut(pool);

@@ -14,8 +14,8 @@ import type { Arrival } from "../search/path.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
 import type { Endable } from "../search/stretches.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
-import { Crew } from "./crew.ts";
 import { SeenStates } from "./seen.ts";
+import { WalkRunner } from "./walk-runner.ts";
 import type { Mishap, WalkAssignment, WalkReport, WalkTask } from "./walker.ts";
 
 export interface SimulationOptions {
@@ -99,7 +99,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     deadlock: options.deadlock,
     stop: new SharedArrayBuffer(4),
   };
-  const crew = new Crew(assignment, options);
+  const runner = new WalkRunner(assignment, options);
   const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
   let limit: Limit | undefined = "walks";
   let mishap: Mishap | undefined;
@@ -112,7 +112,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
         if ((await progress?.(total.figures)) === "stop") stopped = "interrupted";
         return stopped !== undefined;
       };
-      const reports = await crew.take(from, Math.min(last, from + walksOfBlock), look);
+      const reports = await runner.run(from, Math.min(last, from + walksOfBlock), look);
       const crowded = reports.find((report) => report.crowded !== undefined)?.crowded;
       if (crowded !== undefined) return { kind: "crowded", crowded };
       mishap = total.add(reports);
@@ -122,7 +122,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
       }
     }
   } finally {
-    await crew.end();
+    await runner.terminate();
   }
   for (const position of total.reached) findings.reach(position);
   const way = [starts[mishap?.ordinals[0] ?? 0]?.ordinal ?? 0, ...(mishap?.ordinals.slice(1) ?? [])];

@@ -3,8 +3,8 @@
  * written is collected in that order. Only the states that are still to be expanded are kept as a whole.
  */
 import { type Crowded, type GraphAssembly, pageBytes } from "../../../engine/index.ts";
-import { Pool } from "../../search/pool.ts";
 import type { StartWorkerFor } from "../../search/worker.ts";
+import { WorkerPool } from "../../search/worker-pool.ts";
 import type { Annotations, Permutation } from "./annotations.ts";
 import type { BuiltGraph } from "./build.ts";
 import type { Expanded, GraphTask } from "./expander.ts";
@@ -57,12 +57,12 @@ export async function writeCompiledGraph<State>(
     if (error instanceof Larger) return { kind: "larger" };
     throw error;
   } finally {
-    await writing.pool?.end();
+    await writing.pool?.terminate();
   }
 }
 
 class Writing<State> {
-  pool: Pool<Uint32Array, Expanded | undefined> | undefined;
+  pool: WorkerPool<Uint32Array, Expanded | undefined> | undefined;
   readonly #engine: GraphEngine<State>;
   readonly #draft: GraphDraft;
   readonly #seed: number;
@@ -122,7 +122,7 @@ class Writing<State> {
     ) {
       if (!this.pool) {
         const task = { kind: "graph", assembly: help.assemble(), seed: this.#seed } as const;
-        this.pool = new Pool(help.workers, (worker) => help.start({ ...task, worker }));
+        this.pool = new WorkerPool(help.workers, (worker) => help.start({ ...task, worker }));
       }
       const chunk = this.#nextChunk();
       this.#shared.push({ chunk, expanded: this.pool.ask(chunk) });

@@ -91,5 +91,5 @@ it("an interrupt ends workers that are still at it, and nothing is called true",
 
 it("a worker that dies is an error, not a verdict", async () => {
   const start: StartWorker = () => ({ ...silent, onEnd: (handler) => setTimeout(handler, 0, "out of memory") });
-  await expect(decided(ring, 2, start)).rejects.toThrow("a worker has ended: out of memory");
+  await expect(decided(ring, 2, start)).rejects.toThrow("a worker exited unexpectedly: out of memory");
 });

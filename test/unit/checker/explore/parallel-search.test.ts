@@ -120,14 +120,14 @@ describe("several workers", () => {
         };
       };
       await expect(run({ counters: 8, limit: 9 }, 2, { startWorker: dying })).rejects.toThrow(
-        /a worker has ended after \d+ states.*killed/,
+        /a worker exited unexpectedly after the pool had found \d+ states.*killed/,
       );
       const failing: StartWorker = (task) => {
         if (task.kind !== "search") return start(task);
         const program = { ...task.assignment.program, seed: Number.NaN };
         return start({ ...task, assignment: { ...task.assignment, program } });
       };
-      await expect(run(large, 2, { startWorker: failing })).rejects.toThrow(/a worker has ended/);
+      await expect(run(large, 2, { startWorker: failing })).rejects.toThrow(/a worker exited unexpectedly/);
     },
     timeout,
   );

@@ -1,10 +1,15 @@
 /** A worker's side of the team: carries out orders with an explorer of its own. */
 import { Control } from "./control.ts";
 import { Explorer } from "./explorer.ts";
-import { type Assignment, type ExpandRequest, type Report, writeTally } from "./team.ts";
+import { type Assignment, type ExpandRequest, type Report, writeTally } from "./parallel-expander.ts";
 
 /** Makes ready what `assignment` tells; the result carries out one order after the other. */
-export function joinTeam({ program, shared, stopAtViolation, tally }: Assignment): (order: ExpandRequest) => Report {
+export function createSearchHandler({
+  program,
+  shared,
+  stopAtViolation,
+  tally,
+}: Assignment): (order: ExpandRequest) => Report {
   const control = new Control(shared.control);
   const explorer = new Explorer(program, shared, control, stopAtViolation);
   const counts = new Float64Array(tally);
