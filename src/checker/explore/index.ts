@@ -1,4 +1,4 @@
-/** Visiting every state of something that can be explored. */
+/** State-space exploration: breadth-first search, random walks, liveness checking and profiling. */
 
 export { AbstractSteps } from "./compiled/abstract-steps.ts";
 export type { CompiledOutcome, CompiledSearchOptions, Engine, Resources } from "./compiled/engine.ts";

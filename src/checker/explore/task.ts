@@ -1,4 +1,4 @@
-/** What a thread does when it is started with a task. */
+/** The job that a worker thread is started with. */
 import { unreachable } from "../../base/source/index.ts";
 import type { ExpandRequest, SearchTask } from "./compiled/parallel-expander.ts";
 import { createSearchHandler } from "./compiled/search-worker.ts";
@@ -10,7 +10,10 @@ export type Task = SearchTask | GraphTask | CasesTask | WalkTask;
 
 export type StartWorker = StartWorkerFor<Task>;
 
-/** Makes ready what the task tells; the result carries out one order after the other, and returns its report or a promise of it. */
+/**
+ * Worker-side entry point. Sets up `task` and returns a handler that takes one request at a time and returns the
+ * response, or a promise of it.
+ */
 export function beginTask(task: Task): (order: unknown) => unknown {
   switch (task.kind) {
     case "search": {

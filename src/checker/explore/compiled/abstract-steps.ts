@@ -1,6 +1,6 @@
 /**
- * The steps of a model that another one refines, by its own compiled engine: asked for a pair of its states, it says whether
- * one step leads from the first to the second. What follows a state is computed once.
+ * Checks refinement steps with the abstract model's own compiled engine. Given two abstract states, it says whether a
+ * single step leads from the first to the second. Successor sets are cached.
  */
 import { openProbe, type Probe, type ProbeAssembly } from "../../engine/index.ts";
 
@@ -14,7 +14,7 @@ export class AbstractSteps {
   #found = new Set<Key>();
   #crowded: number | undefined;
 
-  /** `most`: of so many states it is remembered. */
+  /** `maxCached` limits the number of cached successor sets. The cache is cleared when it is full. */
   constructor(assembly: ProbeAssembly, most = Number.POSITIVE_INFINITY) {
     this.#most = most;
     this.#wordCount = assembly.wordCount;
@@ -26,7 +26,7 @@ export class AbstractSteps {
     });
   }
 
-  /** `images`: the words of two different states, behind each other. */
+  /** `images` holds the words of two different abstract states: the source, then the target. */
   allows(images: Uint32Array): AbstractAnswer {
     const before = images.subarray(0, this.#wordCount);
     const key = keyOf(before);
@@ -46,7 +46,7 @@ export class AbstractSteps {
 
 type Key = number | string;
 
-/** Equal for equal words only: the word, or a character for each half. */
+/** An injective map key: the word itself for a one-word state, otherwise a string with one character per 16 bits. */
 function keyOf(words: Uint32Array): Key {
   if (words.length === 1) return words[0] as number;
   let key = "";

@@ -1,6 +1,12 @@
 /**
- * How every state was first reached: the log that the engine writes, two small numbers for each state in the order of
- * discovery. A path is read off it backwards, level by level; only what is reported needs one.
+ * The predecessor log, which records how each state was first reached. The engine appends two unsigned LEB128 numbers
+ * per state, in discovery order:
+ *
+ *     | parent position delta | step ordinal | parent position delta | step ordinal | ...
+ *
+ * The parent position is an index into the previous level, stored as the difference from the previous entry of the same
+ * level. The ordinal selects one of the parent's steps. A trace is reconstructed backwards, level by level, and only
+ * for results that are reported.
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Arrival, Predecessors } from "../search/path.ts";
@@ -8,9 +14,9 @@ import type { Arrival, Predecessors } from "../search/path.ts";
 const blockBytes = 1 << 20;
 
 interface Level {
-  /** Where the level's part of the log starts. */
+  /** The byte offset of the level's first entry. */
   readonly start: number;
-  /** The number of its first state. */
+  /** The number of the level's first state. */
   readonly first: number;
 }
 
@@ -28,12 +34,12 @@ export class Arrivals implements Predecessors {
     return this.#length;
   }
 
-  /** What is appended from now on belongs to the next level, whose first state has the number `first`. */
+  /** Starts a new level, whose first state has the number `first`. */
   startLevel(first: number): void {
     this.#levels.push({ start: this.#length, first });
   }
 
-  /** False when there is no memory for it. */
+  /** Appends log entries. Returns false if the memory budget is exhausted. */
   append(bytes: Uint8Array): boolean {
     for (let done = 0; done < bytes.length; ) {
       const within = this.#length % blockBytes;
@@ -49,12 +55,12 @@ export class Arrivals implements Predecessors {
     return true;
   }
 
-  /** The number of the state at a position of a level; the first level is 1. */
+  /** Returns the number of the state at `position` in `level`. Levels are numbered from 1. */
   number(level: number, position: number): number {
     return this.#level(level).first + position;
   }
 
-  /** The last level that begins at or before a state. A path asks once for each of its states, so levels are not gone through. */
+  /** Finds the level that contains a state. Uses binary search, because it is called for every state of a trace. */
   #levelOf(number: number): number {
     let [low, high] = [1, this.#levels.length];
     while (low < high) {
@@ -65,7 +71,7 @@ export class Arrivals implements Predecessors {
     return low;
   }
 
-  /** How state number `number` was reached. */
+  /** Returns the parent and step that first reached a state, by decoding its level up to that entry. */
   arrival(number: number): Arrival {
     const level = this.#levelOf(number);
     const { start, first } = this.#level(level);
@@ -91,7 +97,7 @@ export class Arrivals implements Predecessors {
 
   #level(level: number): Level {
     const found = this.#levels[level - 1];
-    assert(found, "no level has this number");
+    assert(found, "the level exists");
     return found;
   }
 }

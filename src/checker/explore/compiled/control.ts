@@ -1,6 +1,22 @@
 /**
- * The numbers that all workers of a search share, in one piece of shared memory: how much memory is left, how many more
- * states the table may take, who waits for it to grow. Everything that is more than one number is changed under a lock.
+ * The control block: counters in shared memory that coordinate the workers of a search. Updates that involve more than
+ * one counter are made under the lock. Each slot is an int32:
+ *
+ *      0  lock         0 free, 1 held, 2 held with waiters
+ *      1  stop         nonzero asks the workers to stop
+ *      2  exhausted    nonzero once memory has run out
+ *      3  pagesLeft    remaining memory budget, in 64 KiB pages
+ *      4  room         insertions left before the visited table must grow
+ *      5  active       workers that may be inserting into the table
+ *      6  paused       workers that are waiting for the table to grow
+ *      7  generation   incremented after each attempt to grow; paused workers wait on it
+ *      8  fullTables   tables that can no longer grow, which is also the index of the current table
+ *      9  stored       unused
+ *     10  chunks       frontier chunks allocated so far
+ *     11  free         length of the frontier's free list
+ *     12  approximate  nonzero if some orbit may have several representatives
+ *     13  orderShows   nonzero if a failure may depend on the order of symmetric members
+ *     16… the frontier's queues (see frontier.ts)
  */
 import { pageBytes } from "../../engine/index.ts";
 
@@ -23,7 +39,7 @@ const names = [
 type Name = (typeof names)[number];
 const place = Object.fromEntries(names.map((name, at) => [name, at])) as Record<Name, number>;
 
-/** Ints in front of whatever else is kept in the same memory. */
+/** The number of int32 slots reserved for the control block. Other data in the same buffer follows them. */
 export const controlInts = 16;
 
 export class Control {
@@ -41,12 +57,12 @@ export class Control {
     Atomics.store(this.ints, place[name], value);
   }
 
-  /** Returns the value before. */
+  /** Adds atomically and returns the previous value. */
   add(name: Name, value: number): number {
     return Atomics.add(this.ints, place[name], value);
   }
 
-  /** Takes pages of 64 KiB out of what the search may use; false when there are not so many. */
+  /** Takes 64 KiB pages from the memory budget. Returns false, and takes nothing, if too few are left. */
   reserve(pages: number): boolean {
     if (this.add("pagesLeft", -pages) >= pages) return true;
     this.add("pagesLeft", pages);
@@ -57,7 +73,7 @@ export class Control {
     return this.reserve(Math.ceil(bytes / pageBytes));
   }
 
-  /** Runs `work` while nobody else runs theirs. The lock is 0 free, 1 taken, 2 taken with somebody waiting. */
+  /** Runs `work` while holding the lock, a futex-style mutex. */
   locked<T>(work: () => T): T {
     let before = Atomics.compareExchange(this.ints, place.lock, 0, 1);
     while (before !== 0) {
@@ -72,7 +88,7 @@ export class Control {
     }
   }
 
-  /** Waits until `generation` is no longer what it was. */
+  /** Blocks until `generation` differs from `before`. */
   awaitGeneration(before: number): void {
     while (this.get("generation") === before) Atomics.wait(this.ints, place.generation, before);
   }

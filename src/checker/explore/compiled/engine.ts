@@ -1,4 +1,4 @@
-/** A compiled model as a search sees it, what it may use, and what comes of it. */
+/** The inputs and results of a search over a compiled model. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Assembly, Crowded } from "../../engine/index.ts";
@@ -11,37 +11,40 @@ import type { StartWorkerFor } from "../search/worker.ts";
 import type { Explorer } from "./explorer.ts";
 import type { SearchTask } from "./parallel-expander.ts";
 
-/** A model ready to run, for states of the machine that it was compiled from. */
+/** A compiled model, with conversions between interpreter states and packed words. */
 export interface Engine<State> {
   readonly assembly: Assembly;
   encode(state: State): Uint32Array | Crowded;
-  /** The state with these words; for searches over orbits. */
+  /** Unpacks a state. Required for searches with symmetry reduction. */
   readonly decode?: (words: Uint32Array) => State;
 }
 
 export interface CompiledSearchOptions extends SearchOptions {
-  /** Of the table, the frontier and the log together. */
+  /** The memory budget for the visited table, the frontier and the predecessor log together. */
   readonly memoryBytes: number;
-  /** Of the fingerprints' keys. */
+  /** The seed for the fingerprint keys. */
   readonly seed: number;
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<SearchTask>;
-  /** Resolves after some milliseconds. */
+  /** Resolves after the given delay. */
   readonly sleep?: (milliseconds: number) => Promise<void>;
-  /** States in a level from which on workers are worth their start. */
+  /** The minimum number of states in a level for it to be expanded in parallel. */
   readonly spreadFrom?: number;
-  /** Of one table, in tests. */
+  /** The maximum size of one visited table, in pages. For tests. */
   readonly mostTablePages?: number;
 }
 
 export interface Resources {
-  /** Of the visited states and the log, with what is kept free. */
+  /** Memory per state in the visited table and the predecessor log, including unused slots. */
   readonly bytesPerState: number;
-  /** An upper bound on the probability that two states had the same fingerprint; 0 when states were compared. */
+  /** An upper bound on the probability of a fingerprint collision. 0 if full states were compared. */
   readonly collision: number;
-  /** Over orbits: some may have had several representatives, so that more were counted than there are. */
+  /** With symmetry reduction: some orbits may have had several representatives, so the state count may be too high. */
   readonly approximate?: boolean;
-  /** Over orbits: it may depend on who is asked first whether something fails, so that not all states of an orbit are alike. */
+  /**
+   * With symmetry reduction: whether an evaluation fails may depend on the iteration order of symmetric members, so the
+   * states of an orbit may not be equivalent.
+   */
   readonly orderShows?: boolean;
 }
 
@@ -50,14 +53,17 @@ export type CompiledOutcome<State, Step, Label, Failure> =
       readonly kind: "done";
       readonly outcome: Outcome<State, Step, Label, Failure>;
       readonly resources: Resources;
-      /** Coverage marks (`coverageMarksOf`): 1 for each that was seen in what was expanded. */
+      /** Coverage marks (see `coverageMarksOf`): 1 for each mark that was hit in an expanded state. */
       readonly marks: Uint8Array;
-      /** What the engine wrote down, once all states were visited. */
+      /** The state graph that the engine recorded. Present only if the search was complete. */
       readonly graph?: BuiltGraph<State>;
     }
   | Crowded;
 
-/** The machine as the engine searches it: over orbits where it knows representatives. */
+/**
+ * Returns the state machine that the engine actually searches: the quotient by symmetry if the engine computes
+ * representatives, otherwise `machine` itself.
+ */
 export function reduced<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { assembly, encode, decode }: Engine<State>,
@@ -66,7 +72,7 @@ export function reduced<State, Step extends Edge<State>, Label, Failure>(
   if (!assembly.symmetric) return machine;
   return overOrbits(machine, (state) => {
     const words = encode(state);
-    assert(decode && !("crowded" in words), "states that are found can be written down");
+    assert(decode && !("crowded" in words), "every reached state can be encoded");
     return decode(explorer.representative(words));
   });
 }

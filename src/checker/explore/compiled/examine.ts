@@ -1,7 +1,7 @@
 /**
- * What a compiled search has noticed, looked at again by the reference machine: it takes the steps that lead there, and
- * says what is wrong in its own words. Where it sees nothing wrong, or arrives at another state, the two disagree:
- * that is a mistake of ours, and never a verdict.
+ * Confirms the events of a compiled search with the interpreter. The interpreter replays the trace to each event and
+ * produces the finding that is reported. If it reaches a different state or finds nothing wrong, the two evaluators
+ * disagree. That is a bug in Lockstep, so it raises an internal error and never yields a verdict.
  */
 
 import { InternalError } from "../../../base/source/index.ts";
@@ -14,24 +14,26 @@ import type { Event } from "./explorer.ts";
 
 export interface Sighting {
   readonly event: Event;
-  /** Of the state in which it was noticed. */
+  /** The level of the state in which the event occurred. */
   readonly level: number;
 }
 
-/** Knows which state was found where, and how. */
+/** A predecessor log that can also look up states by level. */
 export interface Levels extends Predecessors {
-  /** The number of the state at a position of a level; the first level is 1. */
+  /** Returns the number of the state at `position` in `level`. Levels are numbered from 1. */
   number(level: number, position: number): number;
 }
 
-/** Something to examine: a state found while another one was expanded, or a state that was expanded. */
+/** An event to confirm, with the state in which it occurred, either while checking that state or while expanding it. */
 interface Subject {
   readonly event: Event;
   readonly number: number;
   readonly arrival: Arrival;
-  /** Of the state. */
+  /** The depth of the state. */
   readonly depth: number;
-  /** The place in the order in which a search meets them: the state that is expanded, then its steps. */
+  /**
+   * `parent` and `ordinal` sort events in the order of a sequential search: first the expanded state, then its steps.
+   */
   readonly parent: number;
   readonly ordinal: number;
 }
@@ -68,7 +70,10 @@ export function examine<State, Step extends Edge<State>, Label, Failure>(
   }
 }
 
-/** Whether what was noticed about a property of a state is so, although it was not the first time. */
+/**
+ * Re-evaluates the event's property in `state`. Needed when the findings did not change because the property had
+ * already been reported.
+ */
 function confirms<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { notice, id }: Event,
@@ -79,7 +84,7 @@ function confirms<State, Step extends Edge<State>, Label, Failure>(
   return notice === "failed property" ? "failure" in answer : "value" in answer && !answer.value;
 }
 
-/** The same of a property of a step, or of a state that a step leads to. */
+/** Like `confirms`, for a step property or a property of a successor state. */
 function confirmsOfSteps<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   event: Event,
@@ -90,7 +95,7 @@ function confirmsOfSteps<State, Step extends Edge<State>, Label, Failure>(
   return machine.expand(state).steps.some(({ target }) => confirms(machine, event, target, state));
 }
 
-/** Everything wrong with a state's steps, as the search over the reference machine sees it; false when nothing is. */
+/** Expands `state` with the interpreter and records every problem with its steps. Returns whether there was any. */
 function expand<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   findings: Findings<State, Step, Label, Failure>,
@@ -111,7 +116,7 @@ function expand<State, Step extends Edge<State>, Label, Failure>(
   for (const [ordinal, { target }] of steps.entries()) {
     const arrival = { parent: number, ordinal };
     const inside = machine.inside(target);
-    // States inside the constraints are looked at by themselves, unless they were known.
+    // States that satisfy the constraints are checked separately, when they are first discovered.
     const isLeftOut = "failure" in inside || !inside.value;
     findings.check(target, state, isLeftOut, depth + 1, arrival);
     if ("failure" in inside) findings.fail(inside.failure, depth + 1, arrival);
@@ -127,6 +132,6 @@ function requireSame(words: Uint32Array | Crowded, event: Event, depth: number):
 
 function disagreement({ notice, id }: Event, depth: number): InternalError {
   return new InternalError(
-    `the engine and the interpreter disagree: "${notice}" (${id}) in a state of depth ${depth} is not confirmed`,
+    `the engine and the interpreter disagree: the interpreter did not confirm "${notice}" (${id}) in a state of depth ${depth}`,
   );
 }

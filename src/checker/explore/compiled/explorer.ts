@@ -1,6 +1,6 @@
 /**
- * One worker's part of a search: an instance of the compiled model with its own memory, which expands chunks of the frontier.
- * What it notices on the way (a violation, a failure, a deadlock) is noted down with the state in which it happened.
+ * One worker's instance of the compiled search module. It has private memory and expands chunks of the shared frontier.
+ * Violations, failures and deadlocks are recorded as events, together with the state in which they occurred.
  */
 import {
   type Assembly,
@@ -19,32 +19,32 @@ import { Frontier, type StateNumbers } from "./frontier.ts";
 import { type LevelShare, ShareWriter } from "./share.ts";
 import { VisitedTable } from "./visited-table.ts";
 
-/** An assembly that is ready to be instantiated; can be sent to workers. */
+/** An assembly with its compiled WebAssembly modules, ready to instantiate. It can be sent to workers. */
 export interface Executable {
   readonly assembly: Assembly;
   readonly search: WebAssembly.Module;
   readonly table: WebAssembly.Module;
   readonly seed: number;
-  /** Of one memory, for a table: less than 4 GiB in tests only. */
+  /** The maximum size of one table's memory, in pages. Below 4 GiB only in tests. */
   readonly mostTablePages: number;
   readonly mostChunks: number;
 }
 
-/** What workers share. */
+/** The memory that all workers share. */
 export interface SharedMemory {
   readonly control: SharedArrayBuffer;
   readonly frontier: readonly WebAssembly.Memory[];
   readonly tables: readonly WebAssembly.Memory[];
 }
 
-/** Something that happened in a state, or in a step from it. */
+/** Something that the engine detected in a state, or in a step from it. */
 export interface Event {
   readonly notice: Notice;
-  /** Of the action, the property or the network. */
+  /** The id of the action, property or network concerned. */
   readonly id: number;
-  /** Whether it was found when the state was looked at by itself, or when it was expanded. */
+  /** True if the event occurred while the state was expanded, false if it occurred while the state was checked. */
   readonly expanding: boolean;
-  /** Of the state in its level, in the order of discovery. */
+  /** The index of the state in its level, in discovery order. */
   readonly position: number;
   readonly words: Uint32Array;
 }
@@ -59,9 +59,14 @@ export interface Counts {
 export class Explorer {
   readonly frontier: Frontier;
   readonly table: VisitedTable;
-  /** Called with pieces of the log, when there is somebody to keep it. */
+  /**
+   * Receives pieces of the predecessor log, and returns false if they cannot be stored. Undefined if no log is kept.
+   */
   onLog: ((bytes: Uint8Array) => boolean) | undefined;
-  /** Called with pieces of the graph, where steps are written down; and how many states have numbers. Without it, see `takeShare`. */
+  /**
+   * When the graph is recorded, receives pieces of it and the number of states so far. If undefined, the pieces are
+   * buffered for `takeShare`.
+   */
   onSteps: ((piece: RecordedPiece, states: number) => void) | undefined;
   readonly #share: ShareWriter;
   readonly #control: Control;
@@ -71,14 +76,14 @@ export class Explorer {
   readonly #memory: WebAssembly.Memory;
   readonly #stopAtViolation: boolean;
   #target: 0 | 1 = 0;
-  /** A state was found to be wrong: what follows from its level does not matter any more. */
+  /** Set once a state has violated a property. The remaining states of the level are then checked but not expanded. */
   #isOver = false;
   #at = 0;
   #end = 0;
   #events: Event[] = [];
-  /** What was noted once is not noted again: what fails, once for each site in the code. */
+  /** Keys of the events already recorded, so that each is recorded once (a failure: once per failure site). */
   readonly #known = new Set<string>();
-  /** By refinement. */
+  /** The abstract model of each refinement, by property index. */
   readonly #abstract: ReadonlyMap<number, AbstractSteps>;
 
   constructor(program: Executable, shared: SharedMemory, control: Control, stopAtViolation: boolean) {
@@ -131,29 +136,29 @@ export class Explorer {
     };
   }
 
-  /** The instance's memory: another view after every growth. */
+  /** A view of the instance's memory. Growing the memory detaches the view, so it is recreated on demand. */
   get #bytes(): Uint8Array {
     if (this.#view.length === 0) this.#view = new Uint8Array(this.#memory.buffer);
     return this.#view;
   }
 
-  /** No memory is left for what is still to come. */
+  /** Whether the instance has stopped because it ran out of memory or a capacity overflowed. */
   get halted(): boolean {
     return this.#exports.halted.value !== 0;
   }
 
-  /** Coverage marks: 1 for each that was seen. */
+  /** Coverage marks: 1 for each mark that was hit. */
   get marks(): Uint8Array {
     const { address, count } = this.#assembly.marks;
     return this.#bytes.slice(address, address + count);
   }
 
-  /** Of the states themselves, when they are kept to be compared. */
+  /** The bytes used to store full states in exact mode. */
   get keptBytes(): number {
     return this.#assembly.exact ? this.#memory.buffer.byteLength - this.#assembly.places.stored : 0;
   }
 
-  /** The next state to be looked at has this position; new states go to queue `target`. */
+  /** Resets the position counters for a new level. New states go to queue `target`. */
   startLevel(target: 0 | 1): void {
     this.#target = target;
     this.#exports.position.value = 0;
@@ -162,14 +167,14 @@ export class Explorer {
     this.#exports.fullTables.value = this.table.fullTables;
   }
 
-  /** Enters an initial state. */
+  /** Inserts an initial state. */
   offer(words: Uint32Array, ordinal: number): void {
     const { tail, offer } = this.#exports;
     this.#bytes.set(new Uint8Array(words.buffer, words.byteOffset, words.byteLength), tail.value);
     offer(ordinal);
   }
 
-  /** The words of the state that stands for the one with these words, and for all others of its orbit. */
+  /** Returns the canonical representative of a state's orbit. */
   representative(words: Uint32Array): Uint32Array {
     const { tail, represent } = this.#exports;
     this.#bytes.set(new Uint8Array(words.buffer, words.byteOffset, words.byteLength), tail.value);
@@ -177,19 +182,19 @@ export class Explorer {
     return new Uint32Array(this.#bytes.slice(tail.value, tail.value + words.byteLength).buffer);
   }
 
-  /** Where steps are written down: the number of the state with these words, 0 when it was not visited. */
+  /** When the graph is recorded: returns the number of a state, or 0 if it was not visited. */
   numberOf(words: Uint32Array): number {
     const { tail, find } = this.#exports;
     this.#bytes.set(new Uint8Array(words.buffer, words.byteOffset, words.byteLength), tail.value);
     return find?.() ?? 0;
   }
 
-  /** Where steps are written down: whether a predicate had no value in some state. */
+  /** When the graph is recorded: whether evaluating an atom failed in some state. */
   get atomFailed(): boolean {
     return (this.#exports.failed?.value ?? 0) !== 0;
   }
 
-  /** Where steps are written down: those that the next new states get. */
+  /** When the graph is recorded: the numbers that the next new states will get. */
   get numbers(): StateNumbers {
     const { nextNumber, numberStride } = this.#exports;
     return { first: nextNumber?.value ?? 0, stride: numberStride?.value ?? 0 };
@@ -200,12 +205,15 @@ export class Explorer {
     if (nextNumber && numberStride) [nextNumber.value, numberStride.value] = [first, stride];
   }
 
-  /** What was written down of the level that is finished. */
+  /** Returns this worker's part of the graph for the level that has just finished. */
   takeShare(): LevelShare {
     return this.#share.take(this.numbers.first, this.atomFailed);
   }
 
-  /** Takes the next chunk of `queue`, to be looked at by `explore`; false when the queue is empty. */
+  /**
+   * Claims the next chunk of `queue` and copies it into the input buffer for `explore`. Returns false if the queue is
+   * empty.
+   */
   claim(queue: 0 | 1): boolean {
     const chunk = this.frontier.claim(queue);
     if (!chunk) return false;
@@ -220,8 +228,8 @@ export class Explorer {
   }
 
   /**
-   * Looks at some states of the chunk: at the states only, or also at everything that follows from them. False when there is
-   * nothing left of the chunk, or no memory for what follows.
+   * Checks up to `states` states of the claimed chunk, and also expands them if `expand` is set. Returns false when the
+   * chunk is finished or the instance has halted.
    */
   explore(expand: boolean, states = statesInPiece): boolean {
     const { mode, run } = this.#exports;
@@ -232,7 +240,7 @@ export class Explorer {
     return this.#at < this.#end && !this.halted;
   }
 
-  /** Looks at all states of `queue` that nobody has looked at, the rest of the last chunk first, and expands none. */
+  /** Checks, without expanding them, the rest of the claimed chunk and all unclaimed states of `queue`. */
   checkRest(queue: 0 | 1): void {
     this.#exports.halted.value = 0;
     do {
@@ -241,7 +249,7 @@ export class Explorer {
     this.#tellOfSymmetry();
   }
 
-  /** Hands over what is left of a level. */
+  /** Flushes the buffered output at the end of a level. */
   finishLevel(): void {
     this.#exports.flush();
     this.#drain();
@@ -292,7 +300,7 @@ export class Explorer {
     }
   }
 
-  /** A step with other images before and after: the abstract model has to have it. */
+  /** Checks that the abstract model allows a step whose abstract state changed. */
   #compare(property: number): void {
     const { address, abstract, roomFrom } = this.#assembly.images.get(property)!;
     const images = new Uint32Array(this.#bytes.buffer, address, 2 * abstract.wordCount);
@@ -340,10 +348,13 @@ export class Explorer {
   }
 }
 
-/** States that are expanded before the caller may do something else, unless it says how many. */
+/** The default number of states that one call of `explore` processes. */
 const statesInPiece = 256;
 
-/** States that are kept to be compared lie in the instance's memory: half of what the search may use is for them. */
+/**
+ * Reserves pages for exact mode, which stores full states in the instance's memory. It takes half of the remaining
+ * budget.
+ */
 function pagesToKeep({ exact, places }: Assembly, control: Control): number {
   if (!exact) return 0;
   const half = Math.min(mostPages - places.pages, Math.floor(control.get("pagesLeft") / 2));

@@ -1,23 +1,30 @@
 /**
- * The frontier: whole states, in chunks, in shared memory. A level is a queue of chunks; a worker claims a chunk of the
- * level that is expanded, and appends chunks of new states to the next one. A chunk is free again as soon as its states are
- * expanded, so that two neighbouring levels never take the memory of both.
+ * The frontier of the breadth-first search: full states, stored in chunks in shared memory. There are two queues of
+ * chunks. Workers claim chunks from the current level's queue and append chunks of new states to the other. A chunk is
+ * freed as soon as it has been read, so two adjacent levels are never both held in full.
+ *
+ * The queues follow the control block, as int32 slots:
+ *
+ *     | length 0 | claimed 0 | length 1 | claimed 1 |   header
+ *     | free list: maxChunks chunk numbers          |
+ *     | queue 0:   maxChunks entries                |   entry: chunk number, bytes used,
+ *     | queue 1:   maxChunks entries                |          first state number, stride
  */
 
 import { assert } from "../../../base/source/index.ts";
 import { mostPages, pageBytes } from "../../engine/index.ts";
 import { type Control, controlInts } from "./control.ts";
 
-/** Chunks by which the memory grows. */
+/** The number of chunks by which a memory grows at a time. */
 const growth = 16;
 
-/** Where steps are written down, the numbers of some states: `first`, `first + stride`, … */
+/** An arithmetic sequence of state numbers: `first`, `first + stride`, … Used when the graph is recorded. */
 export interface StateNumbers {
   readonly first: number;
   readonly stride: number;
 }
 
-/** Of a chunk in a queue. */
+/** The size of a queue entry, in int32 slots. */
 const entryInts = 4;
 
 interface Chunk extends StateNumbers {
@@ -25,7 +32,7 @@ interface Chunk extends StateNumbers {
   readonly bytes: number;
 }
 
-/** Ints of shared memory that the queues need. */
+/** The number of int32 slots that the queues need. */
 export const frontierInts = (mostChunks: number): number => 4 + (1 + 2 * entryInts) * mostChunks;
 
 export class Frontier {
@@ -49,7 +56,7 @@ export class Frontier {
     this.#mostChunks = mostChunks;
   }
 
-  /** Copies `bytes` into a free chunk and appends it to the queue; false when there is no memory for it. */
+  /** Copies `bytes` into a free chunk and appends it to the queue. Returns false if memory is exhausted. */
   push(queue: 0 | 1, bytes: Uint8Array, { first, stride }: StateNumbers): boolean {
     const number = this.#control.locked(() => this.#take());
     if (number === undefined) return false;
@@ -59,13 +66,13 @@ export class Frontier {
     return true;
   }
 
-  /** The next chunk of the queue that nobody has claimed. */
+  /** Claims the next unclaimed chunk of the queue, if any. */
   claim(queue: 0 | 1): Chunk | undefined {
     const at = Atomics.add(this.#ints, queue * 2 + 1, 1);
     return at < Atomics.load(this.#ints, queue * 2) ? this.#chunk(queue, at) : undefined;
   }
 
-  /** Copies the states of a chunk. */
+  /** Copies a chunk's states into `target`. */
   read({ number, bytes }: Chunk, target: Uint8Array): void {
     target.set(this.#view(number).subarray(0, bytes));
   }
@@ -76,7 +83,7 @@ export class Frontier {
     });
   }
 
-  /** Forgets all chunks of a queue, also those that were not claimed. */
+  /** Empties a queue and frees its unclaimed chunks. */
   clear(queue: 0 | 1): void {
     for (let chunk = this.claim(queue); chunk; chunk = this.claim(queue)) this.release(chunk);
     Atomics.store(this.#ints, queue * 2, 0);
@@ -115,7 +122,7 @@ export class Frontier {
     let view = this.#views[index];
     if (!view || view.length < start + this.#chunkBytes) {
       const memory = this.#memories[index];
-      assert(memory, "a chunk lies in a memory");
+      assert(memory, "the chunk's memory exists");
       view = new Uint8Array(memory.buffer);
       this.#views[index] = view;
     }

@@ -1,4 +1,4 @@
-/** What a search needs before it starts: compiled modules, and the memory that its workers share. */
+/** Compiles the WebAssembly modules of a search and allocates the memory that its workers share. */
 import { type Assembly, mostPages, pageBytes } from "../../engine/index.ts";
 import { Control, controlInts } from "./control.ts";
 import type { Executable, SharedMemory } from "./explorer.ts";
@@ -38,7 +38,10 @@ export function prepare(assembly: Assembly, options: PrepareOptions): Preparatio
   return { program, shared };
 }
 
-/** Shared memories that may grow to 4 GiB each: only what is written to takes any. Where addresses are rationed, one of each. */
+/**
+ * Reserves shared memories that can each grow to 4 GiB. Only pages that are written use physical memory. If address
+ * space is limited, falls back to one memory for the frontier and one for the table.
+ */
 function reserve(frontierCount: number, tableCount: number): Omit<SharedMemory, "control"> {
   try {
     return { frontier: memories(frontierCount, 0), tables: memories(tableCount, 1) };

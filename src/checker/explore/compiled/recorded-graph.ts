@@ -1,6 +1,6 @@
 /**
- * The graph that a search writes down while it visits the states for the first time: what the engine hands over is collected,
- * and in the end there is a graph with the numbers that one worker gives.
+ * Collects the state graph that the engine records during the safety search. The finished graph has the state numbers
+ * that a single worker would have assigned, however many workers ran.
  */
 
 import { type BuiltGraph, Recording } from "../liveness/index.ts";
@@ -14,9 +14,9 @@ export class RecordedGraph<State> {
   readonly #engine: Engine<State>;
   readonly #explorer: Explorer;
   readonly #recording: Recording | undefined;
-  /** From the first level on that is shared out. */
+  /** Defined from the first level that is expanded in parallel. */
   #renumbering: Renumbering | undefined;
-  /** Of the last level, until they are in the graph. */
+  /** The workers' shares of the last level, until they are merged into the graph. */
   #shares: readonly LevelShare[] = [];
 
   constructor(engine: Engine<State>, explorer: Explorer, control: Control) {
@@ -33,7 +33,7 @@ export class RecordedGraph<State> {
     this.#recording = recording;
   }
 
-  /** Before a level is shared out: the least number that workers may give. */
+  /** Prepares for a parallel level. Returns the lowest state number that workers may assign. */
   shareOut(): number {
     const { recorded, places } = this.#engine.assembly;
     const { first } = this.#explorer.numbers;
@@ -43,7 +43,7 @@ export class RecordedGraph<State> {
     return first;
   }
 
-  /** After a level that was expanded to its end, with what a team has written of it. */
+  /** Call after a level has been fully expanded, with the shares that the workers recorded. */
   finishLevel(ofTeam: readonly LevelShare[]): void {
     if (!this.#renumbering) return;
     this.catchUp();
@@ -51,7 +51,7 @@ export class RecordedGraph<State> {
     this.#explorer.numbers = { first: numbersEndOf(this.#shares), stride: 1 };
   }
 
-  /** Puts the last level into the graph: best while workers expand the next one. */
+  /** Merges the last level into the graph. Best called while the workers expand the next level. */
   catchUp(): void {
     const [recording, renumbering, shares] = [this.#recording, this.#renumbering, this.#shares];
     if (!recording || !renumbering || shares.length === 0) return;
@@ -61,7 +61,9 @@ export class RecordedGraph<State> {
     else recording.giveUp();
   }
 
-  /** Undefined where nothing was written down, or not all of it, or a predicate has no value somewhere. */
+  /**
+   * Returns the graph, or undefined if it was not recorded, is incomplete, or an atom failed to evaluate in some state.
+   */
   finish(initial: readonly State[]): BuiltGraph<State> | undefined {
     if (!this.#recording || this.#explorer.atomFailed) return undefined;
     this.catchUp();

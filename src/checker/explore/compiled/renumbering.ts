@@ -1,14 +1,15 @@
 /**
- * Makes of the workers' shares what one worker would have written, level by level: states are gone through in the order of their
- * final numbers, and a state gets its own when the first step leads to it. So graph and lassos do not depend on who was faster.
+ * Merges the workers' shares of each level into the graph that a single worker would have recorded. States are visited
+ * in the order of their final numbers, and a state gets its final number when the first step reaches it. The graph and
+ * its lassos therefore do not depend on timing.
  */
 import type { RecordedPiece } from "../liveness/index.ts";
 import { type LevelShare, numbersEndOf } from "./share.ts";
 
 export class Renumbering {
-  /** How many states have final numbers. */
+  /** The number of states that have final numbers. */
   count: number;
-  /** By the number that a worker has given; 0 where there is none yet. */
+  /** Maps a worker-assigned number to the final number, or to 0 if there is none yet. */
   #final: Uint32Array;
   readonly #shift: number;
   readonly #atomWords: number;
@@ -25,7 +26,10 @@ export class Renumbering {
     return this.#final[number] ?? 0;
   }
 
-  /** Of all shares of the last level that has numbers, into room of their size; its steps come behind so many others. */
+  /**
+   * Merges all shares of the most recently numbered level into `into`, which has exactly their total size. `before` is
+   * the number of steps already in the graph.
+   */
   write(shares: readonly LevelShare[], into: RecordedPiece, before: number): void {
     const end = numbersEndOf(shares);
     if (end > this.#final.length) {
@@ -53,7 +57,7 @@ export class Renumbering {
     this.count = count;
   }
 
-  /** For each state of the level in its order: in which share it is, and where. */
+  /** Returns a pair (share index, row in that share) for each state of the level, in final order. */
   #placesIn(shares: readonly LevelShare[], size: number): Uint32Array {
     const places = new Uint32Array(2 * size);
     const least = this.count - size + 1;

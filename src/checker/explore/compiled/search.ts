@@ -1,8 +1,10 @@
 /**
- * The same search as `search/search.ts`, with a compiled model: level by level, small levels in this thread, large ones by a
- * team of workers. States are checked when they are expanded, which finds the same violations one level later; so what is
- * expanded beyond is not counted. What was noticed is examined by the reference machine (the interpreter), which has to
- * find the same: otherwise the two disagree, and there is no verdict.
+ * Breadth-first search over a compiled model, equivalent to `search/search.ts`. Small levels are expanded on the
+ * current thread and large ones by a worker pool.
+ *
+ * States are checked when they are expanded, not when they are discovered. This finds the same violations one level
+ * later, so the extra level is left out of the statistics. The interpreter must confirm every event; if it does not,
+ * the search fails with an internal error instead of a verdict.
  */
 
 import { assert, isLackOfMemory } from "../../../base/source/index.ts";
@@ -32,7 +34,7 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
   options: CompiledSearchOptions,
   progress?: Progress,
 ): Promise<CompiledOutcome<State, Step, Label, Failure>> {
-  // One instance alone would take all that there is.
+  // A single instance would already exceed the memory budget.
   if (engine.assembly.places.pages * pageBytes > options.memoryBytes) return withNothing(machine, options, "memory");
   const { endable = untilItEnds } = options;
   const started = options.now();
@@ -47,17 +49,18 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
   }
   const result = await search.run();
   if (result !== "again") return result;
-  // Workers find the same states in another order. For the path that one worker finds, only its levels are needed again.
+  // Workers discover states in a nondeterministic order. Repeat the search with one worker to get a deterministic
+  // trace, but only as deep as the violation.
   const enough = options.continueAfterViolation ? Number.POSITIVE_INFINITY : search.depth + 2;
   const maxDepth = Math.min(options.maxDepth ?? Number.POSITIVE_INFINITY, enough);
   const alone = { ...options, workers: 1, maxDepth };
   const second = await begin(alone).run();
-  assert(second !== "again", "one worker is enough for one worker");
+  assert(second !== "again", "a single-worker search never has to be repeated");
   if (second.kind === "crowded" || second.outcome.kind !== "inconclusive") return second;
   return { ...second, outcome: { ...second.outcome, found: search.noticed } };
 }
 
-/** A search that did not get to begin. */
+/** Returns the inconclusive outcome of a search that hit a limit before it started. */
 function withNothing<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { only }: CompiledSearchOptions,
@@ -82,16 +85,16 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   readonly #parallel: ParallelExpander | undefined;
   readonly #recorded: RecordedGraph<State>;
   #initial: readonly State[] = [];
-  /** What was noticed, with the level in which it was. */
+  /** The events to confirm, each with its level. */
   readonly #sightings: Sighting[] = [];
   #paused: number;
   #depth = 0;
-  /** Transitions into states outside the constraints, at the start. */
+  /** The number of initial states that fail the constraints. */
   #constrained = 0;
   #crowded: number | undefined;
-  /** How many states are expanded before looking at the time. */
+  /** The number of states to expand between two clock checks. Adapts to the model's speed. */
   #piece = 16;
-  /** How many states there were before the level that is expanded. */
+  /** The number of states found before the current level was expanded. */
   #known = 0;
 
   constructor(
@@ -126,7 +129,10 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#depth;
   }
 
-  /** "again": something was found by several workers, and one has to find it once more. */
+  /**
+   * Runs the search. Returns "again" if a problem was found after a parallel level, in which case a single worker must
+   * repeat the search.
+   */
   async run(): Promise<CompiledOutcome<State, Step, Label, Failure> | "again"> {
     const { endable = untilItEnds } = this.#options;
     try {
@@ -140,7 +146,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     }
   }
 
-  /** Names of what is wrong as far as it was noticed; the way to it may not be known. */
+  /** Describes the problems detected so far. Their traces may not be available. */
   get noticed(): readonly string[] {
     const names = this.#sightings.map(({ event: { notice, id } }) => {
       if (notice === "deadlock") return "a deadlock";
@@ -150,7 +156,10 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return [...new Set(names)];
   }
 
-  /** Ended in the middle of something: nothing that the engine holds can be relied on but its counts. */
+  /**
+   * The outcome of a search that was cancelled in the middle of an operation. Only the engine's counters can still be
+   * trusted.
+   */
   #abandoned(limit: Limit): CompiledOutcome<State, Step, Label, Failure> {
     const { noticed } = this;
     const statistics = this.#figures(0);
@@ -196,7 +205,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#finish(undefined, this.#figures(0));
   }
 
-  /** Enters the initial states; the reference machine has computed them, and judges them too. */
+  /** Inserts the initial states, which the interpreter computes and checks. Returns the size of the first level. */
   #start(): number {
     const { states, failures } = this.#machine.initial((count) => this.#options.show?.(`${count} initial states`));
     this.#initial = states;
@@ -226,7 +235,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const target = queue === 0 ? 1 : 0;
     const parallel = this.#parallel;
     if (parallel && size >= spreadFrom) {
-      // Nobody keeps a log any more.
+      // The predecessor log is not kept once a level runs in parallel.
       this.#explorer.onLog = undefined;
       const meanwhile = (idle: Promise<unknown>) => {
         this.#recorded.catchUp();
@@ -250,7 +259,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
       for (;;) {
         const started = now();
         if (!this.#explorer.explore(true, this.#piece)) break;
-        // A state may take a microsecond or a minute: who waits wants to be heard in either case.
+        // Expanding a state can take a microsecond or a minute. Adapt the slice size to stay responsive in both cases.
         const elapsed = now() - started;
         if (elapsed > millisecondsOfPiece) this.#piece = Math.max(1, this.#piece >> 2);
         else if (elapsed < millisecondsOfPiece / 4) this.#piece = Math.min(mostInPiece, this.#piece << 1);
@@ -269,7 +278,10 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return (yield () => this.#pause(undefined)) as Limit | undefined;
   }
 
-  /** Lets the user look and decide; `idle` is what a caller waits for who has nothing else to do. */
+  /**
+   * Checks the time limit and reports progress, which lets the user interrupt. If `idle` is given, first waits for it
+   * or for the pause interval, whichever ends first.
+   */
   async #pause(idle: Promise<unknown> | undefined): Promise<Limit | undefined> {
     const { maxTime, now, sleep } = this.#options;
     if (idle && sleep) await Promise.race([idle, sleep(millisecondsBetweenPauses)]);
@@ -293,14 +305,14 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#findings.any || this.#sightings.length > 0;
   }
 
-  /** Looks at the states of a level that will not be expanded. */
+  /** Checks the states of a level that will not be expanded. */
   #check(queue: 0 | 1, level: number): void {
     this.#explorer.startLevel(queue);
     this.#explorer.checkRest(queue);
     this.#noteAt(level);
   }
 
-  /** After a limit: what is left of the level, and the states found so far of the next one. */
+  /** After a limit is reached, checks the rest of the current level and the states found so far in the next. */
   #checkRest(queue: 0 | 1): void {
     this.#explorer.checkRest(queue);
     this.#noteAt(this.#depth);
@@ -369,7 +381,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return (this.#options.now() - this.started) / 1000;
   }
 
-  /** `waiting`: states that were found in the level before. */
+  /** `waiting` is the number of states that have been discovered but not expanded. */
   #figures(waiting: number): Figures {
     const constrained = this.#sum("constrained") + this.#constrained;
     return {

@@ -1,17 +1,17 @@
 /**
- * One worker's share of a level of the graph: the steps of the states that it has happened to claim, with the numbers that workers
- * have happened to give. It lies in shared memory, which is used again for the level after the next.
+ * One worker's share of a level of the graph: the steps of the states that it claimed, with provisional state numbers.
+ * Shares are double-buffered in shared memory, so a buffer is reused two levels later.
  */
 import type { RecordedPiece } from "../liveness/index.ts";
 import type { Control } from "./control.ts";
 import type { StateNumbers } from "./frontier.ts";
 
 export interface LevelShare extends RecordedPiece {
-  /** Which states these are, chunk by chunk. */
+  /** The numbers of these states, chunk by chunk. */
   readonly chunks: readonly (StateNumbers & { readonly count: number })[];
-  /** All numbers that the worker has given are less. */
+  /** An exclusive upper bound on the numbers that this worker has assigned. */
   readonly numbersEnd: number;
-  /** False: there was no memory for all of it, or a predicate has no value. */
+  /** False if memory ran out or an atom failed to evaluate. */
   readonly isWhole: boolean;
 }
 
@@ -23,7 +23,7 @@ type Column = keyof RecordedPiece;
 export class ShareWriter {
   readonly #control: Control;
   #room: Record<Column, Uint32Array> = { steps: none, starts: none, atoms: none };
-  /** Of the share before, which may still be read. */
+  /** The buffers of the previous share, which the main thread may still be reading. */
   #taken = { ...this.#room };
   #used = { steps: 0, starts: 0, atoms: 0 };
   #chunks: LevelShare["chunks"][number][] = [];
@@ -47,7 +47,7 @@ export class ShareWriter {
     this.#append("atoms", atoms);
   }
 
-  /** Good until something is added after the next one was taken. */
+  /** Returns the current share. It stays valid until the first `add` after the next `take`. */
   take(numbersEnd: number, atomFailed: boolean): LevelShare {
     const part = (name: Column) => this.#room[name].subarray(0, this.#used[name]);
     const share = {
