@@ -1,13 +1,18 @@
 /**
- * Operator precedence. The grammar reads an expression as a flat line of operands and operators (one rule instead of one
- * per level, which keeps the call stack short); this file makes the tree of it, following the levels of `lexer/operators.ts`:
+ * Applies operator precedence. The grammar parses an expression as a flat list of operands and operators (one rule
+ * instead of one per level, which keeps the call stack shallow). This file builds the tree, using the levels in
+ * `lexer/operators.ts`:
  *
- *     expression = disj [("=>"|"<=>"|"leadsto"|"until") disj]     disj = conj {"or" conj}     conj = test {"and" test}
- *     test  = ("not"|"always"|"eventually") test | range [relation range | ("is"|"at") Name]
- *     range = sum [".." sum]     sum = product {("+"|…) product}     product = ["-"] operand {("*"|…) operand}
+ *     expression = disj [("=>"|"<=>"|"leadsto"|"until") disj]
+ *     disj       = conj {"or" conj}
+ *     conj       = test {"and" test}
+ *     test       = ("not"|"always"|"eventually") test | range [relation range | ("is"|"at") Name]
+ *     range      = sum [".." sum]
+ *     sum        = product {("+"|…) product}
+ *     product    = ["-"] operand {("*"|…) operand}
  *
- * A connective chains to the right if the table says so: `=>` does. An operator that begins a line must not seem to continue more than it does.
- * What does not fit is reported through `complain` and arranged as well as can be.
+ * A connective is right-associative if the table says so, as `=>` is. An operator at the start of a line must not
+ * appear to apply to more than it does. Errors go to `reportError`, and a best-effort tree is still built.
  */
 import { assert, cover, type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
 import { type Columns, compareColumns, startsLine } from "../lexer/columns.ts";
@@ -22,13 +27,16 @@ export type InfixPart =
 
 type OperatorItem = Extract<InfixPart, { kind: "operator" }>;
 
-/** The tree of a flat line of operands and operators, which has at least one operand and ends with one or with a test. */
+/**
+ * Builds the tree for a flat list of operands and operators. The list must contain an operand, and end with an operand
+ * or a test.
+ */
 export class Arrangement {
   protected at = 0;
 
   constructor(
     protected readonly items: readonly InfixPart[],
-    /** Where a reader sees the expression start: at the quantifier, for its body. */
+    /** The offset where the expression visually starts. For the body of a quantifier, this is the quantifier. */
     private readonly head: number,
     private readonly columns: Columns,
     private readonly complain: (diagnostic: Diagnostic) => void,
@@ -45,7 +53,7 @@ export class Arrangement {
     return expression;
   }
 
-  /** The operator at hand, if it is one of `wanted` level; it is then behind us. */
+  /** Consumes and returns the next item if it is an operator of the `wanted` level. */
   protected take(wanted: number): OperatorItem | undefined {
     const item = this.items[this.at];
     if (item?.kind !== "operator" || item.operator.level !== wanted) return undefined;
@@ -66,8 +74,8 @@ export class Arrangement {
   }
 
   /**
-   * `next [op next]`; a second operator of the level is reported, because `a = b = c` can mean several things. A chain of
-   * comparisons is read as mathematicians mean it, so that nothing else is said about it.
+   * Parses `next [op next]` for a non-associative level. A second operator is an error, because `a = b = c` is
+   * ambiguous. Chained comparisons are then given their mathematical meaning, which avoids follow-on errors.
    */
   private single(wanted: number, next: () => Expression): Expression {
     let left = next.call(this);
@@ -181,16 +189,16 @@ export class Arrangement {
       const span = cover(item.span, operand.span);
       return { kind: "unary", operator: "negate", symbol: item.symbol, operand, span };
     }
-    // Something like `x + not y`: the sign can stand before an operand, but not here.
+    // A prefix operator in a position where it needs parentheses, as in `x + not y`.
     if (item.kind === "operator") this.reject(item);
     this.at++;
     return item.kind === "operator" && item.operator.level === undefined ? this.test() : this.operand();
   }
 
   /**
-   * An operator that begins a line seems to continue all that stands above and right of it. So its left operand is not
-   * allowed to start there in the middle of a line, unless the whole expression does; and `∨` does not stand right of an
-   * `∧` that it continues.
+   * Checks the layout of an operator at the start of a line, which appears to continue everything above it that is
+   * indented further. Its left operand must not start in the middle of such a line, unless the whole expression does,
+   * and `∨` must not be indented further than an `∧` in its left operand.
    */
   protected checkLine({ operator, span, symbol }: OperatorItem, left: Expression): void {
     const { source, start } = span;
@@ -205,14 +213,19 @@ export class Arrangement {
       startsLine(source, item.span.start) &&
       stands(item.span.start) < 0;
     const report = (message: string, hint: string) =>
-      this.complain({ rule: "misleading-layout", span, message: `\`${symbol}\` begins a line, but ${message}`, hint });
+      this.complain({
+        rule: "misleading-layout",
+        span,
+        message: `\`${symbol}\` at the start of this line ${message}`,
+        hint,
+      });
     if (from !== this.head && !startsLine(source, from) && stands(from) > 0) {
       report(
-        `continues only \`${shorten(left)}\``,
-        "put parentheses around what belongs together, or start that part on a line of its own",
+        `applies only to \`${shorten(left)}\``,
+        "add parentheses to show the grouping, or move the left operand to its own line",
       );
     } else if (operator.name === "or" && this.items.some(further)) {
-      report("continues more than the line above", "put parentheses around what belongs together");
+      report("applies to more than the line above", "add parentheses to show the grouping");
     }
   }
 
@@ -221,9 +234,9 @@ export class Arrangement {
     this.complain({
       rule: "operator-order",
       span: item.span,
-      message: `${found} can't stand here without parentheses`,
+      message: `${found} needs parentheses here`,
       found,
-      hint: "put the part that belongs together in parentheses",
+      hint: "put parentheses around the operator and its operands",
     });
   }
 
@@ -231,9 +244,9 @@ export class Arrangement {
     this.complain({
       rule: "operator-chain",
       span: name.span,
-      message: `\`${test}\` can't follow a comparison`,
+      message: `\`${test}\` cannot follow a comparison`,
       found: `\`${test} ${name.text}\``,
-      hint: `say with parentheses what \`${test}\` asks about`,
+      hint: `put parentheses around the operand of \`${test}\``,
     });
   }
 
@@ -243,7 +256,7 @@ export class Arrangement {
     this.complain({
       rule: "operator-chain",
       span: second.span,
-      message: `\`${one}\` and \`${two}\` side by side need parentheses: languages differ in which comes first`,
+      message: `mixing \`${one}\` and \`${two}\` requires parentheses, because their precedence differs between languages`,
       hint: `write \`(${a} ${one} ${b}) ${two} ${c}\` or \`${a} ${one} (${b} ${two} ${c})\``,
     });
   }
@@ -253,12 +266,12 @@ export class Arrangement {
     const hint =
       item.operator.level === level.relation
         ? `write both comparisons: \`a ${item.symbol} b and b ${item.symbol} c\``
-        : "say with parentheses which part belongs together";
-    this.complain({ rule: "operator-chain", span: item.span, message: `${found} can't be chained`, found, hint });
+        : "add parentheses to show the grouping";
+    this.complain({ rule: "operator-chain", span: item.span, message: `${found} cannot be chained`, found, hint });
   }
 }
 
-/** The text of `e`, if it is short and on one line; for messages. */
+/** The text of `e` for use in a message, or `…` if it is long or spans several lines. */
 function shorten(e: Expression): string {
   const text = spanText(e.span);
   return text.length > 30 || text.includes("\n") ? "…" : text;

@@ -1,4 +1,4 @@
-/** The grammar of code: processes with their fields, handlers, actions, tasks, procedures and definitions. */
+/** Grammar rules for processes and their fields, handlers, actions, tasks, procedures and definitions. */
 
 import {
   Colon,
@@ -66,7 +66,7 @@ export class CodeGrammar extends StatementGrammar {
     return { kind: "process", name, alias, range, ordered, body, doc, span: this.spanFrom(first) };
   });
 
-  /** `shared task: T` is a field of that name. */
+  /** Whether `shared task NAME` follows. In contrast, `shared task: T` declares a field named `task`. */
   protected seesSharedTask(): boolean {
     return this.sees(1, keywords.shared) && this.sees(2, keywords.task) && this.sees(3, NameToken);
   }
@@ -86,7 +86,7 @@ export class CodeGrammar extends StatementGrammar {
     const isMistaken = words.length > 2 || (words.length === 2 && words[1]?.text !== "timer");
     if (isMistaken) for (const _word of words.slice(1)) this.SKIP_TOKEN();
     this.OPTION({
-      // `durable timer: T` is a field of that name.
+      // `durable timer: T` declares a field named `timer`.
       GATE: () => this.sees(2, NameToken),
       DEF: () => {
         this.CONSUME(keywords.timer);
@@ -106,7 +106,10 @@ export class CodeGrammar extends StatementGrammar {
     return { kind: "field", storage, timer, name, type, initial, doc, span: this.spanFrom(first) };
   });
 
-  /** The storage words and `timer` that start here. The last word before the colon is the name, whatever it is. */
+  /**
+   * The storage keywords and `timer` at the current position. The last word before the colon is always the field's
+   * name.
+   */
   private wordsBeforeFieldName(): readonly Name[] {
     if (this.RECORDING_PHASE) return [];
     const { state, ghost, shared, durable, volatile, timer } = keywords;

@@ -1,6 +1,6 @@
 /**
- * The grammar of what stands in brackets: sets, records, maps, sequences, tuples, their comprehensions, messages and settings.
- * Braces are read alike whatever they hold; what they were is decided at the closing brace.
+ * Grammar rules for bracketed constructs: sets, records, maps, sequences, tuples, comprehensions, messages and
+ * settings. All brace literals are parsed the same way and classified at the closing brace.
  */
 import type { IToken, TokenType } from "chevrotain";
 import {
@@ -167,7 +167,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
     return { key, value };
   });
 
-  /** Which of set, record, map, and their comprehensions the braces are. */
+  /** Classifies a brace literal as a set, record, map or comprehension. */
   private brace(first: IToken, entries: readonly Entry[], comprehension: Comprehension | undefined): Expression {
     const span = this.spanFrom(first);
     const expressionOf = (key: Entry["key"]): Expression =>
@@ -197,9 +197,9 @@ export abstract class CollectionGrammar extends OperatorGrammar {
       this.complain({
         rule: "mixed-braces",
         span: odd.key.span,
-        message: "this is neither an element of a set nor a field of a record",
+        message: "this is neither a set element nor a record field",
         expected: "`name: value` for each field, `[key]: value` for each key of a map, or elements without `:`",
-        ...(chosen && { hint: "the elements of a set that …: `{ x for x in S where P }`" }),
+        ...(chosen && { hint: "to filter a set, write `{ x for x in S where P }`" }),
       });
       if (chosen) return { kind: "set", items: [], span };
     }
@@ -212,8 +212,8 @@ export abstract class CollectionGrammar extends OperatorGrammar {
       this.complain({
         rule: "comprehension",
         span: comprehension.binders[0]?.name.span ?? tokenSpan(this.source, this.LA(0)),
-        message: "`for` follows exactly one value",
-        hint: "a pair is written `(a, b)`",
+        message: "a comprehension needs exactly one expression before `for`",
+        hint: "write a pair as `(a, b)`",
       });
     }
     return items[0];

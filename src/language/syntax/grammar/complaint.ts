@@ -1,6 +1,6 @@
 /**
- * chevrotain's exceptions as diagnostics. The parser's message provider says only what was expected, in words; the rest
- * (what was found, where, what to do about it) is put together here, from the tokens around the mistake.
+ * Converts Chevrotain's exceptions to diagnostics. The error message provider returns only a description of what was
+ * expected. The location, the token found and the hint are derived here from the surrounding tokens.
  */
 import {
   EOF,
@@ -25,7 +25,7 @@ import { declarationWords } from "../lexer/balance.ts";
 import { showText } from "../lexer/tokenize.ts";
 import { allKeywords, Identifier, NameToken, TextToken, tokenSpan } from "../lexer/tokens.ts";
 
-/** The most alternatives that a message lists. */
+/** The maximum number of alternatives listed in a message. */
 const listed = 6;
 
 function label(type: TokenType): string {
@@ -40,7 +40,7 @@ function list(types: readonly TokenType[]): string {
   return shown.length === 0 ? (last ?? "") : `${shown.join(", ")} or ${last}`;
 }
 
-/** The message of an exception is what was expected at its place. */
+/** Makes each exception's message a description of what was expected. */
 export const expectations: IParserErrorMessageProvider = {
   buildMismatchTokenMessage: ({ expected }) => label(expected),
   buildNotAllInputParsedMessage: () => "a declaration",
@@ -54,13 +54,13 @@ function show(token: IToken): string {
   return token.tokenType === EOF ? "the end of the file" : `\`${showText(token.image)}\``;
 }
 
-/** The keyword that a misspelt word may have been: one that was expected here, else any. */
+/** The keyword that `token` may be a misspelling of, preferring keywords that were expected here. */
 function misspelt(token: IToken, expected: string): string | undefined {
-  // Short names are near to many words without meaning any of them.
+  // Short names are close to too many keywords for a useful suggestion.
   if (token.tokenType !== Identifier || token.image.length < 3) return undefined;
   const wanted = [...expected.matchAll(/`([a-z]+)`/g)].map((match) => match[1] ?? "");
   const declaration = /declaration|an action or a handler/.test(expected);
-  // Of equally near words the one of the same length is likelier: `form` was `from` and not `for`.
+  // Break ties by length: `form` is more likely `from` than `for`.
   const others = [...allKeywords()].sort((a, b) => lengthen(a, token) - lengthen(b, token));
   const inPlace = closest(token.image, wanted) ?? (declaration ? closest(token.image, declarationWords) : undefined);
   return inPlace ?? closest(token.image, others);
@@ -70,7 +70,7 @@ function lengthen(word: string, token: IToken): number {
   return Math.abs(word.length - token.image.length);
 }
 
-/** A word of another language, or a former one of this, at the mistake or just before it. */
+/** A hint if the offending token or the one before it is a removed keyword or a keyword of another language. */
 function foreignWord(source: Source, token: IToken, previous: IToken, expected: string): Guidance | undefined {
   const about = (word: IToken, wanted: "declaration" | "statement") => {
     const hint = formerHint(word.image, expected);
@@ -82,26 +82,28 @@ function foreignWord(source: Source, token: IToken, previous: IToken, expected: 
   return expected.includes("`:=`") ? about(previous, "statement") : habitAdvice(tokenSpan(source, previous), "value");
 }
 
-/** What people write who think of another language, or of another construct of this one. */
+/** A hint for syntax that comes from another language, or from a different construct of this one. */
 function habitOf({ image, tokenType }: IToken, expected: string, rules: readonly string[]): string | undefined {
   if (tokenType === TextToken && /an expression|a type/.test(expected)) return habitHint("string", "type");
   if (image === "timer" && /^a declaration|^a field/.test(expected))
-    return "a timer is a field of a process, with its storage word first: `volatile timer t: 0..3`";
+    return "declare a timer as a field of a process, with the storage keyword first: `volatile timer t: 0..3`";
   if (image === "|" && expected === "a statement")
-    return "`|` belongs to types: write `or`, or of integers `bitOr(a, b)`";
-  if (image === "[" && expected === "a type") return "a range is `0..3`, a sequence `Seq<T, max>`, a map `Map<K, V>`";
-  if (image === "(" && expected === "`to`") return "a message names its fields: `send M { field: e } to p`";
+    return "`|` is used only in types; write `or` for booleans, or `bitOr(a, b)` for integers";
+  if (image === "[" && expected === "a type")
+    return "write `0..3` for a range, `Seq<T, max>` for a sequence, or `Map<K, V>` for a map";
+  if (image === "(" && expected === "`to`") return "name the fields of the message: `send M { field: e } to p`";
   const within = (rule: string) => rules.slice(-2).includes(rule);
   if (/^(?:\d|True$|False$)/.test(image) && within("pattern"))
-    return `a pattern is made of cases and names: give this a name, \`v\`, and ask \`v = ${image}\` in the arm`;
-  if (image === "where" && within("braced")) return "the elements of a set that …: `{ x for x in S where P }`";
+    return `patterns cannot contain literals; bind a name such as \`v\` and test \`v = ${image}\` in the arm`;
+  if (image === "where" && within("braced")) return "to filter a set, write `{ x for x in S where P }`";
   if (expected === "`{`" && image === "(" && within("handler"))
-    return "a handler reads its message: `on M from p { x := msg.field }`";
-  if (expected === "`{`" && image === ":" && within("action")) return "an action is written `action a when … { … }`";
-  if (expected === "`:`" && within("fields")) return "a type of names is written `A | B`, a record `{ f: T, g: U }`";
+    return "a handler has no parameters; read the message through `msg`: `on M from p { x := msg.field }`";
+  if (expected === "`{`" && image === ":" && within("action")) return "declare an action with `action a when … { … }`";
+  if (expected === "`:`" && within("fields"))
+    return "write `A | B` for an enumeration, or `{ f: T, g: U }` for a record";
   if (within("property") && (expected === "`:`" || expected === "a name"))
-    return "a property is written `invariant Name: formula`";
-  if (expected === "`:`" && within("field")) return "a variable has a type: `x: 0..3 = 0`";
+    return "declare a property with `invariant Name: formula`";
+  if (expected === "`:`" && within("field")) return "a variable needs a type: `x: 0..3 = 0`";
   return undefined;
 }
 
@@ -117,18 +119,18 @@ function adviceFor(
   const habit = habitOf(token, expected, rules);
   if (habit !== undefined) return { hint: habit };
   if (image === ":=" && expected !== "a statement")
-    return { hint: "`:=` assigns in the body of an action; elsewhere write `=`", fix: replace(span, "=") };
+    return { hint: "`:=` is for assignment statements; write `=` here", fix: replace(span, "=") };
   if (/^(?:[-+:]=)$/.test(image))
-    return { hint: `\`${previous.image}\` was read as a part of the statement before: is that complete?` };
+    return { hint: `\`${previous.image}\` was parsed as part of the previous statement; check that it is complete` };
   if (image === ";") return { hint: "declarations are not separated by `;`", fix: replace(span, "") };
   if (expected === "`{`" && (image === "=>" || image === "→" || image === ":")) {
-    return { hint: "the arms of a match statement are blocks: `Some(v) { … }`" };
+    return { hint: "the arms of a `match` statement are blocks: `Some(v) { … }`" };
   }
   const reserved = /^[\p{L}_]/u.test(image) && !tokenMatcher(token, NameToken);
-  // Behind these a name is expected, even where something else could stand too.
+  // A name is expected after these tokens, even where the grammar also allows something else.
   const first = /^(?:[(,|]|forall|exists|[∀∃]|let|for|pick)$/.test(previous.image);
   if (reserved && (expected === "a name" || first))
-    return { hint: `\`${image}\` is a reserved word: choose another name` };
+    return { hint: `\`${image}\` is a reserved word; choose another name` };
   const near = misspelt(token, expected);
   if (near !== undefined) return didYouMean(near, span);
   const before = previous.tokenType === Identifier ? closest(previous.image, declarationWords) : undefined;
@@ -137,10 +139,10 @@ function adviceFor(
   return { hint: `did you mean \`${before}\` instead of \`${previous.image}\`?`, fix };
 }
 
-/** chevrotain's exceptions know the token before; their common type does not say so. */
+/** Chevrotain's exceptions carry the previous token, but their common type does not declare it. */
 type Raised = IRecognitionException & { readonly previousToken?: IToken };
 
-/** The diagnostic of an exception that the parser raised. */
+/** Converts a parser exception to a diagnostic. */
 export function explainException(source: Source, exception: Raised): Diagnostic {
   const { token, previousToken, message: expected } = exception;
   const found = show(token);
@@ -149,6 +151,6 @@ export function explainException(source: Source, exception: Raised): Diagnostic 
   const advice =
     foreignWord(source, token, previous, expected) ??
     adviceFor(source, token, previous, expected, exception.context.ruleStack);
-  const message = atEnd ? `the file ends where ${expected} should follow` : `${found} can't stand here`;
+  const message = atEnd ? `unexpected end of file, expected ${expected}` : `unexpected ${found}`;
   return { rule: "syntax", span: tokenSpan(source, atEnd ? previous : token), message, expected, found, ...advice };
 }

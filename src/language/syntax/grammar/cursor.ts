@@ -1,9 +1,8 @@
 /**
- * What every part of the grammar stands on: chevrotain's parser with spans, names, documentation comments and recovery.
- *
- * Recovery is ours and not chevrotain's: a mistake is caught by the smallest of statement, declaration and unit that holds
- * it, and parsing goes on where the next one starts. Line starts tell where that is: newlines mean nothing to the grammar,
- * but people start statements and declarations on lines of their own.
+ * The base class of the grammar: Chevrotain's parser extended with spans, names, doc comments and error recovery.
+ * It does not use Chevrotain's recovery. An error is caught by the innermost enclosing statement, declaration or unit,
+ * and parsing resumes at the next one. Newlines are not significant in the grammar, but recovery uses them to find that
+ * point, since statements and declarations usually start on a new line.
  */
 import {
   EmbeddedActionsParser,
@@ -35,38 +34,39 @@ import { expectations } from "./complaint.ts";
 
 const noSource: Source = { path: "", text: "" };
 
-/** A list whose items start with `sign`, one below the other. */
+/** A bulleted list that is being parsed. Its items start with vertically aligned `∧` or `∨` bullets. */
 export interface OpenList {
   readonly operator: string;
   readonly sign: IToken;
   readonly column: Column;
-  /** Brackets around it: inside further ones its column means nothing. */
+  /** The bracket depth of the list. Its column is ignored inside deeper brackets. */
   readonly depth: number;
 }
 
 export class Cursor extends EmbeddedActionsParser {
-  /** chevrotain's place in the token list (that of the token consumed last); its types don't mention it. */
+  /** The index of the last consumed token. Defined by Chevrotain, but missing from its type declarations. */
   declare protected currIdx: number;
-  /** The names of the rules that are being parsed, outermost first; chevrotain's types don't mention it either. */
+  /** The names of the active rules, outermost first. Also missing from Chevrotain's type declarations. */
   declare protected getHumanReadableRuleStack: () => readonly string[];
   protected source: Source = noSource;
   protected columns = new Columns(noSource);
   private docs: readonly Comment[] = [];
   private depths: readonly number[] = [];
-  /** Repaired mistakes: the parser reports them and goes on. */
+  /** Errors that the parser reported without throwing, because it could continue. */
   readonly complaints: Diagnostic[] = [];
-  /** Where layouts were refused. */
+  /** The offsets at which a layout error has been reported. */
   private readonly misplaced = new Set<number>();
-  /** Names in what was skipped: nothing should be said about their being unknown. */
+  /** Names in skipped text. Later phases must not report them as undeclared. */
   readonly skipped: Name[] = [];
-  /** Expressions and statements around the place at hand. */
+  /** The current nesting depth of expressions and statements. */
   private nesting = 0;
-  /** The innermost list of `∧` or `∨` whose item is being read. */
+  /** The innermost bulleted list whose item is being parsed. */
   protected list: OpenList | undefined;
 
   constructor() {
     super(vocabulary, {
-      // Where one token does not decide, gates look further: chevrotain takes 0.1 s to work out two for every choice.
+      // Gates look further ahead where one token is not enough. Two-token lookahead would add 0.1 s of grammar
+      // analysis.
       maxLookahead: 1,
       recoveryEnabled: false,
       skipValidations: true,
@@ -75,7 +75,7 @@ export class Cursor extends EmbeddedActionsParser {
     });
   }
 
-  /** Makes `tokens` the input. */
+  /** Resets the parser to read `tokens`. */
   load(source: Source, tokens: Tokens): void {
     this.input = tokens.tokens;
     this.source = source;
@@ -95,11 +95,11 @@ export class Cursor extends EmbeddedActionsParser {
     });
   }
 
-  // ------------------------------------------------------------------------------------------------- spans and names
+  // Spans and names
 
-  /** From `first` to the token that was consumed last. */
+  /** The span from `first` to the last consumed token. */
   protected spanFrom(first: IToken): Span {
-    // While chevrotain records the grammar it calls rules without tokens.
+    // Chevrotain calls rules without tokens while it records the grammar.
     if (this.RECORDING_PHASE) return { source: noSource, start: 0, end: 0 };
     const last = this.LA(0);
     const start = tokenSpan(this.source, first).start;
@@ -112,7 +112,7 @@ export class Cursor extends EmbeddedActionsParser {
 
   protected readonly name = this.RULE("name", (): Name => this.nameOf(this.CONSUME(NameToken)));
 
-  /** After `.` and as a field's name any word will do. */
+  /** Any word, including a reserved one. Used after `.` and for field names. */
   protected readonly word = this.RULE("word", (): Name => this.nameOf(this.CONSUME(Word)));
 
   protected readonly names = this.RULE("names", (): Name[] => {
@@ -136,7 +136,7 @@ export class Cursor extends EmbeddedActionsParser {
       this.complain({
         rule: "escape",
         span,
-        message: `\`${showText(written)}\` is not an escape`,
+        message: `unknown escape sequence \`${showText(written)}\``,
         expected: '`\\"`, `\\\\`, `\\n` or `\\t`',
       });
       return character;
@@ -144,7 +144,7 @@ export class Cursor extends EmbeddedActionsParser {
     return { value, span };
   }
 
-  /** The `///` lines between the last token and the next. */
+  /** The `///` doc comment between the previous token and the next. */
   protected docHere(): string | undefined {
     if (this.docs.length === 0) return undefined;
     const before = this.LA(0);
@@ -169,14 +169,14 @@ export class Cursor extends EmbeddedActionsParser {
     return low;
   }
 
-  // ------------------------------------------------------------------------------------------------------ looking ahead
+  // Lookahead
 
   protected sees(distance: number, ...types: TokenType[]): boolean {
     const token = this.LA(distance);
     return types.some((type) => tokenMatcher(token, type));
   }
 
-  /** Whether the token at `distance` has whitespace with a newline before it. */
+  /** Whether the token at `distance` is the first on its line. */
   protected startsLine(distance: number): boolean {
     const token = this.LA(distance);
     const previous = this.LA(distance - 1);
@@ -184,14 +184,17 @@ export class Cursor extends EmbeddedActionsParser {
     return this.source.text.slice(tokenSpan(this.source, previous).end, token.startOffset).includes("\n");
   }
 
-  // -------------------------------------------------------------------------------------------------------------- lists
+  // Bulleted lists
 
-  /** How many brackets are open before the next token. */
+  /** The bracket depth at the next token. */
   protected depthHere(): number {
     return this.depths[this.currIdx + 1] ?? 0;
   }
 
-  /** How the next token stands to the sign of `list`, if it begins a line outside of further brackets: -1 is left of it. */
+  /**
+   * Compares the column of the next token with the bullet of `list`: -1 is to the left, 0 aligned, 1 to the right.
+   * Undefined if the token does not start a line or is inside deeper brackets.
+   */
   protected besideList(list: OpenList | undefined): number | undefined {
     if (!list || this.depthHere() !== list.depth || !this.startsLine(1)) return undefined;
     const token = this.LA(1);
@@ -200,15 +203,15 @@ export class Cursor extends EmbeddedActionsParser {
     this.complain({
       rule: "misleading-layout",
       span: tokenSpan(this.source, token),
-      message: `how this line stands to the \`${list.sign.image}\` above depends on how wide a tab is`,
-      hint: "indent all lines of a list alike, with spaces or with tabs",
+      message: `the alignment of this line with the \`${list.sign.image}\` above depends on the tab width`,
+      hint: "indent all lines of a list the same way, with either spaces or tabs",
     });
     return 1;
   }
 
   /**
-   * chevrotain's step to the next token; its types don't mention it. Whatever belongs to an item stands right of the sign,
-   * but for brackets that close.
+   * Overrides Chevrotain's undeclared method that advances to the next token. Checks that every token of a list item,
+   * except closing brackets, is indented past the bullet.
    */
   protected consumeToken(): void {
     const closes = this.sees(1, RightParen, RightBracket, RightBrace);
@@ -220,33 +223,37 @@ export class Cursor extends EmbeddedActionsParser {
     this.complain({
       rule: "misleading-layout",
       span: tokenSpan(this.source, this.LA(1)),
-      message: `this belongs to the item of the \`${image}\` above, but does not stand right of that \`${image}\``,
-      hint: "move it right",
+      message: `this continues the \`${image}\` item above, but is not indented past its \`${image}\``,
+      hint: "indent this line further",
     });
   }
 
-  // ----------------------------------------------------------------------------------------------------------- recovery
+  // Error recovery
 
   protected complain(diagnostic: Diagnostic): void {
     if (this.RECORDING_PHASE) return;
-    // A line that stands wrongly does so for several reasons at once: the first is enough.
+    // A misaligned line often breaks several layout rules at once; report only the first.
     const { rule, span } = diagnostic;
     if (rule === "misleading-layout" && this.misplaced.has(span?.start ?? 0)) return;
     if (rule === "misleading-layout") this.misplaced.add(span?.start ?? 0);
     this.complaints.push(diagnostic);
   }
 
-  /** Gives a function that returns to this token, and takes back the mistakes that were found since. */
+  /** Returns a function that backtracks to the current token and discards the errors reported since. */
   protected checkpoint(): () => void {
-    const { currIdx, nesting, list, errors } = this;
+    const { currIdx, list, errors } = this;
+    const nesting = this.nesting;
     const known = this.complaints.length;
     return () => {
-      Object.assign(this, { currIdx, nesting, list, errors: [...errors] });
+      this.currIdx = currIdx;
+      this.nesting = nesting;
+      this.list = list;
+      this.errors = [...errors];
       for (const { span } of this.complaints.splice(known)) this.misplaced.delete(span?.start ?? 0);
     };
   }
 
-  /** Runs `parse`; after a mistake skips to where `resumes` says, and gives nothing. */
+  /** Runs `parse`. On a syntax error, skips to a line where `resumes` is true and returns undefined. */
   protected recover<T>(parse: () => T, resumes: () => boolean): T | undefined {
     const first = this.currIdx;
     const depth = this.depths[first + 1] ?? 0;
@@ -263,8 +270,8 @@ export class Cursor extends EmbeddedActionsParser {
   }
 
   /**
-   * `item` again and again up to `end`. chevrotain's own repetition stops at a token that starts no item, and the mistake
-   * would be one of whatever holds the items; this way it is one of an item, and the items behind it are still read.
+   * Repeats `item` until `end`. Chevrotain's own repetition stops at a token that cannot start an item, which would
+   * fail the enclosing construct. Here only that item fails, and the remaining items are still parsed.
    */
   protected repeatUntil(end: TokenType, item: () => void): void {
     if (this.RECORDING_PHASE) this.MANY9(item);
@@ -273,7 +280,7 @@ export class Cursor extends EmbeddedActionsParser {
 
   private skip(first: number, depth: number, resumes: () => boolean): void {
     for (let index = first + 1; index <= this.currIdx; index++) this.noteSkipped(this.input[index]);
-    // What cannot be read at all must be passed, or the next attempt would stop at the same place.
+    // Skip at least one token, or the next attempt would fail at the same position.
     let moved = this.currIdx > first;
     while (this.LA(1).tokenType !== EOF) {
       const here = this.depths[this.currIdx + 1] ?? 0;
@@ -286,7 +293,10 @@ export class Cursor extends EmbeddedActionsParser {
     }
   }
 
-  /** Whether a word stands here no further right than the first token of what is skipped: probably its misspelt sibling. */
+  /**
+   * Whether the next token is a name indented no further than the token at `index`. It probably starts a sibling with a
+   * misspelled keyword.
+   */
   private alignedWith(index: number): boolean {
     const first = this.input[index];
     if (!first || !this.sees(1, NameToken)) return false;
@@ -298,13 +308,13 @@ export class Cursor extends EmbeddedActionsParser {
     if (token && tokenMatcher(token, NameToken)) this.skipped.push(this.nameOf(token));
   }
 
-  /** Whether a declaration seems to start here: one of its words, with another word behind it. */
+  /** Whether a declaration appears to start here: a declaration keyword followed by another word. */
   protected declarationStarts(): boolean {
     if (!declarationWords.has(this.LA(1).image)) return false;
     return this.sees(2, Word, LeftParen) || this.LA(1).image === "assume" || this.LA(1).image === "initially";
   }
 
-  /** Counts how deep `parse` lies in others of its kind, and gives up on files that no person wrote. */
+  /** Runs `parse` one nesting level deeper, and aborts if the nesting limit is exceeded. */
   protected nested<T>(parse: () => T): T {
     if (this.nesting >= 150 && !this.RECORDING_PHASE) this.giveUp();
     this.nesting++;
@@ -318,7 +328,7 @@ export class Cursor extends EmbeddedActionsParser {
   }
 }
 
-/** Expressions or statements lie too deep in each other; it ends the parse. */
+/** Aborts the parse when expressions or statements are nested too deeply. */
 export class NestingError extends Error {
   constructor(readonly span: Span) {
     super("nested too deeply");

@@ -1,6 +1,6 @@
 /**
- * The grammar of operands: names and numbers, quantifiers, conditions, matches, aggregates, with their suffixes (`.field`,
- * `[index]`, `(arguments)`, `with`).
+ * Grammar rules for operands: names, numbers, quantifiers, conditionals, matches and aggregates, and their suffixes
+ * (`.field`, `[index]`, `(arguments)`, `with`).
  */
 
 import type { IToken } from "chevrotain";
@@ -179,7 +179,7 @@ export class ExpressionGrammar extends CollectionGrammar {
     return { kind: "match", subject, arms, span: this.spanFrom(first) };
   });
 
-  /** `:`; an arrow in its place is reported and read as one. */
+  /** The `:` of a match arm. An arrow is reported as an error and then treated as `:`. */
   protected readonly armColon = this.RULE("armColon", () => {
     const first = this.LA(1);
     this.OR({
@@ -192,7 +192,7 @@ export class ExpressionGrammar extends CollectionGrammar {
             this.complain({
               rule: "match-arrow",
               span: tokenSpan(this.source, first),
-              message: `\`${first.image}\` is implication; an arm of a match has \`:\``,
+              message: `a \`match\` arm uses \`:\`; \`${first.image}\` means implication`,
               expected: "`:`",
               found: `\`${first.image}\``,
               fix: replace(tokenSpan(this.source, first), ":"),

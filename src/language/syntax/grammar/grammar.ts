@@ -1,4 +1,4 @@
-/** The grammar of files, units and declarations: the parser that `../parse.ts` drives. */
+/** Grammar rules for files, units and declarations. This is the complete parser that `../parse.ts` uses. */
 import { EOF } from "chevrotain";
 import { Bar, Colon, Comma, Equal, keywords, LeftBrace, RightBrace, Semicolon } from "../lexer/tokens.ts";
 import type {
@@ -39,7 +39,9 @@ export class Grammar extends VariantGrammar {
     return { uses, units, span: this.spanFrom(first) };
   });
 
-  /** A unit; nothing if its first line can't be read, but then its declarations are still searched for mistakes. */
+  /**
+   * A model or theory. Returns undefined if its header does not parse, but still checks its declarations for errors.
+   */
   private readonly unit = this.RULE("unit", (): Unit | undefined => {
     const doc = this.docHere();
     const first = this.LA(1);

@@ -1,7 +1,7 @@
 /**
- * The deprecated precedence rules, for expressions that `arrange.ts` refuses. Layout means nothing, a leading `∧` or `∨` is
- * ignored, and the connectives have an order: `⇔`, then `⇝` and `until`, then `⇒`. The tree gets the parentheses that
- * today's rules need to read it the same way.
+ * The deprecated precedence rules, used for expressions that `precedence.ts` rejects. Layout is ignored, and so is a
+ * leading `∧` or `∨`. The connectives bind from loosest to tightest as `⇔`, then `⇝` and `until`, then `⇒`. Parentheses
+ * are added to the tree so that it has the same meaning under the current rules.
  */
 import { level } from "../lexer/operators.ts";
 import type { Expression } from "../tree/index.ts";

@@ -1,6 +1,7 @@
 /**
- * The part of the parser that accepts deprecated syntax. None of it is in the recorded grammar, so completion never offers it
- * and its words stay ordinary names. The tree gets today's nodes; `../legacy/` rewrites what needs more than that.
+ * Parser support for deprecated syntax. It is not part of the recorded grammar, so completion never suggests it and its
+ * keywords remain valid names. It produces current tree nodes; `../legacy/` handles the forms that need further
+ * rewriting.
  */
 import type { IToken } from "chevrotain";
 import { isRecognitionException } from "chevrotain";
@@ -9,7 +10,7 @@ import { Assign, Colon, Equal, keywords, NameToken, retype, tokenSpan } from "..
 import type { Expression } from "../tree/index.ts";
 import { Cursor } from "./cursor.ts";
 
-/** A deprecated form. `owner` is the offset at which the declaration or statement that has it starts. */
+/** A use of deprecated syntax. `owner` is the start offset of the enclosing declaration or statement. */
 export type LegacyForm =
   | { readonly kind: "liveness" | "var"; readonly span: Span; readonly owner: number }
   | { readonly kind: "overflow error" | "bounded"; readonly span: Span }
@@ -18,7 +19,7 @@ export type LegacyForm =
 
 export class LegacyCursor extends Cursor {
   readonly legacyForms: LegacyForm[] = [];
-  /** Set while an expression is read by the earlier rules: by precedence alone, whatever its layout. */
+  /** True while parsing an expression under the old rules, which use precedence only and ignore layout. */
   protected ignoresLayout = false;
   private isInExpression = false;
 
@@ -35,33 +36,33 @@ export class LegacyCursor extends Cursor {
     return cover(tokenSpan(this.source, this.LA(1)), tokenSpan(this.source, this.LA(count)));
   }
 
-  /** Before a declaration: `liveness axiom` becomes one `axiom` token. */
+  /** Call before a declaration. Treats `liveness axiom` as a single `axiom` token. */
   protected acceptLivenessAxiom(): void {
     if (!this.seesWord(1, "liveness") || !this.sees(2, keywords.axiom)) return;
     this.legacyForms.push({ kind: "liveness", span: this.spanOfNext(2), owner: this.LA(1).startOffset });
     retype(this.LA(1), keywords.axiom);
   }
 
-  /** After the first token of a property. */
+  /** Call after the first token of a property. Skips the `axiom` of `liveness axiom`. */
   protected finishLivenessAxiom(first: IToken): void {
     if (!this.RECORDING_PHASE && first.image === "liveness") this.SKIP_TOKEN();
   }
 
-  /** Before a statement: `var` is read as `let`. */
+  /** Call before a statement. Treats `var` as `let`. */
   protected acceptVar(): void {
     if (!this.seesWord(1, "var") || !this.sees(2, NameToken) || !this.sees(3, Equal, Colon, Assign)) return;
     this.legacyForms.push({ kind: "var", span: this.spanOfNext(1), owner: this.LA(1).startOffset });
     retype(this.LA(1), keywords.let);
   }
 
-  /** Before an expected outcome: `bounded` is read as `holds`. */
+  /** Call before an expected outcome. Treats `bounded` as `holds`. */
   protected acceptBounded(): void {
     if (!this.seesWord(1, "bounded") || this.sees(1, keywords.holds)) return;
     this.legacyForms.push({ kind: "bounded", span: this.spanOfNext(1) });
     retype(this.LA(1), keywords.holds);
   }
 
-  /** After `overflow`: whether `error` followed. */
+  /** Call after `overflow`. Consumes a following `error`, and returns whether there was one. */
   protected acceptOverflowError(overflow: IToken): boolean {
     if (!this.seesWord(1, "error")) return false;
     this.SKIP_TOKEN();
@@ -69,7 +70,10 @@ export class LegacyCursor extends Cursor {
     return true;
   }
 
-  /** Any number of `assuming φ` in the mapping that starts with `first`, or `at most N` in such a history. */
+  /**
+   * Parses any number of `assuming φ` clauses of a mapping, or one `at most N` clause of a history. `first` is the
+   * declaration's first token.
+   */
   protected acceptClauses(kind: "assuming" | "at most", first: IToken, expression: () => Expression): void {
     const words = kind.split(" ");
     while (words.every((word, index) => this.seesWord(index + 1, word))) {
@@ -81,8 +85,8 @@ export class LegacyCursor extends Cursor {
   }
 
   /**
-   * Reads a whole expression by today's rules. Only if they refuse it, and the earlier rules accept it, do those apply: so
-   * no expression that is valid today changes its meaning.
+   * Parses an expression under the current rules, and falls back to the old rules only if the current ones reject it
+   * and the old ones accept it. A currently valid expression therefore never changes meaning.
    */
   protected withLegacyLayout(read: () => Expression): Expression {
     if (this.RECORDING_PHASE || this.isInExpression) return read();

@@ -1,6 +1,6 @@
 /**
- * The grammar of operators: an expression is read as one flat line of operands and operators, which `arrange.ts` turns into
- * a tree by precedence. What an operand is stands in `expressions.ts`.
+ * Grammar rules for operators. An expression is parsed as a flat list of operands and operators, which `precedence.ts`
+ * turns into a tree. Operands are defined in `expressions.ts`.
  */
 import type { IToken, ParserMethod } from "chevrotain";
 import { compareColumns } from "../lexer/columns.ts";
@@ -12,17 +12,17 @@ import type { OpenList } from "./cursor.ts";
 import { LegacyCursor } from "./legacy.ts";
 import { LegacyArrangement } from "./legacy-arrange.ts";
 
-/** More operands than a person writes in one expression; the tree is as deep as they are many. */
+/** The maximum length of an operator chain. It limits the depth of the resulting tree. */
 export const longestChain = 500;
 
 export abstract class OperatorGrammar extends LegacyCursor {
   protected abstract readonly operand: ParserMethod<[], Expression>;
-  /** Where the expression at hand starts, as a reader sees it. */
+  /** The offset where the current expression visually starts. */
   private head = 0;
 
   /**
-   * Any expression. One that is the open end of another (a quantifier's body, what follows `else`) says so: a line below
-   * may seem to continue the whole of it.
+   * Any expression. `isTail` marks the open-ended tail of an enclosing expression (a quantifier's body, an `else`
+   * branch), because a following line may appear to continue the whole enclosing expression.
    */
   readonly expression = this.RULE(
     "expression",
@@ -36,7 +36,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     return this.nested(() => {
       this.SUBRULE(this.operandWithPrefixes, { ARGS: [items] });
       this.MANY({
-        // What begins a line in the column of a list, or left of it, is no part of the item above.
+        // A line that starts at or to the left of the bullet's column ends the current item.
         GATE: () => this.isRightOfList(),
         DEF: () =>
           this.OR([
@@ -62,7 +62,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     });
   }
 
-  /** An expression of arithmetic and `..` only: a binder's domain, a bound of a type. */
+  /** An expression with only arithmetic and `..`, such as a binder's domain or a bound of a type. */
   readonly range = this.RULE("range", (isEnd?: boolean): Expression => {
     const items: InfixPart[] = [];
     const around = this.head;
@@ -95,7 +95,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     this.ACTION(() => items.push({ kind: "operand", operand }));
   });
 
-  /** `∧ a`, and below it `∧ b`: the items of a list stand in one column, and each is read as if in parentheses. */
+  /** A bulleted list: `∧ a` with `∧ b` aligned below it. Each item is parsed as if in parentheses. */
   private readonly bullets = this.RULE("bullets", (): Expression => {
     const items: Expression[] = [];
     const sign = this.LA(1);
@@ -107,7 +107,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
       column: this.columns.at(this.RECORDING_PHASE ? 0 : sign.startOffset),
       depth: this.depthHere(),
     };
-    // Behind brackets that close further left a line can start there too.
+    // A nested bullet can be too far left without starting a line, if it follows an outdented closing bracket.
     const isNested = around?.depth === list.depth;
     if (isNested && (compareColumns(list.column, around.column) ?? 1) <= 0) this.rejectLeft(around);
     this.AT_LEAST_ONE({
@@ -131,7 +131,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     return (this.besideList(this.list) ?? 1) > 0;
   }
 
-  /** Reports an operator that begins a line and does not continue what it seems to. */
+  /** Reports an operator at the start of a line whose position suggests the wrong left operand. */
   private checkLine(items: readonly InfixPart[]): void {
     if (this.RECORDING_PHASE) return;
     const operator = this.nextOperator();
@@ -146,20 +146,20 @@ export abstract class OperatorGrammar extends LegacyCursor {
         span: tokenSpan(this.source, this.LA(1)),
         ...(operator === above.operator
           ? {
-              message: `this ${found} stands in column ${here}, the list's in column ${column(above.span.start)}`,
-              hint: "put them below each other",
+              message: `this ${found} is in column ${here}, but the bullets of the list are in column ${column(above.span.start)}`,
+              hint: "align the bullets",
             }
           : {
-              message: `${found} follows the list above`,
-              hint: `put the list in parentheses, or move ${found} right, into its last item`,
+              message: `${found} cannot directly follow a bulleted list`,
+              hint: `put the list in parentheses, or indent ${found} so that it is part of the last item`,
             }),
       });
     } else if (this.list && operator === this.list.operator && this.besideList(this.list) === 1) {
       this.complain({
         rule: "misleading-layout",
         span: tokenSpan(this.source, this.LA(1)),
-        message: `this ${found} is not in the column of its list`,
-        hint: "put them below each other; what belongs to the item above needs parentheses or a list of its own",
+        message: `this ${found} is not aligned with the bullets of its list`,
+        hint: "align it with the other bullets; to continue the item above, use parentheses or a nested list",
       });
     }
   }

@@ -1,4 +1,4 @@
-/** The grammar of what is asked of a model: fairness, mappings, checks, and the steps of scenarios. */
+/** Grammar rules for fairness declarations, mappings, checks and scenarios. */
 
 import {
   Bar,
@@ -286,7 +286,7 @@ export class RunGrammar extends CodeGrammar {
   });
 
   private readonly runTarget = this.RULE("runTarget", (): RunTarget => {
-    // An action may have a verb's name: then a process stands before it, or its arguments follow.
+    // An action may have the same name as a verb. It is then qualified by a process or followed by arguments.
     const isVerb = () => !this.sees(2, Dot, LeftParen);
     return this.OR<RunTarget>({
       ERR_MSG: "a step",
@@ -348,7 +348,7 @@ export class RunGrammar extends CodeGrammar {
     return { kind: "action", process, name, arguments: items, picks, span: this.spanFrom(first) };
   });
 
-  /** `[with { pick: value }]`, unless an expression before it has read them already. */
+  /** `[with { pick: value }]`, unless the preceding expression has already consumed it. */
   private readonly picks = this.RULE("picks", (read: readonly Setting[]): readonly Setting[] => {
     let picks = read;
     this.OPTION(() => {
@@ -359,7 +359,10 @@ export class RunGrammar extends CodeGrammar {
   });
 }
 
-/** `… to s2 with { q: s1 }` reads as a record update of `s2`, but in a scenario the picks are the step's. */
+/**
+ * Splits off a step's picks. `… to s2 with { q: s1 }` parses as a record update of `s2`, but in a scenario the `with`
+ * belongs to the step.
+ */
 function takePicks(last: Expression | undefined): { rest: Expression | undefined; picks: readonly Setting[] } {
   if (last?.kind !== "with") return { rest: last, picks: [] };
   return { rest: last.object, picks: last.settings };
