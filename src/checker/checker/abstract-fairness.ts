@@ -1,6 +1,7 @@
 /**
- * The other half of a refinement: the steps of the model are steps of the abstract one, and what is fair there has to be done
- * here too. For each condition of fairness of the abstract model, a fair behaviour is looked for that does not meet it.
+ * Checks the liveness half of a refinement. The safety check shows that each step of the model maps to a step of the
+ * abstract model; this one shows that the abstract model's fairness conditions are met too. For each such condition, it
+ * searches for a fair behaviour that does not meet it.
  */
 
 import { InternalError } from "../../base/source/index.ts";
@@ -27,11 +28,11 @@ import {
 } from "../explore/index.ts";
 import type { Machine } from "../interpreter/index.ts";
 
-/** The refinements of a model in which the abstract model says that something is fair. */
+/** Returns the refinements whose abstract model has fairness conditions. */
 export const fairRefinements = ({ properties }: Model): readonly Property[] =>
   properties.filter((property) => property.kind === "refinement" && conditionsOf(property).length > 0);
 
-/** What is the same for all refinements of a model. */
+/** The context shared by all refinements of a model. */
 interface Ground {
   readonly graph: StateGraph;
   readonly core: FairCore;
@@ -79,7 +80,7 @@ export async function decideAbstractFairness(
     const trace = traceOfLasso(refined.original(found.lasso), machine, numbering);
     const problem = problemWithFairness(trace, refinement, condition, machine);
     if (problem !== undefined)
-      throw new InternalError(`a behaviour was found that is unfair to ${name}, but ${problem}`);
+      throw new InternalError(`a behaviour was reported to violate the fairness of ${name}, but ${problem}`);
     const finding: Finding = {
       kind: "liveness",
       property: asTemporal(refinement),
@@ -93,7 +94,10 @@ export async function decideAbstractFairness(
 
 type Formula = Parameters<typeof findBehaviour>[1];
 
-/** Weak: again and again it is not enabled, or it is taken. Strong: from some time on it is never enabled, or it is taken again and again. */
+/**
+ * The temporal formula for a fairness condition. Weak fairness is `□◇¬enabled ∨ □◇taken`; strong fairness is
+ * `◇□¬enabled ∨ □◇taken`.
+ */
 function isMet({ strength }: Fairness, at: number): Formula {
   const disabled: Formula = { kind: "not", operand: { kind: "state", atom: at } };
   const again = (operand: Formula): Formula => ({ kind: "always", operand: { kind: "eventually", operand } });

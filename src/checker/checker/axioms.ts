@@ -1,6 +1,7 @@
 /**
- * What became of the axioms of theories in a model that satisfies them. The model is checked with its first configuration;
- * an axiom that this one leaves out, or that can't fail in it, with the first other one that can tell.
+ * Checks the axioms of theories in a model that claims to satisfy them. Each axiom is checked with the model's first
+ * configuration. If that configuration skips the axiom or cannot violate it, the first configuration that could violate
+ * it is used instead.
  */
 
 import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
@@ -11,28 +12,31 @@ import type { SearchRequest } from "./request.ts";
 import { type Job, looksFor } from "./selection.ts";
 import type { World } from "./world.ts";
 
-/** What became of an axiom in one model. */
+/** The verdict for one axiom in one model. */
 export type AxiomVerdict =
   | { readonly kind: "holds" }
-  /** It holds, but no state could make it false: nothing was found out. */
+  /** The axiom holds trivially: no state could make it false, so the check proves nothing. */
   | { readonly kind: "trivial" }
-  /** `expected`: the file expects this configuration to violate something. */
+  /** `expected` is true if the file expects this configuration to violate a property. */
   | { readonly kind: "violated"; readonly steps?: number; readonly expected: boolean }
-  /** The model says that it does not satisfy this one, and why. */
+  /** The model declares that it does not satisfy this axiom, and gives a reason. */
   | { readonly kind: "excepted"; readonly because: string }
-  /** The model does not speak of it: `satisfies … only { … }`. */
+  /** The model does not claim this axiom: it is not listed in `satisfies … only { … }`. */
   | { readonly kind: "unclaimed" }
   | { readonly kind: "undecided" };
 
 export interface CheckedAxiom {
   readonly axiom: PropertyDeclaration;
-  /** The configuration that tells. */
+  /** The configuration that the axiom was checked with. */
   readonly job: Job;
   readonly statistics: Verdict["statistics"];
   readonly verdict: AxiomVerdict;
 }
 
-/** `jobs`: configurations of one model; `worldOf`: where each is checked. Behind a violation, only `continue` decides the rest. */
+/**
+ * Checks the axioms of `theories`. `jobs` are configurations of one model, and `environmentOf` gives the environment in
+ * which each is checked. After a violation, the remaining axioms are decided only with `continue`.
+ */
 export async function checkAxioms(
   jobs: readonly Job[],
   theories: readonly Unit[],
@@ -67,7 +71,10 @@ export const axiomsOf = (theory: Unit): readonly PropertyDeclaration[] =>
 
 const isDefault = ({ configuration }: Job): boolean => configuration.name === "default";
 
-/** The first configuration in which the axiom could fail. `isTrivial`: it can't, as far as anybody knows, and in one for sure. */
+/**
+ * Picks the first configuration in which the axiom could fail. `isTrivial` is true if none is known, and the axiom
+ * provably cannot fail in at least one.
+ */
 function telling(axiom: string, theory: string, jobs: readonly [Job, ...Job[]]) {
   const looking = jobs.filter((job) => looksFor(axiom, job));
   let isTrivial = false;
@@ -99,7 +106,7 @@ function becameOf(
     case "violated": {
       const finding = verdict.findings.find((item) => "property" in item && item.property?.name === axiom);
       const steps = finding && "trace" in finding ? finding.trace?.steps.length : undefined;
-      // An expectation that is out of date excuses nothing.
+      // An out-of-date expectation does not make the violation expected.
       const expected = configuration.outcomes.some(
         (one) => one.kind === "violates" && one.properties.some(({ text }) => !isKnownToHold(text, verdict)),
       );

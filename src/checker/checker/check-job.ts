@@ -1,6 +1,6 @@
 /**
- * Everything that is asked about one configuration: its verdict, from all states or from random walks; then, as far as there is
- * time, its scenarios, what it says less than it seems to, measurements, and whether the file expects what was found.
+ * Runs all checks for one configuration. The search (exhaustive, or by random walks) comes first. Then, as time allows,
+ * come measurements, scenarios and vacuity warnings, and the result is compared with the file's `expect` clause.
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
@@ -35,15 +35,18 @@ export interface JobResult {
   readonly runs: readonly RunResult[];
   readonly profile?: Profile;
   readonly coverage?: Coverage;
-  /** What holds and says less than it seems to. */
+  /** Warnings, such as those about properties that hold vacuously. */
   readonly warnings: readonly Diagnostic[];
-  /** Where the verdict was to be held against what the file expects, and it expects something. */
+  /** Present if the request asks to check the file's `expect` clause, and there is one. */
   readonly expectation?: Expectation;
-  /** Where it was not: what the file expects, if the result contradicts it and has no violation that says more. */
+  /**
+   * If the `expect` clause was not being checked: the part of it that the result contradicts, unless a violation
+   * already explains that.
+   */
   readonly mismatch?: Expectation;
-  /** Absent when every state was visited. */
+  /** Present only for random walks. */
   readonly simulation?: Simulation;
-  /** What was to follow the search, and was ended by a limit. */
+  /** The tasks after the search that a limit stopped. */
   readonly unfinished: readonly UnfinishedTask[];
 }
 
@@ -52,7 +55,7 @@ interface UnfinishedTask {
   readonly limit: "time" | "interrupted";
 }
 
-/** The behaviours that show what is `possible`. */
+/** Returns the witness behaviours of the `possible` properties. */
 export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
   verdict.properties.flatMap(({ name, witness }): readonly Finding[] => {
     const property = witness && job.model.behaviours.properties.find((item) => item.name === name);
@@ -64,7 +67,8 @@ export async function checkJob(job: Job, request: JobRequest, world: World): Pro
   try {
     const result = await examineJob(job, request, world, watch);
     if (!isExpectedViolationAbsent(result, request)) return result;
-    // The search looked for the expected violation only, and there is none: the other properties have not been checked yet.
+    // The search looked only for the expected violation and did not find it, so the other properties still have to be
+    // checked.
     const whole = watch.endable(() => job.withAllProperties?.());
     if (!whole || (request.engine === "compiled" && limitsOfJobs([whole]).length > 0)) return result;
     const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
@@ -81,7 +85,10 @@ function isExpectedViolationAbsent({ mismatch, verdict }: JobResult, { simulate,
   return !compares && verdict.findings.length === 0 && verdict.limit !== "time" && verdict.limit !== "interrupted";
 }
 
-/** A member of a family that expects one violation, where a known counterexample shows it. */
+/**
+ * Tries to settle a family member that expects one violation by replaying a known counterexample. Returns undefined if
+ * none applies.
+ */
 export function refuteJob(job: Job, known: Counterexamples): JobResult | undefined {
   const machine = createMachine(job.model);
   const verdict = known.tryOn(machine);
@@ -95,7 +102,7 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
   const machine = watch.endable(() => createMachine(job.model));
   const renaming = watch.endable(() => planSymmetry(job, request));
   const { outcomes } = job.configuration;
-  // `expect violates A, violates B`: the first that is found is not the end.
+  // With `expect violates A, violates B`, the search must continue after the first violation.
   const expectsSeveral = request.compares && withoutCounts(outcomes).length > 1;
   const asked = {
     ...request,
@@ -106,7 +113,7 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
   const { verdict, simulation }: Pick<JobResult, "verdict" | "simulation"> = request.simulate
     ? await simulateModel(machine, asked, world)
     : { verdict: await checkModel(machine, asked, world) };
-  /** What is left of the time, for what comes after the verdict. */
+  /** The request with its time limit reduced to the time that remains after the search. */
   const rest = () => {
     const { maxTime } = asked;
     return { ...asked, ...(maxTime === undefined ? {} : { maxTime: Math.max(0, maxTime - watch.seconds) }) };
@@ -139,13 +146,14 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
   const warnings = await inTime("warnings", () => watch.endable(() => warningsOf(machine, verdict)));
   const comparable = job.isAsWritten ? outcomes : withoutCounts(outcomes);
   const isOwn = job.isAsWritten && !request.compares && !job.isNarrowedByUser;
-  // A violation ends the search at its level, and another choice of properties at another.
+  // Counts are comparable only if the search stopped where the file's own run would. `continue` or another selection of
+  // properties changes the level at which a violation stops it.
   const isCounted =
     job.isAsWritten && !request.compares && (verdict.findings.length === 0 || !(request.continue || job.wanted));
   return {
     job,
     machine,
-    // Scenarios that there was no time for leave it open whether they can happen.
+    // If time ran out before the scenarios finished, the verdict is inconclusive.
     verdict: runs ? verdict : { ...verdict, limit: verdict.limit ?? "time" },
     simulation,
     runs: runs ?? [],
@@ -160,7 +168,9 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
   };
 }
 
-/** What the engine cannot do with the models, each thing once. */
+/**
+ * Returns a diagnostic for each feature of these models that the compiled engine does not support, without duplicates.
+ */
 export function limitsOfJobs(jobs: readonly Job[]): readonly Diagnostic[] {
   const all = new Map<string, Diagnostic>();
   for (const limit of jobs.flatMap(({ model }) => limitsOf(model))) {

@@ -1,4 +1,7 @@
-/** The members of a family, one after the other. The limit on time is for all of them, the other limits are for each. */
+/**
+ * Checks the members of a family in sequence. The time limit applies to the whole family, and the other limits to each
+ * member.
+ */
 import type { Phase } from "../../base/source/index.ts";
 import { checkJob, type JobResult, limitsOfJobs, refuteJob } from "./check-job.ts";
 import { Counterexamples } from "./families/counterexamples.ts";
@@ -6,7 +9,10 @@ import type { JobRequest } from "./request.ts";
 import type { Family, Job } from "./selection.ts";
 import type { Watch } from "./watch.ts";
 
-/** `mayRetrace`: the counterexample of one member may stand for the search of another. */
+/**
+ * Yields one result per member. If `mayRetrace` is set, replaying one member's counterexample may replace the search of
+ * another.
+ */
 export async function* checkMembers(
   family: Family,
   request: JobRequest,
@@ -43,10 +49,13 @@ interface Prepared extends Phase<Job> {
   readonly refuted?: JobResult;
 }
 
-/** An interrupt can get lost where one piece of endable work ends and the next begins: so a piece has many members. */
+/**
+ * The size of a batch of members. An interrupt can be lost between two cancellable calls, so each call prepares many
+ * members.
+ */
 const piece = { seconds: 0.5, members: 64 };
 
-/** Members from this position on, up to the first that needs a search. */
+/** Prepares a batch of members starting at `from`, up to and including the first that needs a search. */
 function prepare(family: Family, from: number, known: Counterexamples | undefined, watch: Watch): Prepared[] {
   const until = watch.seconds + piece.seconds;
   const prepared: Prepared[] = [];

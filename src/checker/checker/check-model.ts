@@ -1,4 +1,4 @@
-/** What becomes of everything that a model says: all states first, then all behaviours. */
+/** Checks all properties of a model: safety first, then temporal properties. */
 
 import { stepClasses } from "../../language/ir/index.ts";
 import type { Verdict } from "../counterexample/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Searches with the compiled engine: compiles the model for the memory that it may need, and once more with more room when it
- * turns out to need more than it was laid out for: a network without a capacity, or a branch with many choices.
+ * Runs a search with the compiled engine. The model is compiled with an estimated state layout, and recompiled with
+ * larger capacities if the search overflows it. That can happen with a network that has no declared capacity, or a
+ * branch with many choices.
  */
 
 import type { Sort, StepClasses } from "../../language/ir/index.ts";
@@ -17,11 +18,11 @@ import { type ImagedGraph, recordingOf, withImages } from "./graph.ts";
 import { fromPlain, toPlain } from "./plain-states.ts";
 
 export interface CompiledRequest extends CompiledSearchOptions {
-  /** Compare whole states. */
+  /** Compare whole states instead of fingerprints. */
   readonly exact: boolean;
-  /** Members that may be renamed: states are counted up to that. */
+  /** The sorts to use for symmetry reduction. States are counted up to renaming of their members. */
   readonly sorts?: readonly Sort[];
-  /** The graph of states and steps is wanted, too: it is written down as long as there is memory for it. */
+  /** Present if the state graph is needed too. It is recorded during the search as long as it fits in memory. */
   readonly classes?: StepClasses;
 }
 
@@ -30,7 +31,7 @@ interface CompiledResult {
   readonly resources: Resources;
   /** Coverage marks (`coverageMarksOf`). */
   readonly marks: Uint8Array;
-  /** Where it was wanted, and all of it was visited. */
+  /** The state graph, if it was requested and the search visited all of it. */
   readonly graph?: ImagedGraph;
   /** Whether an earlier attempt was abandoned, so that the outcome's time is that of the last attempt only. */
   readonly isRestarted?: boolean;
@@ -48,7 +49,8 @@ export async function compileAndSearch(
   request: CompiledRequest,
   progress?: Progress,
 ): Promise<CompiledResult> {
-  // Just outside the constraints, the search does not find out what is enabled: a second visit does.
+  // The search does not compute which steps are enabled in states just outside the constraints, so such models need a
+  // second pass to build the graph.
   const isRecorded = !request.exact && !request.sorts && machine.model.constraints.length === 0;
   const classes = isRecorded ? request.classes : undefined;
   let started: number | undefined;
@@ -65,14 +67,14 @@ export async function compileAndSearch(
     const first = await inRemainingTime(layout, classes);
     if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")
       return first;
-    // The memory that the graph took may be enough for the states alone.
+    // Without the graph, the states alone may fit in memory.
     const second = await inRemainingTime(layout, undefined);
     if (!("outcome" in second)) return second;
     const { outcome } = second;
     const outOfMemoryAt = first.outcome.statistics.states;
     if (outcome.kind !== "inconclusive" || outcome.statistics.states >= outOfMemoryAt)
       return { ...second, outOfMemoryAt };
-    // The first attempt came further, and what it found still counts.
+    // The first attempt got further, so report its results.
     return { ...first, outcome: { ...first.outcome, limit: outcome.limit }, outOfMemoryAt };
   });
   return { ...found, isRestarted };

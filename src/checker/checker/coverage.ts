@@ -1,6 +1,7 @@
 /**
- * After the verdict, the interpreter explores the same states with somebody watching what it evaluates. A
- * pass of its own, so that nothing that counts is in the way of a search; its size is limited, and that is said.
+ * Measures coverage. After the verdict, the interpreter explores the same states again and counts what it evaluates.
+ * This is a separate pass so that counting does not slow down the search. The pass is limited in size, and the report
+ * says when the limit was reached.
  */
 
 import type { Model } from "../../language/ir/index.ts";
@@ -11,11 +12,11 @@ import type { SearchRequest } from "./request.ts";
 import { Watch } from "./watch.ts";
 import type { World } from "./world.ts";
 
-/** States that are expanded, unless more are asked for. */
+/** The maximum number of states to expand, unless `maxStates` asks for more. */
 const mostStates = 300_000;
 
 interface MeasuredCoverage extends Coverage {
-  /** Present if the measurement was ended early, and not by a limit on states or depth. */
+  /** Present if the time limit or an interrupt stopped the measurement. */
   readonly limit?: "time" | "interrupted";
 }
 
@@ -29,7 +30,7 @@ export async function measureCoverage(model: Model, request: SearchRequest, worl
   const limited = {
     ...searchable,
     initial: () => {
-      // At the end the ways to what is wrong are taken again, from the start: that is no part of the search.
+      // A second call means that the search is replaying the paths to its violations. Do not count those evaluations.
       starts += 1;
       if (starts > 1) counter.isOver = true;
       return searchable.initial();

@@ -1,11 +1,14 @@
-/** Holds a verdict against what the file expects of its configuration: `expect holds, states 288, transitions 1146`. */
+/**
+ * Checks a verdict against the `expect` clause of its configuration, such as
+ * `expect holds, states 288, transitions 1146`.
+ */
 import { unreachable } from "../../base/source/index.ts";
 import type { ExpectedOutcome } from "../../language/syntax/tree.ts";
 import { type Verdict, verdictKind } from "../counterexample/index.ts";
 
 export interface Expectation {
   readonly outcomes: readonly ExpectedOutcome[];
-  /** Unchecked: a limit came before the answer. */
+  /** `unchecked` means that a limit was reached before the answer was known. */
   readonly met: boolean | "unchecked";
 }
 
@@ -26,13 +29,13 @@ function compare(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expect
 
 const isCount = ({ kind }: ExpectedOutcome): boolean => kind === "states" || kind === "transitions";
 
-/** What is expected of a configuration whose values were changed: its counts were others'. */
+/** Drops the expected counts, which do not apply once the configuration's values are overridden. */
 export const withoutCounts = (outcomes: readonly ExpectedOutcome[]): readonly ExpectedOutcome[] =>
   outcomes.filter((outcome) => !isCount(outcome));
 
 /**
- * The counts that the file expects and the search did not find. They are the file's only where the whole of its own
- * configuration was searched, state by state.
+ * Returns the expected counts if the search found different ones. Counts are compared only after a complete search
+ * without symmetry reduction.
  */
 export function miscount(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
   const counts = outcomes.filter(isCount);
@@ -42,7 +45,7 @@ export function miscount(outcomes: readonly ExpectedOutcome[], verdict: Verdict)
   return expectation.met === true ? undefined : expectation;
 }
 
-/** The violations and deadlocks that the file expects, if everything holds. */
+/** Returns the violations and deadlocks that the file expects, if the search found that everything holds. */
 export function missingViolation(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
   const expected = outcomes.filter(({ kind }) => kind === "violates" || kind === "deadlocks");
   return expected.length > 0 && verdictKind(verdict) === "holds" ? { outcomes: expected, met: false } : undefined;

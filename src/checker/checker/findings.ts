@@ -1,4 +1,4 @@
-/** What an exploration found, in the words of the rooms behind it: the property, and a trace that is easy to follow. */
+/** Converts the violations that a search reports into findings, each with its property and a trace. */
 
 import { assert } from "../../base/source/index.ts";
 import type { Model } from "../../language/ir/index.ts";
@@ -6,7 +6,7 @@ import { type Finding, reorder, type Trace } from "../counterexample/index.ts";
 import type { Violation } from "../explore/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 
-/** The violation as a finding, its steps in the order in which they were found. */
+/** Converts a violation to a finding, keeping the steps in the order in which the search found them. */
 export function findingOf(violation: Violation<State, Step, Label, Failure>, { model }: Machine): Finding {
   switch (violation.kind) {
     case "property":
@@ -27,7 +27,7 @@ export function findingOf(violation: Violation<State, Step, Label, Failure>, { m
   }
 }
 
-/** The finding with its steps in an order that is easier to follow. */
+/** Reorders the steps of a finding so that they are easier to follow. */
 export function reordered(finding: Finding, machine: Machine): Finding {
   if (!("trace" in finding) || !finding.trace) return finding;
   const isOfStep =
@@ -38,12 +38,12 @@ export function reordered(finding: Finding, machine: Machine): Finding {
 
 function propertyOf(model: Model, name: string) {
   const property = model.properties.find((item) => item.name === name);
-  assert(property, "a violated property is one of the model's");
+  assert(property, "the violated property must belong to the model");
   return property;
 }
 
 function traceOf(model: Model, path: { readonly states: readonly State[]; readonly steps: readonly Step[] }): Trace {
   const [initial] = path.states;
-  assert(initial, "a path has a first state");
+  assert(initial, "a path must have an initial state");
   return { model, initial, steps: path.steps };
 }

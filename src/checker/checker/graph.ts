@@ -1,4 +1,7 @@
-/** The graph of states and steps, written by the compiled engine: the model compiled once more, for what a graph needs. */
+/**
+ * Builds the state graph for liveness checking with the compiled engine. The model is compiled a second time, with the
+ * code that the graph needs.
+ */
 
 import { assert } from "../../base/source/index.ts";
 import { type Expr, Followed, type Model, type Property, type StepClasses } from "../../language/ir/index.ts";
@@ -30,22 +33,28 @@ import { memoryFor, type SearchRequest } from "./request.ts";
 import { renamingsAmong } from "./symmetry.ts";
 import type { World } from "./world.ts";
 
-/** Of one memory of WebAssembly, less what is no table. */
+/** The size of a 32-bit WebAssembly memory, minus a reserve for everything other than the table. */
 const mostTableBytes = 2 ** 32 - 2 ** 28;
 
-/** A graph, with what it looks like to the models that are refined. */
+/** A state graph, together with its image in each abstract model that the model refines. */
 export interface ImagedGraph extends BuiltGraph<State> {
   readonly abstract: ReadonlyMap<Property, AbstractBehaviour>;
   readonly naming?: Naming;
 }
 
-/** The first guess at how many states of a graph an orbit has, unless there can't be so many; and by what it grows. */
+/**
+ * The initial estimate of graph states per orbit (capped by the number of renamings), and the factor by which it grows
+ * on each retry.
+ */
 const guesses = { first: 32, growth: 4 };
 
-/** Workers join after so many states; each has room for so many successors of a chunk, and takes about so much memory. */
+/**
+ * Workers start after `from` states. Each has capacity for `successors` successors per chunk, and uses about `bytes` of
+ * memory.
+ */
 const helping = { from: 20_000, successors: 2 ** 16, bytes: 2 ** 26 };
 
-/** "memory": it would take more than it may. Undefined when the caller wanted it to stop. */
+/** Builds the graph. Returns "memory" if it would exceed the memory limit, and undefined if the caller stopped it. */
 export async function writeGraph(
   machine: Machine,
   classes: StepClasses,
@@ -58,7 +67,7 @@ export async function writeGraph(
   const known = graphSize(model, statistics);
   const sorts = (request.renaming?.sorts ?? []).filter(({ name }) => symmetry?.types.includes(name));
   let followed = sorts.length > 0 ? new Followed(model, sorts, statistics.cut > 0) : undefined;
-  // With members that keep their names, an orbit of the first visit falls into several.
+  // Some members keep their names in the graph, so each orbit of the safety search splits into several.
   let times = Math.min(
     guesses.first,
     Math.round(renamingsAmong(sorts) / renamingsAmong(followed?.sorts ?? [])) || guesses.first,
@@ -73,7 +82,7 @@ export async function writeGraph(
     if (!("kind" in result)) return result;
     if (result.kind === "memory") return "memory";
     if (result.kind === "stopped") return undefined;
-    assert(sorts.length > 0, "there are more states than were found before");
+    assert(sorts.length > 0, "the graph has more states than the safety search found");
     if (result.kind === "larger") times *= guesses.growth;
     else followed = undefined;
   }
@@ -144,31 +153,42 @@ async function attempt(
   });
 }
 
-/** The predicates that formulas mention; with constraints, one more says whether a state lies inside of them. */
+/**
+ * The state predicates used by temporal formulas. If the model has constraints, an extra predicate says whether a state
+ * satisfies them.
+ */
 export function atomsOf({ behaviours: { atoms }, constraints }: Model): readonly Expr[] {
   const [first] = constraints;
   if (!first) return atoms;
   return [...atoms, { kind: "logic", operator: "and", operands: constraints, type: first.type, span: first.span }];
 }
 
-/** With constraints, one more is for steps from outside of which nobody knows anything: whatever is fair may be enabled. */
+/**
+ * The step labels. If the model has constraints, an extra label stands for unknown steps from states outside them, and
+ * counts as enabling every fairness condition.
+ */
 export function labelsOf({ behaviours, constraints }: Model, { labels }: StepClasses): StepClasses["labels"] {
   return constraints.length === 0 ? labels : [...labels, { fair: [...behaviours.fairness.keys()], events: [] }];
 }
 
-/** States outside the constraints are not counted, but there are no more than steps that were cut. */
+/**
+ * Estimates the size of the graph. The search does not count states outside the constraints, but there is at most one
+ * per cut step.
+ */
 export function graphSize({ constraints }: Model, { states, transitions, cut }: Verdict["statistics"]): GraphSize {
   const hasMore = constraints.length > 0;
   return { states: hasMore ? states + cut : states, steps: transitions + cut, hasMore };
 }
 
-/** What a search has to write down, so that there is a graph when all states are visited. */
+/** The options that make the safety search record the graph as it goes. */
 export function recordingOf(model: Model, classes: StepClasses): RecordingOptions {
   const shift = shiftFor(0, classes.labels.length) ?? 0;
   return { classes, atoms: model.behaviours.atoms, refinements: fairRefinements(model), shift };
 }
 
-/** A graph, as it looks to the models that are refined: as long as there is enough room to find that out. */
+/**
+ * Adds to a graph its image in each abstract model. Fails if the layout of an abstract model turns out to be too small.
+ */
 export function withImages(
   model: Model,
   { graph, numberOf, failed }: BuiltGraph<State>,

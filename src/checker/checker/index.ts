@@ -1,4 +1,4 @@
-/** How a model is checked: from a file and what is asked about it, to verdicts. */
+/** Runs model checks: turns a file and a request into verdicts. */
 
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
 export { checkJob, type JobResult, limitsOfJobs, witnessesOf } from "./check-job.ts";

@@ -1,6 +1,6 @@
 /**
- * Properties of behaviours, once all states are known to be safe: the graph of states and steps is written down, each
- * formula is decided on it, and a behaviour that violates one becomes a trace that the interpreter has judged by itself.
+ * Checks temporal properties after the safety search. It builds the state graph, decides each formula on it, and turns
+ * a violating behaviour into a trace that the interpreter validates independently.
  */
 
 import { InternalError } from "../../base/source/index.ts";
@@ -33,8 +33,9 @@ import { Watch } from "./watch.ts";
 import type { World } from "./world.ts";
 
 /**
- * `verdict`, with what became of the model's properties of behaviours. They are looked at where nothing else is wrong, on
- * `graph` where that was written down while the states were visited.
+ * Returns `verdict` extended with the results for temporal properties. They are checked only if the safety search was
+ * complete, and either found no violation or `continue` is set. `graph` is the graph recorded during that search, if
+ * any.
  */
 export async function checkLiveness(
   machine: Machine,
@@ -49,7 +50,7 @@ export async function checkLiveness(
   if (stopped) return { ...verdict, properties: [...verdict.properties, ...properties.map(unknown)] };
   const watch = new Watch(world, request, verdict.statistics.seconds);
   try {
-    watch.enter("the graph of all steps");
+    watch.enter("building the state graph");
     watch.show({ ...verdict.statistics, queue: 0 });
     return await new Decider(machine, verdict, classes, request, watch, world).run(graph);
   } finally {
@@ -82,7 +83,10 @@ class Decider {
     this.#classes = classes;
   }
 
-  /** `recorded`: what was written down already. */
+  /**
+   * Decides all temporal properties. `recorded` is the graph from the safety search; if it is absent, the graph is
+   * built first.
+   */
   async run(recorded: ImagedGraph | undefined): Promise<Verdict> {
     const { model } = this.#machine;
     const labelOf = labelling(this.#machine, this.#classes);
@@ -150,7 +154,7 @@ class Decider {
     return this.#ended(findings, verdicts, this.#watch.limit ?? open, refined);
   }
 
-  /** Those on the graph before are not needed any more. */
+  /** Starts workers for `graph`, after stopping those for the previous graph. */
   async #workersOn(graph: StateGraph): Promise<SideBySide | undefined> {
     await this.#sideBySide?.end();
     const workers = caseWorkersFor(graph, this.#request, this.#world);
@@ -158,7 +162,10 @@ class Decider {
     return this.#sideBySide;
   }
 
-  /** What bounds hold up of the members that were looked at, they hold up of each. */
+  /**
+   * Extends `heldUp` by symmetry: if bounds block a fairness condition for the members that were checked, they block it
+   * for all members.
+   */
   #ofEach(result: PropertyResult, naming: Naming | undefined): PropertyResult {
     const { heldUp } = result;
     if (!heldUp || !naming) return result;
@@ -167,7 +174,7 @@ class Decider {
     return { ...result, heldUp: [...new Set(names.filter((_name, at) => all.includes(at)))] };
   }
 
-  /** Refinements of which only half is known. */
+  /** Marks each refinement with fairness as unknown, because only its safety half was checked. */
   get #undecided(): ReadonlyMap<string, PropertyResult> {
     return new Map(fairRefinements(this.#machine.model).map(({ name }) => [name, { name, verdict: "unknown" }]));
   }
@@ -195,17 +202,17 @@ class Decider {
   }
 }
 
-/** A graph with fewer is walked through sooner than a worker has started. */
+/** A graph with fewer steps is traversed in less time than it takes to start a worker. */
 const leastSteps = 1_000_000;
 
-/** About what a worker takes: by itself, and for the index and the stacks of a walk. */
+/** The approximate memory of a worker: a fixed cost, plus a cost per state for the index and stacks of a traversal. */
 const bytes = { ofWorker: 2 ** 25, ofState: 64 };
 
-/** As many as there are cores and memory for, where it is worth it. */
+/** Returns as many workers as cores and memory allow, or undefined if the graph is too small to benefit. */
 function caseWorkersFor(graph: StateGraph, request: SearchRequest, world: World): CaseWorkers | undefined {
   const { computer } = world;
   if (!computer || graph.steps.length < (request.spreadFrom ?? leastSteps)) return undefined;
-  // The graph may have to be copied to where they can read it.
+  // The graph may have to be copied into shared memory.
   const left = memoryFor(request, world) - 2 * graph.bytes;
   const ofEach = bytes.ofWorker + bytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
   const count = Math.min(request.workers ?? computer.cores, Math.floor(left / ofEach));
@@ -221,7 +228,7 @@ async function interpretedGraph(
 ): Promise<ImagedGraph | undefined> {
   const { model } = machine;
   const atoms = atomsOf(model);
-  // Images of a state are numbers of 32 bits behind its predicates.
+  // Each abstract image of a state is stored as a 32-bit number after the state's predicate bits.
   const first = 32 * Math.ceil(atoms.length / 32);
   const images = fairRefinements(machine.model).map((refinement) => new AbstractMachine(machine, refinement));
   const isTrue = (state: State) => (formula: Model["constraints"][number]) => {
@@ -271,7 +278,10 @@ async function interpretedGraph(
   return { ...built, abstract: new Map(abstract) };
 }
 
-/** A predicate has no value in the last state of the graph: a model error, with the way there. */
+/**
+ * Builds the model error for a predicate that cannot be evaluated in the last state of the graph, with the trace to
+ * that state.
+ */
 function failingAtom(machine: Machine, { graph }: BuiltGraph<State>, numbering: Numbering): Finding {
   const trace = pathToLast(graph, machine, numbering);
   const state = lastState(trace);

@@ -1,4 +1,7 @@
-/** How the interpreter's states and steps are found in a graph, so that a way through it can be told as a behaviour. */
+/**
+ * Maps the interpreter's states and steps to their numbers in a state graph, so that a path through the graph can be
+ * turned into a trace.
+ */
 
 import { assert } from "../../base/source/index.ts";
 import { type Followed, labelKey, type Model, type StepClasses, type StepLabel } from "../../language/ir/index.ts";
@@ -6,23 +9,23 @@ import type { Numbering } from "../counterexample/index.ts";
 import type { BuiltGraph, Permutation } from "../explore/index.ts";
 import type { Label, Machine, State } from "../interpreter/index.ts";
 
-/** Of a graph of orbits. */
+/** How members are named in a graph of orbits. */
 export interface Naming {
   readonly followed: Followed;
-  /** Members by their numbers in a renaming. */
+  /** Member names, indexed by their numbers in a renaming. */
   readonly names: readonly string[];
 }
 
-/** Where events, or conditions of fairness, go. */
+/** Returns the permutation of events or fairness conditions that a renaming of members induces. */
 function imagesUnder({ followed, names }: Naming, of: "events" | "fairness", renaming: Permutation): readonly number[] {
   const images = followed.parts[of].images((member) => names[renaming[names.indexOf(member)] ?? -1] ?? member);
-  assert(images, "members are renamed only where all that is said of one is said of each");
+  assert(images, "members may be renamed only if events and fairness conditions are symmetric in them");
   return images;
 }
 
 /**
- * The number of a step's label, found by the meaning of the patterns and not by the table that generated code uses; with `images`,
- * of the step after a renaming.
+ * Returns a function that gives the number of a step's label, after applying the renaming `images` if given. It matches
+ * the patterns directly, independently of the table that generated code uses.
  */
 export function labelling(machine: Machine, { labels }: StepClasses): (label: Label, images?: StepLabel) => number {
   const { fairness, events } = machine.model.behaviours;
@@ -35,7 +38,7 @@ export function labelling(machine: Machine, { labels }: StepClasses): (label: La
         .map((at) => images?.[of][at] ?? at)
         .sort((one, other) => one - other);
     const number = numbers.get(labelKey({ fair: positions(fair, "fair"), events: positions(events, "events") }));
-    assert(number !== undefined, "every label has a number");
+    assert(number !== undefined, "every label must have a number");
     return number;
   };
 }
@@ -45,7 +48,7 @@ export function numberingOf(
   labelOf: ReturnType<typeof labelling>,
 ): Numbering {
   if (!orbits || !naming) return { numberOf, labelOf };
-  /** `renaming`: what the graph calls the members of the behaviour at some place. */
+  /** `renaming` maps the members of the behaviour to the graph's names for them at the current step. */
   const under = (renaming: Permutation): Numbering => {
     const images = { fair: imagesUnder(naming, "fairness", renaming), events: imagesUnder(naming, "events", renaming) };
     return {
@@ -58,6 +61,6 @@ export function numberingOf(
       },
     };
   };
-  // The representative of an initial state is one.
+  // The representative of an initial state is itself an initial state, so start with the identity.
   return under(Uint32Array.from(naming.names.keys()));
 }

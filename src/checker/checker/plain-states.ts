@@ -1,6 +1,6 @@
 /**
- * The interpreter's states as the engine knows them, and back: plain values are neither Immutable collections nor cells.
- * What the one evaluator reached, the other can look at.
+ * Converts states between the interpreter and the compiled engine, so that each can inspect states that the other
+ * reached. The common form uses plain values, which are neither Immutable collections nor engine cells.
  */
 
 import { assert, unreachable } from "../../base/source/index.ts";
@@ -22,7 +22,7 @@ import {
   variant,
 } from "../interpreter/index.ts";
 
-/** A state of the model in plain values. */
+/** Converts an interpreter state to plain values. */
 export function toPlain(layout: Layout, state: State): PlainState {
   const { model } = layout;
   return {
@@ -42,7 +42,7 @@ export function toPlain(layout: Layout, state: State): PlainState {
 
 function itemAt(list: List<Value>, at: number): Value {
   const value = list.get(at);
-  assert(value !== undefined, "a part is missing");
+  assert(value !== undefined, "a list item is missing");
   return value;
 }
 
@@ -94,7 +94,7 @@ function plainOf(layout: Layout, type: Type, value: Value): PlainValue {
   }
 }
 
-/** The machine's state that a plain one stands for. */
+/** Converts a plain state to an interpreter state. */
 export function fromPlain(layout: Layout, machine: Machine, state: PlainState): State {
   const values = layout.model.variables.map((variable, at) =>
     (state.variables[at] ?? []).map((value) => valueFrom(layout, variable.type, value)),
@@ -124,7 +124,7 @@ function valueFrom(layout: Layout, type: Type, value: PlainValue): Value {
     case "variant": {
       const { case: at, arguments: items } = value as PlainCase;
       const found = type.cases[at];
-      assert(found, "a case of the type");
+      assert(found, "the case must belong to the type");
       return variant(
         found.name,
         at,
@@ -164,7 +164,10 @@ function valueFrom(layout: Layout, type: Type, value: PlainValue): Value {
   }
 }
 
-/** Whether what a number stands for is a value of its type: of bags and of sets with a maximum some are not. */
+/**
+ * Whether a value decoded from an ordinal belongs to its type. For bags and for sets with a maximum size, some ordinals
+ * do not.
+ */
 function isProper(layout: Layout, type: Type, value: PlainValue): boolean {
   const list = value as readonly PlainValue[];
   const all = (types: readonly Type[], values: readonly PlainValue[]): boolean =>
@@ -198,7 +201,7 @@ function isProper(layout: Layout, type: Type, value: PlainValue): boolean {
   }
 }
 
-/** Where two plain states differ, in words; undefined when they are equal. */
+/** Describes the first difference between two plain states, or returns undefined if they are equal. */
 export function firstDifference(model: Model, left: PlainState, right: PlainState): string | undefined {
   for (const [at, variable] of model.variables.entries()) {
     for (const [member, value] of (left.variables[at] ?? []).entries()) {

@@ -1,6 +1,7 @@
 /**
- * The list of checks for one configuration of a model: each property, deadlock and model errors (or, where the file's expectation is
- * compared, that expectation instead), then the scenarios and whatever else was asked for.
+ * Builds the list of checks for one configuration of a model: each property, deadlock and model errors, followed by
+ * scenarios and any other requested tasks. If the file's `expect` clause is being checked, it replaces the items for
+ * properties, deadlock and model errors.
  */
 
 import { type Job, type JobResult, looksFor } from "../../../checker/checker/index.ts";
@@ -21,9 +22,9 @@ import { type ExpectationText, expectationText } from "./expectation.ts";
 import { limitTexts } from "./verdict-line.ts";
 
 export interface CheckListOptions {
-  /** Whether the search went on after the first violation. */
+  /** Whether the search continued after the first violation. */
   readonly continue?: boolean;
-  /** Whether warnings are violations. */
+  /** Whether warnings count as violations. */
   readonly strict?: boolean;
   /** How much of a counterexample the details show. */
   readonly trace?: CardOptions["trace"];
@@ -50,7 +51,9 @@ export function checksOfResult(result: JobResult, options: CheckListOptions = {}
   }));
 }
 
-/** Items without a place of their own point at the configuration, which is the model's name where the file has no `check`. */
+/**
+ * The default subject of an item. Its location is the configuration, or the model's name if the file has no `check`.
+ */
 const subjectOf = ({ job }: JobResult, name: string): CheckSubject => ({
   suite: job.name,
   file: job.path,
@@ -58,11 +61,11 @@ const subjectOf = ({ job }: JobResult, name: string): CheckSubject => ({
   place: job.configuration.span,
 });
 
-/** The outcome of an item that the search left open. */
+/** The outcome of an item that the search did not decide. */
 function undecided({ limit, findings }: Pick<Verdict, "limit" | "findings">): CheckOutcome {
   if (limit === "interrupted") return { verdict: "undecided", reason: limitTexts[limit], cause: "interrupt" };
   if (limit === undefined && findings.length > 0)
-    return { verdict: "undecided", reason: "the search ended at the first violation", cause: "violation" };
+    return { verdict: "undecided", reason: "the search stopped at the first violation", cause: "violation" };
   return { verdict: "undecided", reason: limit === undefined ? "the search did not decide it" : limitTexts[limit] };
 }
 
@@ -79,7 +82,10 @@ function checkOfExpectation(
     : { ...subject, details, ...undecided({ limit: result.verdict.limit, findings: [] }) };
 }
 
-/** One item for each property, for deadlock and for model errors. The items that `job.wanted` excludes are not listed. */
+/**
+ * Returns one item for each property, one for deadlock and one for model errors. Items that `job.wanted` excludes are
+ * not listed.
+ */
 export function checksOfVerdict(result: JobResult, options: CheckListOptions = {}): readonly Checked[] {
   const { job, verdict } = result;
   const { findings, limit } = verdict;
@@ -90,7 +96,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
     verdict: "violated",
     rule: ruleOf(finding),
     reason: account(finding, result.machine).title,
-    // An invariant that is decided on the graph of behaviours is still a safety property.
+    // An invariant is a safety property even if it was decided by the liveness check.
     exit:
       ruleOf(finding) === "liveness" && finding.kind !== "deadlock" && finding.property?.kind === "invariant"
         ? exitCodes.safety
@@ -111,7 +117,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
       ? []
       : violated(`${finding.property.kind} ${finding.property.name}`, finding, finding.property.span),
   );
-  // These two limits leave a property open after all states have been visited.
+  // These two limits leave a property undecided even though all states were visited.
   const isOfProperty =
     (limit === "bounds" || limit === "formula") && properties.some((one) => one.verdict === "undecided");
   const isExplored = (limit === undefined || isOfProperty) && (findings.length === 0 || options.continue === true);
@@ -130,7 +136,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
 
 const holds: CheckOutcome = { verdict: "holds" };
 
-/** Scenarios, warnings and measurements. They share the search's time limit. */
+/** The items for scenarios, warnings and measurements, which run after the search and share its time limit. */
 export function checksAfterSearch(result: JobResult, { strict }: CheckListOptions): readonly Checked[] {
   const { job, runs, warnings, unfinished } = result;
   const scenarios = runs.map((run) => checkOfScenario(job, run));

@@ -1,10 +1,10 @@
-/** What a file expects of a configuration, and what was found instead: in the words of the file. */
+/** Formats the expected and the actual result of a configuration, both in the syntax of an `expect` clause. */
 import type { Expectation, JobResult } from "../../../checker/checker/index.ts";
 import { type Verdict, verdictKind } from "../../../checker/counterexample/index.ts";
 import { count } from "../text/numbers.ts";
 
 export interface ExpectationText {
-  /** `holds, states 288`. */
+  /** For example, `holds, states 288`. */
   readonly expected: string;
   readonly found: string;
   readonly met: Expectation["met"];
@@ -16,7 +16,7 @@ export const expectationText = ({ outcomes, met }: Expectation, verdict: Verdict
   met,
 });
 
-/** What was expected, if that was asked or not found. */
+/** Returns the expectation if it was checked on request, or if the result contradicts it. */
 export function expectationOf({ verdict, expectation, mismatch }: JobResult): ExpectationText | undefined {
   const said = expectation ?? mismatch;
   return said && expectationText(said, verdict);
@@ -30,7 +30,7 @@ export function outcomeText(outcome: Outcome): string {
   return outcome.kind;
 }
 
-/** What was found, in the words of an expectation. */
+/** Formats the actual result in the syntax of an `expect` clause. */
 export function verdictText(verdict: Verdict, outcomes: readonly Outcome[]): string {
   const first = verdict.findings[0];
   const counts = outcomes.flatMap((outcome) =>

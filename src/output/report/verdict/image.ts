@@ -1,4 +1,7 @@
-/** The step that breaks a refinement, for programs: what the abstract model makes of it, and which guard is in the way. */
+/**
+ * Formats a refinement violation as JSON: the offending step as the abstract model sees it, and the guard that blocks
+ * it there.
+ */
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import type { Account, Snapshot } from "../../../checker/counterexample/index.ts";
 

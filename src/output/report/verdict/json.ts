@@ -1,7 +1,7 @@
 /**
- * Results for programs: `{schema, exit, results, diagnostics, checks}`. There is always exactly one document, also when something is
- * wrong with the input. Numbers are TLC's: `states` distinct, `transitions` with initial states counted, `depth` counting
- * the initial state as 1.
+ * Builds the JSON document, `{schema, exit, results, diagnostics, checks}`. Exactly one document is printed, even if
+ * the input has errors. Counts follow TLC: `states` counts distinct states, `transitions` includes the initial states,
+ * and an initial state has `depth` 1.
  */
 
 import {
@@ -41,26 +41,29 @@ export interface JsonResult {
   readonly [name: string]: unknown;
 }
 
-/** What a run adds to its verdict. */
+/** The parts of a JSON result that do not come from the verdict. */
 interface JsonExtras {
   readonly file: string;
   readonly config: string;
-  /** Of a family: what `--set` needs to check this member alone. */
+  /** For a member of a family: the `--set` arguments that check this member alone. */
   readonly member?: readonly string[];
   readonly trace?: ItfDocument;
   readonly again?: readonly ItfDocument[];
-  /** Behaviours that show what is `possible`, in the order of the properties. */
+  /** Witness behaviours for the `possible` properties, in property order. */
   readonly witnesses?: readonly ItfDocument[];
-  /** What the file expects, in its words, and what was found. */
+  /** The expected and the actual result, in the syntax of an `expect` clause. */
   readonly expected?: ExpectationText;
-  /** As of `jsonDiagnostic`. */
+  /** In the format of `jsonDiagnostic`. */
   readonly warnings?: readonly Readonly<Record<string, unknown>>[];
-  /** With `--profile` and `--coverage`. */
+  /** Present with `--profile` and `--coverage`, respectively. */
   readonly profile?: Readonly<Record<string, unknown>>;
   readonly coverage?: Readonly<Record<string, unknown>>;
-  /** With `--simulate`. */
+  /** Present with `--simulate`. */
   readonly simulation?: Readonly<Record<string, unknown>>;
-  /** How the step that breaks a refinement looks to the abstract model, or what is not fair to it. */
+  /**
+   * For a refinement violation: the step as the abstract model sees it, or the abstract fairness condition that is not
+   * met.
+   */
   readonly image?: Readonly<Record<string, unknown>>;
   readonly runs: readonly { readonly name: string; readonly passed: boolean }[];
 }
@@ -159,7 +162,7 @@ function source(span: Span): string {
   return `${file}:${line}`;
 }
 
-/** Lines and columns count from 1; the end is not part of it. */
+/** Converts a span to a range. Lines and columns are 1-based, and the end is exclusive. */
 export function jsonRange(span: Span) {
   const end = positionAt(span.source, span.end);
   return { ...position(span), endLine: end.line, endColumn: end.column };

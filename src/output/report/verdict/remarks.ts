@@ -1,4 +1,4 @@
-/** What a card says below its steps, before it is laid out for a terminal or a page. */
+/** The remarks below the steps of a counterexample, without layout, shared by the terminal and the web UI. */
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import type {
   Account,
@@ -11,17 +11,17 @@ import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 
 export interface Remark {
-  /** Empty: it goes on with the one before. */
+  /** An empty label continues the previous remark. */
   readonly label: string;
   readonly style: keyof Paint;
   readonly text: string;
-  /** `(line 38: p = r1)`. */
+  /** A parenthetical, such as `(line 38: p = r1)`. */
   readonly aside?: string;
   readonly span?: Span;
-  /** Source text to be shown with it. */
+  /** Source text to quote under the remark. */
   readonly quoted?: Span;
   readonly values?: readonly string[];
-  /** A table with a head, and a row for each owner; a cell is a list of values. */
+  /** A table with a header row and one row per owner. Each cell is a list of values. */
   readonly states?: readonly (readonly (readonly string[])[])[];
 }
 
@@ -31,21 +31,21 @@ const strong = (label: string, text: string, more?: Partial<Remark>): Remark => 
   style: "strong",
   ...more,
 });
-/** Nothing where there is nothing to say. */
+/** Returns one faint remark, or none if `texts` is empty. */
 const faint = (label: string, texts: readonly string[]): readonly Remark[] =>
   texts.length === 0 ? [] : [{ label, text: texts.join(" · "), style: "faint" }];
 
-/** Places in the file at `path` are given by line alone. */
+/** Formats a location as `line 12` if it is in the file at `path`, and as `other/path:12` otherwise. */
 export function lineName({ source, start }: Span, path: string): string {
   const { line } = positionAt(source, start);
   return source.path === path ? `line ${line}` : `${source.path}:${line}`;
 }
 
-/** `7 steps, shortest`. */
+/** Describes the length of a trace: `7 steps, shortest`. */
 export function extentText({ lasso, steps = 0 }: Account, shortest: boolean): string {
   if (!lasso) return `${plural(steps, "step")}${shortest ? ", shortest" : ""}`;
-  const then = lasso.length === 0 ? "nothing more" : `a loop of ${lasso.length}`;
-  return `${plural(lasso.prefix, "step")}${shortest ? ", as few as can be," : ""} then ${then}`;
+  const then = lasso.length === 0 ? "no further steps" : `a loop of ${plural(lasso.length, "step")}`;
+  return `${plural(lasso.prefix, "step")}${shortest ? " (shortest)" : ""}, then ${then}`;
 }
 
 export function remarksOf(account: Account, path: string): readonly Remark[] {
@@ -65,13 +65,15 @@ export function remarksOf(account: Account, path: string): readonly Remark[] {
   );
   remarks.push(...timed);
   if (account.isBeginning) {
-    const text = `the formula is ${account.isGood ? "true" : "false"} whatever follows`;
+    const text = `the formula is ${account.isGood ? "true" : "false"} for every continuation of these steps`;
     remarks.push(strong(timed.length > 0 ? "" : "why", text));
   } else if (account.timedReasons?.length === 0 && !unexplained)
     remarks.push(
       strong(
         "why",
-        owed ? `this behaviour is fair here, and not fair in ${owed.model}` : "the formula is false on this behaviour",
+        owed
+          ? `this behaviour is fair in this model, but not in ${owed.model}`
+          : "the formula is false for this behaviour",
       ),
     );
   if (advice) remarks.push(...faint("hint", [advice]));
@@ -84,10 +86,11 @@ function reasonRemark(label: string, when: string, reason: NonNullable<Account["
   return strong(label, when + facts.join(" ∧ "), { aside, span, values });
 }
 
-/** How it goes on: what repeats, and why that is fair. */
+/** Remarks on the loop of a lasso: which steps repeat, and how each fairness condition is met. */
 function onLoop({ prefix, length, changing, fairness }: NonNullable<Account["lasso"]>): readonly Remark[] {
   const repeated = length === 1 ? `step ${prefix + 1}` : `steps ${prefix + 1} to ${prefix + length}`;
-  const text = length === 0 ? "nothing happens any more: it may stop here" : `${repeated}, again and again`;
+  const text =
+    length === 0 ? "no further steps: the system may stay in this state forever" : `${repeated}, repeated forever`;
   return [
     { label: "loop", style: "warning", text, values: changing },
     ...fairness.flatMap((item, at) =>
@@ -103,37 +106,41 @@ function met({ how, at }: NonNullable<Account["lasso"]>["fairness"][number], len
     case "disabled":
       return length === 0 ? "not enabled here" : at === 0 ? "not enabled at the start" : `not enabled after step ${at}`;
     case "never":
-      return length === 0 ? "not enabled here" : "not enabled on the loop";
+      return length === 0 ? "not enabled here" : "never enabled in the loop";
     case "unmet":
       return "not met";
   }
 }
 
-/** The step that breaks a refinement, in the words of the abstract model: what it makes of it, and which guard is in the way. */
+/**
+ * Remarks on the step that violates a refinement: the step as the abstract model sees it, and the guard that blocks it
+ * there.
+ */
 function onImage({ model, before, after, changes, nearest }: ImageAccount, path: string): readonly Remark[] {
-  const seen = before ? `no step of ${model} does what the last step does` : `${model} does not start like this`;
+  const seen = before ? `no step of ${model} matches the last step` : `this is not an initial state of ${model}`;
   const remarks = [
     strong("image", `under this mapping, ${seen}`, { states: sideBySide(before, after, "start") }),
     ...faint("change", changes),
   ];
   if (!before) return remarks;
-  if (!nearest) return [...remarks, strong("near", `no action of ${model} changes any of this`)];
+  if (!nearest) return [...remarks, strong("near", `no action of ${model} changes any of these variables`)];
   const { action, refusal, instead } = nearest;
   const { span } = refusal ?? nearest;
-  const does = instead.length === 0 ? "would do this" : `would do something else: ${instead.join(" · ")}`;
+  const does =
+    instead.length === 0 ? "would make this change" : `would make a different change: ${instead.join(" · ")}`;
   const text = `${action} ${does}${refusal ? `, but ${refusal.reason}` : ""}   (${lineName(span, path)})`;
   return [...remarks, strong("near", text, { span, values: refusal?.values })];
 }
 
-/** What the abstract model says is fair, and never happens on the loop. */
+/** Remarks on a fairness condition of the abstract model that the loop does not meet. */
 function onOwed({ model, strength, condition, span, here, enabled }: OwedAccount, path: string): readonly Remark[] {
-  const often = strength === "weak" ? "enabled all the time" : "enabled again and again";
-  const text = `under this mapping, ${model} owes a step: ${strength} fairness of ${condition}, ${often} and never taken`;
-  const states = here && sideBySide(undefined, here, "on the loop");
-  return [strong("image", `${text}   (${lineName(span, path)})`, { span, states }), ...faint("could", enabled)];
+  const often = strength === "weak" ? "always enabled" : "enabled infinitely often";
+  const text = `under this mapping, ${model}'s ${strength} fairness of ${condition} is violated: it is ${often} but never taken`;
+  const states = here && sideBySide(undefined, here, "in the loop");
+  return [strong("image", `${text}   (${lineName(span, path)})`, { span, states }), ...faint("allows", enabled)];
 }
 
-/** `alone`: the head of `after` where nothing is before it. */
+/** Builds a before/after table. If there is no `before`, the only column is headed `alone`. */
 const sideBySide = (before: Snapshot | undefined, after: Snapshot, alone: string): Remark["states"] => [
   before ? [[""], ["before"], ["after"]] : [[""], [alone]],
   ...after.groups.map(({ owner, values }, at) => {
@@ -142,12 +149,12 @@ const sideBySide = (before: Snapshot | undefined, after: Snapshot, alone: string
   }),
 ];
 
-/** Which network is full, what it holds, and the `overflow` clauses that the model can choose from. */
+/** Remarks on a full network: its declaration, its contents, and the `overflow` clauses that the model could use. */
 const onFullNetwork = ({ declaration, line, inFlight, refused, remedy, choices }: FullNetwork): readonly Remark[] => [
   { label: "full", style: "faint", text: declaration, aside: line === undefined ? "(the default)" : `(line ${line})` },
   { label: "holds", style: "faint", text: "these messages in flight:", values: inFlight },
   ...faint("next", [`${refused} does not fit`]),
-  ...faint("hint", ["raise the capacity, or say what a full network does:"]),
+  ...faint("hint", ["raise the capacity, or declare what happens when the network is full:"]),
   ...faint("", [remedy]),
   ...Object.entries(choices).flatMap(([word, meaning]) => faint("", [`${word}: ${meaning}`])),
 ];

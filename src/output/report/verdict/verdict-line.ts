@@ -1,6 +1,6 @@
 /**
- * The verdict in one line: what holds, within which bounds, and how much was explored. The bounds are part of the verdict,
- * never left out.
+ * Formats the verdict line: what holds, within which bounds, and how much was explored. The bounds are part of the
+ * verdict and are never omitted.
  */
 
 import type { Statistics, SymmetryUse, Verdict } from "../../../checker/counterexample/index.ts";
@@ -11,7 +11,7 @@ import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { displayWidth, wrap } from "../text/width.ts";
 
-/** Parameters, budgets and capacities. */
+/** Formats the model's parameters, fault budgets and network capacities. */
 export function boundTexts(model: Model): readonly string[] {
   return [
     ...model.parameters.map((parameter) => `${parameter.name}=${parameter.shown}`),
@@ -28,7 +28,10 @@ export function boundTexts(model: Model): readonly string[] {
   ];
 }
 
-/** `Servers=3, MaxTerm=2, crash ≤ 1, network ≤ 4 (within bounds: 812 steps cut)`; empty when nothing bounds the model. */
+/**
+ * Formats the bounds of a verdict: `Servers=3, MaxTerm=2, crash ≤ 1, network ≤ 4 (within bounds: 812 steps cut)`. Empty
+ * if the model has none.
+ */
 export function within(model: Model, statistics: Pick<Statistics, "cut">): string {
   const bounds = boundTexts(model);
   const cut =
@@ -38,7 +41,10 @@ export function within(model: Model, statistics: Pick<Statistics, "cut">): strin
   return `${bounds.join(", ")}${cut}`;
 }
 
-/** ` · P(missed) ≤ 2.9e-6`, rounded up; empty when states were compared. */
+/**
+ * Formats the probability of a fingerprint collision, rounded up: ` · P(missed) ≤ 2.9e-6`. Empty if whole states were
+ * compared.
+ */
 export function missedText({ collision = 0 }: Pick<Statistics, "collision">): string {
   if (collision === 0) return "";
   if (collision < 1e-9) return " · P(missed) < 1e-9";
@@ -46,7 +52,10 @@ export function missedText({ collision = 0 }: Pick<Statistics, "collision">): st
   return ` · P(missed) ≤ ${(Math.ceil(collision / unit) * unit).toExponential(1)}`;
 }
 
-/** `288 states · 1,146 transitions · depth 11 · 0.2 s`; with symmetry `80 orbits · …`, or `≥ 80 states` if not all are orbits. */
+/**
+ * Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. With symmetry reduction the count is
+ * `80 orbits`, or `≥ 80 states` if the reduction is not exact.
+ */
 export function figures(statistics: Statistics, symmetry?: SymmetryUse): string {
   const isReduced = symmetry !== undefined && symmetry.types.length > 0;
   const one = isReduced && symmetry.exact ? "orbit" : "state";
@@ -59,23 +68,26 @@ export function figures(statistics: Statistics, symmetry?: SymmetryUse): string 
 }
 
 export const limitTexts = {
-  states: "the limit on states was reached",
-  depth: "the limit on depth was reached",
-  time: "the limit on time was reached",
-  memory: "the memory that it may use was used up",
-  walks: "it saw random walks only",
-  bounds: "everything within the bounds was explored, and what they cut could decide it",
-  formula: "a formula about behaviours is too large to be decided here",
+  states: "the state limit was reached",
+  depth: "the depth limit was reached",
+  time: "the time limit was reached",
+  memory: "the memory limit was reached",
+  walks: "only random walks were explored",
+  bounds: "all states within the bounds were explored, but the result depends on steps that the bounds cut",
+  formula: "a temporal formula is too large to decide",
   interrupted: "interrupted",
 } as const;
 
-/** What is known of a search that was ended. */
+/** Describes what a stopped search had found. */
 function foundSoFar({ found = [] }: Verdict): string {
-  if (found.length === 0) return "nothing bad found so far";
-  return `something bad was found (${found.join(", ")}), but there was no time left for the way to it`;
+  if (found.length === 0) return "no violation found so far";
+  return `a violation was found (${found.join(", ")}), but there was no time left to build its trace`;
 }
 
-/** Says that a run does not pass although the search found nothing: a scenario, a warning or an expectation fails it. */
+/**
+ * The suffix for a run that fails because of a scenario, a warning or an expectation, although the search found no
+ * violation.
+ */
 function reservation(checks: readonly Checked[]): string {
   const { verdict } = conclusionOf(checks);
   const others = checks.filter((check) => check.verdict === verdict).length;
@@ -84,7 +96,7 @@ function reservation(checks: readonly Checked[]): string {
   return `, but ${plural(others, "other check")} ${others === 1 ? "is" : "are"} ${state}`;
 }
 
-/** The sentence and its figures; `name` is the model with its configuration. */
+/** Returns the verdict sentence and its statistics. `name` is the name of the model and configuration. */
 export function verdictParts(
   name: string,
   model: Model,
@@ -97,11 +109,14 @@ export function verdictParts(
   if (findings.length > 0) return { text: `${name} fails${where}`, size: figures(statistics, symmetry) };
   const size = figures(statistics, symmetry) + missedText(statistics);
   if (limit === undefined) return { text: `${name} holds${where}${reservation(checks)}`, size };
-  if (limit === "walks") return { text: `${name}: nothing bad found on random walks${where}`, size };
+  if (limit === "walks") return { text: `${name}: no violation found in random walks${where}`, size };
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
 }
 
-/** One line or a few. The symbol in front is that of `checks`, which also has scenarios and expectations. */
+/**
+ * Formats the verdict, wrapping it if necessary. The leading symbol reflects all of `checks`, including scenarios and
+ * expectations.
+ */
 export function verdictLine(
   name: string,
   model: Model,

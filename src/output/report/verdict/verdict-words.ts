@@ -1,34 +1,34 @@
-/** What the figures of a verdict mean: `explain orbits` says it. */
+/** Explanations of the statistics in a verdict line, as printed by `explain orbits`, for example. */
 import type { Rule } from "../../../base/source/index.ts";
 
 export const verdictWords: Readonly<Record<string, Rule>> = {
   states: {
-    title: "How many different states were reached",
+    title: "The number of distinct states reached",
     explanation:
-      "Two states are the same when every variable, every message in flight and every place in a task is. Where names are interchangeable, orbits are counted instead.",
+      "Two states are the same if all variables, all in-flight messages and the position of every task are the same. With symmetry reduction, orbits are counted instead.",
   },
   orbits: {
-    title: "States, where those that differ only in the names of members count as one",
+    title: "The number of states, counting states that differ only by a renaming of members as one",
     explanation:
-      "A state in which s1 leads and s2 follows behaves as the one in which s2 leads and s1 follows, so it is enough to look at one of them. Other checkers report more states for the same model. docs/symmetry.md says more.\n\n    check FILE --symmetry off      // counts them all",
+      "A state in which s1 leads and s2 follows behaves like the state in which s2 leads and s1 follows, so only one of them needs to be explored. Checkers without this reduction report more states for the same model. See docs/symmetry.md.\n\n    check FILE --symmetry off      // count every state",
   },
   transitions: {
-    title: "How many steps were computed, initial states included",
+    title: "The number of steps computed, including initial states",
     explanation:
-      "Also those that lead to a state that was reached before. TLC calls them generated states, and counts one more for each further disjunct or witness that makes a guard true.",
+      "This includes steps that lead to a state that was already reached. TLC calls these generated states, and counts one more for each additional disjunct or witness that makes a guard true.",
   },
   depth: {
-    title: "How many states a shortest way has to the state that is farthest away",
+    title: "The number of states on the shortest path to the most distant state",
     explanation: "An initial state has depth 1, as in TLC.",
   },
   "P(missed)": {
-    title: "How probable it is, at most, that a state was overlooked",
+    title: "An upper bound on the probability that a state was missed",
     explanation:
-      "States are remembered by fingerprints. If two states had the same one, the second would be taken for the first, and what only it leads to would never be seen. Below 1e-9 that is less probable than a fault of the computer. Other random keys give independent fingerprints; whole states leave nothing to chance, and take more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
+      "Visited states are stored as fingerprints. If two states have the same fingerprint, the second is mistaken for the first, and states reachable only through it are never explored. Below 1e-9, this is less likely than a hardware fault. A different seed gives independent fingerprints. Storing whole states removes the risk, but takes more memory.\n\n    check FILE --seed 7\n    check FILE --exact",
   },
   cut: {
-    title: "Steps that a `bound`, a `constraint` or a full network kept the search from following",
+    title: "The number of steps not followed because of a `bound`, a `constraint` or a full network",
     explanation:
-      "What holds, holds within these bounds. Beyond them nothing is known: try larger ones, until more of the same is all that comes.",
+      "The verdict applies only within these bounds, and says nothing about states beyond them. Raise the bounds until larger ones reveal no new kinds of behaviour.",
   },
 };
