@@ -1,9 +1,9 @@
 /**
- * Why a history is not linearizable, for people: the longest prefix that has an explanation, one such explanation, and for
- * each operation that is open where the prefix ends, why it can't be placed next.
+ * Explains why a history is not linearizable: the longest linearizable prefix, one linearization of it, and why each
+ * operation that is open at the end of the prefix cannot be linearized next.
  *
- * The prefix goes up to an end, of an operation that no order of what came before can accommodate. Operations that began in
- * the prefix may be placed in it with the results that they have later.
+ * The prefix ends just before the completion of an operation that no order of the earlier operations can accommodate.
+ * Operations invoked within the prefix may be linearized in it, with the results that they return later.
  */
 import type { Datum } from "./datum.ts";
 import type { Operation } from "./operation.ts";
@@ -12,32 +12,38 @@ import type { SequentialObject } from "./sequential-object.ts";
 import type { States } from "./state-table.ts";
 import type { Timetable } from "./timetable.ts";
 
-/** An operation that is open, and what hinders it. */
+/** An open operation that is not in the linearization. */
 export interface Unplaced {
   readonly operation: Operation;
   readonly text: string;
-  /** For each explanation, why not there; empty where it could be placed, and something else fails later. */
+  /**
+   * Why it cannot come next, for each linearization of the prefix. Empty if it could come next but a later operation
+   * would fail.
+   */
   readonly reasons: readonly string[];
 }
 
 export interface Placed {
   readonly operation: Operation;
   readonly text: string;
-  /** The object afterwards, as a sentence. */
+  /** A sentence that describes the object's state after the operation. */
   readonly state: string;
 }
 
 export interface Anomaly {
-  /** The operation at whose end no explanation is left. */
+  /** The operation at whose completion no linearization remains. */
   readonly operation: Operation;
   readonly text: string;
-  /** False: it was too hard to say whether a longer prefix has an explanation. The whole history has none in any case. */
+  /**
+   * False if the search could not determine whether a longer prefix is linearizable. The whole history is not, in
+   * either case.
+   */
   readonly exact: boolean;
-  /** A longest explanation of the prefix. */
+  /** A longest linearization of the prefix. */
   readonly order: readonly Placed[];
-  /** What the object may be after the prefix, whatever the explanation; a few of the possibilities. */
+  /** A sample of the states that the object can have after the prefix. */
   readonly states: readonly string[];
-  /** Open at the end of the prefix; the operation that fails comes first. */
+  /** The operations that are open at the end of the prefix, starting with the failing one. */
   readonly unplaced: readonly Unplaced[];
 }
 
@@ -52,7 +58,7 @@ export function anomalyOf(
   const effectOf = (number: number) => table.effects[effect[number] ?? 0];
   const operation = (number: number) => operations[number] as Operation;
   const text = (number: number) => effectOf(number)?.text ?? "";
-  // What has only a deadline is not what people see fail: the next answer is.
+  // Blame the next completed operation, not a pending one that only has an inferred deadline.
   const rest = [...byEnd.subarray(progress.reached)];
   const due = rest.find((number) => operation(number).outcome === "ok") ?? 0;
   const limit = endOf[table.rank[due] ?? 0] ?? 0;

@@ -1,6 +1,7 @@
 /**
- * Is a history linearizable? Where each key is an object of its own, their searches take turns, each turn longer than the one
- * before, so that one hard key starves no other and a violation of an easy one shows early. The first violation decides.
+ * Checks a history for linearizability. If each key is an independent object, the per-key searches run round-robin with
+ * growing time slices, so a hard key cannot starve the others and a violation on an easy key is found early. The check
+ * stops at the first violation.
  */
 import { canonical, type Datum } from "./datum.ts";
 import type { Misfit, Operation } from "./operation.ts";
@@ -9,9 +10,9 @@ import type { SequentialObject } from "./sequential-object.ts";
 
 export interface HistoryQuestion {
   readonly object: SequentialObject;
-  /** Configurations that may be stored, of all keys together. */
+  /** The maximum number of configurations to store, across all keys. */
   readonly maxConfigurations?: number;
-  /** Bytes that may be used for them, roughly. */
+  /** The approximate memory limit for those configurations, in bytes. */
   readonly maxBytes?: number;
 }
 
@@ -20,7 +21,7 @@ export interface HistoryResult {
   readonly verdict: "linearizable" | "violated" | "unknown";
   readonly partitions: readonly PartitionResult[];
   readonly configurations: number;
-  /** Operations that mean nothing to the object; they are left out, so the verdict is about the others. */
+  /** Operations that the object does not support. They are omitted, so the verdict covers only the others. */
   readonly misfits: readonly Misfit[];
 }
 
@@ -28,12 +29,15 @@ const firstTurn = 1024;
 const defaultConfigurations = 20_000_000;
 const defaultBytes = 2 ** 30;
 
-/** A check that goes on as far as it is told to, so that whoever waits for it can look at the clock. */
+/** An incremental check. It runs for a given number of steps at a time, so that the caller can enforce a time limit. */
 export class HistoryCheck {
   private readonly partitions: readonly Partition[];
   private readonly maxConfigurations: number;
   private readonly maxBytes: number;
-  /** Partitions of this round, whose turn it is, how many steps are left in it; and who is in the next round. */
+  /**
+   * Round-robin state: this round's partitions, the current one, the slice length, the steps left in the slice, and the
+   * next round's partitions.
+   */
   private round: readonly Partition[];
   private current = 0;
   private turn = firstTurn;
@@ -52,7 +56,7 @@ export class HistoryCheck {
     this.round = this.partitions;
   }
 
-  /** Whether there is an answer, or a limit is reached. */
+  /** Whether there is a verdict or a limit has been reached. */
   get finished(): boolean {
     return this.verdict !== "unknown" || this.limit !== undefined;
   }
@@ -62,7 +66,7 @@ export class HistoryCheck {
     return this.round.length === 0 ? "linearizable" : "unknown";
   }
 
-  /** Which of the limits is reached. */
+  /** The limit that has been reached, if any. */
   get limit(): "configurations" | "bytes" | undefined {
     if (this.stored >= this.maxConfigurations) return "configurations";
     return this.bytes >= this.maxBytes ? "bytes" : undefined;
@@ -72,18 +76,18 @@ export class HistoryCheck {
     return this.stored;
   }
 
-  /** Answers that can be explained so far, of how many. */
+  /** The number of completions linearized so far, and their total. */
   get progress(): { readonly reached: number; readonly ends: number } {
     const sum = (of: (partition: Partition) => number) => this.partitions.reduce((total, item) => total + of(item), 0);
     return { reached: sum((item) => item.reached), ends: sum((item) => item.ends) };
   }
 
-  /** Goes on for about `steps` steps. */
+  /** Runs about `steps` more search steps. */
   advance(steps: number): void {
     let remaining = steps;
     while (remaining > 0 && !this.finished) {
       const partition = this.round[this.current] as Partition;
-      // A step stores one configuration at most, so that the limit is kept exactly.
+      // A step stores at most one configuration, so this enforces the limit exactly.
       const portion = Math.min(remaining, this.left, this.maxConfigurations - this.stored);
       const { configurations, bytes } = partition;
       partition.advance(portion);
@@ -96,7 +100,7 @@ export class HistoryCheck {
     }
   }
 
-  /** The next partition's turn; in the next round, turns are longer. */
+  /** Switches to the next partition. The slice length doubles with each round. */
   private pass(partition: Partition): void {
     if (partition.outcome === "unfinished") this.nextRound.push(partition);
     this.current++;
@@ -109,7 +113,7 @@ export class HistoryCheck {
     this.left = this.turn;
   }
 
-  /** The verdict and the statistics. A violation is not explained. */
+  /** Returns the verdict and statistics, without explaining a violation. */
   summary(): HistoryResult {
     return this.resultWith(this.partitions.map((partition) => partition.summary()));
   }
@@ -129,7 +133,7 @@ export class HistoryCheck {
   }
 }
 
-/** The whole check at once. `goesOn` is asked now and then whether there is still time. */
+/** Runs the whole check. `shouldContinue` is polled periodically and can stop it. */
 export function checkHistory(
   operations: readonly Operation[],
   question: HistoryQuestion,
@@ -140,7 +144,7 @@ export function checkHistory(
   return check.result();
 }
 
-/** Keys in the order in which the history names them. */
+/** Groups operations by key, in order of first appearance. */
 function byKey(
   operations: readonly Operation[],
 ): readonly { readonly key?: Datum; readonly operations: readonly Operation[] }[] {

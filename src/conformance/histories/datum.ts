@@ -18,7 +18,7 @@ export function isFields(value: unknown): value is Fields {
 export const isInteger = (value: Datum | undefined): value is Integer =>
   typeof value === "bigint" || Number.isSafeInteger(value);
 
-/** An integer in its one form. */
+/** Normalizes an integer: a `number` if it is safe, otherwise a `bigint`. */
 export function integerOf(value: bigint): Integer {
   const rounded = Number(value);
   return Number.isSafeInteger(rounded) ? rounded : value;
@@ -30,7 +30,7 @@ export function addIntegers(a: Integer, b: Integer): Integer {
   return integerOf(BigInt(a) + BigInt(b));
 }
 
-/** A text that two values share exactly when they are equal: the fields of objects are sorted. */
+/** Returns a string that is equal for two values exactly when the values are equal. Object fields are sorted. */
 export function canonical(value: Datum): string {
   if (typeof value === "string") return JSON.stringify(value);
   if (value === null || typeof value !== "object") return String(value);
@@ -52,7 +52,7 @@ export const wordOf = (value: Datum | undefined): string => (typeof value === "s
 
 const maxShownLength = 40;
 
-/** A value for people, shortened in the middle. */
+/** Formats a value for display, eliding the middle of long ones. */
 export function shown(value: Datum): string {
   const text = typeof value === "string" && /^[\w.:-]+$/.test(value) ? value : canonical(value);
   if (text.length <= maxShownLength) return text;
@@ -61,7 +61,7 @@ export function shown(value: Datum): string {
 
 const sets = new WeakSet<readonly Datum[]>();
 
-/** A set, as a list in an order that is the same for equal sets. */
+/** Represents a set as a list in canonical order. */
 export function setOf(items: readonly Datum[]): readonly Datum[] {
   const keyed = items.map((item) => ({ item, key: canonical(item) }));
   const sorted = keyed.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0)).map(({ item }) => item);
@@ -69,10 +69,10 @@ export function setOf(items: readonly Datum[]): readonly Datum[] {
   return sorted;
 }
 
-/** Whether a list was written as a set, so that its order means nothing. */
+/** Whether a list was written as a set, so that its order is meaningless. */
 export const isSet = (list: readonly Datum[]): boolean => sets.has(list);
 
-/** A value of the input layer, whose large integers are objects. */
+/** Converts a value from the input layer, which represents large integers as objects. */
 export function datumOf(json: Json): Datum {
   if (!hasBigInteger(json)) return json;
   if (isBigInteger(json)) return BigInt(json["#bigint"]);
@@ -87,7 +87,10 @@ function hasBigInteger(json: Json | undefined): boolean {
   return false;
 }
 
-/** For JSON output. A large integer, an infinity and NaN become strings, which readers of JSON do not round. */
+/**
+ * Converts a value for JSON output. Large integers, infinities and NaN become strings, so that JSON parsers do not
+ * round them.
+ */
 export function jsonOf(value: Datum): Json {
   if (typeof value === "bigint" || (typeof value === "number" && !Number.isFinite(value))) return String(value);
   if (isList(value)) return value.map(jsonOf);

@@ -9,7 +9,7 @@ const decimal = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?(M?)$/;
 
 /** Ratios and integers in an unusual radix take quadratic time. */
 const maxQuadraticLength = 10_000;
-/** An exponent may not stand for more zeros than this. */
+/** The largest exponent that is expanded into digits. */
 const maxExponent = 1000;
 /** A double holds this many decimal digits exactly. */
 const doubleDigits = 15;

@@ -29,7 +29,7 @@ export function* ednEntries(lines: Iterable<Line>, events: EventReader, ledger: 
 }
 
 function* topLevel(reader: EdnReader, events: EventReader, ledger: Ledger): Generator<HistoryEntry> {
-  /** What closes the vector or list of operations that is open. */
+  /** The closing bracket of the open vector or list of operations. */
   let closing: string | undefined;
   for (;;) {
     const character = reader.peekInLine();

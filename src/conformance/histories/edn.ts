@@ -81,7 +81,7 @@ export class EdnReader {
     this.descend();
     const before = this.position;
     const character = this.peek();
-    if (character === undefined) throw new EdnError(before, "the text ends where a value is expected", true);
+    if (character === undefined) throw new EdnError(before, "expected a value, but the input ends here", true);
     const value = this.form(character, this.position);
     this.checkLength();
     this.depth--;
@@ -159,14 +159,14 @@ export class EdnReader {
     if (character === "'") return `#${name}`;
     if (character === "#") {
       const value = symbolicValues.get(name.slice(1));
-      if (value === undefined) throw new EdnError(start, "`##` is followed by `Inf`, `-Inf` or `NaN`");
+      if (value === undefined) throw new EdnError(start, "`##` must be followed by `Inf`, `-Inf` or `NaN`");
       return value;
     }
     if (character === ":") {
-      if (this.peek() !== "{") throw new EdnError(start, "a namespace `#:name` is followed by a map");
+      if (this.peek() !== "{") throw new EdnError(start, "a namespace `#:name` must be followed by a map");
       return fieldsOf(this.items("{", start), start, name.replace(/^:+/, ""));
     }
-    if (!/^[\p{L}=?]/u.test(name)) throw new EdnError(start, "`#` is followed by the name of a tag, or by `{`");
+    if (!/^[\p{L}=?]/u.test(name)) throw new EdnError(start, "`#` must be followed by a tag name or by `{`");
     const value = this.read();
     return name === "uuid" && typeof value === "string" ? value.toLowerCase() : value;
   }
@@ -176,7 +176,7 @@ export class EdnReader {
     const items: Datum[] = [];
     this.column++;
     for (let next = this.peek(); next !== closing; next = this.peek()) {
-      if (next === undefined) throw new EdnError(start, `\`${opening}\` has no \`${closing}\``, true);
+      if (next === undefined) throw new EdnError(start, `\`${opening}\` has no matching \`${closing}\``, true);
       items.push(this.read());
     }
     this.column++;
@@ -223,14 +223,14 @@ export class EdnReader {
       if (character === "<") open++;
       else if (character === ">" && --open === 0) return text.slice(start.column, this.column);
     }
-    throw new EdnError(start, "`#<` has no `>`");
+    throw new EdnError(start, "`#<` has no matching `>`");
   }
 
   private character(start: Position): string {
     const first = this.line.text[start.column + 1] ?? "";
     this.column += 1 + first.length;
     const value = ednCharacter(first + (/[\s,;"()[\]{}\\]/.test(first) ? "" : this.take(token)));
-    if (value === undefined) throw new EdnError(start, "this is not a character");
+    if (value === undefined) throw new EdnError(start, "invalid character literal");
     return value;
   }
 
@@ -243,12 +243,15 @@ export class EdnReader {
     if (word === "...") throw new EdnError(start, "`...` stands for items that were not printed (`*print-length*`)");
     if (!/^[+-]?\d/.test(word)) return word;
     const number = ednNumber(word);
-    if (number === undefined) throw new EdnError(start, `\`${shown(word)}\` is not a number that can be read`);
+    if (number === undefined) throw new EdnError(start, `\`${shown(word)}\` is not a valid or supported number`);
     return number;
   }
 }
 
-/** Whether a collection that begins at `start` passes the limit within its line. It is found without building the collection. */
+/**
+ * Whether the collection at `start` exceeds the size limit within its line. This is checked without building the
+ * collection.
+ */
 function isOverlong(text: string, start: number): boolean {
   const limit = start + inputLimits.recordLength;
   if (text.length <= limit) return false;

@@ -1,6 +1,6 @@
 /**
- * What an object may have held at first: when the first read of every key sees one value that nobody wrote, the history is
- * probably right, and what was assumed about its beginning wrong.
+ * Infers an object's initial value for a hint. If the first read of every key returns the same value that was never
+ * written, the history is probably correct and the assumed initial value is wrong.
  */
 
 import { HistoryCheck } from "./check.ts";
@@ -10,12 +10,12 @@ import type { Conventions, Specification } from "./sequential-object.ts";
 
 export interface FirstValue {
   readonly value: Datum;
-  /** Whether the history is linearizable with it; undefined when that was too hard to say. */
+  /** Whether the history is linearizable with this initial value, or undefined if the check was inconclusive. */
   readonly explains: boolean | undefined;
 }
 
 const reads = new Set(["read", "get"]);
-/** Configurations that may be spent on a hint. */
+/** The maximum number of configurations to spend on a hint. */
 const mostConfigurations = 200_000;
 
 export function firstValue(
@@ -53,7 +53,10 @@ export function firstValue(
   return { value, explains: verdict === "unknown" ? undefined : verdict === "linearizable" };
 }
 
-/** Whether the value that was read can come from this operation on the same key: it wrote that one, or changed what was there. */
+/**
+ * Whether this operation on the same key could have produced the value read: it wrote that value or modified the
+ * previous one.
+ */
 function mayExplain({ call, begin }: Operation, read: Operation): boolean {
   if (begin > read.end || reads.has(call.name)) return false;
   return ["append", "add", "increment"].includes(call.name) || sameDatum(call.value ?? null, read.result ?? null);

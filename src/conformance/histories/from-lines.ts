@@ -1,10 +1,10 @@
-/** The history that the lines of a trace tell, without a file. */
+/** Builds a history from the operation lines of a trace that is already in memory. */
 import type { OperationLine } from "../../base/log/index.ts";
 import { EventReader } from "./history-event.ts";
 import type { History } from "./operation.ts";
 import { Pairing } from "./pairing.ts";
 
-/** Lines are numbered from 1: so are the places of operations, which have one less. */
+/** Line numbers start at 1, so an event's position in the history is its line number minus one. */
 export function historyOfLines(lines: readonly OperationLine[]): History {
   const [events, pairing] = [new EventReader(), new Pairing()];
   for (const [at, line] of lines.entries()) {

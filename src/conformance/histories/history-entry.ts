@@ -2,13 +2,13 @@
 import type { Interpretation, Ledger } from "../input/index.ts";
 import type { HistoryEvent } from "./history-event.ts";
 
-/** An event, or what is wrong at a line. */
+/** An event, or an error at a line. */
 export type HistoryEntry = { readonly line: number } & (
   | { readonly value: HistoryEvent }
   | {
       readonly problem: string;
       readonly hint?: string;
-      /** The text of the line, where the reader has it, and where in it the problem begins. */
+      /** The text of the line, if the reader has it, and the column at which the error starts. */
       readonly text?: string;
       readonly column?: number;
     }

@@ -9,15 +9,18 @@ import type { Call, Time } from "./operation.ts";
 export interface HistoryEvent {
   readonly kind: "invoke" | "ok" | "fail" | "info";
   readonly client: string;
-  /** Tells operations of one client apart. Jepsen's events have none: a process has one operation at a time. */
+  /**
+   * Distinguishes the operations of one client. Jepsen events have no id, because a process has one operation at a
+   * time.
+   */
   readonly id?: string;
   readonly name?: string;
-  /** Of an invocation. */
+  /** Set for an invocation. */
   readonly call?: Call;
-  /** Of a completion, as in `Operation`. */
+  /** Set for a completion; see `Operation`. */
   readonly result?: Datum;
   readonly taggedResult?: Fields;
-  /** It happened between these two times. */
+  /** The event happened between these two times. */
   readonly from?: Time;
   readonly to?: Time;
   /** Jepsen's `:index`. */
@@ -27,7 +30,7 @@ export interface HistoryEvent {
 export interface EventOptions {
   /** The argument that names the key, instead of `key`. */
   readonly keyField?: string;
-  /** Fields of calls and results that have no meaning. */
+  /** Fields of calls and results to ignore. */
   readonly ignoredFields?: readonly string[];
 }
 
@@ -42,7 +45,10 @@ const loggerFields = ["msg", "message", "level", "event", "severity"];
 /** The fields whose value decides what an operation is. */
 export const operationFields: readonly string[] = [...ownFields, ...jepsenFields, "key"];
 const jepsenBookkeeping = new Set([...jepsenFields, "key", "time", "index", "error", "exception"]);
-/** Jepsen tests add fields of their own. These are taken for arguments, so an operation that has no use for one is refused. */
+/**
+ * Jepsen tests add custom fields. Those listed here are treated as arguments, so an operation that does not use one is
+ * rejected.
+ */
 const argumentLike = new Set(
   `k keys path register reg object obj resource name variable var cell slot address table row column document doc account bucket
   shard partition namespace topic queue lock counter set by delta amount step expected from to old new v val values item element
@@ -50,7 +56,7 @@ const argumentLike = new Set(
 );
 
 export class EventReader {
-  /** Fields of Jepsen's invocations that were taken for annotations. */
+  /** Fields of Jepsen invocations that were treated as annotations and ignored. */
   readonly annotations = new Set<string>();
   private readonly options: EventOptions;
   private readonly loggerValues = new Map<string, Datum | undefined>();
@@ -74,8 +80,8 @@ export class EventReader {
   private traceEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
     const { call, result } = record;
     const [client, id] = [nameOf(record.client), nameOf(record.id)];
-    if (client === undefined) return { problem: "an operation has a `client`" };
-    if (id === undefined) return { problem: "an operation has an `id`" };
+    if (client === undefined) return { problem: "an operation must have a `client`" };
+    if (id === undefined) return { problem: "an operation must have an `id`" };
     const [from, to] = timesOf(timeFieldOf(record));
     if (kind !== "invoke") {
       const isTagged = isFields(result) && typeof result.kind === "string";
@@ -83,7 +89,7 @@ export class EventReader {
       return { value: { kind, client, id, from, to, result: isTagged ? untagged(result) : result, taggedResult } };
     }
     if (!isFields(call) || typeof call.kind !== "string")
-      return { problem: "an operation begins with a `call` that has a `kind`" };
+      return { problem: "an invocation must have a `call` with a `kind`" };
     const { kind: word, ...given }: Record<string, Datum> = call;
     const name = wordOf(word);
     const { keyField = "key" } = this.options;
@@ -94,17 +100,17 @@ export class EventReader {
 
   private jepsenEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
     const { process = null, f = null, value } = record;
-    if (process === null) return { problem: "an operation has a `process`" };
+    if (process === null) return { problem: "an operation must have a `process`" };
     const client = typeof process === "string" ? wordOf(process) : canonical(process);
     const [from, to] = timesOf(record.time ?? timeFieldOf(record));
     const index = typeof record.index === "number" ? record.index : undefined;
     const name = wordOf(f);
     if (kind !== "invoke") return { value: { kind, client, name: name || undefined, from, to, index, result: value } };
     // Elle's transactions need no name.
-    if (name === "" && !(f === null && isList(value))) return { problem: "an operation has a name, `f`" };
+    if (name === "" && !(f === null && isList(value))) return { problem: "an operation must have a name, `f`" };
     const given: Record<string, Datum | undefined> = {
       key: record.key,
-      // `nil` can be written; elsewhere it only holds the place of the result.
+      // A write can store `nil`; in other operations `nil` is only a placeholder for the result.
       value: name === "write" || name === "put" ? value : (value ?? undefined),
     };
     for (const field in record) {
@@ -117,7 +123,10 @@ export class EventReader {
     return { value: { kind, client, name: call.name, from, to, index, call } };
   }
 
-  /** pino and bunyan put `name` and `v` beside `hostname`. Theirs never change, unlike an argument of that name. */
+  /**
+   * pino and bunyan add `name` and `v` along with `hostname`. Their values never change, unlike arguments with those
+   * names.
+   */
   private isLoggersField(record: Fields, field: string): boolean {
     if ((field !== "name" && field !== "v") || !("hostname" in record)) return false;
     if (!this.loggerValues.has(field)) this.loggerValues.set(field, record[field]);
@@ -146,14 +155,16 @@ function otherRecord(record: Fields): Interpretation<HistoryEvent> {
   if (!hasKindField && countOf(traceFields) > 0) return { skip: "trace event" };
   const isLogged = countOf(loggerFields) > 0;
   if (countOf(ownFields) >= (isLogged ? 3 : 2) || ("operation" in record && !isLogged))
-    return { problem: "`operation` is `invoke`, `ok`, `fail` or `info`" };
+    return { problem: "`operation` must be `invoke`, `ok`, `fail` or `info`" };
   if (countOf(jepsenFields) >= (isLogged ? 3 : 2)) {
     const lacksProcess = wordOf(record.type) === "info";
-    return { problem: lacksProcess ? "an operation has a `process`" : "`type` is `invoke`, `ok`, `fail` or `info`" };
+    return {
+      problem: lacksProcess ? "an operation must have a `process`" : "`type` must be `invoke`, `ok`, `fail` or `info`",
+    };
   }
   const holder = Object.keys(record).find((name) => !envelopeFields.includes(name) && holdsEvents(record[name]));
   if (holder === undefined) return { skip: unrelatedReason };
-  return { problem: `the operations are inside the field \`${holder}\``, hint: "give the operations by themselves" };
+  return { problem: `the operations are inside the field \`${holder}\``, hint: "move the operations to the top level" };
 }
 
 function holdsEvents(value: Datum | undefined): boolean {
@@ -192,7 +203,10 @@ function isStandardResult(result: Fields): boolean {
   return (result.kind === "written" && size === 1) || (result.kind === "value" && "value" in result && size === 2);
 }
 
-/** `{"kind": "value", "value": 3}` is 3, `{"kind": "written"}` nothing, `{"kind": "empty"}` the absence of a value. */
+/**
+ * Strips the tag from a result: `{"kind": "value", "value": 3}` becomes 3, `{"kind": "written"}` undefined, and
+ * `{"kind": "empty"}` null.
+ */
 function untagged({ kind, ...rest }: Fields): Datum | undefined {
   const names = Object.keys(rest);
   if (names.length === 1) return rest[names[0] ?? ""];

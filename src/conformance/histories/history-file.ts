@@ -1,6 +1,6 @@
 /**
- * Reads a history in any format through the input layer. The result is the history up to the first error, the errors as
- * diagnostics, and the account of every line.
+ * Reads a history in any format through the input layer. Returns the history up to the first error, the errors as
+ * diagnostics, and a summary of how every line was classified.
  */
 import type { Diagnostic } from "../../base/source/index.ts";
 import {
@@ -35,9 +35,9 @@ export interface HistoryFile {
   readonly format: HistoryFormat;
   readonly history: History;
   readonly diagnostics: readonly Diagnostic[];
-  /** With errors: the history is the part before this line. */
+  /** If there are errors, the history contains only the part before this line. */
   readonly cutAt?: number;
-  /** Absent if the input was refused as a whole. */
+  /** Undefined if the whole input was rejected. */
   readonly input?: InputSummary;
   /** Fields of Jepsen's invocations that were ignored. */
   readonly annotations: readonly string[];
@@ -75,7 +75,7 @@ function read(path: string, open: ByteSource, options: EventOptions): HistoryFil
         times.add(entry.value, entry.line);
         continue;
       }
-      const related = error.begunAt && { related: [{ span: spanAt(error.begunAt), message: "it began here" }] };
+      const related = error.begunAt && { related: [{ span: spanAt(error.begunAt), message: "it was invoked here" }] };
       diagnostics.push({ rule: "history-event", span: spanAt(entry.line), message: error.message, ...related });
     }
     cutAt ??= entry.line;
@@ -105,7 +105,7 @@ function entriesOf(
 
 const concealedOperation = {
   problem: "this record is not an operation, but it has the fields of one",
-  hint: "write each operation as a JSON object of its own, with field names in lower case, or remove the line",
+  hint: "write each operation as a separate JSON object with lower-case field names, or remove the line",
 };
 
 function* jsonEntries(open: ByteSource, events: EventReader, ledger: Ledger): Generator<HistoryEntry> {

@@ -1,4 +1,4 @@
-/** Tells the format of a history from its first lines that are not banners or other output. */
+/** Detects the format of a history from its first lines, skipping banners and other output. */
 import { type ByteSource, readLines, stripDecoration } from "../input/index.ts";
 import { ednOperation, jsonOperation } from "./history-entry.ts";
 import { isJepsenTextOperation } from "./jepsen-text.ts";

@@ -1,6 +1,6 @@
 /**
- * From a file to a question that can be answered. Every operation must have a clear meaning for the object; where one does not,
- * the history ends before it.
+ * Prepares a history file for checking. Every operation must have an unambiguous meaning for the object; the history is
+ * cut before the first one that does not.
  */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
@@ -12,16 +12,16 @@ import { type Choices, type HistoryOptions, interpret, type Reading } from "./re
 import type { Specification } from "./sequential-object.ts";
 
 export interface HistoryInput extends HistoryFile {
-  /** Absent where errors leave nothing to check. */
+  /** The primary interpretation. Undefined if errors leave nothing to check. */
   readonly about?: Reading;
   readonly otherReadings: readonly OtherReading[];
-  /** The history was cut at an operation that does not fit, so the object or the reading may be the wrong one. */
+  /** The history was cut at an unsupported operation, so the object or the interpretation may be wrong. */
   readonly hasMisfits: boolean;
-  /** What was assumed in reading it. */
+  /** Notes on the assumptions made while reading. */
   readonly notes: readonly string[];
 }
 
-/** `file` is what `readHistory` made of the same source and options. */
+/** `file` is the result of `readHistory` for the same source and options. */
 export function prepareHistory(
   path: string,
   source: ByteSource | Uint8Array,
@@ -45,8 +45,7 @@ export function prepareHistory(
   let input: HistoryInput = { ...file, otherReadings: [], hasMisfits: false, notes };
   const refused = (...more: readonly Diagnostic[]) => ({ ...input, diagnostics: [...input.diagnostics, ...more] });
   if (file.history.operations.length === 0 && file.diagnostics.length === 0) {
-    const hint =
-      "a history is JSON, EDN or the text of Jepsen's log, with invocations and completions (docs/histories.md)";
+    const hint = "a history lists invocations and completions as JSON, EDN or Jepsen's text log (docs/histories.md)";
     return refused({ rule: "no-operations", message: `\`${path}\` has no operations`, hint });
   }
 
@@ -65,10 +64,10 @@ export function prepareHistory(
     else {
       const errors = outcome.misfits.slice(0, maxErrors).map(({ operation, problem, hint, isInResult }): Diagnostic => {
         const span = spanAt((isInResult && operation.lastLine) || operation.firstLine);
-        const keyed = detected === "possible" ? ". If values are [key value] pairs, give `--keyed`" : "";
+        const keyed = detected === "possible" ? ". If values are [key value] pairs, pass `--keyed`" : "";
         return { rule: "history-operation", span, message: problem, ...(hint && { hint: hint + keyed }) };
       });
-      // The lines before an error are a prefix of the history only if lines are in the order of time.
+      // The lines before an error are a prefix of the history only if the lines are in time order.
       if (choices.clock || input.hasMisfits) return input.hasMisfits ? input : refused(...errors);
       const { begin, firstLine } = outcome.misfits.reduce((a, b) =>
         b.operation.begin < a.operation.begin ? b : a,

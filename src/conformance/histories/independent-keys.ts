@@ -14,7 +14,10 @@ function pairIn(name: string, value: Datum | undefined): readonly [Datum, Datum]
   return value.length === 2 ? [value[0]!, value[1]!] : undefined;
 }
 
-/** `certain`: no other reading gives every argument a use. `possible`: the pairs could also be the values themselves. */
+/**
+ * Detects independent keys. `certain`: no other interpretation uses every argument. `possible`: the pairs could also be
+ * plain values.
+ */
 export function detectKeys(operations: readonly Operation[]): "certain" | "possible" | undefined {
   let found: "certain" | "possible" | undefined;
   let hasKeylessCall = false;
@@ -48,12 +51,13 @@ export function splitKeys(operations: readonly Operation[]): { operations: Opera
     const [asked, answered] = [pairIn(name, call.value), pairIn(name, result)];
     const pair = call.value === undefined ? answered : asked;
     const refuse = (problem: string) =>
-      misfits.push({ operation, problem, hint: "`--no-keyed` reads values as they are" });
+      misfits.push({ operation, problem, hint: "`--no-keyed` reads values without splitting them" });
     if (!operation.isJepsen) split.push(operation);
     else if (!pair && (outcome === "fail" || (outcome === "pending" && observers.has(name)))) continue;
     else if (!pair || (outcome === "ok" && !answered))
-      refuse("with independent keys, a value is a pair of a key and a value");
-    else if (answered && !sameDatum(answered[0], pair[0])) refuse("this operation completes with another key");
+      refuse("with independent keys, a value must be a [key value] pair");
+    else if (answered && !sameDatum(answered[0], pair[0]))
+      refuse("this operation completes with a different key than it was invoked with");
     else {
       const value = name === "write" || name === "put" ? asked?.[1] : (asked?.[1] ?? undefined);
       split.push({ ...operation, call: { ...call, key: pair[0], value }, result: answered?.[1] });

@@ -1,4 +1,4 @@
-/** Histories of operations: read, and checked for linearizability. */
+/** Reads operation histories and checks them for linearizability. */
 
 export type { Anomaly, Placed, Unplaced } from "./anomaly.ts";
 export {

@@ -1,6 +1,7 @@
 /**
- * The operations in Jepsen's text files, `jepsen.log` and `history.txt`. An operation is a line of process, type, function, value
- * and error, separated by tabs or spaces, behind whatever prefix the logger adds: `INFO  jepsen.util - 3  :invoke  :cas  [0 2]`.
+ * Reads the operations in Jepsen's text files, `jepsen.log` and `history.txt`. An operation is a line with a process,
+ * type, function, value and error, separated by tabs or spaces, after any prefix that the logger adds:
+ * `INFO jepsen.util - 3 :invoke :cas [0 2]`.
  */
 import {
   type Interpretation,
@@ -18,13 +19,13 @@ import { ednOperation, entryOf, type HistoryEntry, jsonOperation } from "./histo
 import { type EventReader, type HistoryEvent, nemesisReason } from "./history-event.ts";
 
 const typeColumn = /(?<=\s):(invoke|ok|fail|info)(?=\s|$)/;
-/** What is in front of the process: nothing, or a prefix that ends with the name of a logger. */
+/** Matches the text before the process: nothing, or a prefix that ends with a logger name. */
 const messageStart = /(?:^|\bjepsen\.[\w.-]+(?:\s+-|:|\])?)$/;
 /** A process followed by a tab and a keyword, or by what is left of one. */
 const damagedColumns =
   /(?:^|\bjepsen\.(?:util|print)(?:\s+-|:)?\s+)\d{1,7}(?: *\t|\s+:|\s*$)|\t:(?:invoke|ok|fail|info)/;
 const lastLines = /jepsen\.(?:core|cli|store)\b|Everything looks good|Analysis invalid|Errors occurred/;
-/** A prefix is looked for in this many characters. */
+/** The maximum length of a logger's prefix. */
 const maxPrefixLength = 2000;
 
 interface Columns {
@@ -74,8 +75,8 @@ export function* jepsenTextEntries(
 
 const cutOffHint = "was the file cut off?";
 const mayBeCutOff = {
-  problem: "the last line has no line end, so it may have been cut off",
-  hint: "add a line end if the line is complete, and remove the line if it is not",
+  problem: "the last line does not end with a newline, so it may have been cut off",
+  hint: "add a newline if the line is complete, or remove the line if it is not",
 };
 
 /** `decoration` is the prefix that a container tool had added to the line. */
@@ -119,8 +120,8 @@ function otherLine({ text, terminated }: Line): Interpretation<HistoryEvent> {
     (/^[[(]?(?:#[\w.]+ ?)?\{:/.test(start) && ednOperation.test(start) && /:invoke/.test(start))
   )
     return {
-      problem: "this operation is in another format than the lines before it",
-      hint: "check each file by itself",
+      problem: "this operation is in a different format from the lines before it",
+      hint: "check each file separately",
     };
   if (!terminated && !lastLines.test(start)) return mayBeCutOff;
   if (!damagedColumns.test(start) || /^\d+\s*$/.test(start)) return { skip: skipReasons.text };

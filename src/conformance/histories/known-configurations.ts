@@ -1,8 +1,10 @@
 /**
- * The configurations that a search has been in: rows of integers, compared whole, so that nothing is taken for known that
- * is not. A row is a key (how far the history is explained, the state, which open operations are linearised) and a set of
- * pending operations that were used. Whoever has used fewer of them, and is otherwise equal, can do all that the other can:
- * then the other is known as well.
+ * The visited set of the linearizability search. Configurations are rows of integers that are compared in full, so
+ * there are no false positives.
+ *
+ * A row consists of a key (the position in the history, the object's state, and which open operations are linearized)
+ * and a bit set of the pending operations used. A configuration subsumes another with the same key if it has used a
+ * subset of its pending operations, and a subsumed configuration counts as visited.
  */
 const rowsPerChunk = 2 ** 9;
 
@@ -10,7 +12,7 @@ export class KnownConfigurations {
   private readonly width: number;
   private readonly keyWidth: number;
   private readonly chunks: Int32Array[] = [];
-  /** Row number + 1 by hash of the key; 0 is free. */
+  /** An open-addressing hash table on the key. Each slot holds a row number + 1, or 0 if it is empty. */
   private index = new Int32Array(1 << 6);
   private rows = 0;
 
@@ -24,12 +26,12 @@ export class KnownConfigurations {
     return this.rows;
   }
 
-  /** Of the rows and the index. */
+  /** The memory used by the rows and the index. */
   get bytes(): number {
     return 4 * (this.chunks.length * rowsPerChunk * this.width + this.index.length);
   }
 
-  /** Remembers the row; false when it was known, or is no better than a known one. */
+  /** Adds a row. Returns false if an equal or subsuming row is already stored. */
   add(row: Int32Array): boolean {
     if (2 * (this.rows + 1) > this.index.length) this.grow();
     const mask = this.index.length - 1;

@@ -1,6 +1,7 @@
 /**
- * Finds the completion at which a history stops being linearizable, by bisection over its prefixes. It is for violations whose
- * explanation gave up early: that search runs without shortcuts, and many pending operations defeat it.
+ * Finds the completion at which a history stops being linearizable, by bisection over its prefixes. This is the
+ * fallback when the explanatory search gives up: that search uses no shortcuts and cannot cope with many pending
+ * operations.
  */
 import type { Anomaly } from "./anomaly.ts";
 import { HistoryCheck, type HistoryResult } from "./check.ts";
@@ -9,12 +10,12 @@ import type { Operation } from "./operation.ts";
 import { asPending } from "./pairing.ts";
 import type { Effect, SequentialObject } from "./sequential-object.ts";
 
-/** For each prefix, in addition to a few for each operation. */
+/** The budget for each prefix, in addition to a few configurations per operation. */
 const maxConfigurations = 200_000;
 
 type ObjectFor = (operations: readonly Operation[]) => SequentialObject | string;
 
-/** The same result with an exact violation, if one can be found. */
+/** Returns the result with each inexact violation replaced by an exact one, where one can be found. */
 export function locateViolation(
   result: HistoryResult,
   operations: readonly Operation[],
@@ -39,10 +40,10 @@ function bisect(
   pending: ReadonlyMap<Operation, Operation>,
   object: SequentialObject,
 ): { readonly reached: number; readonly violation: Anomaly } | undefined {
-  // A failed operation never happened, whenever that became known.
+  // A failed operation never took effect, no matter when the failure was reported.
   const happened = operations.filter(({ outcome }) => outcome !== "fail");
   const completed = happened.filter(({ outcome }) => outcome === "ok").sort((a, b) => a.end - b.end);
-  /** The first `explained` completions have an order, and the first `failing` have none. */
+  /** Invariant: the first `explained` completions are linearizable, and the first `failing` are not. */
   let [explained, failing] = [0, completed.length];
   let order: readonly Operation[] = [];
   while (failing - explained > 1) {
@@ -66,7 +67,8 @@ function bisect(
     return { operation: one, text: effectOf(one).text, state: object.describe(state) };
   });
   const effect = effectOf(operation);
-  // Otherwise the order has used the failing operation as a pending one, or contradicts a later result.
+  // Give up if the order has used the failing operation as a pending one, or if the real conflict is with a later
+  // result.
   if (order.includes(pending.get(operation)!) || effect.apply(state) !== undefined) return undefined;
   const [{ text }, described] = [effect, object.describe(state)];
   const unplaced = [{ operation, text, reasons: [effect.refusal(state) || described] }];

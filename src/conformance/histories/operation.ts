@@ -1,22 +1,23 @@
 /**
- * What clients did to a shared object: for each operation what was asked, what came back, and when it began and ended. Readers
- * of logs make operations, objects say what they mean, and the search asks whether one order explains them all.
+ * Types for operations on a shared object: each has a call, a result, and invocation and completion positions. The
+ * readers produce operations, sequential objects define their meaning, and the search looks for one order that explains
+ * them all.
  */
 import type { Datum, Fields } from "./datum.ts";
 
-/** What was asked for: `{ name: "cas", key: "x", expected: 1, value: 2 }`. */
+/** The name and arguments of an operation: `{ name: "cas", key: "x", expected: 1, value: 2 }`. */
 export interface Call {
   readonly name: string;
   readonly key?: Datum;
   readonly value?: Datum;
   readonly expected?: Datum;
-  /** Arguments with other names. */
+  /** Any other arguments, by name. */
   readonly more?: { readonly [name: string]: Datum };
 }
 
 /**
- * `ok`: it happened, with this result. `fail`: it did not happen and never will. `pending`: nobody knows; it may have
- * happened at any time after it began, or never.
+ * `ok`: the operation took effect and returned a result. `fail`: it did not take effect and never will. `pending`: the
+ * outcome is unknown; it may have taken effect at any time after its invocation, or never.
  */
 export type OperationEnd = "ok" | "fail" | "pending";
 
@@ -24,12 +25,18 @@ export interface Operation {
   readonly client: string;
   readonly call: Call;
   readonly result?: Datum;
-  /** The result as it was logged, if it is a record with a `kind` other than the two standard ones. `result` is it without the `kind`. */
+  /**
+   * The result as logged, if it is a record whose `kind` is not one of the two standard ones. `result` is the same
+   * without the `kind`.
+   */
   readonly taggedResult?: Fields;
-  /** It is in one of Jepsen's formats, where a completion without a result repeats the argument. */
+  /** True for Jepsen's formats, in which a completion without a result repeats the argument. */
   readonly isJepsen?: boolean;
   readonly outcome: OperationEnd;
-  /** Places among all events of the history. An operation without an end has `Infinity`. */
+  /**
+   * The positions of the invocation and completion among all events of the history. `end` is `Infinity` if there is no
+   * completion.
+   */
   readonly begin: number;
   readonly end: number;
   /** Completed operations with the same chain number take effect in the order in which they are listed, though they overlap. */
@@ -39,12 +46,12 @@ export interface Operation {
   readonly endTime?: Time;
   readonly beginIndex?: number;
   readonly endIndex?: number;
-  /** Lines of the file, for people. */
+  /** Line numbers in the file, for reports. */
   readonly firstLine: number;
   readonly lastLine?: number;
 }
 
-/** In any unit. `<` compares numbers with bigints exactly. */
+/** A timestamp in any unit. `<` compares numbers with bigints exactly. */
 export type Time = number | bigint;
 
 /** Why an operation cannot be checked. */

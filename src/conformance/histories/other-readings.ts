@@ -1,11 +1,14 @@
-/** The other ways in which a file can be read. The verdict of the first reading counts only if theirs is the same. */
+/**
+ * Finds alternative interpretations of an ambiguous history file. The primary interpretation's verdict stands only if
+ * the alternatives agree with it.
+ */
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { HistoryFile } from "./history-file.ts";
 import { type Choices, type HistoryOptions, interpret, type Reading } from "./reading.ts";
 import { inTimeOrder } from "./time-order.ts";
 
 export interface OtherReading extends Reading {
-  /** The error to report if this reading has another verdict than the first. */
+  /** Returns the error to report if this interpretation's verdict differs from the primary one. */
   disagreement(isLinearizable: boolean): Diagnostic;
 }
 
@@ -19,7 +22,10 @@ interface FirstReading {
   readonly spanAt: (line: number) => Span;
 }
 
-/** A diagnostic if the timestamps contradict the lines and give no order of their own. */
+/**
+ * Returns the alternatives, or a diagnostic if the timestamps contradict the line order without defining a valid order
+ * themselves.
+ */
 export function otherReadingsOf(
   { path, file, about, choices, mayHaveKeys, spanAt }: FirstReading,
   options: HistoryOptions,
@@ -47,7 +53,7 @@ export function otherReadingsOf(
         hint: "`--order lines` ignores them",
       };
     }
-    const hint = "`--order time` or `--order lines` says which is the real order";
+    const hint = "choose the real order with `--order time` or `--order lines`";
     const readings = ["in the order of its lines", `in the order of its ${plural}`] as const;
     doubts.push({ choices: { clock }, line, cause, readings, hint });
   }
@@ -65,12 +71,12 @@ export function otherReadingsOf(
   });
 }
 
-/** Why the history could be read with other choices. */
+/** An ambiguity that allows the history to be read with different choices. */
 interface Doubt {
   readonly choices: Choices;
   readonly line?: number;
   readonly cause: string;
-  /** The first reading and the other one. */
+  /** Phrases that describe the primary interpretation and the alternative. */
   readonly readings: readonly [string, string];
   readonly hint: string;
 }
@@ -79,14 +85,14 @@ const pairsDoubt: Doubt = {
   choices: { keys: "pairs" },
   cause: "every value is a pair",
   readings: ["with pairs as values", "with independent keys"],
-  hint: "`--keyed` reads values as [key value], and `--no-keyed` as they are",
+  hint: "`--keyed` reads values as [key value] pairs, and `--no-keyed` as plain values",
 };
 
 const lockNamesDoubt: Doubt = {
   choices: { keys: "values" },
-  cause: "the operations of the lock have a value",
-  readings: ["if that names the holder", "if that names the lock"],
-  hint: "`--key-field value` takes it for the lock, `--no-keyed` for the holder, and `--ignore-field value` for neither",
+  cause: "the lock operations have a value",
+  readings: ["if the value names the holder", "if the value names the lock"],
+  hint: "`--key-field value` treats it as the lock, `--no-keyed` as the holder, and `--ignore-field value` ignores it",
 };
 
 const hasLockNames = ({ operations, object }: Reading): boolean => operations.some(object.takesValueAsClient);

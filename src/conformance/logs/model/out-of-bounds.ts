@@ -1,4 +1,4 @@
-/** The log leaves the bounds that the model has been given: they have to grow, and the search begins again. */
+/** Thrown when the log exceeds the model's current bounds. The caller enlarges them and restarts the search. */
 import type { Failure, Machine, Refusal, State } from "../../../checker/interpreter/index.ts";
 
 export class OutOfBounds extends Error {
@@ -10,14 +10,17 @@ export class OutOfBounds extends Error {
     this.failure = failure;
   }
 
-  /** The end of the range, or the capacity, that is too small. */
+  /** The upper end of the range, or the capacity, that was exceeded. */
   get limit(): number | undefined {
     const found = /outside -?\d+\.\.(-?\d+)|capacity of (\d+)/.exec(this.message);
     return found ? Number(found[1] ?? found[2]) : undefined;
   }
 }
 
-/** Throws when a step fails only because a bound is too small. `real`: messages of errors that no bound is to blame for. */
+/**
+ * Throws `OutOfBounds` if a step failed on a range or capacity. `genuineErrors` holds the messages of errors that are
+ * known not to be caused by a bound.
+ */
 export function checkBounds(refusals: readonly Refusal[], real: ReadonlySet<string>): void {
   for (const { failure } of refusals) if (failure && isOfBounds(failure, real)) throw new OutOfBounds(failure);
 }
@@ -25,18 +28,18 @@ export function checkBounds(refusals: readonly Refusal[], real: ReadonlySet<stri
 const isOfBounds = ({ rule, message }: Failure, real: ReadonlySet<string>): boolean =>
   (rule === "range" || rule === "capacity") && !real.has(message);
 
-/** No behaviour begins with the constants that the log has. */
+/** Thrown if the model has no initial state with the log's constants. */
 export class NoStart extends Error {
-  override readonly name = "NoStart";
+  override readonly name = "NoInitialState";
   readonly failure: Failure | undefined;
 
-  constructor(failure: Failure | undefined, otherwise = "`initially` holds in no state") {
+  constructor(failure: Failure | undefined, otherwise = "no state satisfies `initially`") {
     super(failure?.message ?? otherwise);
     this.failure = failure;
   }
 }
 
-/** Where a model starts; throws when it can't, or a bound is too small for it. */
+/** Returns the model's initial states. Throws if there are none, or if a bound is too small for them. */
 export function initialStatesInBounds(machine: Machine, real: ReadonlySet<string>): readonly State[] {
   const { states, failures } = machine.initialStates();
   const outgrown = failures.find((failure) => isOfBounds(failure, real));

@@ -1,4 +1,4 @@
-/** Which variables a part of a model reads: a walk that follows defines and procedures. */
+/** Finds the variables that a part of a model reads, following defines and procedure calls. */
 import {
   blocksOf,
   type Define,
@@ -10,15 +10,15 @@ import {
   type Variable,
 } from "../../../language/ir/index.ts";
 
-/** What is met on the way; `owned` tells whether it belongs to the process at hand. */
+/** Callbacks for `eachRead`. */
 interface Reader {
-  /** A variable is read; `own`: it is the process's own. */
+  /** Called for each variable read. `own` is true if the variable belongs to the executing process. */
   read(variable: Variable, own: boolean): void;
-  /** Something is asked that looks at more than variables: messages sent, what is enabled. */
+  /** Called for each expression that depends on more than variables: on sent messages, enabledness or urgency. */
   peek(kind: "sent" | "enabled" | "urgent", message?: Message): void;
 }
 
-/** Visits all that an expression, a statement or a list of them reads, places that are assigned not included. */
+/** Visits every read in an expression, a statement or a list of them. Assignment targets are not visited. */
 export function eachRead(part: unknown, reader: Reader, seen: Set<object> = new Set()): void {
   if (Array.isArray(part)) {
     for (const item of part) eachRead(item, reader, seen);
@@ -37,12 +37,12 @@ export function eachRead(part: unknown, reader: Reader, seen: Set<object> = new 
   for (const [name, inner] of Object.entries(part)) if (!skipped.has(name)) eachRead(inner, reader, seen);
 }
 
-/** What hangs on a statement without being evaluated there. */
+/** Statement fields that are not evaluated as part of the statement. */
 const skipped = new Set(["type", "span", "local", "variable", "procedure", "message", "root"]);
 
 const isExpression = (part: object): part is Expr => "kind" in part && "type" in part && "span" in part;
 
-/** A define or procedure; about another process, what it reads is not its own. */
+/** Visits the body of a define or procedure. If it is applied to another process, none of its reads count as own. */
 function enter(code: Define | Procedure, own: boolean, reader: Reader, seen: Set<object>): void {
   if (own && seen.has(code)) return;
   if (own) seen.add(code);
@@ -50,7 +50,7 @@ function enter(code: Define | Procedure, own: boolean, reader: Reader, seen: Set
   eachRead(code.body, inside, own ? seen : new Set());
 }
 
-/** Every statement of a list, with those inside of it and of the procedures that it calls. */
+/** Visits every statement in a list, including nested statements and the bodies of called procedures. */
 export function eachStatement(statements: readonly Stmt[], visit: (statement: Stmt) => void): void {
   for (const statement of statements) {
     visit(statement);
@@ -58,14 +58,14 @@ export function eachStatement(statements: readonly Stmt[], visit: (statement: St
   }
 }
 
-/** Variables that a formula reads. */
+/** Returns the variables that a formula reads. */
 export function variablesOf(part: unknown): ReadonlySet<Variable> {
   const found = new Set<Variable>();
   eachRead(part, { read: (variable) => found.add(variable), peek: () => {} });
   return found;
 }
 
-/** Whether a formula looks at messages or at what is enabled. */
+/** Whether a formula depends on sent messages, enabledness or urgency. */
 export function looksFurther(part: unknown): boolean {
   let further = false;
   eachRead(part, {
