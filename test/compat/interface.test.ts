@@ -81,7 +81,7 @@ describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
       const args = [...(command ? [command] : []), ...required, ...flag.split(" "), "--never-a-flag"];
       const parsed = await parseArguments(args, "check", "0", 80);
       const message = parsed.kind === "mistake" ? parsed.diagnostic.message : parsed.kind;
-      expect(message, flag).toMatch(/--never-a-flag|cannot be understood/);
+      expect(message, flag).toMatch(/--never-a-flag|^invalid value /);
     }
   });
 

@@ -17,7 +17,7 @@ import type { Host } from "../../../node/host.ts";
 import { importOwn, isOwn } from "../../../node/own-modules.ts";
 import type { CommandContext } from "../invocation/context.ts";
 
-/** Milliseconds for which a command is repeated until the nodes have decided, and between two rounds. */
+/** In milliseconds: how long a command is retried until the nodes have decided, and the delay between attempts. */
 const repeat = { limit: 20_000, interval: 50 };
 
 interface LegacySystem {
@@ -25,13 +25,15 @@ interface LegacySystem {
   readonly legacy: LegacyProtocol | undefined;
 }
 
-/** Only bundled protocols have a past release. */
+/** Loads a protocol's `legacy.ts`. Only bundled protocols have one. */
 export async function loadLegacy({ file }: Definition, host: Host): Promise<LegacyProtocol | undefined> {
   const path = resolve(dirname(file), `legacy${extname(file)}`);
   return isOwn(path) && host.kind(path) === "file" ? ((await importOwn(path)).default as LegacyProtocol) : undefined;
 }
 
-/** The definition for a single node, and a host that reads its model without the assumption that rules one out. */
+/**
+ * Returns the definition for a single-node cluster, and a host that removes the model's assumption that excludes one.
+ */
 export function asSingleNode(definition: Definition, host: Host, legacy: LegacyProtocol | undefined) {
   if (!legacy?.singleNode) return { definition, host };
   const { assumption, processes } = legacy.singleNode;
@@ -44,8 +46,8 @@ export function asSingleNode(definition: Definition, host: Host, legacy: LegacyP
 }
 
 /**
- * `--nodes` counted all nodes, and there were three by default. Returns the number of nodes of a data folder, if the system that
- * was asked for does not fit the folder and the old way of counting does.
+ * In the release, `--nodes` counted all nodes and defaulted to three. Returns the node count stored in the data folder
+ * if the requested system does not match the folder but the old way of counting does.
  */
 export function storedNodeCount(
   { nodes, legacy }: LegacySystem,
@@ -61,31 +63,34 @@ export function storedNodeCount(
   const numbered = count - (nodes.length - request.nodes);
   warn(
     context,
-    `\`--nodes ${count}\` as the number of all nodes in \`${request.data}\``,
-    `write \`--nodes ${numbered}\`, or leave it out`,
+    `\`--nodes ${count}\` as the total number of nodes in \`${request.data}\``,
+    `use \`--nodes ${numbered}\`, or omit the option`,
   );
   return count;
 }
 
-/** The values of `--wait`, without timers that are gone, and with the old durations that a script with old commands relies on. */
+/**
+ * Returns the values of `--wait` without removed timers. If the script uses old commands, the old durations that it
+ * relies on are added.
+ */
 export function legacyWaits(
   { nodes, legacy }: LegacySystem,
   { wait, do: parts = [] }: { readonly wait: readonly string[]; readonly do?: readonly string[] },
   context: CommandContext,
 ): readonly string[] {
   const removed = wait.filter((one) => legacy?.removedTimers?.some((timer) => one.startsWith(`${timer}=`)));
-  for (const one of removed) warn(context, `\`--wait ${one}\``, "leave it out: these steps now run without a delay");
+  for (const one of removed) warn(context, `\`--wait ${one}\``, "remove it; these steps now run without a delay");
   const script = parts.flatMap((part) => part.split(";")).map((line) => line.trim().split(/\s+/));
   const isOld = script.some((words) => legacy?.commandOf?.(words, nodes));
   const old = Object.entries((isOld && legacy?.waitsFor?.(script, nodes)) || {});
-  // Of two values for one timer, the later one counts.
+  // If a timer is given twice, the later value wins.
   return [
     ...old.map(([timer, [from, to]]) => `${timer}=${from}..${to}`),
     ...wait.filter((one) => !removed.includes(one)),
   ];
 }
 
-/** Undefined if the words are no old command. */
+/** Runs a command of the old release. Returns undefined if `words` is not one. */
 export function performLegacy(
   words: readonly string[],
   { nodes, legacy }: LegacySystem,
@@ -94,7 +99,7 @@ export function performLegacy(
 ): Promise<Feedback> | undefined {
   const command = legacy?.commandOf?.(words, nodes);
   if (!command) return undefined;
-  warn(context, `\`${words.join(" ")}\``, `write \`${command.replacement}\``);
+  warn(context, `\`${words.join(" ")}\``, `use \`${command.replacement}\``);
   return run(command, shell);
 }
 

@@ -1,4 +1,4 @@
-/** `merge`: the traces of several nodes, and the history of their clients, as one file. */
+/** `merge`: merges the logs of several nodes and the history of their clients into one file. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { type Failure, isFailure, type Merged, mergeTraces } from "../../../conformance/cluster/index.ts";
@@ -13,9 +13,9 @@ import { TraceFile, UnreadableTrace } from "./trace-file.ts";
 export const merge: Subcommand = {
   declare(command, call) {
     command
-      .description("joins traces of several nodes, with every order that they promise, into one")
-      .argument("<files...>", "a trace of each node, and of the clients")
-      .requiredOption("--out <file>", "the file to write")
+      .description("Merge the logs of several nodes into one, preserving all ordering constraints")
+      .argument("<files...>", "the log of each node and of the clients")
+      .requiredOption("--out <file>", "output file")
       .action((files: string[], { out }: { out: string }) => call((context) => mergeFiles(files, out, context)));
   },
 };
@@ -28,15 +28,15 @@ export async function mergeFiles(files: readonly string[], out: string, context:
     return exitCodes.usage;
   }
   const { events, operations, unfinished, dropped } = result.merged;
-  context.say(`${out}: ${events} events, ${operations} lines of operations, from ${files.length} files`);
+  context.say(`${out}: merged ${events} events and ${operations} operation lines from ${files.length} files`);
   if (unfinished.length > 0)
-    context.say(`${unfinished.join(", ")}: cut off, by a crash or because it still runs; what is there is used`);
+    context.say(`${unfinished.join(", ")}: incomplete (crashed or still running); using the events logged so far`);
   for (const sentence of [...dropped, ...result.notes]) context.say(sentence);
   return exitCodes.holds;
 }
 
 type MergeResult =
-  /** `notes` say which lines of each file were left out. */
+  /** `notes` lists the lines of each file that were skipped. */
   { readonly merged: Merged; readonly notes: readonly string[] } | { readonly diagnostic: Diagnostic } | Failure;
 
 export async function mergeTraceFiles(host: InputHost, paths: readonly string[], out: string): Promise<MergeResult> {

@@ -1,4 +1,4 @@
-/** `node PROTOCOL`: one node of a protocol as this process, until it is told to stop. */
+/** `node PROTOCOL`: runs one node of a protocol in this process until it is stopped. */
 import { once } from "node:events";
 import { dirname, join, relative, resolve } from "node:path";
 import { Option } from "commander";
@@ -34,24 +34,29 @@ export const node: Subcommand = {
   declare(command, call) {
     withSystem(
       command
-        .description("runs one node of a protocol")
-        .argument("<protocol>", "the folder that defines it, or the name of one of the package")
-        .requiredOption("--node <name>", "which one this is: its name, or its place among the peers, from 1")
-        .requiredOption("--peers <addresses>", "where all nodes listen, this one too: :7001,:7002,:7003 or s1=:7001,…")
-        .requiredOption("--data <folder>", "where it keeps what it must not forget")
+        .description("Run one node of a protocol")
+        .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
+        .requiredOption("--node <name>", "this node's name, or its position in --peers starting at 1")
+        .requiredOption(
+          "--peers <addresses>",
+          "addresses of all nodes, including this one, e.g. :7001,:7002,:7003 or s1=:7001,…",
+        )
+        .requiredOption("--data <folder>", "folder for the node's durable state")
         .option(
           "--key <file>",
-          "what all nodes and clients know, made if it is not there (default: `key` beside the data)",
+          "shared secret of nodes and clients, created if missing (default: `key` next to the data folder)",
         )
-        .option("--trace-file <file>", "write its transitions into this file, as JSON Lines"),
+        .option("--trace-file <file>", "log the node's transitions to this file as JSON Lines"),
     )
-      .addOption(new Option("--until-input-ends", "stop when the standard input is closed"))
-      .addOption(new Option("--model-is-sent", "by `cluster`, which has read it").hideHelp())
+      .addOption(new Option("--until-input-ends", "exit when stdin is closed"))
       .addOption(
-        new Option("--lose-unsynced", "for tests: a crash loses what was not synced, as a power failure would"),
+        new Option("--model-is-sent", "receive the model from `cluster` instead of reading its file").hideHelp(),
       )
+      .addOption(new Option("--lose-unsynced", "for tests: lose unsynced writes on a crash, as in a power failure"))
       .addOption(
-        new Option("--die-after <n>", "for tests: die before effect or message n + 1").argParser(atLeast(0, true)),
+        new Option("--die-after <n>", "for tests: crash before effect or message number n + 1").argParser(
+          atLeast(0, true),
+        ),
       )
       .action((protocol: string, request: NodeRequest) => call((context) => runNode(protocol, request, context)));
   },
@@ -70,7 +75,7 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
   const own = names.includes(request.node) ? request.node : names[Number(request.node) - 1];
   if (own === undefined) {
     const hint = `the peers are ${names.join(", ")}`;
-    return fail({ about: "usage", failure: `\`--node ${request.node}\` is none of the peers`, hint });
+    return fail({ about: "usage", failure: `\`--node ${request.node}\` is not one of the peers`, hint });
   }
   const waits = waitsOf(legacyWaits(system, request, context), system);
   if (isFailure(waits)) return fail(waits);
@@ -83,7 +88,7 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
   const key = openKey(keyFile, true);
   if (isFailure(key)) return fail(key);
   const settings = { node: own, addresses, key: key.bytes, folder, trace, loseUnsynced, dieAfter, waits, tell: hear };
-  // Who starts it may stop it as soon as it listens.
+  // Install the signal handlers first: the parent may stop the node as soon as it listens.
   const ending = new AbortController();
   const release = untilTold(context, () => ending.abort(), request.untilInputEnds ?? false);
   const running = await system.start(settings);
@@ -91,12 +96,12 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
     release();
     return fail(running);
   }
-  if (key.isNew) hear(`has made the key ${keyFile}: nodes and clients need the same`);
+  if (key.isNew) hear(`created the key ${keyFile}; all nodes and clients must use the same key`);
   if (ending.signal.aborted) running.stop();
   ending.signal.addEventListener("abort", () => running.stop());
   const failure = await running.ended;
   release();
   if (failure) return fail(failure);
-  hear("has stopped");
+  hear("stopped");
   return exitCodes.holds;
 }

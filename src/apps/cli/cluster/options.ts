@@ -1,6 +1,6 @@
 /**
- * What the commands that run real nodes share: options, what a failure is called, and being told to
- * stop. A node has no other end than that, or a disk that refuses.
+ * Shared code of the commands that run real nodes: options, failure reporting and shutdown handling. A node runs until
+ * it is asked to stop or a disk write fails.
  */
 import { type Command, InvalidArgumentError } from "commander";
 import type { Diagnostic, RuleId } from "../../../base/source/index.ts";
@@ -26,21 +26,21 @@ export const diagnosticOf = ({ about, failure, hint }: Failure): Diagnostic => (
   ...(hint === undefined ? {} : { hint }),
 });
 
-/** Who finds no room on the disk has made no mistake, and has no verdict. */
+/** Reports a failure and returns its exit code. A full disk is not a usage error, so it is inconclusive. */
 export function exitWith(failure: Failure, { tell }: CommandContext): ExitCode {
   tell([diagnosticOf(failure)]);
   return failure.isFull ? exitCodes.inconclusive : exitCodes.usage;
 }
 
-/** What says which system it is, of several that a model describes. */
+/** Adds the options that select one of the systems that a model describes. */
 export const withSystem = (command: Command): Command =>
   command
-    .option("-c, --config <name>", "one of the model's configurations")
-    .option("-s, --set <parameter=value>", "give a parameter of the model another value (repeatable)", collect, [])
-    .option("--byzantine <node>", "this node runs the protocol's liar (repeatable)", collect, [])
+    .option("-c, --config <name>", "use this configuration of the model")
+    .option("-s, --set <parameter=value>", "override a model parameter (repeatable)", collect, [])
+    .option("--byzantine <node>", "run the protocol's Byzantine implementation on this node (repeatable)", collect, [])
     .option(
       "--wait <name=ms>",
-      "how long a timer of that name runs, in milliseconds: election=150..300 (repeatable)",
+      "duration of a named timer in milliseconds, e.g. election=150..300 (repeatable)",
       (value: string, before: readonly string[]) => {
         parseWait(value);
         return collect(value, before);
@@ -52,7 +52,7 @@ function parseWait(text: string): readonly [string, Range] {
   const found = /^([\p{L}_][\p{L}\p{N}_-]*)=(\d{1,9})(?:(?:-|\.\.)(\d{1,9}))?$/u.exec(text);
   const [from, to] = [Number(found?.[2]), Number(found?.[3] ?? found?.[2])];
   if (!found || to < from)
-    throw new InvalidArgumentError("expected a name and milliseconds, such as `election=150..300`");
+    throw new InvalidArgumentError("expected a timer name and milliseconds, such as `election=150..300`");
   return [found[1] ?? "", [from, to]];
 }
 
@@ -64,11 +64,11 @@ export function waitsOf(
   const unknown = Object.keys(changed).find((timer) => !Object.hasOwn(waits, timer));
   if (unknown === undefined) return changed;
   const names = Object.keys(waits);
-  const hint = names.length > 0 ? `${name} has ${names.join(", ")}` : `${name} has no \`waits\``;
-  return { about: "usage", failure: `there is no timer \`${unknown}\``, hint };
+  const hint = names.length > 0 ? `the timers of ${name} are ${names.join(", ")}` : `${name} defines no \`waits\``;
+  return { about: "usage", failure: `unknown timer \`${unknown}\``, hint };
 }
 
-/** Why there is no system to run. */
+/** Reports why the system cannot be run, and returns the exit code. */
 export function refuse(
   { diagnostics }: { readonly diagnostics: readonly Diagnostic[] },
   { tell }: CommandContext,
@@ -77,11 +77,14 @@ export function refuse(
   return mistakesCode(diagnostics);
 }
 
-/** Calls `stop` when the user, the system or a closed standard input wants this to end; until the result is called. */
+/**
+ * Calls `stop` on Ctrl-C, on SIGTERM and, with `untilInputEnds`, at the end of stdin. Returns a function that removes
+ * the handlers.
+ */
 export function untilTold({ host }: CommandContext, stop: () => void, untilInputEnds: boolean): () => void {
   const release = host.onInterrupt(stop);
   process.on("SIGTERM", stop);
-  // A file, such as /dev/null, ends and is never closed.
+  // If stdin is a file such as /dev/null, it emits `end` but never `close`.
   if (untilInputEnds) process.stdin.resume().once("end", stop).once("close", stop);
   return () => {
     release();

@@ -1,4 +1,4 @@
-/** The system that a protocol's definition stands for, with as many nodes as somebody wants, as `cluster` and `node` run it. */
+/** Builds the system that `cluster` and `node` run from a protocol definition and the requested number of nodes. */
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import { objectOfProtocol } from "../../../api/internal/objects.ts";
@@ -27,17 +27,17 @@ import type { CommandContext } from "../invocation/context.ts";
 import { isAnsweredInModel } from "./answered-messages.ts";
 import { asSingleNode, loadLegacy } from "./legacy.ts";
 
-/** How it is asked for. */
+/** The options that select a system. */
 export interface SystemRequest {
   readonly config?: string | undefined;
   readonly set: readonly string[];
-  /** Nodes that lie. */
+  /** The nodes that run the Byzantine implementation. */
   readonly byzantine?: readonly string[];
-  /** So many nodes of the kind that the model numbers. */
+  /** The number of nodes of the process type whose count is a model parameter. */
   readonly nodes?: number | undefined;
-  /** So many nodes in all: there are so many addresses. */
+  /** The total number of nodes, given by the number of addresses. */
   readonly addresses?: number | undefined;
-  /** Then the model's file is not read. */
+  /** A model received from `cluster`. If present, the model file is not read. */
   readonly sent?: SystemModel | undefined;
 }
 
@@ -46,28 +46,28 @@ type SystemModel = Parameters<typeof systemOf>[1] & { readonly usual: Pick<Model
 export interface RunnableSystem {
   readonly name: string;
   readonly nodes: readonly string[];
-  /** What the nodes are in the model: each is one process or several, and has a trace of each. */
+  /** The model processes that the nodes implement. A node may host several, and writes one log for each. */
   readonly processes: readonly string[];
-  /** Processes of the model without code. */
+  /** Processes of the model that have no implementation. */
   readonly clients: readonly string[];
   readonly waits: { readonly [timer: string]: Range };
   readonly legacy: LegacyProtocol | undefined;
-  /** With these, `check node` runs a node of the same system. */
+  /** The options with which `check node` runs a node of the same system. */
   readonly options: readonly string[];
-  /** Spares such a node reading the model. */
+  /** The model to send to such a node, so that it need not read the file. */
   modelToSend(): SystemModel | undefined;
   start(settings: StartSettings): Promise<ProcessNode | Failure>;
-  /** The first line of a trace; `about`: whose it is. */
+  /** Returns the header line of a log. `about` names the log's owner. */
   header(about: string): HeaderLine;
   createShell(settings: SystemShellSettings): Shell;
 }
 
-/** Why there is no such system. */
+/** The errors that prevent building the system. */
 export interface SystemRefusal {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** `wanted`: a folder of the user, or a protocol of the package. */
+/** Loads a system. `wanted` is a user's folder or the name of a bundled protocol. */
 export async function systemNamed(
   wanted: string,
   request: SystemRequest,
@@ -125,7 +125,10 @@ export async function systemNamed(
   };
 }
 
-/** Without what no node looks at. Nothing where an action asks what is `enabled`: that is a function, which can't be copied. */
+/**
+ * Strips the parts of a model that nodes do not use, for sending over IPC. Returns undefined if an action uses
+ * `enabled`, which is represented as a function and cannot be cloned.
+ */
 function sendable({ model, usual: { parameters }, bounding, sizes }: SystemModel): SystemModel | undefined {
   const behaviours = { properties: [], atoms: [], events: [], goals: [], fairness: [] };
   const bare = { ...model, properties: [], behaviours, runs: [], query: undefined };
@@ -143,16 +146,16 @@ function refusalOfLiars(wanted: readonly string[], model: Model, protocol: Proto
   const most = Math.max(0, ...possible.map(({ length }) => length));
   const hint =
     most === 0
-      ? "that takes `fault byzantine` in the model, and `liars` in the definition"
-      : `${model.name} allows ${most} of ${[...new Set(possible.flat())].sort().join(", ")}`;
-  return { rule: "usage", message: `${wanted.join(" and ")} can't be byzantine`, hint };
+      ? "this requires `fault byzantine` in the model and `liars` in the definition"
+      : `${model.name} allows at most ${most} of ${[...new Set(possible.flat())].sort().join(", ")}`;
+  return { rule: "usage", message: `${wanted.join(" and ")} cannot be Byzantine`, hint };
 }
 
 function modelOf(definition: Definition, { config, set, nodes, addresses }: SystemRequest, host: Host) {
   const { processes } = definition.protocol;
   const wishes = { ...(config === undefined ? {} : { config }), set, fault: [] };
   const asSet = protocolModels(definition, wishes, host);
-  // What is set may be wrong only for the usual number of nodes.
+  // The `--set` values may be invalid only for the default number of nodes.
   const isOpen = "diagnostics" in asSet && (nodes ?? addresses) !== undefined;
   const usual = isOpen ? protocolModels(definition, { ...wishes, set: [] }, host) : asSet;
   if ("diagnostics" in usual) return usual;

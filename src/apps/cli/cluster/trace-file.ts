@@ -1,4 +1,4 @@
-/** One input of `merge`, read through the same layer and with the same checks as a log of `conform`. */
+/** One input file of `merge`. It is read and validated in the same way as a log of `conform`. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { SourceLine, TraceSource } from "../../../conformance/cluster/index.ts";
@@ -22,7 +22,7 @@ type Problem = Extract<LogEntry, { readonly problem: string }>;
 export class TraceFile implements TraceSource {
   readonly path: string;
   private readonly open: ByteSource;
-  /** Those of the last pass that reached the end of the file. */
+  /** From the last pass that reached the end of the file. */
   private remarks: readonly string[] = [];
 
   constructor(path: string, open: ByteSource) {
@@ -30,12 +30,15 @@ export class TraceFile implements TraceSource {
     this.open = open;
   }
 
-  /** What was left out of the file. */
+  /** Describes the lines that were skipped. */
   notes(): readonly string[] {
     return this.remarks.map((remark) => `${this.path}: ${remark}`);
   }
 
-  /** Throws `UnreadableTrace`, except for a last line that a crash has torn: that step counts as not logged. */
+  /**
+   * Throws `UnreadableTrace` on an invalid line. A last line that was torn by a crash is skipped, and its step counts
+   * as not logged.
+   */
   *lines(): Generator<SourceLine> {
     const ledger = new Ledger();
     let torn: Problem | undefined;
@@ -56,7 +59,7 @@ export class TraceFile implements TraceSource {
     } catch (error) {
       throw error instanceof InputError ? new UnreadableTrace(error.diagnostic(this.path)) : error;
     }
-    const cut = torn && `line ${torn.line} was cut off, and is left out`;
+    const cut = torn && `skipped line ${torn.line}, which is truncated`;
     this.remarks = [skippedLinesText(ledger.summary()), cut].filter((remark) => remark !== undefined);
   }
 
@@ -66,6 +69,6 @@ export class TraceFile implements TraceSource {
   }
 }
 
-/** A tool that collects logs may have added a line end to the torn line. */
+/** A log collector may have appended a newline to the torn line. */
 const isTorn = ({ truncated, malformed, text }: Problem): boolean =>
   truncated === true || (malformed === true && text.startsWith("{") && !text.trimEnd().endsWith("}"));

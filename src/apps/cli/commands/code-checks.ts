@@ -1,11 +1,14 @@
-/** The list of checks of `check code`: trace points, and that each durable variable is written before a message leaves. */
+/**
+ * Builds the list of checks for `check code`: the trace points match the model, and each durable variable is persisted
+ * before a message is sent.
+ */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Checked, CheckOutcome } from "../../../output/report/index.ts";
 
-/** `unchecked`: the durable variables that the user says the code does not have. */
+/** `unchecked` lists the durable variables that, according to the user, the code does not have. */
 export function checksOfCode(
   report: CodeReport,
   model: Model,
@@ -30,22 +33,22 @@ export function checksOfCode(
   const lacksSends = sends === 0 && changed.length > 0 && model.messages.length > 0;
   const ofTracePoints = report.findings.filter((finding) => !diagnostics.includes(finding));
   return [
-    ...question("trace points are the model's actions", ofTracePoints, { verdict: "holds" }),
+    ...question("trace points match the model's actions", ofTracePoints, { verdict: "holds" }),
     ...question(
-      "durable before sent",
+      "state is persisted before sending",
       diagnostics,
       lacksSends
-        ? { verdict: "undecided", reason: "no code sends anything by the names that were looked for (--send)" }
+        ? { verdict: "undecided", reason: "no send calls were found; name them with `--send`" }
         : { verdict: "holds" },
     ),
     ...unseen.map((name) =>
       item(
-        `${name} is durable before sent`,
+        `${name} is persisted before sending`,
         unchecked.includes(name)
-          ? { verdict: "not requested", reason: "`--unchecked` leaves it out" }
+          ? { verdict: "not requested", reason: "excluded by `--unchecked`" }
           : {
               verdict: "undecided",
-              reason: `no code changes it by this name; give \`--variable ${name}=NAME\`, or \`--unchecked ${name}\``,
+              reason: `no code modifies a variable with this name; pass \`--variable ${name}=NAME\` or \`--unchecked ${name}\``,
             },
       ),
     ),

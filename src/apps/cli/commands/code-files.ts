@@ -1,6 +1,6 @@
 /**
- * The code that `check code` reads: TypeScript and JavaScript below the given folders, without tests, declarations and what
- * is installed; and, to understand it, the files that these import by a relative path, from wherever they lie.
+ * Finds the files that `check code` analyzes: TypeScript and JavaScript below the given folders, except tests,
+ * declaration files and node_modules. Files that they import by relative path are also read, for context only.
  */
 import { dirname, join, normalize } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -9,7 +9,7 @@ import { readSource } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";
 
 const endings = [".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs"];
-/** Files that are imported are followed up to so many. */
+/** The maximum number of files to read, including imported ones. */
 const mostFiles = 2000;
 
 export function readCodeFiles(
@@ -29,10 +29,9 @@ export function readCodeFiles(
     const kind = host.kind(path);
     const below = kind === "folder" ? codeBelow(host, path, 0) : kind === "file" ? [path] : [];
     for (const file of below) read(file, true);
-    if (kind === undefined)
-      diagnostics.push({ rule: "missing-file", message: `there is no file or folder \`${path}\`` });
+    if (kind === undefined) diagnostics.push({ rule: "missing-file", message: `no such file or folder: \`${path}\`` });
     else if (below.length === 0)
-      diagnostics.push({ rule: "no-code", message: `there is no TypeScript or JavaScript in or below \`${path}\`` });
+      diagnostics.push({ rule: "no-code", message: `no TypeScript or JavaScript files found in \`${path}\`` });
   }
   const queue = [...files.values()];
   for (let file = queue.shift(); file; file = queue.shift())
@@ -55,7 +54,7 @@ function codeBelow(host: Host, folder: string, depth: number): readonly string[]
   });
 }
 
-/** `import … from "./x.ts"`, as it is written or as the build would find it. */
+/** Resolves the relative imports of a file, either literally or as a bundler would. */
 function importsOf(text: string, path: string, host: Host): readonly string[] {
   const specifiers = [...text.matchAll(/\bfrom\s*["'](\.[^"']+)["']|\bimport\s*\(?\s*["'](\.[^"']+)["']/g)];
   return specifiers.flatMap(([, named, bare]) => {

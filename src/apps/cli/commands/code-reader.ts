@@ -1,6 +1,6 @@
 /**
- * What `check code` reads code with: ts-morph, an optional peer. It is several times as large as this program, so it is
- * installed by those who want it, and loaded only for them.
+ * Loads the static analyzer of `check code`. It needs ts-morph, which is several times the size of Lockstep and is
+ * therefore an optional peer dependency, loaded on demand.
  */
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -14,17 +14,17 @@ export async function loadCodeReader(
   const found = installed();
   if (found !== undefined && Number.parseInt(found, 10) >= least)
     return await import("../../../conformance/static/check-code.ts");
-  const what = found === undefined ? "which is not installed" : `and ${found} is too old`;
+  const what = found === undefined ? "which is not installed" : `but version ${found} is too old`;
   return {
     diagnostic: {
       rule: "missing-package",
-      message: `\`${host.command} code\` reads code with ts-morph, ${what}`,
+      message: `\`${host.command} code\` requires ts-morph, ${what}`,
       hint: `npm install --save-dev "ts-morph@${range}"`,
     },
   };
 }
 
-/** The version of ts-morph that an import would find. */
+/** The installed version of ts-morph, if any. */
 function installed(): string | undefined {
   try {
     return (createRequire(import.meta.url)("ts-morph/package.json") as { version: string }).version;
@@ -33,7 +33,7 @@ function installed(): string | undefined {
   }
 }
 
-/** The versions that the package names for its peer, and the least major one. */
+/** The ts-morph version range in package.json, and its minimum major version. */
 function wanted(host: Host): { readonly range: string; readonly least: number } {
   const bytes = host.read(join(host.packageFolder, "package.json"));
   if ("failure" in bytes) return { range: "latest", least: 0 };

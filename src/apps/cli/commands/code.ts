@@ -1,6 +1,6 @@
 /**
- * `code DIR --model FILE`: does the code have the model's trace points, and does it write before it sends? What reads the
- * code is loaded only here: a search must not wait for a compiler.
+ * `code DIR --model FILE`: statically checks that the code has the model's trace points and persists state before it
+ * sends. The analyzer is loaded only here, so that other commands do not pay for loading a compiler.
  */
 
 import type { Command } from "commander";
@@ -52,25 +52,35 @@ interface CodeRequest extends ReportRequest {
 export const code: Subcommand = {
   declare(command, call) {
     const offered: Command = command
-      .description("holds code against a model without running it: trace points, and durable before sent")
-      .argument("<paths...>", "folders or files of TypeScript or JavaScript")
+      .description("Statically check code against a model: trace points, and persistence before sending")
+      .argument("<paths...>", "TypeScript or JavaScript files or folders")
       .requiredOption("-m, --model <file>", "the model that the code implements")
-      .option("--trace-point <name>", "what a trace point is called: `trace`, `log.trace` (repeatable)", collect, [])
-      .option("--update <name>", "what changes the state: `update` (repeatable)", collect, [])
-      .option("--persist <name>", "what makes changes durable: `persist` (repeatable)", collect, [])
-      .option("--restore <name>", "a function that puts back what is on the disk (repeatable)", collect, [])
       .option(
-        "--send <name>",
-        "what lets others know: `send`, `broadcast`, `reply`, `answer` (repeatable)",
+        "--trace-point <name>",
+        "function that logs a trace point, e.g. `trace` or `log.trace` (repeatable)",
         collect,
         [],
       )
-      .option("--variable <model=code>", "what the code calls a durable variable (repeatable)", collect, [])
+      .option("--update <name>", "function that changes the state, e.g. `update` (repeatable)", collect, [])
+      .option("--persist <name>", "function that makes changes durable, e.g. `persist` (repeatable)", collect, [])
+      .option("--restore <name>", "function that restores the state from disk (repeatable)", collect, [])
+      .option(
+        "--send <name>",
+        "function that sends a message, e.g. `send`, `broadcast`, `reply` or `answer` (repeatable)",
+        collect,
+        [],
+      )
+      .option(
+        "--variable <model=code>",
+        "map a durable variable of the model to its name in the code (repeatable)",
+        collect,
+        [],
+      )
       .option("--untraced <action>", "an action that needs no trace point (repeatable)", collect, [])
       .option("--unchecked <variable>", "a durable variable that this code does not have (repeatable)", collect, [])
-      .option("-s, --set <parameter=value>", "give a parameter another value (repeatable)", collect, [])
+      .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
       .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print what is wrong only");
+      .option("-q, --quiet", "print only violations and errors");
     offerReports(offered).action((paths: string[], options: Omit<CodeRequest, "paths">) =>
       call((context) => checkCodeOf({ ...options, paths }, context)),
     );
@@ -113,8 +123,8 @@ async function checkCodeOf(request: CodeRequest, context: CommandContext): Promi
         verdict === "violated"
           ? `does not conform to ${name}: ${plural(report.findings.length, "finding")}`
           : verdict === "holds"
-            ? `conforms to ${name}, as far as can be read off`
-            : `was checked against ${name} only in part`;
+            ? `conforms to ${name}, as far as static analysis can tell`
+            : `was only partly checked against ${name}`;
       say(`${verdictMark(checks, paint)} ${request.paths.join(", ")} ${said}`);
       for (const line of notes(report, files.filter((file) => file.isChecked).length)) say(`  ${paint.faint(line)}`);
       for (const line of excuseLines(report)) say(`  ${paint.warning(line)}`);
@@ -138,14 +148,14 @@ function openModel(request: CodeRequest, context: CommandContext) {
   const settings = parseSettings(request.set, []);
   if (!settings.value) return failed(settings.diagnostics, exitCodes.usage);
   if (context.host.kind(request.model) !== "file")
-    return failed([{ rule: "missing-file", message: `there is no file \`${request.model}\`` }], exitCodes.usage);
+    return failed([{ rule: "missing-file", message: `no such file: \`${request.model}\`` }], exitCodes.usage);
   const library = createLibrary(context.host);
   const selected = selectJobs(request.model, library, { all: false, only: [], settings: settings.value });
   const diagnostics = [...library.diagnostics, ...selected.diagnostics];
   const [job, another] = selected.value?.jobs ?? [];
   if (diagnostics.length > 0) return failed(diagnostics, mistakesCode(diagnostics));
   if (!job || another) {
-    const message = `\`${request.model}\` has ${job ? "several models" : "no model"}: code is held against one`;
+    const message = `\`${request.model}\` has ${job ? "several models" : "no model"}; checking code requires exactly one`;
     return failed([{ rule: "usage", message }], exitCodes.usage);
   }
   return { model: job.model, name: job.model.name, diagnostics: [], exit: exitCodes.holds as ExitCode };
@@ -159,8 +169,8 @@ function parseVariables(texts: readonly string[]) {
     if (variable === undefined || name === undefined)
       diagnostics.push({
         rule: "usage",
-        message: `\`--variable\` takes MODEL=CODE, and got \`${text}\``,
-        hint: "write for example `--variable log=entries`",
+        message: `invalid value \`${text}\` for \`--variable\`; expected MODEL=CODE`,
+        hint: "for example, `--variable log=entries`",
       });
     else pairs.set(variable, name);
   }
@@ -177,21 +187,21 @@ function unknownVariables(names: readonly string[], model: Model): readonly Diag
     .map((name) => ({
       rule: "usage",
       message: `${model.name} has no durable variable \`${name}\``,
-      expected: known.length === 0 ? "nothing: it has none" : known.join(", "),
+      expected: known.length === 0 ? "none, since the model has no durable variables" : known.join(", "),
     }));
 }
 
-/** What was looked at: a check that found nothing to check must not look like one that passed. */
+/** Summarizes what was analyzed, so that a run that found nothing to check does not look like a pass. */
 function notes({ actions, points, durability }: CodeReport, files: number): readonly string[] {
   const { changed, sends, persists } = durability;
   return [
     `${plural(files, "file")} · ${plural(actions, "action")} · ${plural(points, "trace point")} · ${plural(sends, "send")} · ${plural(persists, "write")}`,
-    ...(changed.length > 0 ? [`durable before sent: ${changed.join(", ")}`] : []),
+    ...(changed.length > 0 ? [`persistence checked for: ${changed.join(", ")}`] : []),
   ];
 }
 
 const excuseLines = ({ durability }: CodeReport): readonly string[] =>
-  durability.excuses.map(({ span, reason }) => `not durable, as the code says at ${lineOf(span)}: ${reason}`);
+  durability.excuses.map(({ span, reason }) => `marked as not durable at ${lineOf(span)}: ${reason}`);
 
 const lineOf = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
 

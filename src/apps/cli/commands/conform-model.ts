@@ -38,7 +38,8 @@ export async function loadModel(
   request: ModelRequest,
   host: Host,
 ): Promise<LoadedModel | Failed | { readonly ended: Ended["limit"] }> {
-  // A mapping may loop where it cannot be ended from outside. Without a handler, Ctrl-C then still ends the process.
+  // A mapping may loop in code that cannot be cancelled. With no interrupt handler installed, Ctrl-C still kills the
+  // process.
   const watch = new Watch({ ...host, onInterrupt: () => () => {} }, request);
   try {
     const read = watch.endable(() => readModel(request, host));
@@ -70,7 +71,7 @@ function readModel(request: ModelRequest, host: Host) {
   const { value: settings, diagnostics: wrongSettings } = parseSettings(request.set, request.fault);
   if (!settings) return failed(wrongSettings);
   if (host.kind(request.model) !== "file")
-    return failed([{ rule: "missing-file", message: `there is no file \`${request.model}\`` }]);
+    return failed([{ rule: "missing-file", message: `no such file: \`${request.model}\`` }]);
   const library = createLibrary(host);
   const { value: program, diagnostics: unlinked } = link(request.model, library);
   const mistakes = [...library.diagnostics, ...unlinked];
@@ -78,7 +79,7 @@ function readModel(request: ModelRequest, host: Host) {
   const models = program.units.filter(({ kind }) => kind === "model");
   const [unit] = models;
   if (!unit || models.length > 1) {
-    const message = `\`${request.model}\` has ${unit ? "several models" : "no model"}: a log is held against one`;
+    const message = `\`${request.model}\` has ${unit ? "several models" : "no model"}; checking a log requires exactly one`;
     return failed([{ rule: "usage", message }]);
   }
   const { value: model, diagnostics } = lower(program, unit, settings, { largeSets: true });

@@ -1,6 +1,6 @@
 /**
- * `conform MODEL LOG`: is what a running system has logged a behaviour of the model? The log is `docs/traces.md`'s; names
- * are the model's, or a mapping says which they are.
+ * `conform MODEL LOG`: checks whether the log of a running system is a behaviour of the model. docs/traces.md defines
+ * the log format. The log uses the model's names, unless a mapping translates them.
  */
 
 import { Watch } from "../../../checker/checker/index.ts";
@@ -39,33 +39,43 @@ interface ConformRequest extends ModelRequest, ReportRequest, PictureRequest {
 export const conformCommand: Subcommand = {
   declare(command, call) {
     const offered = command
-      .description("holds a log of a running system (docs/traces.md) against a model")
+      .description("Check the log of a running system against a model (docs/traces.md)")
       .argument("<model>", "the model, a .spec file")
-      .argument("<log>", "the log: a file, a pipe, gzip, or - for the standard input (docs/input.md)")
-      .option("--map <file.ts>", "how the log's names are those of the model, if not the same: a program, which is run")
+      .argument("<log>", "the log: a file (plain or gzip), a pipe, or - for stdin (docs/input.md)")
+      .option("--map <file.ts>", "module that maps the log's names to the model's; it is executed")
       .option(
         "-s, --set <parameter=value>",
-        "a parameter that the log's header does not have (repeatable)",
+        "set a parameter that is missing from the log's header (repeatable)",
         collect,
         [],
       )
       .option(
         "--fault <fault.setting=value>",
-        "a fault that may have happened: `restart.total=2` (repeatable)",
+        "allow a fault that may have occurred, e.g. restart.total=2 (repeatable)",
         collect,
         [],
       )
-      .option("--max-states <n>", "look at so many places of the log at most", atLeast(1, true), defaultLimits.places)
-      .option("--max-time <seconds>", "stop after so many seconds", atLeast(0.001, false))
-      .option("--gap <n>", "so many events may lie in a gap without an end", atLeast(0, true), defaultLimits.gap)
+      .option(
+        "--max-states <n>",
+        `maximum number of search nodes (default: ${defaultLimits.places.toLocaleString("en-US")})`,
+        atLeast(1, true),
+        defaultLimits.places,
+      )
+      .option("--max-time <seconds>", "time limit in seconds", atLeast(0.001, false))
+      .option(
+        "--gap <n>",
+        `maximum number of missing events in an open-ended gap (default: ${defaultLimits.gap})`,
+        atLeast(0, true),
+        defaultLimits.gap,
+      )
       .option(
         "--work <n>",
-        "limit the invariants to about this many evaluations, by leaving out states (default: check every state)",
+        "skip states so that invariants are evaluated about this many times (default: check every state)",
         atLeast(0, true),
       )
-      .option("--advise", "name the unlogged variable that would shrink the search most")
+      .option("--advise", "suggest the unlogged variable whose logging would shrink the search most")
       .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print what is wrong only");
+      .option("-q, --quiet", "print only violations and errors");
     offerReports(offerPictures(offered)).action(
       (model: string, log: string, options: Omit<ConformRequest, "model" | "log">) =>
         call(withPictures(options, (context) => conformLog({ ...options, model, log }, context))),
@@ -117,7 +127,7 @@ async function checkLog(
   if ("diagnostic" in log) return { kind: "refused", diagnostics: [log.diagnostic] };
   if ("stopped" in log) return stoppedIn("reading", limitReached() ?? "time");
   try {
-    // An interrupt that is still pending would be lost inside the endable work.
+    // A pending interrupt would be lost once the cancellable work starts.
     if (await watch.pause()) return stoppedIn("reading", watch.limit ?? "time");
     return conform({
       ...model,
@@ -159,7 +169,7 @@ function report(
   });
 }
 
-/** For a check that was stopped before its search began. */
+/** Reports a check that was stopped before its search began. */
 function reportStop(
   request: ConformRequest,
   context: CommandContext,
@@ -171,8 +181,8 @@ function reportStop(
   const checks: readonly Checked[] = [{ suite: log, file: log, name: `conforms to ${model}`, ...outcome }];
   if (!request.json) {
     context.tell(diagnostics);
-    const extent = events === undefined ? "no event" : `none of ${plural(events, "event")}`;
-    const text = `${log}: unknown whether it is a behaviour of ${model}: ${outcome.reason}; ${extent} was checked`;
+    const extent = events === undefined ? "no events were checked" : `0 of ${plural(events, "event")} checked`;
+    const text = `${log}: unknown whether it is a behaviour of ${model}: ${outcome.reason}; ${extent}`;
     context.print(`${verdictMark(checks, context.paint)} ${printable(text)}`);
   }
   const result = { file: log, model, config: "log", params: {}, verdict: "unknown", limits: [outcome.reason] };

@@ -1,4 +1,7 @@
-/** `explain WORD`: what a rule, a keyword, a built-in function or a figure of a verdict means; without a word, a list. */
+/**
+ * `explain WORD`: explains a rule, a keyword, a built-in function or a statistic of a verdict. Without an argument, it
+ * lists the rules and statistics.
+ */
 
 import { type Rule, rules } from "../../../base/source/index.ts";
 import { withCommand } from "../../../node/command-name.ts";
@@ -11,8 +14,11 @@ import type { Subcommand } from "../invocation/subcommand.ts";
 export const explainCommand: Subcommand = {
   declare(command, call) {
     command
-      .description("says what a rule, a keyword or a figure of a verdict means; lists the rules without one")
-      .argument("[word]", "a rule, as it stands in brackets in a message; a keyword: fair; a word of a verdict: orbits")
+      .description("Explain a rule, keyword or statistic, or list all rules")
+      .argument(
+        "[word]",
+        "a rule id (shown in brackets in messages), a keyword such as `fair`, or a statistic such as `orbits`",
+      )
       .action((word: string | undefined) =>
         call((context) => (word === undefined ? listRules(context) : explainWord(word, context))),
       );
@@ -25,11 +31,9 @@ function listRules({ host, print, paint }: CommandContext): ExitCode {
     for (const name of names) print(`${paint.strong(pad(name, width))}${entries[name]?.title}`);
   };
   list(rules, Object.keys(rules).sort());
-  print("\nFigures of a verdict:");
+  print("\nStatistics in a verdict:");
   list(verdictWords, Object.keys(verdictWords));
-  print(
-    `\n\`${host.command} explain RULE\` says more about one of them. It also knows keywords and built-in functions.`,
-  );
+  print(`\nRun \`${host.command} explain RULE\` for details. It also explains keywords and built-in functions.`);
   return exitCodes.holds;
 }
 
@@ -38,7 +42,7 @@ function explainWord(word: string, { host, print, paint, tell }: CommandContext)
   if (!found) {
     const near = closestTopic(word, host);
     const hint = near ? `did you mean \`${near}\`?` : `\`${host.command} explain\` lists the rules`;
-    tell([{ rule: "usage", message: `there is no rule, keyword or function \`${word}\``, hint }]);
+    tell([{ rule: "usage", message: `unknown rule, keyword or function \`${word}\``, hint }]);
     return exitCodes.usage;
   }
   const { rule, meanings, page } = found;
@@ -50,7 +54,7 @@ function explainWord(word: string, { host, print, paint, tell }: CommandContext)
     print(page.text().trimEnd());
     return exitCodes.holds;
   }
-  if (meanings.length > 0) paragraphs.push("docs/language.md has the details, with examples.");
+  if (meanings.length > 0) paragraphs.push("See docs/language.md for details and examples.");
   const text = withCommand(paragraphs.join("\n\n"), host.command);
   print(text);
   host.output.write(whereabouts(text, host).replace(/^./, "\n$&"));

@@ -1,4 +1,7 @@
-/** `fmt`: files in their canonical form, shown, written back when asked to, or only compared. A file with mistakes is left alone. */
+/**
+ * `fmt`: formats model files, and prints the result, writes it back, or only reports differences. Files with syntax
+ * errors are not changed.
+ */
 import { normalize } from "node:path";
 import { Option } from "commander";
 import type { Diagnostic, Source } from "../../../base/source/index.ts";
@@ -13,19 +16,19 @@ interface FormatRequest {
   readonly check?: boolean;
   readonly ascii?: boolean;
   readonly unicode?: boolean;
-  /** Change the files; the result is printed when absent. */
+  /** Write the files in place instead of printing the result. */
   readonly write?: boolean;
 }
 
 export const fmt: Subcommand = {
   declare(command, call) {
     command
-      .description("prints models in their canonical form, with deprecated forms rewritten")
+      .description("Format models, and rewrite deprecated syntax")
       .argument("<files...>", "files or folders")
-      .option("--check", "only tell which files would change, and exit 1 when there are any")
-      .addOption(new Option("--ascii", "spell symbols as words: `forall`, `in`").conflicts("unicode"))
-      .option("--unicode", "spell words as symbols: `∀`, `∈`")
-      .option("--write", "write the result back into the files instead of printing it")
+      .option("--check", "list the files that would change, and exit 1 if there are any")
+      .addOption(new Option("--ascii", "write operators in ASCII: `forall`, `in`").conflicts("unicode"))
+      .option("--unicode", "write operators as Unicode symbols: `∀`, `∈`")
+      .option("--write", "update the files in place instead of printing them")
       .action((files: string[], request: FormatRequest) => call((context) => format(files, request, context)));
   },
 };
@@ -50,7 +53,7 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
       codes.push(exitCodes.input);
     }
   }
-  // Spelt as `use` resolves them, so that a name is changed in all files that share it.
+  // Normalize the paths as `use` does, so that a rename reaches every file that shares the name.
   const given = parsed.map(({ span: { source } }) => ({ ...source, path: normalize(source.path) }));
   const { sources, renamed, remaining } = modernizeSources(given, createLibrary(host));
   const spelling = request.ascii ? "ascii" : request.unicode ? "unicode" : undefined;
@@ -65,27 +68,27 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
   tell(
     remaining.map((one) => ({
       ...one,
-      hint: `${one.hint?.split(". ")[0]}: this could not be rewritten automatically`,
+      hint: `${one.hint?.split(". ")[0]}; this could not be rewritten automatically`,
     })),
     "warning",
   );
   return worst(codes);
 }
 
-/** A rewritten text that does not parse must not replace the file. */
+/** Returns an error if the rewritten text does not parse, in which case it must not replace the file. */
 function mistakesIn(path: string, text: string): readonly Diagnostic[] {
   const [first] = parse({ path, text }).diagnostics;
-  const message = `\`${path}\` is left as it is: its deprecated forms could not be rewritten (${first?.message})`;
-  return first ? [{ rule: "deprecated", message, hint: "docs/deprecated.md says what to write for each" }] : [];
+  const message = `\`${path}\` was not changed: its deprecated syntax could not be rewritten (${first?.message})`;
+  return first ? [{ rule: "deprecated", message, hint: "docs/deprecated.md lists the replacements" }] : [];
 }
 
 const renamingNote = ({ path, from, to }: { path: string; from: string; to: string }): Diagnostic => ({
   rule: "deprecated",
-  message: `in \`${path}\`, \`${from}\` is renamed to \`${to}\``,
-  hint: "other files, logs and code that use the old name need the new one",
+  message: `renamed \`${from}\` to \`${to}\` in \`${path}\``,
+  hint: "update any other files, logs and code that use the old name",
 });
 
-/** Prints `text`, compares it with `source`, or writes it there. */
+/** Prints `text`, compares it with `source`, or writes it to the file, depending on the request. */
 function emit(
   source: Source,
   text: string,

@@ -1,6 +1,6 @@
 /**
- * The phases of `history`: reading, preparing, searching, and explaining a violation. Each runs under one `Watch`, so that
- * `--max-time` and an interrupt end it even in the middle of a step.
+ * The phases of `history`: reading, preparing, searching, and explaining a violation. All run under one `Watch`, so
+ * `--max-time` or an interrupt can cancel them at any point.
  */
 
 import { guessObject, loadObject } from "../../../api/internal/objects.ts";
@@ -38,7 +38,7 @@ export interface HistorySettings
 }
 
 interface Decision {
-  /** Absent where errors or a limit leave no result. */
+  /** Absent if errors or a limit prevented a result. */
   readonly account?: HistoryAccount;
   readonly diagnostics: readonly Diagnostic[];
   /** A limit was reached before the search began. */
@@ -47,12 +47,12 @@ interface Decision {
 
 const reasons = {
   interrupted: "interrupted",
-  time: "the limit on time was reached",
-  configurations: "the limit on configurations was reached",
-  bytes: "the limit on memory was reached",
+  time: "the time limit was reached",
+  configurations: "the configuration limit was reached",
+  bytes: "the memory limit was reached",
 } as const;
 
-/** Steps of the search between two pauses. */
+/** The number of search steps between yields to the event loop. */
 const portion = 16_384;
 
 export async function decideHistory(path: string, settings: HistorySettings, host: Host): Promise<Decision> {
@@ -112,7 +112,7 @@ class Phases {
     if (!about) return { diagnostics };
 
     const check = await this.search(about);
-    /** The check whose verdict counts: an undecided reading leaves the history undecided. */
+    /** The check that determines the verdict. If any interpretation of the history is undecided, so is the history. */
     let deciding = check;
     for (const other of input.otherReadings) {
       if (deciding.verdict === "unknown") break;
@@ -137,7 +137,7 @@ class Phases {
     if (deciding.verdict === "unknown")
       return { diagnostics, account: accountOf({ limit: reasons[watch.limit ?? deciding.limit ?? "time"] }) };
 
-    // An operation that does not fit suggests the wrong object, so a violation before it proves nothing.
+    // An operation that the object does not support suggests the wrong object, so an earlier violation proves nothing.
     if (input.hasMisfits) return { diagnostics };
     const overflow = about.object.overflow?.();
     if (overflow !== undefined)
@@ -160,7 +160,7 @@ class Phases {
     return { diagnostics, account: accountOf(explained) };
   }
 
-  /** Work that does not pause. Throws `Ended`. */
+  /** Runs synchronous work as a cancellable phase. Throws `Ended` when a limit is reached. */
   private async phase<T>(name: string, work: () => T): Promise<T> {
     this.current = name;
     await this.host.breathe();
@@ -178,7 +178,7 @@ class Phases {
       while (!check.finished && !(await watch.pause())) {
         watch.endable(() => check.advance(portion));
         const { reached, ends } = check.progress;
-        watch.show(`${reached} of ${ends} answers explained, ${check.configurations} configurations`);
+        watch.show(`${reached} of ${ends} responses linearized, ${check.configurations} configurations`);
       }
     } catch (error) {
       if (!(error instanceof Ended)) throw error;
@@ -187,7 +187,7 @@ class Phases {
   }
 }
 
-/** A value on the command line: JSON, or else a word as it is. */
+/** Parses a command-line value as JSON, or else takes it as a plain string. */
 function parseValue(text: string): Datum {
   const parsed = parseJson(text);
   return "problem" in parsed ? text : datumOf(parsed.value);

@@ -1,6 +1,6 @@
 /**
- * `history FILE`: whether the operations of clients, in a log, look like those on one object that does one thing at a time.
- * This file has the options and the output; `history-phases.ts` does the work.
+ * `history FILE`: checks whether a history of client operations is linearizable. This file has the options and the
+ * output; `history-phases.ts` does the work.
  */
 import { Option } from "commander";
 import { objectFiles } from "../../../api/internal/objects.ts";
@@ -25,35 +25,38 @@ interface HistoryRequest extends HistorySettings, ReportRequest, PictureRequest 
   readonly svg?: string;
 }
 
-/** Gathers the values of an option that is repeated, or lists names with commas. */
+/** Collects the values of an option that can be repeated or given as a comma-separated list. */
 const names = (value: string, before: readonly string[] = []) => [...before, ...value.split(",").map(withoutColon)];
 const withoutColon = (name: string): string => name.trim().replace(/^:/, "");
 
 export const history: Subcommand = {
   declare(command, call) {
     const offered = command
-      .description("decides whether a history of operations is linearizable")
-      .argument("<file>", "JSON (docs/traces.md), or EDN, JSON or the log of Jepsen; - for the standard input")
-      .option("-o, --object <name>", `what the operations are about: a .spec file, or ${objectFiles.join(", ")}`)
-      .option("--initial <value>", "what the object holds at first, as JSON or as a word")
-      .option("--keyed", "in Jepsen's formats: values are pairs of a key and a value (default: detected)")
-      .option("--no-keyed", "values do not contain keys")
-      .option("--key-field <name>", "the argument that names the key (default: key)", withoutColon)
-      .option("--result-field <name>", "the field that holds the result, where a result is a record", withoutColon)
-      .option("--ignore-field <name>", "an argument or a field of results that has no meaning (repeatable)", names)
-      .option("--ignore-result <operation>", "take every result of this operation for success (repeatable)", names)
-      .option("--ignore-nil-reads", "a read of nil says nothing about the value, as in Knossos")
-      .addOption(
-        new Option("--order <order>", "what orders the events (default: both must give the same verdict)").choices([
-          "lines",
-          "time",
-        ]),
+      .description("Check whether a history of operations is linearizable")
+      .argument("<file>", "the history: JSON (docs/traces.md), or Jepsen's EDN, JSON or log format; - for stdin")
+      .option(
+        "-o, --object <name>",
+        `sequential specification of the object: a .spec file, or one of ${objectFiles.join(", ")}`,
       )
-      .option("--max-states <n>", "stop after this many configurations (default: 20 million)", atLeast(1, true))
-      .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
-      .option("--svg <file>", "draw the history with the order that was found, or where it fails")
+      .option("--initial <value>", "initial value of the object, as JSON or a plain string")
+      .option("--keyed", "in Jepsen formats, values are key-value pairs (default: detected)")
+      .option("--no-keyed", "values do not contain keys")
+      .option("--key-field <name>", "argument that holds the key (default: key)", withoutColon)
+      .option("--result-field <name>", "field that holds the result, if results are records", withoutColon)
+      .option("--ignore-field <name>", "ignore this argument or result field (repeatable)", names)
+      .option("--ignore-result <operation>", "treat every result of this operation as success (repeatable)", names)
+      .option("--ignore-nil-reads", "treat a read of nil as an unknown value, as Knossos does")
+      .addOption(
+        new Option(
+          "--order <order>",
+          "order events by `lines` or by `time` (default: both, which must give the same verdict)",
+        ).choices(["lines", "time"]),
+      )
+      .option("--max-states <n>", "maximum number of configurations to search (default: 20 million)", atLeast(1, true))
+      .option("--max-time <seconds>", "time limit in seconds", atLeast(0, false))
+      .option("--svg <file>", "write an SVG timeline that shows the linearization or the violation")
       .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print violations and mistakes only");
+      .option("-q, --quiet", "print only violations and errors");
     offerReports(offerPictures(offered)).action((file: string, request: HistoryRequest) =>
       call(withPictures(request, (context) => checkFile(file, request, context))),
     );
@@ -80,7 +83,7 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
       if (failure) {
         tell([failure]);
         errors.push(failure);
-      } else if (!request.json && !request.quiet) print(`  ${paint.faint(`timeline drawn in ${request.svg}`)}`);
+      } else if (!request.json && !request.quiet) print(`  ${paint.faint(`timeline saved to ${request.svg}`)}`);
     }
   }
   return conclude(request, context, {

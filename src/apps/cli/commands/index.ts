@@ -1,6 +1,6 @@
 /**
- * Every subcommand, in the order in which `--help` lists them. What one of them needs is loaded when it is called: a small model
- * is checked in less time than all of it takes.
+ * All subcommands, in the order that `--help` lists them. They are loaded lazily, because loading all of them takes
+ * longer than checking a small model.
  */
 import type { Subcommand } from "../invocation/subcommand.ts";
 

@@ -1,4 +1,4 @@
-/** The command lines of `check lockstep` in release 0f38c42. */
+/** Keeps the `check lockstep` command lines of release 0f38c42 working. */
 import { type Command, Option } from "commander";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { jobsOf } from "../../../api/internal/jobs.ts";
@@ -9,11 +9,12 @@ import { atLeast } from "../invocation/subcommand.ts";
 
 export const offerLegacyOptions = (command: Command): Command =>
   command
-    .addOption(new Option("--left-out", "deprecated: count the steps of the model that the code leaves out"))
+    .addOption(new Option("--left-out", "deprecated: count the model steps that the code never takes"))
     .addOption(
-      new Option("--progress <n>", "deprecated: check the goal from every n-th pair only; 0 for none").argParser(
-        atLeast(0, true),
-      ),
+      new Option(
+        "--progress <n>",
+        "deprecated: check the goal from every n-th product state only; 0 disables the check",
+      ).argParser(atLeast(0, true)),
     );
 
 export function legacyWarnings({ leftOut, progress }: LegacyOptions): readonly Diagnostic[] {
@@ -26,17 +27,25 @@ export function legacyWarnings({ leftOut, progress }: LegacyOptions): readonly D
     ...(leftOut ? [warning("--left-out", "every run lists the actions that the code never takes")] : []),
     ...(progress === undefined
       ? []
-      : [warning("--progress", "without it, the goal is checked from every pair; `--max-pairs` limits their number")]),
+      : [
+          warning(
+            "--progress",
+            "without it, the goal is checked from every product state; `--max-pairs` limits their number",
+          ),
+        ]),
   ];
 }
 
-/** The words that repeat the deprecated options in an `again` line. */
+/** Returns the deprecated options as arguments for an `again` line. */
 export const legacyArguments = ({ leftOut, progress }: LegacyOptions): readonly string[] => [
   ...(leftOut ? ["--left-out"] : []),
   ...(progress === undefined ? [] : ["--progress", String(progress)]),
 ];
 
-/** With `--model` and no `--config`, the release used the model's default configuration, which need not be the definition's. */
+/**
+ * With `--model` and no `--config`, the release used the model's default configuration, which may differ from the
+ * definition's.
+ */
 export function withLegacyConfig<Request extends { readonly model?: string; readonly config?: string }>(
   request: Request,
   { model, protocol: { config } }: Definition,

@@ -1,4 +1,7 @@
-/** `check lockstep` for everything that is a definition: the user's folders, programs in any language, and protocols of the package. */
+/**
+ * Runs `check compare` on a protocol definition: a user's folder, external programs in any language, or a bundled
+ * protocol.
+ */
 import { dirname } from "node:path";
 import { compareFile } from "../../../api/internal/comparison.ts";
 import type { Definition } from "../../../api/internal/definition.ts";
@@ -16,8 +19,9 @@ import { testText } from "./lockstep-test.ts";
 
 const testElsewhere: Diagnostic = {
   rule: "usage",
-  message: "a test runs programs in its own folder, and this one runs them here",
-  hint: "save it here: `--test-out again.test.mjs`",
+  message:
+    "with `--run`, the test must be saved in the current folder, because it starts the programs from its own folder",
+  hint: "use `--test-out again.test.mjs`",
 };
 
 export async function compareDefinition(
@@ -37,7 +41,7 @@ export async function compareDefinition(
   return compare(wanted, found, began, withLegacyConfig(request, found, host), context);
 }
 
-/** `began`: when the command began, on the host's clock. */
+/** `began` is the start time of the command, on the host's clock. */
 async function compare(
   wanted: string,
   found: Definition,
@@ -61,7 +65,7 @@ async function compare(
     files: host,
     runner,
     legacy: { leftOut: request.leftOut, progress: request.progress },
-    morePairs: "there are more pairs than `--max-pairs` allows",
+    morePairs: "the `--max-pairs` limit on product states was reached",
   };
   const compared = await compareFile(question).finally(() => runner.end());
   if ("limit" in compared) return concludeWhileLoading("lockstep", wanted, compared, request, context);
@@ -89,7 +93,7 @@ async function compare(
   });
 }
 
-/** Returns the error, if the test could not be saved. */
+/** Saves the test for `--test-out`. Returns the error if it could not be saved. */
 function saveTest(
   { way, ...found }: Omit<Parameters<typeof testText>[1], "way"> & { readonly way?: readonly string[] | undefined },
   request: LockstepRequest,
@@ -99,11 +103,14 @@ function saveTest(
   if (testOut === undefined) return [];
   const failure: Diagnostic | undefined = way
     ? saveText(testText(testOut, { ...found, way }, request, host), testOut, host)
-    : { rule: "usage", message: "there is no test of this: it shows only when many calls are compared" };
+    : {
+        rule: "usage",
+        message: "cannot save a test: this violation appears only when many calls are compared, not in a single trace",
+      };
   if (failure) {
     tell([failure]);
     return [failure];
   }
-  if (!json && !quiet) print(`  ${paint.faint(`test saved in ${testOut}`)}`);
+  if (!json && !quiet) print(`  ${paint.faint(`test saved to ${testOut}`)}`);
   return [];
 }

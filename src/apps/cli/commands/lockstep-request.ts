@@ -1,4 +1,4 @@
-/** What can be said to `check lockstep`, and the command that says it again. */
+/** The options of `check compare`, and the command line that reproduces a run. */
 import type { LegacyOptions } from "../../../conformance/lockstep/index.ts";
 import { shellWord } from "../../../node/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";

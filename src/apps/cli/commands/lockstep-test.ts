@@ -1,4 +1,7 @@
-/** `--test-out FILE`: the way to a violation as a test, which calls `lockstep` as the command was called, and takes this way only. */
+/**
+ * `--test-out FILE`: saves the trace to a violation as a test. The test calls `lockstep` with the command's settings
+ * and replays only that trace.
+ */
 import { dirname, relative } from "node:path";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { savedTestText } from "../../../conformance/lockstep/index.ts";
@@ -16,7 +19,7 @@ interface Saved {
   readonly way: readonly string[];
 }
 
-/** For vitest where it is, and for Node's own runner otherwise. */
+/** Generates the test for vitest if it is installed or the file is TypeScript, and for `node:test` otherwise. */
 export function testText(
   path: string,
   { wanted, definition, result, way }: Saved,
@@ -29,12 +32,12 @@ export function testText(
       .replaceAll("\\", "/")
       .replace(/^(?!\.)/, "./");
   const isOwn = host.kind(wanted) === undefined && ownProtocols().includes(wanted);
-  // A test that lies elsewhere would not find what the definition finds beside it.
+  // A test in another folder would not find a model that the definition resolves relative to itself.
   const isFound = isOwn || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
   const other = model === undefined && isFound ? {} : { model: beside(model ?? definition.model) };
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",
-    title: result.account?.title ?? "the code does only what the model can",
+    title: result.account?.title ?? "the code conforms to the model",
     card: comparisonText(result, createPaint(false), 100),
     code: wanted.endsWith(".spec")
       ? { model: beside(definition.model) }
@@ -48,7 +51,7 @@ export function testText(
   });
 }
 
-/** `Clients=3`, `crash.total: 2`, `Server=python3 server.py`. */
+/** Splits a setting such as `Clients=3`, `crash.total: 2` or `Server=python3 server.py` into name and value. */
 function parts(text: string): readonly [name: string, value: string] {
   const at = text.search(/[=:]/);
   return [text.slice(0, at).trim(), text.slice(at + 1).trim()];

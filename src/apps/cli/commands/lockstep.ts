@@ -1,6 +1,7 @@
 /**
- * `lockstep ./my-lock`, `lockstep lock.spec --run Server="python3 server.py"`: holds code against a model, in every state that the two
- * can be in together, and tells the first step of the code that the model can't do. The exit code is the verdict's.
+ * `compare ./my-lock`, `compare lock.spec --run Server="python3 server.py"`: checks code against a model in every
+ * reachable product state, and reports the first step of the code that the model does not allow. The subcommand is also
+ * named `lockstep`. The exit code reflects the verdict.
  */
 import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { offerReports } from "../invocation/reports.ts";
@@ -12,22 +13,30 @@ import type { LockstepRequest } from "./lockstep-request.ts";
 export const lockstep: Subcommand = {
   declare(command, call) {
     const offered = command
-      .description("holds code against a model, in every state that they can be in together")
-      .argument("<protocol>", "the folder that defines it, the name of one of the package, or a model with --run")
-      .option("-r, --run <process=command>", "a program that plays this kind of process (repeatable)", collect, [])
-      .option("--model <file>", "hold it against this model instead of its own")
-      .option("-c, --config <name>", "within the bounds of this configuration")
-      .option("-s, --set <parameter=value>", "give a parameter another value (repeatable)", collect, [])
-      .option("-f, --fault <fault.setting=value>", "give a fault another budget (repeatable)", collect, [])
+      .description("Check code against a model, exhaustively and in lock-step")
+      .argument(
+        "<protocol>",
+        "folder that defines the protocol, the name of a bundled protocol, or a model file with --run",
+      )
+      .option(
+        "-r, --run <process=command>",
+        "run an external program as the implementation of this process type (repeatable)",
+        collect,
+        [],
+      )
+      .option("--model <file>", "check against this model instead of the protocol's own")
+      .option("-c, --config <name>", "use the bounds of this configuration")
+      .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
+      .option("-f, --fault <fault.setting=value>", "override a fault budget (repeatable)", collect, [])
       .option(
         "--max-pairs <n>",
-        "stop after this many pairs of a state of the code and one of the model",
+        "maximum number of product states (pairs of a code state and a model state)",
         atLeast(1, true),
       )
-      .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
-      .option("--test-out <file>", "save the way to a violation as a test")
+      .option("--max-time <seconds>", "time limit in seconds", atLeast(0, false))
+      .option("--test-out <file>", "save the trace to a violation as a test")
       .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print violations and mistakes only");
+      .option("-q, --quiet", "print only violations and errors");
     offerLegacyOptions(offerReports(offerPictures(offered))).action(
       (protocol: string, request: LockstepRequest & PictureRequest) =>
         call(withPictures(request, (context) => compareDefinition(protocol, request, context))),

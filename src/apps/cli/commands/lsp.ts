@@ -1,13 +1,13 @@
-/** `lsp`: the language server. `--help` loads every subcommand, so the server itself is loaded when it runs. */
+/** `lsp`: runs the language server. It is imported lazily, because `--help` loads every subcommand. */
 import { Option } from "commander";
 import type { Subcommand } from "../invocation/subcommand.ts";
 
 export const lsp: Subcommand = {
   declare(command, call) {
     command
-      .description("the language server, which editors start: docs/editors.md")
-      .option("--stdio", "over standard input and output, as it is anyway")
-      // Some clients always pass it. The end of the input says as much.
+      .description("Run the language server for editors (docs/editors.md)")
+      .option("--stdio", "communicate over stdin and stdout (the default)")
+      // Accepted because some clients always pass it. It is unused: the server exits when stdin closes.
       .addOption(new Option("--clientProcessId <pid>").hideHelp())
       .action(() => call(async ({ host }) => (await import("../../lsp/server.ts")).serveEditor(host)));
   },

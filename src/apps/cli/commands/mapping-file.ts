@@ -1,4 +1,4 @@
-/** The mapping of a log's names to those of a model: what a program of the user's exports. */
+/** Loads the user's module that maps a log's names to a model's, and returns its `mapping` or default export. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Endable } from "../../../checker/explore/index.ts";

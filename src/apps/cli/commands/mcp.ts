@@ -1,10 +1,10 @@
-/** `mcp`: serves coding agents. The SDK is loaded when it runs, not when `--help` lists it. */
+/** `mcp`: runs the MCP server. The SDK is imported lazily, because `--help` loads every subcommand. */
 import type { Subcommand } from "../invocation/subcommand.ts";
 
 export const mcp: Subcommand = {
   declare(command, call) {
     command
-      .description("serves coding agents by the Model Context Protocol, on standard input and output")
+      .description("Run a Model Context Protocol server for coding agents on stdin and stdout")
       .action(() => call(async ({ host }) => (await import("../../mcp/server.ts")).serveAgent(host)));
   },
 };

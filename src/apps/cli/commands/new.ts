@@ -1,5 +1,6 @@
 /**
- * `new NAME`, `new protocol NAME`: a small model that passes, or one with code beside it, with comments that say what the parts are.
+ * `new NAME` writes a small, commented model that passes its checks. `new protocol NAME` writes a folder with a model
+ * and its implementation.
  */
 import { basename, join } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -12,10 +13,8 @@ import type { Subcommand } from "../invocation/subcommand.ts";
 export const newModel: Subcommand = {
   declare(command, call) {
     command
-      .description(
-        "writes a small commented model NAME.spec to start from, or with `protocol` a folder NAME with code, too",
-      )
-      .argument("<name...>", "the file's name, with or without .spec; or `protocol` and the folder's")
+      .description("Create a starter model NAME.spec, or with `protocol` a folder NAME with a model and code")
+      .argument("<name...>", "file name, with or without .spec; or `protocol` followed by a folder name")
       .action(([first = "", second, ...others]: readonly string[]) =>
         call((context) => {
           if (second === undefined) return createModel(first, context);
@@ -23,8 +22,8 @@ export const newModel: Subcommand = {
             ? createProtocol(second, context)
             : refuse(context, {
                 rule: "usage",
-                message: `\`new\` takes one name, or \`protocol\` and one`,
-                hint: "`new lock` writes a model, `new protocol lock` one with code",
+                message: `expected \`new NAME\` or \`new protocol NAME\``,
+                hint: "`new lock` creates a model; `new protocol lock` creates a model with code",
               });
         }),
       );
@@ -39,11 +38,11 @@ function createModel(wanted: string, context: CommandContext): ExitCode {
   if (host.kind(path) !== undefined) return refuse(context, isThere(path));
   const failure = saveText(template(name), path, host);
   if (failure) return refuse(context, failure);
-  say(`${path} written. Next: ${host.command} ${shellWord(path)}`);
+  say(`Created ${path}. Next: ${host.command} ${shellWord(path)}`);
   return exitCodes.holds;
 }
 
-/** The example of the package under another name. */
+/** Copies the bundled lock example under a new name. */
 function createProtocol(wanted: string, context: CommandContext): ExitCode {
   const { host, say } = context;
   const folder = wanted.replace(/(?!^)[\\/]+$/, "");
@@ -63,11 +62,11 @@ function createProtocol(wanted: string, context: CommandContext): ExitCode {
     const failure = saveText(text, join(folder, part.replace(/^lock\b/, file)), host);
     if (failure) return refuse(context, failure);
   }
-  say(`${folder} written. Next: node --test ${shellWord(join(folder, `${file}.test.mjs`))}`);
+  say(`Created ${folder}. Next: node --test ${shellWord(join(folder, `${file}.test.mjs`))}`);
   return exitCodes.holds;
 }
 
-/** `LeaderElection` for `leader-election`. */
+/** Converts a file name to a model name: `leader-election` becomes `LeaderElection`. */
 function nameFor(file: string): string | undefined {
   const words = file.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== "");
   const name = words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join("");
@@ -76,13 +75,13 @@ function nameFor(file: string): string | undefined {
 
 const noName = (wanted: string, what: string): Diagnostic => ({
   rule: "usage",
-  message: `\`${wanted}\` is no name for ${what}`,
-  hint: "a name starts with a letter: `lock`, `leader-election`",
+  message: `\`${wanted}\` is not a valid name for ${what}`,
+  hint: "a name must start with a letter, e.g. `lock` or `leader-election`",
 });
 
 const isThere = (path: string): Diagnostic => ({
   rule: "existing-file",
-  message: `\`${path}\` is there already, and was left as it is`,
+  message: `\`${path}\` already exists and was not overwritten`,
 });
 
 function refuse({ tell }: CommandContext, diagnostic: Diagnostic): ExitCode {
@@ -90,23 +89,23 @@ function refuse({ tell }: CommandContext, diagnostic: Diagnostic): ExitCode {
   return exitCodes.usage;
 }
 
-const template = (name: string) => `/// A lock that a server hands out to one client at a time.
+const template = (name: string) => `/// A lock that a server grants to one client at a time.
 model ${name}
 
-// Parameters have values that a configuration, or --set Clients=3, can change.
+// A parameter has a default, which a configuration or --set Clients=3 can override.
 param Clients = 2
 
-// What may be on its way. Messages can be overtaken: the network is unordered.
+// The message types. The network is unordered, so messages can arrive in any order.
 message Request from Client to Server
 message Grant from Server to Client
 message Release from Client to Server
 network unordered capacity 4
 
-// A process has fields, and code that runs atomically: handlers for messages, and actions that happen on their own.
+// A process has fields, message handlers, and actions that fire spontaneously. Each handler or action is atomic.
 process Server as server {
   durable holder: Option<Client> = None
 
-  // When the guard is false, the message waits.
+  // While the guard is false, the message stays in flight.
   on Request from client when holder = None {
     holder := Some(client)
     reply Grant
@@ -122,10 +121,10 @@ process Client as c[1..Clients] {
   action release when phase = Holding { phase := Idle; send Release to server }
 }
 
-// Must hold in every state that can be reached. Drop the guard of \`on Request\` above, and see what the checker finds.
+// Must hold in every reachable state. Remove the guard of \`on Request\` above to see a counterexample.
 invariant OneHolder: forall a, b in Client: a.phase = Holding and b.phase = Holding => a = b
 
-// Must be possible at all: otherwise the invariant would hold for the wrong reason.
+// Must be true in at least one reachable state. Otherwise the invariant would hold vacuously.
 reachable SomebodyHolds: exists c in Client: c.phase = Holding
 
 // A scenario is a unit test of the model: these steps can happen, in this order.
@@ -141,7 +140,7 @@ run handover {
   deliver Request from c2 to server
 }
 
-// \`check FILE\` explores the configuration \`default\`; \`check FILE --all\` explores all and compares with what they expect.
+// \`check FILE\` explores the configuration \`default\`; \`check FILE --all\` checks every configuration against its \`expect\` clause.
 check default { } expect holds
 check three { Clients = 3 } expect holds
 `;

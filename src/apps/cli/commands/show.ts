@@ -1,4 +1,4 @@
-/** `show`: a file as it is, but each variant in it as the model that it stands for. */
+/** `show`: prints a file with each variant expanded to the full model. */
 import { link } from "../../../language/ir/index.ts";
 import { parse, print as printFile } from "../../../language/syntax/index.ts";
 import { createLibrary, expandPaths } from "../../../node/files.ts";
@@ -11,8 +11,10 @@ import { variantText } from "./variant-text.ts";
 export const show: Subcommand = {
   declare(command, call) {
     command
-      .description("prints a variant (`model B from A`) in full, each changed declaration below what it replaces")
-      .argument("<file>", "a model that is a variant of another one")
+      .description(
+        "Print a variant (`model B from A`) in full, with each changed declaration below the one it replaces",
+      )
+      .argument("<file>", "a model file that contains a variant")
       .action((file: string) => call((context) => showAll(file, context)));
   },
 };
