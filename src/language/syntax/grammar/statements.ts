@@ -1,6 +1,6 @@
 /**
- * The grammar of statements. A statement with a mistake in it is left out of its block and parsing goes on with the next;
- * words such as `start` and `send` are statements only where the grammar allows it, and names elsewhere.
+ * Grammar rules for statements. A statement with a syntax error is dropped from its block, and parsing resumes at the
+ * next one. Words such as `start` and `send` are contextual keywords and remain valid names elsewhere.
  */
 
 import { replace } from "../../../base/source/index.ts";
@@ -46,7 +46,7 @@ export class StatementGrammar extends TypeGrammar {
     this.acceptVar();
     const first = this.LA(1);
     const span = () => this.spanFrom(first);
-    // `start := 3` assigns to a field of that name, `start(x)` calls a procedure.
+    // `start := 3` assigns to a field named `start`, and `start(x)` calls a procedure.
     const aboutName = () => !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot, LeftBracket, LeftParen);
     const aboutValue = () => !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot);
     return this.OR<Statement>({
@@ -193,7 +193,7 @@ export class StatementGrammar extends TypeGrammar {
     return { kind: "let", name, type, value, span: this.spanFrom(first) };
   });
 
-  /** `=`; an assignment in its place is reported and read as one. */
+  /** The `=` of a `let`. A `:=` is reported as an error and then treated as `=`. */
   private readonly localEquals = this.RULE("localEquals", () => {
     const first = this.LA(1);
     this.OR({
@@ -206,10 +206,10 @@ export class StatementGrammar extends TypeGrammar {
             this.complain({
               rule: "assignment",
               span: tokenSpan(this.source, first),
-              message: "a local name gets its value with `=`",
+              message: "a `let` binding is initialized with `=`",
               expected: "`=`",
               found: "`:=`",
-              hint: "`:=` assigns to what is there already",
+              hint: "`:=` assigns to an existing variable",
               fix: replace(tokenSpan(this.source, first), "="),
             });
           },
@@ -278,7 +278,7 @@ export class StatementGrammar extends TypeGrammar {
     ]);
   });
 
-  /** `[by c]`; `by := 1` is the next statement, and so is a line that begins with `by[`. */
+  /** `[by c]`. A `by := 1`, or a line that starts with `by[`, is the next statement instead. */
   private readonly client = this.RULE("client", (): Expression | undefined =>
     this.OPTION({
       GATE: () =>
@@ -347,10 +347,10 @@ export class StatementGrammar extends TypeGrammar {
     this.complain({
       rule: "assignment",
       span: tokenSpan(this.source, sign),
-      message: "`=` compares, it does not assign",
+      message: "cannot assign with `=`",
       expected: "`:=`",
       found: "`=`",
-      hint: "`=` is equality, `:=` is assignment",
+      hint: "`=` is equality; use `:=` for assignment",
       fix: replace(tokenSpan(this.source, sign), ":="),
     });
     return { kind: "assign", place, operator: ":=", value, span: this.spanFrom(first) };

@@ -1,10 +1,10 @@
-/** The diagnostic for a field with several storage words (`volatile shared x`). */
+/** Reports a field that has several storage keywords (`volatile shared x`). */
 import { cover, type Diagnostic, replace } from "../../../base/source/index.ts";
 import type { FieldDeclaration, Name } from "../tree/index.ts";
 
 type Storage = FieldDeclaration["storage"];
 
-/** The storage word that keeps most of what `words` ask for, and is allowed where the field stands. */
+/** The storage keyword that best matches `words` and is allowed in this context. */
 export function intendedStorage(words: readonly Name[], inProcess: boolean): Storage {
   const has = (word: string) => words.some(({ text }) => text === word);
   if (has("ghost")) return "ghost";
@@ -13,7 +13,7 @@ export function intendedStorage(words: readonly Name[], inProcess: boolean): Sto
   return has("durable") && !has("volatile") ? "durable" : "volatile";
 }
 
-/** `words` are all that stand before the field's `name`: at least one. */
+/** Builds the diagnostic. `words` are the keywords before the field's `name`, and must not be empty. */
 export function storageMistake(words: readonly Name[], name: Name, inProcess: boolean): Diagnostic {
   const has = (word: string) => words.some(({ text }) => text === word);
   const storage = intendedStorage(words, inProcess);
@@ -21,19 +21,19 @@ export function storageMistake(words: readonly Name[], name: Name, inProcess: bo
   const span = cover(words[0]!.span, words.at(-1)!.span);
   const reset = has("timer") ? `stop ${name.text}` : `${name.text} := …`;
   const notes: Readonly<Record<Storage, string | false>> = {
-    ghost: "properties read a ghost wherever it is declared, and a crash leaves it unchanged",
-    state: "outside a process, all code may use a variable, and a crash leaves it unchanged",
+    ghost: "properties can read a ghost wherever it is declared, and it is not affected by crashes",
+    state: "a top-level variable is visible to all code and is not affected by crashes",
     shared: has("volatile")
       ? `a shared field survives a crash; to clear it, add \`on restart { ${reset} }\``
-      : "a shared field survives a crash, too",
-    volatile: has("durable") && "it is reset by a crash; a `durable` field survives one",
+      : "a shared field also survives a crash",
+    volatile: has("durable") && "a volatile field is reset by a crash; use `durable` to keep its value",
     durable: false,
   };
   const note = notes[storage];
   return {
     rule: "syntax",
     span,
-    message: "a field has only one storage word",
+    message: "a field can have only one storage keyword",
     hint: `write \`${head} ${name.text}\`${note ? `: ${note}` : ""}`,
     fix: replace(span, head),
   };

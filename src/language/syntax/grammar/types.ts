@@ -1,6 +1,6 @@
 /**
- * The grammar of types. A type that starts with a value (`N + 1..M`) and one that starts with a name look alike, so a range
- * is recognised by looking past its first operand for `..` or an arithmetic operator.
+ * Grammar rules for types. A range such as `N + 1..M` can start like a type name, so the parser looks past the first
+ * operand for `..` or an arithmetic operator.
  */
 import { EOF, type IToken } from "chevrotain";
 import { spanText } from "../../../base/source/index.ts";
@@ -27,7 +27,7 @@ import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "..
 import { ExpressionGrammar } from "./expressions.ts";
 
 export class TypeGrammar extends ExpressionGrammar {
-  /** What a declaration can have for a type: variants and members besides plain types. */
+  /** The type in a declaration: any plain type, or an inline variant or member type. */
   readonly typeDefinition = this.RULE(
     "typeDefinition",
     (): TypeNode =>
@@ -75,7 +75,7 @@ export class TypeGrammar extends ExpressionGrammar {
     return { kind: "memberType", prefix, range, symmetric, ordered, span: this.spanFrom(first) };
   });
 
-  /** `A | B(x: T)`; a single type without a bar stands for itself. */
+  /** `A | B(x: T)`. A single type with no bar is returned unchanged. */
   private readonly alternatives = this.RULE("alternatives", (): TypeNode => {
     const first = this.LA(1);
     let bars = 0;
@@ -104,13 +104,16 @@ export class TypeGrammar extends ExpressionGrammar {
     this.complain({
       rule: "syntax",
       span: type.span,
-      message: "an alternative of a variant has a name of its own",
+      message: "each case of a variant needs a name",
       expected: "`Name` or `Name(field: Type)`",
     });
     return [];
   }
 
-  /** A type where a variant can't be written in place: everywhere but at the top of a `type` or a field. */
+  /**
+   * A type in a position that does not allow an inline variant, which is anywhere but the top level of a `type` or
+   * field declaration.
+   */
   readonly type = this.RULE("type", (): TypeNode => {
     if (!this.RECORDING_PHASE && this.sees(1, Bar)) return this.inlineVariant(this.LA(1), []);
     const first = this.LA(1);
@@ -118,7 +121,7 @@ export class TypeGrammar extends ExpressionGrammar {
     return !this.RECORDING_PHASE && this.sees(1, Bar) ? this.inlineVariant(first, [type]) : type;
   });
 
-  /** Reports `A | B` inside another type, and reads it as the variant that was meant. */
+  /** Reports `A | B` nested in another type, and recovers by parsing it as a variant. */
   private inlineVariant(first: IToken, read: readonly TypeNode[]): TypeNode {
     const types = [...read];
     while (this.sees(1, Bar)) {
@@ -132,7 +135,7 @@ export class TypeGrammar extends ExpressionGrammar {
       this.complain({
         rule: "syntax",
         span,
-        message: "a variant needs a name to be used here",
+        message: "an inline variant is not allowed here",
         hint: `declare \`type Name = ${text.length > 60 ? "…" : text}\`, and write \`Name\` here`,
       });
     return { kind: "variantType", cases, span };
@@ -260,7 +263,7 @@ export class TypeGrammar extends ExpressionGrammar {
     return parameters;
   });
 
-  /** Whether an operand of arithmetic stands here, rather than the name of a type or a tuple of types. */
+  /** Whether the next tokens start an arithmetic expression, as opposed to a type name or tuple type. */
   private rangeStarts(): boolean {
     if (this.sees(1, Integer, Minus)) return true;
     let distance = this.sees(1, LeftParen) ? this.behindBrackets(1) : this.sees(1, NameToken) ? 2 : 0;
@@ -271,7 +274,7 @@ export class TypeGrammar extends ExpressionGrammar {
     return this.sees(distance, RangeOperator);
   }
 
-  /** The distance of the token behind the brackets that open at `distance`. */
+  /** The lookahead distance of the token after the bracketed group that opens at `distance`. */
   private behindBrackets(distance: number): number {
     let depth = 0;
     for (let at = distance; ; at++) {

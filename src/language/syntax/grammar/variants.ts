@@ -1,6 +1,6 @@
 /**
- * The grammar of variants: `model B from A`, and what it replaces, removes and opens again. An edit reads what it puts in
- * place with the rules for declarations, so that everything can be replaced that can be declared.
+ * Grammar rules for model variants: `model B from A`, with its `replace` and `remove` edits and reopened processes and
+ * tasks. Replacements use the ordinary declaration rules, so anything that can be declared can be replaced.
  */
 import type { ParserMethod } from "chevrotain";
 import type { Span } from "../../../base/source/index.ts";
@@ -26,17 +26,17 @@ import { RunGrammar } from "./runs.ts";
 
 const editKinds: readonly string[] = ["replace", "remove", "open process", "open task"];
 
-/** Whether something that stands among declarations changes the base; the rest is new. */
+/** Whether `item` edits the base model, as opposed to declaring something new. */
 export const isEdit = <T extends { readonly kind: string }>(
   item: T | VariantEdit,
 ): item is Extract<T | VariantEdit, VariantEdit> => editKinds.includes(item.kind);
 
 export abstract class VariantGrammar extends RunGrammar {
-  /** Whether the unit at hand is `from` another one. */
+  /** Whether the current unit has a `from` clause. */
   protected isVariant = false;
   protected abstract readonly declaration: ParserMethod<[], Declaration>;
 
-  /** `from A`, behind the name; `edits` are read with the declarations. */
+  /** The `from A` after a unit's name. `edits` is filled in later, as the declarations are parsed. */
   protected readonly variant = this.RULE(
     "variant",
     (kind: Unit["kind"], edits: readonly VariantEdit[]): VariantEdits | undefined => {
@@ -45,8 +45,13 @@ export abstract class VariantGrammar extends RunGrammar {
         const first = this.CONSUME(keywords.from);
         base = this.SUBRULE(this.name);
         if (kind === "theory") {
-          const hint = "a theory is satisfied as it is: `only { … }` and `except … because` leave axioms out";
-          this.complain({ rule: "variant", span: this.spanFrom(first), message: "only models have variants", hint });
+          const hint = "to satisfy only part of a theory, use `only { … }` or `except … because`";
+          this.complain({
+            rule: "variant",
+            span: this.spanFrom(first),
+            message: "only a model can be a variant",
+            hint,
+          });
         }
       });
       this.isVariant = base !== undefined;
@@ -54,9 +59,9 @@ export abstract class VariantGrammar extends RunGrammar {
     },
   );
 
-  /** What stands in a unit: a declaration, or a change of the base. */
+  /** A top-level item of a unit: a declaration, or an edit of the base model. */
   protected readonly unitEntry = this.RULE("unitEntry", (): Declaration | VariantEdit => {
-    // Without `as`, and with nothing else before its brace, a process is the base's.
+    // `process Name {` without `as` reopens a process of the base model.
     const isOpened = () => this.isVariant && this.sees(3, LeftBrace);
     return this.OR<Declaration | VariantEdit>({
       ERR_MSG: "a declaration",
@@ -107,8 +112,8 @@ export abstract class VariantGrammar extends RunGrammar {
     this.complain({
       rule: "variant",
       span: { ...span, end: span.start + word.length },
-      message: `there is nothing to ${word}: this is no variant of another model`,
-      hint: "`model B from A` has all that A has, and may replace and remove some of it",
+      message: `\`${word}\` is allowed only in a variant of another model`,
+      hint: "`model B from A` inherits the declarations of A and can replace or remove them",
     });
   }
 
@@ -124,7 +129,7 @@ export abstract class VariantGrammar extends RunGrammar {
   });
 
   private readonly removalTarget = this.RULE("removalTarget", (): RemovalTarget => {
-    // These words may be names, too.
+    // These keywords are also valid names.
     const isKind = () => !(this.sees(2, keywords.because) && this.sees(3, TextToken));
     return this.OR<RemovalTarget>([
       {
@@ -188,7 +193,7 @@ export abstract class VariantGrammar extends RunGrammar {
     return { kind: "open process", name, body, edits, doc, span: this.spanFrom(first) };
   });
 
-  /** A task in a variant: the base's, opened again, if something in it is changed. */
+  /** A task in a variant. If it contains edits, it reopens the base model's task. */
   private readonly openedTask = this.RULE("openedTask", (): OpenedTask | CodeDeclaration => {
     const doc = this.docHere();
     const steps: TaskStep[] = [];

@@ -1,6 +1,6 @@
 /**
- * Rewrites `history … at most N`: a variable counts the invocations. An action that always invokes gets a `bound`; for
- * any other `invoke`, a `constraint` ends the search one step later.
+ * Rewrites the deprecated `history … at most N` by counting invocations in a new variable. An action that invokes
+ * unconditionally gets a `bound`. For any other `invoke`, a `constraint` cuts off the search one step later.
  */
 import { behind } from "../../../base/source/index.ts";
 import type { Block, Declaration, Expression, HistoryDeclaration, Statement, Unit } from "../tree/index.ts";
@@ -62,10 +62,10 @@ export function withHistoryLimit(unit: Unit, history: HistoryDeclaration, limit:
   return { ...unit, declarations: counted.flatMap((node) => (isHistory(node) ? [node, ...added] : [node])) };
 }
 
-/** Expressions and statements share the kind `call`. */
+/** Distinguishes call expressions from call statements, which both have the kind `call`. */
 const isCallExpression = (node: Statement): boolean => "callee" in node;
 
-/** A type or a range of literals: it is not empty in some states only. */
+/** Whether `domain` is a type or a range of literals, so that it does not depend on the state. */
 function isFixedDomain(domain: Expression, types: ReadonlySet<string>): boolean {
   if (domain.kind === "name") return domain.name === "Bool" || types.has(domain.name);
   return domain.kind === "binary" && domain.left.kind === "integer" && domain.right.kind === "integer";

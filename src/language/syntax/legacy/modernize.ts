@@ -1,6 +1,6 @@
 /**
- * Rewrites a tree with deprecated syntax to one without, with a warning for each form. The checker, editors and the
- * formatter all see the result, so `fmt` writes exactly what is checked. docs/deprecated.md lists the forms.
+ * Rewrites deprecated syntax in a tree and produces a warning for each use. The checker, editors and formatter all see
+ * the rewritten tree, so `fmt` writes exactly what is checked. docs/deprecated.md lists the forms.
  */
 import { behind, type Diagnostic, deprecation, replace, unreachable } from "../../../base/source/index.ts";
 import type { LegacyForm } from "../grammar/legacy.ts";
@@ -15,7 +15,7 @@ import { freshNames, mapTree, Nodes } from "./nodes.ts";
 interface Modernized {
   readonly units: readonly Unit[];
   readonly deprecations: readonly Diagnostic[];
-  /** Deprecated forms that can't be rewritten. */
+  /** Errors for deprecated forms that cannot be rewritten. */
   readonly errors: readonly Diagnostic[];
 }
 
@@ -40,7 +40,7 @@ function warningFor(form: LegacyForm): Diagnostic {
       return deprecation(
         span,
         "`liveness axiom` is deprecated",
-        "write `axiom`: its formula shows that it is temporal",
+        "write `axiom`; whether it is temporal is inferred from the formula",
       );
     case "var":
       return deprecation(
@@ -50,26 +50,26 @@ function warningFor(form: LegacyForm): Diagnostic {
       );
     case "overflow error":
       return {
-        ...deprecation(span, "`overflow error` is deprecated", "remove it: it is the default"),
+        ...deprecation(span, "`overflow error` is deprecated", "remove it, since it is the default"),
         fix: replace(span, ""),
       };
     case "bounded":
-      return deprecation(span, "`expect bounded` is deprecated", "write `holds`: every verdict names its bounds");
+      return deprecation(span, "`expect bounded` is deprecated", "write `holds`; every verdict reports its bounds");
     case "assuming":
-      return deprecation(span, "`assuming` is deprecated", "put the condition into the mapping, or into `for (…)`");
+      return deprecation(span, "`assuming` is deprecated", "move the condition into the mapping or into `for (…)`");
     case "at most":
       return deprecation(
         span,
         "`at most` is deprecated",
-        "a history needs no limit; `bound` limits the actions that invoke",
+        "a history does not need a limit; use `bound` on the actions that invoke operations",
       );
     case "layout": {
       const reading = render(new ExpressionPrinter(undefined).expression(form.value), Number.POSITIVE_INFINITY);
       const shown = reading.replace(/\s+/g, " ");
       return deprecation(
         span,
-        `deprecated grouping: ${form.problem ?? "this list is not laid out in columns"}`,
-        `it is read by precedence, regardless of layout${shown.length > 300 ? "" : `, as \`${shown}\``}`,
+        `deprecated grouping: ${form.problem ?? "the bullets of this list are not aligned"}`,
+        `the layout is ignored, and the expression is parsed by precedence${shown.length > 300 ? "" : ` as \`${shown}\``}`,
       );
     }
     default:
@@ -77,7 +77,7 @@ function warningFor(form: LegacyForm): Diagnostic {
   }
 }
 
-/** `liveness`, `assuming`, `at most`, and `holds` twice because of `bounded`. */
+/** Rewrites `liveness`, `assuming` and `at most`, and removes a duplicate `holds` that came from `bounded`. */
 function withoutClauses(unit: Unit, forms: readonly LegacyForm[], fresh: (wanted: string) => string): Unit {
   const owned = new Map<number, LegacyForm[]>();
   for (const form of forms) if ("owner" in form) owned.set(form.owner, [...(owned.get(form.owner) ?? []), form]);
@@ -86,7 +86,7 @@ function withoutClauses(unit: Unit, forms: readonly LegacyForm[], fresh: (wanted
   const hasBounded = forms.some(({ kind }) => kind === "bounded");
   let result = mapTree(unit, (node: Declaration): Declaration => {
     if (node.kind === "property" && owned.has(node.span.start) && !isTemporal(node.formula, unit)) {
-      // It was about the first state only, where a plain axiom is an invariant.
+      // A non-temporal `liveness axiom` applied only to the first state, but a plain `axiom` would be an invariant.
       const make = new Nodes(node.formula.span);
       return { ...node, formula: make.binary(make.boolean(false), "until", make.operand(node.formula)) };
     }
@@ -104,7 +104,7 @@ function withoutClauses(unit: Unit, forms: readonly LegacyForm[], fresh: (wanted
   return result;
 }
 
-/** Each axiom is required for each member of a set that is empty where the assumptions are false. */
+/** Rewrites `assuming` by quantifying the mapping over a set that is empty when the assumptions are false. */
 function assuming(node: MappingDeclaration, assumptions: readonly Expression[], text: string): MappingDeclaration {
   const make = new Nodes(behind(node.binders.at(-1)?.domain?.span ?? node.only?.at(-1)?.span ?? node.target.span));
   const domain = make.operand(make.if(make.and(...assumptions), make.set(make.boolean(true)), make.set()));
@@ -126,7 +126,7 @@ function isTemporal(formula: Expression, unit: Unit, seen = new Set<Declaration>
   });
 }
 
-/** `pending(ops, c)` becomes `¬idle(ops, c)`, unless the unit has a `pending` of its own. */
+/** Rewrites `pending(ops, c)` to `¬idle(ops, c)`, unless the unit declares its own `pending`. */
 function withoutPending(unit: Unit, deprecations: Diagnostic[]): Unit {
   const histories = unit.declarations.flatMap((node) => (node.kind === "history" ? node.name.text : []));
   if (histories.length === 0 || !unit.span.source.text.includes("pending")) return unit;

@@ -1,7 +1,8 @@
 /**
- * Rewrites `var` to `let`. Each assignment declares the next version of the name: `x_2`, `x_3`. Assignments under a plain
- * `if` become `if … then … else`. The language has no fold, so a value leaves a loop, or another block with names of its
- * own, through a scratch variable. That is `None` between steps, and so adds no states.
+ * Rewrites the deprecated `var` to `let` in single-assignment form. Each assignment declares a new version of the name
+ * (`x_2`, `x_3`), and assignments under a simple `if` become `if … then … else` expressions.
+ * The language has no fold, so a value that is assigned in a loop or another nested scope is passed out through a
+ * scratch state variable. That variable is `None` between steps, so it adds no states.
  */
 import { behind, type Diagnostic, type Span } from "../../../base/source/index.ts";
 import type {
@@ -20,7 +21,7 @@ import { nodesIn } from "../tree/walk.ts";
 import { mapTree, Nodes, relocated } from "./nodes.ts";
 import { isDefinition, type LocalTypes, WrittenTypes } from "./written-types.ts";
 
-/** The range of a scratch variable for an integer. Beyond it, the search ends with a model error. */
+/** The bound of an integer scratch variable. Exceeding it is a model error. */
 const maxScratchInteger = 1_000_000_000;
 
 type Let = Extract<Statement, { kind: "let" }>;
@@ -29,9 +30,12 @@ type Access = Extract<Expression, { kind: "field" | "index" }>;
 
 interface MutableLocal {
   readonly declaration: Let;
-  /** As written, or inferred. */
+  /** The declared or inferred type. */
   readonly type?: TypeNode;
-  /** What assigned values must fit: the written type, or that of the variable that it copies. */
+  /**
+   * The type that assigned values are checked against: the declared type, or the type of the variable it was copied
+   * from.
+   */
   readonly checked?: TypeNode;
   scratch?: string;
 }
@@ -40,7 +44,7 @@ interface Scope {
   /** The latest version of each `var`. */
   readonly versions: Map<string, { readonly local: MutableLocal; readonly name: string }>;
   types: LocalTypes;
-  /** Scratch variables that hold a value here. */
+  /** The scratch variables that hold a value at this point. */
   readonly inUse: readonly string[];
 }
 
@@ -64,7 +68,7 @@ export function withoutMutableLocals(unit: Unit, options: MutableLocalsOptions):
     const node = part as Declaration;
     let locals = self;
     if (node.kind === "process") locals = new Map([["self", new Nodes(node.span).namedType(node.name.text)]]);
-    // A step of a scenario has the same kind, and no binders.
+    // A scenario step also has the kind `action`, but no binders.
     if (node.kind === "action" && node.binders) locals = types.bind(self, node.binders);
     if (node.kind === "procedure") locals = new Map([...self, ...typed(node.parameters)]);
     if (node.kind === "handler" && node.event.kind === "message")
@@ -99,7 +103,7 @@ class Rewriter {
     return { ...block, statements: this.statements(block.statements, { versions: new Map(), types, inUse: [] }) };
   }
 
-  /** Updates `scope` to what holds after them. */
+  /** Rewrites `nodes`, and updates `scope` to the state after them. */
   private statements(nodes: readonly Statement[], scope: Scope): Statement[] {
     return nodes.flatMap((node) => this.statement(node, scope));
   }
@@ -126,7 +130,7 @@ class Rewriter {
     return this.compound(node, scope, assigned);
   }
 
-  /** The `var` that `node` assigns to, with the path to the part that changes. */
+  /** The `var` that `node` assigns to, with the access path to the assigned component. */
   private target(node: Statement, scope: Scope): { readonly name: string; readonly path: Access[] } | undefined {
     if (!("place" in node)) return undefined;
     const path: Access[] = [];
@@ -137,7 +141,7 @@ class Rewriter {
     }
     const local = root.kind === "name" && scope.versions.get(root.name)?.local;
     if (!local) return undefined;
-    // `p.field := …` changes a process, and not `p`.
+    // `p.field := …` modifies the process that `p` refers to, not `p` itself.
     const [first] = path;
     const isProcess = local.type
       ? this.types.processBody(local.type)
@@ -150,7 +154,10 @@ class Rewriter {
     return [...new Set(all)];
   }
 
-  /** The next version of the target of `node`; it keeps its value unless `guard` holds. */
+  /**
+   * Declares the next version of the variable that `node` assigns to. If `guard` is given and false, the value is
+   * unchanged.
+   */
   private assignment(node: Statement, scope: Scope, guard?: Expression): Statement {
     const { name, path } = this.target(node, scope)!;
     const change = current(node, scope) as Extract<Statement, { place: Expression }>;
@@ -164,7 +171,7 @@ class Rewriter {
           ? ({ kind: "key", key: access.index } as const)
           : ({ kind: "path", names: [access.field] } as const);
       const value = changed({ ...access, object: base }, rest);
-      // `with` has no syntax for the parts of a tuple.
+      // `with` cannot update a tuple component, so rebuild the tuple.
       const items = step.kind === "field" && this.types.tupleItems(step.object, scope.types);
       if (items) {
         const item = (at: number) => (`${at}` === step.field.text ? value : make.field(base, `${at}`));
@@ -189,7 +196,10 @@ class Rewriter {
     return make.let(version, value, local.checked && relocated(local.checked, make));
   }
 
-  /** Whether the branches declare nothing, and assign to a `var` only directly or under further such conditions. */
+  /**
+   * Whether `node` can be flattened: its branches declare no names, and assign to a `var` only directly or in nested
+   * conditionals that can be flattened too.
+   */
   private isFlat(node: Conditional, scope: Scope): boolean {
     return blocksOf(node)
       .flatMap(({ statements }) => statements)
@@ -200,7 +210,7 @@ class Rewriter {
       });
   }
 
-  /** The statements of both branches in sequence, each under its condition. */
+  /** Emits the statements of both branches in sequence, each guarded by its branch's condition. */
   private flattened(node: Conditional, scope: Scope, outer?: Expression): Statement[] {
     const make = new Nodes(node.span);
     const within = (condition: Expression) => (outer ? make.and(outer, condition) : condition);
@@ -231,7 +241,9 @@ class Rewriter {
     return result;
   }
 
-  /** A statement with blocks. The values of the names in `assigned` leave them through scratch variables. */
+  /**
+   * Rewrites a statement that has nested blocks. The variables in `assigned` are passed out through scratch variables.
+   */
   private compound(node: Statement, scope: Scope, assigned: readonly string[]): Statement[] {
     const scratchOf = (name: string) => this.scratch(scope.versions.get(name)!.local);
     const store = (name: string, from: Scope, make: Nodes) =>
@@ -287,7 +299,7 @@ const needsType = ({ text, span }: Name): Diagnostic => ({
   rule: "syntax",
   span,
   message: `\`var ${text}\` needs a type, because it is assigned in a nested block`,
-  hint: `write \`var ${text}: Type = …\`; \`var\` is deprecated, and \`fmt\` can then rewrite it`,
+  hint: `write \`var ${text}: Type = …\` so that \`fmt\` can rewrite this deprecated \`var\``,
 });
 
 function newValue(change: Extract<Statement, { place: Expression }>, before: Expression, make: Nodes): Expression {
@@ -315,7 +327,7 @@ function current<Part>(part: Part, { versions }: Scope): Part {
       });
       return { ...node, fields };
     }
-    // Functions, actions, messages and histories have names of their own.
+    // The names of functions, actions, messages and histories are in a separate namespace.
     if (node.kind === "call" && node.callee) {
       const callee = asWritten(node.callee);
       const takesName = callee.kind === "name" && /^(?:enabled|inbox|idle)$/.test(callee.name);
@@ -338,7 +350,7 @@ function blocksOf(node: Statement): readonly Block[] {
   return (node.kind === "for" || node.kind === "pick") && node.body ? [node.body] : [];
 }
 
-/** `node` with other blocks; `at` counts them as `blocksOf` does. */
+/** Maps the blocks of `node`. `at` is the block's index in `blocksOf(node)`. */
 function withBlocks(node: Statement, replace: (block: Block, at: number) => Block): Statement {
   if (node.kind === "if") {
     const then = replace(node.then, 0);

@@ -1,9 +1,9 @@
-/** Builders of tree nodes, and a way to replace nodes, for the passes that rewrite deprecated syntax. */
+/** Tree node builders and tree transformations for the passes that rewrite deprecated syntax. */
 import { type Source, type Span, wordsOfText } from "../../../base/source/index.ts";
 import { operators } from "../lexer/operators.ts";
 import type { BinaryOperator, Expression, FieldDeclaration, Statement, TypeNode } from "../tree/index.ts";
 
-/** A copy of `part` in which `replace` has been applied to every object, inner ones first. */
+/** Copies `part`, applying `replace` to every object from the bottom up. */
 export function mapTree<Part>(part: Part, replace: (node: never) => unknown): Part {
   if (typeof part !== "object" || part === null || "text" in part) return part;
   if (Array.isArray(part)) return part.map((item) => mapTree(item, replace)) as Part;
@@ -11,7 +11,7 @@ export function mapTree<Part>(part: Part, replace: (node: never) => unknown): Pa
   return replace(Object.fromEntries(entries) as never) as Part;
 }
 
-/** Gives names that occur nowhere in `source`: the wanted one if it is free, else with `_2`, `_3`, … */
+/** Returns a generator of names that do not occur in `source`. It adds `_2`, `_3`, … if the requested name is taken. */
 export function freshNames(source: Source): (wanted: string) => string {
   const taken = new Set(wordsOfText(source.text));
   const lastNumbers = new Map<string, number>();
@@ -25,7 +25,7 @@ export function freshNames(source: Source): (wanted: string) => string {
   };
 }
 
-/** Nodes that all have one span, with operators spelt like those of the file. */
+/** Builds nodes that share one span. Operators use the same spelling (ASCII or Unicode) as the file. */
 export class Nodes {
   constructor(readonly span: Span) {}
 
@@ -111,6 +111,9 @@ export class Nodes {
   }
 }
 
-/** A copy of `part` at the span of `make`, so that the formatter takes no comments or line breaks from its own place. */
+/**
+ * Copies `part` to the builder's span, so that the formatter does not attach the comments and line breaks of the
+ * original location.
+ */
 export const relocated = <Part>(part: Part, { span }: Nodes): Part =>
   mapTree(part, (node: object) => ("span" in node ? { ...node, span } : node));

@@ -1,11 +1,14 @@
-/** The type of an expression as far as the declarations show it, without type checking: for a `var` that has no written type. */
+/**
+ * Infers the type of an expression from declarations alone, without running the type checker. Used for a `var` that has
+ * no type annotation.
+ */
 import type { Binder, Declaration, Expression, Name, TypedName, TypeNode, Unit } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
 import { Nodes } from "./nodes.ts";
 
 export type LocalTypes = ReadonlyMap<string, TypeNode | undefined>;
 
-/** Whether it declares cases or members, and so can be written only once. */
+/** Whether the type declares cases or members, and therefore cannot be duplicated. */
 export const isDefinition = ({ kind }: TypeNode): boolean => /^(?:variantType|symmetricType|memberType)$/.test(kind);
 
 export class WrittenTypes {
@@ -27,7 +30,7 @@ export class WrittenTypes {
     );
   }
 
-  /** What a type's name stands for. Cycles are reported when the model is checked. */
+  /** Resolves type aliases. Cycles are reported later, by the type checker. */
   private resolved(type: TypeNode | undefined, depth = 0): TypeNode | undefined {
     const node = type?.kind === "namedType" && depth < 50 ? this.typeDeclaration(type.name.text) : undefined;
     return node?.kind === "type" && node.definition ? this.resolved(node.definition, depth + 1) : type;
@@ -38,14 +41,14 @@ export class WrittenTypes {
     return found?.kind === "rangeType" || (found?.kind === "namedType" && found.name.text === "Int");
   }
 
-  /** The members' fields and definitions, if `type` is a process. */
+  /** The fields and definitions of `type`, if it is a process type. */
   processBody(type: TypeNode | undefined): readonly Declaration[] | undefined {
     const found = this.resolved(type);
     const node = found?.kind === "namedType" ? this.typeDeclaration(found.name.text) : undefined;
     return node?.kind === "process" ? node.body : undefined;
   }
 
-  /** The declared type of the variable that `node` names, unless it is an integer or has no name to repeat. */
+  /** The declared type of the variable that `node` names. Undefined for integers and for inline type definitions. */
   ofVariable(node: Expression, locals: LocalTypes): TypeNode | undefined {
     if (node.kind !== "name" || locals.has(node.name)) return undefined;
     const field = this.named(node.name, this.processBody(locals.get("self")) ?? []) ?? this.named(node.name);

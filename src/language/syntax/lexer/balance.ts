@@ -1,19 +1,19 @@
 /**
- * Brackets. A parser that runs into a missing brace reports it far from where it is missing and then misreads the rest, so
- * brackets are balanced beforehand: when they don't match, indentation shows which one is open, it is reported where it
- * stands, and a closing bracket is put in. Files whose brackets match are left as they are, however they are indented.
+ * Balances brackets before parsing. The parser would report a missing brace far from the cause and then misparse the
+ * rest of the file. If brackets do not match, this pass uses indentation to find the unclosed one, reports it, and
+ * inserts a closing bracket. Files whose brackets match are unchanged, whatever their indentation.
  */
 import type { IToken } from "chevrotain";
 import { type Diagnostic, type Fix, lineStarts, positionAt, replace, type Source } from "../../../base/source/index.ts";
 import { retype, tokenSpan, typeSpelt } from "./tokens.ts";
 
-/** More than any person writes; a bound on the parser's stack. */
+/** Limits the parser's recursion depth. */
 const deepestNesting = 100;
 
 const closers: ReadonlyMap<string, string> = new Map(Object.entries({ "(": ")", "[": "]", "{": "}" }));
 const isCloser = (image: string) => image === ")" || image === "]" || image === "}";
 
-/** Words that start a declaration when they stand first on a line with a word behind them. */
+/** Words that start a declaration when they are first on a line and followed by another word. */
 export const declarationWords: ReadonlySet<string> = new Set([
   "param",
   "assume",
@@ -52,17 +52,17 @@ export const declarationWords: ReadonlySet<string> = new Set([
   "model",
   "replace",
   "step",
-]); // prettier-ignore
+]);
 
 const isWord = (token: IToken | undefined) => token !== undefined && /^[\p{L}_]/u.test(token.image);
 
-/** A closing bracket too many. Worth saying only when nothing between `since` and it was misread already. */
+/** An unmatched closing bracket. It is reported only if there is no other error between `since` and the bracket. */
 interface Extra {
   readonly since: number;
   readonly diagnostic: Diagnostic;
 }
 
-/** What lies between a bracket that was never closed and the place where it was closed for it. */
+/** The range between an unclosed bracket and the closing bracket that was inserted for it. */
 interface Gap {
   readonly start: number;
   readonly end: number;
@@ -76,7 +76,7 @@ export interface Balanced {
   readonly tooDeep: boolean;
 }
 
-/** Whether the brackets of `tokens` match, and the first that lies deeper than the limit. */
+/** Checks whether the brackets match, and finds the first one that exceeds the nesting limit. */
 function inspect(tokens: readonly IToken[]): { readonly matched: boolean; readonly tooDeep: IToken | undefined } {
   const open: string[] = [];
   let matched = true;
@@ -93,7 +93,7 @@ function inspect(tokens: readonly IToken[]): { readonly matched: boolean; readon
 interface Opener {
   readonly token: IToken;
   readonly closer: string;
-  /** The column at which the line that holds the bracket starts. */
+  /** The indentation of the line that contains the bracket. */
   readonly indentation: number;
 }
 
@@ -130,7 +130,7 @@ class Balancer {
     return { tokens, diagnostics, extras, gaps, tooDeep: false };
   }
 
-  /** Whether `token` is the first of its line; its column is then the line's indentation. */
+  /** Whether `token` is the first on its line. If so, records its column as the current indentation. */
   private startsLine(token: IToken): boolean {
     const line = positionAt(this.source, token.startOffset).line;
     if (line === this.line) return false;
@@ -139,7 +139,7 @@ class Balancer {
     return true;
   }
 
-  /** A declaration that starts no further right than the line of an open bracket stands outside of it. */
+  /** Before a declaration, closes every open bracket whose line is indented at least as far as the declaration. */
   private closeBefore(index: number): void {
     const outside = this.open.findIndex((opener) => opener.indentation >= this.indentation);
     if (outside < 0) return;
@@ -159,7 +159,7 @@ class Balancer {
     const acrossBrace = token.image !== "}" && this.open.at(-1)?.closer === "}";
     if (!opener || deeper || acrossBrace) {
       const span = tokenSpan(this.source, token);
-      const message = `this \`${token.image}\` closes nothing`;
+      const message = `unmatched \`${token.image}\``;
       this.extras.push({
         since: this.open.at(-1)?.token.startOffset ?? 0,
         diagnostic: { rule: "unbalanced", span, message, found: `\`${token.image}\``, fix: replace(span, "") },
@@ -171,7 +171,10 @@ class Balancer {
     this.result.push(token);
   }
 
-  /** Indentation shows where a block ends. Other brackets, and braces with more on their line, may end anywhere. */
+  /**
+   * A fix that inserts the missing `}` of a multi-line block. For other brackets, indentation does not show where they
+   * end.
+   */
   private closing({ token, closer, indentation }: Opener, offset: number): Fix | undefined {
     const { source } = this;
     const inside = source.text.slice(token.startOffset + 1, offset);
@@ -186,7 +189,7 @@ class Balancer {
     this.diagnostics.push({
       rule: "unbalanced",
       span: tokenSpan(this.source, opener.token),
-      message: `this \`${opener.token.image}\` is never closed`,
+      message: `unclosed \`${opener.token.image}\``,
       expected: `\`${opener.closer}\``,
       fix: this.closing(opener, offset),
     });
@@ -202,12 +205,12 @@ function refuse(source: Source, token: IToken, tokens: readonly IToken[]): Balan
   const diagnostic: Diagnostic = {
     rule: "too-deep",
     span: tokenSpan(source, token),
-    message: `brackets nest deeper than ${deepestNesting} levels here`,
+    message: `brackets are nested more than ${deepestNesting} levels deep`,
   };
   return { tokens: [...tokens], diagnostics: [diagnostic], extras: [], gaps: [], tooDeep: true };
 }
 
-/** `tokens` with matching brackets, and what was missing or too many. */
+/** Repairs the brackets in `tokens`, and reports those that are missing or unmatched. */
 export function balanceBrackets(source: Source, tokens: IToken[]): Balanced {
   const { matched, tooDeep } = inspect(tokens);
   if (tooDeep) return refuse(source, tooDeep, tokens);

@@ -1,21 +1,25 @@
 /**
- * Columns, by which lists of `∧` and `∨` group. A column is a number of characters as people count them; a tab is one.
- * Since editors show a tab as up to eight, an order of two columns that depends on it counts as none.
+ * Computes the columns that determine the grouping of bulleted `∧` and `∨` lists. Columns count visible characters,
+ * with a tab as one. Editors display a tab as up to eight columns, so two columns are incomparable if their order
+ * depends on the tab width.
  */
 import { lineStarts, positionAt, type Source, spanText } from "../../../base/source/index.ts";
 
 export interface Column {
   readonly characters: number;
-  /** The same with tabs that reach to the next multiple of eight, and ideographic spaces that are two wide. */
+  /** The column with tab stops every eight characters, and ideographic spaces two columns wide. */
   readonly spread: number;
 }
 
-/** The characters of `text`: a letter outside the basic plane is one, and so is a letter with its accents. */
+/**
+ * The number of visible characters in `text`. A surrogate pair counts as one, and so does a letter with combining
+ * marks.
+ */
 export function characters(text: string): number {
   return /[\u0300-\uffff]/.test(text) ? [...text.replace(/\p{M}/gu, "")].length : text.length;
 }
 
-/** Whether only space stands before `offset` on its line. */
+/** Whether only whitespace precedes `offset` on its line. */
 export function startsLine(source: Source, offset: number): boolean {
   for (let at = offset - 1; at >= 0; at--) {
     const character = source.text[at] ?? "";
@@ -25,7 +29,7 @@ export function startsLine(source: Source, offset: number): boolean {
   return true;
 }
 
-/** The columns of one source. Asked from left to right, they cost one look at each line. */
+/** Maps the offsets of one source to columns. Queries in increasing order scan each line only once. */
 export class Columns {
   private last = { line: 0, offset: 0, characters: 0, spread: 0 };
 
@@ -47,7 +51,10 @@ export class Columns {
   }
 }
 
-/** Below 0 when `a` stands left of `b`, 0 when below it, above 0 when right of it; nothing when that depends on tabs. */
+/**
+ * Negative if `a` is left of `b`, 0 if they are aligned, and positive if `a` is right of `b`. Undefined if that depends
+ * on the tab width.
+ */
 export function compareColumns(a: Column, b: Column): number | undefined {
   const order = Math.sign(a.characters - b.characters);
   return order === Math.sign(a.spread - b.spread) ? order : undefined;

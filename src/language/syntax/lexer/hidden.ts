@@ -1,6 +1,6 @@
 /**
- * Characters that make a text look different from what it says: those that turn the direction of writing (CVE-2021-42574),
- * and line ends that only some editors show. They are refused wherever they stand, in comments and strings too.
+ * Rejects characters that make the displayed text differ from the parsed text: bidirectional controls (CVE-2021-42574)
+ * and line separators that only some editors display. They are errors everywhere, including in comments and strings.
  */
 import { codePoint, type Diagnostic, type Source } from "../../../base/source/index.ts";
 
@@ -26,7 +26,7 @@ const names: Readonly<Record<string, string>> = {
   "\ufeff": "zero-width no-break space",
 };
 
-// A byte-order mark may begin the file.
+// A byte order mark is allowed at the start of the file.
 const hidden = /[\v\f\u0085\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]|\r(?!\n)|(?<!^)\ufeff/g;
 
 export function hiddenCharacters(source: Source, most: number): readonly Diagnostic[] {
@@ -37,7 +37,7 @@ export function hiddenCharacters(source: Source, most: number): readonly Diagnos
     found.push({
       rule: "hidden-character",
       span,
-      message: `here stands ${codePoint(character)} (${names[character]}): the text looks different from what it says`,
+      message: `invisible character ${codePoint(character)} (${names[character]}) can change how the text is displayed`,
       hint: "remove it",
       fix: { title: `remove ${codePoint(character)}`, edits: [{ span, text: "" }] },
     });

@@ -1,32 +1,32 @@
 /**
- * Signs of other languages that people type out of habit. Each is reported once with what to write here, and is then read
- * as what was meant, so that one habit gives one diagnostic and the rest of the file is still checked.
+ * Operators and punctuation from other languages that users type out of habit. Each is reported with a hint and then
+ * treated as the intended symbol, so it causes only one error and the rest of the file is still checked.
  */
 import { type Fix, replace, type Span, spanText } from "../../../base/source/index.ts";
 
 interface Mistake {
-  /** The spelling of ours that was meant; absent when the sign is dropped. */
+  /** The equivalent symbol in this language. If absent, the token is dropped. */
   readonly means?: string;
-  /** What to do instead, as a hint. */
+  /** What to write instead. */
   readonly hint: string;
 }
 
-const inTla = (sign: string, ours: string) => `\`${sign}\` is TLA+; here it is ${ours}`;
-const ofSystems = "a check says what holds of a system: `check NAME for p in S { } checks P expect holds`";
-const halfWidth = (sign: string) => `write the ASCII sign \`${sign}\``;
+const inTla = (sign: string, ours: string) => `\`${sign}\` is TLA+ syntax; write ${ours}`;
+const ofSystems = "use a check to state what holds for a system: `check NAME for p in S { } checks P expect holds`";
+const halfWidth = (sign: string) => `write the ASCII character \`${sign}\``;
 
 export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mistake>([
   ["==", { means: "=", hint: "`=` is equality, `:=` is assignment" }],
   ["===", { means: "=", hint: "`=` is equality, `:=` is assignment" }],
-  ["≜", { means: "=", hint: "a definition is written `define name = …`" }],
+  ["≜", { means: "=", hint: "declare a definition with `define name = …`" }],
   ["!==", { means: "!=", hint: "write `!=` or `≠`" }],
   ["&&", { means: "∧", hint: "write `and` or `∧`" }],
-  ["&", { means: "∧", hint: "write `and` or `∧`; of integers, `bitAnd(a, b)`" }],
-  ["^", { means: "*", hint: "of bits it is `bitXor(a, b)`; a power is written as a product" }],
+  ["&", { means: "∧", hint: "write `and` or `∧`; for bitwise and, write `bitAnd(a, b)`" }],
+  ["^", { means: "*", hint: "for bitwise xor, write `bitXor(a, b)`; write a power as a product" }],
   ["||", { means: "∨", hint: "write `or` or `∨`" }],
   ["!", { means: "¬", hint: "write `not` or `¬`" }],
   ["~", { means: "¬", hint: inTla("~", "`not` or `¬`") }],
-  ["->", { means: "→", hint: "implication is `=>` or `→`; a match arm has `:`" }],
+  ["->", { means: "→", hint: "write `=>` or `→` for implication, or `:` in a `match` arm" }],
   ["==>", { means: "=>", hint: "implication is `=>` or `→`" }],
   ["⟹", { means: "→", hint: "implication is `=>` or `→`" }],
   ["⟶", { means: "→", hint: "implication is `=>` or `→`" }],
@@ -34,8 +34,8 @@ export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mista
   ["<->", { means: "≡", hint: "equivalence is `<=>`, `≡` or `⇔`" }],
   ["=<", { means: "<=", hint: "write `<=` or `≤`" }],
   ["/=", { means: "!=", hint: "write `!=` or `≠`" }],
-  ["#", { means: "!=", hint: inTla("#", "`!=` or `≠`; a comment starts with `//`") }],
-  ["<>", { means: "◇", hint: inTla("<>", '`eventually` or `◇`; "different" is `!=` or `≠`') }],
+  ["#", { means: "!=", hint: inTla("#", "`!=` or `≠`, or `//` for a comment") }],
+  ["<>", { means: "◇", hint: inTla("<>", "`eventually` or `◇`; for inequality, write `!=` or `≠`") }],
   ["~>", { means: "⇝", hint: inTla("~>", "`leadsto` or `⇝`") }],
   ["/\\", { means: "∧", hint: inTla("/\\", "`and` or `∧`") }],
   ["\\/", { means: "∨", hint: inTla("\\/", "`or` or `∨`") }],
@@ -57,11 +57,14 @@ export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mista
   ["\\leq", { means: "<=", hint: inTla("\\leq", "`<=` or `≤`") }],
   ["\\geq", { means: ">=", hint: inTla("\\geq", "`>=` or `≥`") }],
   ["\\", { means: "∖", hint: inTla("\\", "`minus` or `∖`") }],
-  ["%", { means: "mod", hint: "the remainder is `mod`" }],
-  ["/", { means: "div", hint: "division of integers is `div`" }],
-  ["×", { means: "*", hint: "multiplication is `*`" }],
-  ["÷", { means: "div", hint: "division of integers is `div`" }],
-  ["'", { hint: "there are no primed variables: `x := e` gives the next value, `old(x)` is the one before the step" }],
+  ["%", { means: "mod", hint: "write `mod` for the remainder" }],
+  ["/", { means: "div", hint: "write `div` for integer division" }],
+  ["×", { means: "*", hint: "write `*` for multiplication" }],
+  ["÷", { means: "div", hint: "write `div` for integer division" }],
+  [
+    "'",
+    { hint: "there are no primed variables: `x := e` sets the next value, and `old(x)` is the value before the step" },
+  ],
   ["...", { means: "..", hint: "a range has two dots: `0..3`" }],
   ["|->", { means: ":", hint: inTla("|->", "`{ k: e for k in K }` for a map, `{ f: e }` for a record") }],
   ["⊨", { means: "=", hint: ofSystems }],
@@ -77,9 +80,11 @@ export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mista
   ["＝", { means: "=", hint: halfWidth("=") }],
 ]);
 
-/** These are read as something only so that parsing goes on: writing that would change the meaning. */
+/**
+ * Symbols that are substituted only to keep parsing. They get no fix, because the substitute has a different meaning.
+ */
 const withoutEquivalent = new Set(["^", "⊂", "⊨", "|=", "|->"]);
-/** What stands around a sign is looked at this far: a line may be the whole file. */
+/** How many characters around a symbol are examined. A single line could be the whole file. */
 const sight = 200;
 
 const restOfLine = ({ source, end }: Span): string => source.text.slice(end, end + sight).split("\n")[0]!;
@@ -97,7 +102,7 @@ export function fixOfSign(span: Span): Fix | undefined {
   return means === undefined || withoutEquivalent.has(sign) ? undefined : replace(span, means);
 }
 
-/** Of a comment in brackets, where no code follows it on its line. */
+/** The fix for a block comment. There is none if code follows the comment on the same line. */
 export function fixOfComment(span: Span): Fix | undefined {
   const inside = /^[/(]\*(.*)\*[/)]$/s.exec(spanText(span))?.[1];
   if (inside === undefined || restOfLine(span).trim() !== "") return undefined;

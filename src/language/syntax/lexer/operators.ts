@@ -1,30 +1,30 @@
 /**
- * The operators and their spellings: one table from which the tokens, the precedence and the formatter's `--ascii` and
- * `--unicode` follow. The first ASCII and the first Unicode spelling are those that conversion writes.
+ * The table of operators and their spellings, from which the tokens, the precedence and the formatter's `--ascii` and
+ * `--unicode` options are derived. Conversion writes the first spelling of each kind.
  */
 import type { BinaryOperator, UnaryOperator } from "../tree/index.ts";
 
-/** `negate` is written as `-` is, and needs no row. */
+/** `negate` shares the entry of `-`. */
 export type OperatorName = BinaryOperator | Exclude<UnaryOperator, "negate"> | "and" | "or" | "forall" | "exists";
 
 export interface Operator {
   readonly name: OperatorName;
-  /** Every spelling, ASCII first. */
+  /** The ASCII spelling. */
   readonly ascii: string;
   readonly unicode: readonly string[];
-  /** How tightly an infix operator binds: 1 is loosest. Absent for those that only stand before an operand. */
+  /** The precedence of an infix operator; 1 is the lowest. Absent for prefix-only operators. */
   readonly level?: number;
-  /** Of a connective: `a ⇒ b ⇒ c` needs no parentheses, and groups to the right. */
+  /** Whether a connective is right-associative, so that `a ⇒ b ⇒ c` needs no parentheses. */
   readonly chains?: boolean;
-  /** It can stand before an operand: `¬x`, `-x`. */
+  /** Whether it can be used as a prefix operator: `¬x`, `-x`. */
   readonly prefix?: boolean;
-  /** Before an operand it begins a list. */
+  /** Whether it starts a bulleted list when used as a prefix. */
   readonly list?: boolean;
 }
 
-/** The levels of the grammar, loosest first. */
+/** The precedence levels, lowest first. */
 export const level = {
-  /** `⇒ ⇔ ⇝ until`: languages differ in their order, so here they have none. */
+  /** `⇒ ⇔ ⇝ until`. Their relative precedence differs between languages, so mixing them requires parentheses. */
   connective: 1,
   or: 2,
   and: 3,
@@ -86,12 +86,12 @@ const bySpelling: ReadonlyMap<string, Operator> = new Map(
   ),
 );
 
-/** The operator that `spelling` writes. */
+/** Looks up an operator by any of its spellings. */
 export function operatorSpelt(spelling: string): Operator | undefined {
   return bySpelling.get(spelling);
 }
 
-/** `symbol` in the wanted spelling; as it is when nothing is wanted or it is spelt so already. */
+/** Converts `symbol` to the given spelling. It is unchanged if `spelling` is undefined or already matches. */
 export function respell(symbol: string, spelling: "ascii" | "unicode" | undefined): string {
   const operator = spelling && bySpelling.get(symbol);
   if (!operator) return symbol;
