@@ -1,15 +1,15 @@
-/** A worker's side of the team: carries out orders with an explorer of its own. */
+/** The worker side of `ParallelExpander`. Each worker has its own `Explorer`. */
 import { Control } from "./control.ts";
 import { Explorer } from "./explorer.ts";
 import { type Assignment, type ExpandRequest, type Report, writeTally } from "./parallel-expander.ts";
 
-/** Makes ready what `assignment` tells; the result carries out one order after the other. */
+/** Instantiates the model and returns a handler that expands this worker's part of one level per request. */
 export function createSearchHandler({
   program,
   shared,
   stopAtViolation,
   tally,
-}: Assignment): (order: ExpandRequest) => Report {
+}: Assignment): (request: ExpandRequest) => Report {
   const control = new Control(shared.control);
   const explorer = new Explorer(program, shared, control, stopAtViolation);
   const counts = new Float64Array(tally);
