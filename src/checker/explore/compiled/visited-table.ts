@@ -1,6 +1,6 @@
 /**
- * The table of visited states as one worker sees it: instances of the table's module over shared memories, and the growing,
- * for which everybody has to stop. When a memory is full, the next one takes what is new.
+ * One worker's handle on the shared table of visited states. It instantiates the table module over the shared memories
+ * and coordinates growth, during which all workers must pause. When one memory is full, new states go to the next.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -16,10 +16,10 @@ import {
 } from "../../engine/index.ts";
 import type { Control } from "./control.ts";
 
-/** Entries per home at most. */
+/** The maximum load factor: entries per home slot. */
 const load = 0.75;
 const smallest = 1 << 15;
-/** States that a worker may enter before it looks again. */
+/** The number of insertions that a worker reserves at a time. */
 const share = 4096;
 
 export class VisitedTable {
@@ -45,7 +45,10 @@ export class VisitedTable {
     this.#mostPages = most;
   }
 
-  /** What the search module imports as `table0`, …; it may know of more tables than there is memory for. */
+  /**
+   * Returns the search module's imports `table0`, `table1`, … If it expects more tables than there are memories, the
+   * last one is repeated.
+   */
   imports(count: number): Readonly<Record<string, Readonly<Record<string, unknown>>>> {
     const names = Array.from({ length: count }, (_none, at) => `table${at}`);
     return Object.fromEntries(
@@ -57,17 +60,17 @@ export class VisitedTable {
     return this.#control.get("fullTables");
   }
 
-  /** Bytes of all homes. */
+  /** The total size of all home slots, in bytes. */
   get bytes(): number {
     return this.#instances.reduce((sum, instance) => sum + tableBytes(instance.capacity(), this.#kind), 0);
   }
 
-  /** Makes the table ready for first states. */
+  /** Allocates the initial table. Returns false if the memory budget is too small. */
   start(): boolean {
     return this.#grow();
   }
 
-  /** From now on this worker counts among those that a growing table waits for. */
+  /** Registers this worker as one that must pause before the table can grow. */
   enter(): void {
     this.#control.locked(() => this.#control.add("active", 1));
   }
@@ -79,7 +82,10 @@ export class VisitedTable {
     });
   }
 
-  /** How many more states may be entered by the caller; waits for more room where there is none. 0 when memory is used up. */
+  /**
+   * Reserves insertions for the caller and returns how many. If none are left, blocks until the table has grown.
+   * Returns 0 if memory is exhausted.
+   */
   takeRoom(): number {
     for (;;) {
       const before = this.#control.get("generation");
@@ -105,7 +111,7 @@ export class VisitedTable {
     this.#control.nextGeneration();
   }
 
-  /** Called by one worker while no other enters anything. */
+  /** Grows the table or moves on to the next memory. Only one worker may call this, while all others are paused. */
   #grow(): boolean {
     const current = this.fullTables;
     const instance = this.#instances[current];
@@ -115,7 +121,7 @@ export class VisitedTable {
     const roomiest = tableCapacity(this.#mostPages, this.#kind);
     for (const factor of before < 1 << 21 ? [4, 2, 1.4, 1.2] : [1.5, 1.3, 1.12]) {
       const capacity = wholeLines(Math.max(smallest, Math.min(roomiest, before * factor)), this.#kind);
-      // A small last step is not worth its time.
+      // Growing by less than 5% is not worth a rehash.
       if (capacity < before * 1.05) break;
       if (!this.#reach(memory, capacity, before)) continue;
       instance.resize(capacity);
@@ -142,7 +148,10 @@ export class VisitedTable {
   }
 }
 
-/** Memory that is read before it is written costs two page faults, and the second one interrupts every other core. */
+/**
+ * Writes to each new page. A page that is read before it is written causes two page faults, and the second interrupts
+ * every other core.
+ */
 function touch(memory: WebAssembly.Memory, firstPage: number): void {
   const fresh = new Int32Array(memory.buffer, firstPage * pageBytes);
   for (let at = 0; at < fresh.length; at += 1024) fresh[at] = 0;

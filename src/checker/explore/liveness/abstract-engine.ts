@@ -1,6 +1,6 @@
 /**
- * What the compiled abstract model says about fairness: the images of states are words behind the predicates of a graph's
- * valuations; the model's engine expands each of them once and labels its steps.
+ * Evaluates the abstract model's fairness conditions with its compiled engine. In each valuation of the graph, the
+ * abstract state (the image) follows the atoms. The engine expands each distinct image once and labels its steps.
  */
 import { type GraphImage, openProbe, type Probe } from "../../engine/index.ts";
 import { NumberedRows } from "../search/numbered-rows.ts";
@@ -9,7 +9,7 @@ import type { AbstractBehaviour } from "./refined-graph.ts";
 
 interface Known {
   readonly enabled: Set<number>;
-  /** By the image that a step leads to. */
+  /** The fairness conditions that a step takes, by the step's target image. */
   readonly taken: Map<number, Set<number>>;
 }
 
@@ -17,12 +17,12 @@ export class AbstractEngine implements AbstractBehaviour {
   readonly #images: NumberedRows;
   readonly #ofValuations: readonly number[];
   readonly #ofAnnotations: readonly number[];
-  /** By image of a state of the graph: these have the first numbers. */
+  /** Indexed by image. The images of the graph's states have the lowest numbers. */
   readonly #known: Known[] = [];
-  /** There was not enough room for what a step of the abstract model needs. */
+  /** The id of a capacity that overflowed in a step of the abstract model, if any. */
   crowded: number | undefined;
 
-  /** `first`: where the images of all refinements start in a valuation. */
+  /** `first` is the offset in a valuation at which the images of all refinements start. */
   constructor({ valuations, orbits }: StateGraph, { from, to, abstract }: GraphImage, first: number) {
     const images = new NumberedRows(to - from);
     this.#images = images;
@@ -40,7 +40,7 @@ export class AbstractEngine implements AbstractBehaviour {
         this.crowded ??= id;
       },
     });
-    // Now, while more room can still be asked for.
+    // Expand eagerly, while the caller can still recompile with larger capacities.
     for (let image = 0; image < count; image++) {
       this.#known.push({ enabled: new Set(), taken: new Map() });
       probe.load(images.row(image));
@@ -64,7 +64,7 @@ export class AbstractEngine implements AbstractBehaviour {
     return [...(this.#known[before]!.taken.get(after) ?? [])];
   }
 
-  /** Of the image that is expanded. What changes nothing counts for nothing. */
+  /** Records a step from the image being expanded. Stuttering steps are ignored. */
   #step(probe: Probe): void {
     const fair = probe.label()?.fair ?? [];
     if (fair.length === 0) return;

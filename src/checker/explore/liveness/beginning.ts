@@ -1,8 +1,11 @@
 /**
- * Finite beginnings of behaviours that decide a formula: whatever follows, it is true. Where a bound cuts steps, no lasso may
- * be left that shows it; but every beginning goes on, fairly, in the model without the bound. Why: the conditions of fairness
- * are finitely many, and each is about steps of the model. From any state on, one can always take a step of the condition
- * that is enabled and has waited longest, or any step, or pause; the behaviour that comes of it is fair, weakly and strongly.
+ * Searches for a finite prefix that decides a formula: the formula is true however the behaviour continues. Where a
+ * bound cuts off steps, the graph may contain no lasso that shows this, but every prefix extends to a fair behaviour of
+ * the unbounded model.
+ *
+ * Proof sketch: there are finitely many fairness conditions, and each refers to steps of the model. From any state,
+ * take a step of the enabled condition that has waited longest; if there is none, take any step or stutter. The
+ * resulting behaviour is both weakly and strongly fair.
  */
 
 import type { Product } from "./automata/product.ts";
@@ -17,7 +20,7 @@ export interface Beginning {
   readonly steps: readonly GraphStep[];
 }
 
-/** One with as few steps as can be, of which the formula is true for good, or with `negated` false. */
+/** Finds a shortest prefix after which the formula is true (false, if `negated`) in every continuation. */
 export async function findBeginning(
   graph: StateGraph,
   formula: Formula,
@@ -28,7 +31,7 @@ export async function findBeginning(
   if (contrary === "never") return "none";
   if (contrary === "large" || contrary === "stopped") return contrary;
   let shortest: Beginning | undefined;
-  // One of independent parts is enough: each is looked at by itself, so that what has become of them is not multiplied.
+  // Refuting one conjunct is enough. Search each separately to avoid the product of their automaton states.
   for (const part of contrary.kind === "and" ? contrary.parts : [contrary]) {
     const most = shortest ? shortest.steps.length - 1 : Number.POSITIVE_INFINITY;
     const found = await new Follower(graph, part).run(most, stop);
@@ -38,20 +41,20 @@ export async function findBeginning(
   return shortest ?? "none";
 }
 
-/** States with what is left of the formula there, as far as they are equally many steps away. */
+/** The search nodes at one depth: graph states, each with the index of its residual formula. */
 interface Level {
   readonly states: number[];
   readonly places: number[];
 }
 
-/** By automaton: the states that a run may be in. */
+/** A residual formula: for each automaton, the set of states that a run may be in. */
 type Left = readonly (readonly number[])[];
 
 class Follower {
   readonly #graph: StateGraph;
   readonly #prospect: Prospect;
   readonly #products: readonly Product[];
-  /** By number: what can be left of the formula. */
+  /** The distinct residuals, by index. */
   readonly #lefts: Left[] = [];
   readonly #numbers = new Map<string, number>();
   readonly #isOver: boolean[] = [];
@@ -78,7 +81,7 @@ class Follower {
         if (++looked % pauseAfter === 0 && (await stop())) return "stopped";
         const [state, place] = [states[at] as number, places[at] as number];
         const values = valuation[state] as number;
-        // A behaviour may pause here: what is over then is over in any case.
+        // A behaviour may stutter here. If that decides the formula, every continuation does.
         if (this.#isOver[place] || this.#isOver[this.#after(place, values, undefined)])
           return this.#wayTo(levels.slice(0, depth), state, place);
         const end = offsets[state + 1] as number;
@@ -103,7 +106,7 @@ class Follower {
     places.push(place);
   }
 
-  /** What is left after a state with these values and a step with this label, or a pause. */
+  /** Returns the residual after a state with valuation `values` and a step with `label` (undefined for stuttering). */
   #after(place: number, values: number, label: number | undefined): number {
     const { labels, valuations } = this.#graph;
     const key = (place * valuations.length + values) * (labels.length + 1) + (label === undefined ? 0 : label + 1);
@@ -133,7 +136,7 @@ class Follower {
     return number;
   }
 
-  /** From level to level backwards: some step led there. */
+  /** Reconstructs the prefix backwards, by finding a predecessor in each earlier level. */
   #wayTo(levels: readonly Level[], state: number, place: number): Beginning {
     const steps: GraphStep[] = [];
     for (const { states, places } of [...levels].reverse()) {
@@ -163,7 +166,7 @@ const pauseAfter = 1 << 16;
 const productsIn = (prospect: Prospect): readonly Product[] =>
   prospect.kind === "automaton" ? [prospect.product] : prospect.parts.flatMap(productsIn);
 
-/** Takes what is left of each automaton, in their order. */
+/** Whether no run can satisfy the formula any more. Consumes one entry of `residual` per automaton, in order. */
 function isOver(prospect: Prospect, left: (readonly number[])[]): boolean {
   if (prospect.kind === "automaton") return left.shift()?.length === 0;
   const parts = prospect.parts.map((part) => isOver(part, left));

@@ -1,6 +1,6 @@
 /**
- * Whether a property holds of all fair behaviours of a graph: a behaviour that it is false of is looked for, in each of the
- * cases that the negated formula falls into, and shown as a lasso.
+ * Decides whether a temporal property holds in all fair behaviours of a graph. The negated formula is split into cases
+ * (disjuncts), and each is searched for a fair behaviour, which is returned as a lasso.
  */
 
 import { productOf } from "./automata/product.ts";
@@ -17,26 +17,28 @@ import { searchCase } from "./one-case.ts";
 import type { SideBySide } from "./side-by-side.ts";
 
 export type Decision =
-  /** `heldUp`: names of conditions of fairness whose steps bounds have cut where a behaviour would otherwise have stayed. */
+  /**
+   * `heldUp` names the fairness conditions that ruled out a counterexample only because a bound cut off their steps.
+   */
   | { readonly kind: "holds"; readonly heldUp: readonly string[] }
   | { readonly kind: "violated"; readonly lasso: Lasso }
-  /** It was told to stop. */
+  /** The caller asked the search to stop. */
   | { readonly kind: "stopped" }
-  /** Nothing was found, but a case of the formula is too large to be looked at. */
+  /** No counterexample was found, but some case of the formula was too large to check. */
   | { readonly kind: "large" };
 
-/** What holds for all formulas that are asked of one graph. */
+/** Context shared by all formulas that are checked on one graph. */
 export interface Shared {
-  /** Of members that nothing tells apart in what the graph is the graph of. */
+  /** Swaps of members that are interchangeable in the model. */
   readonly exchanges?: readonly Exchange[];
-  /** Of the graph with the same conditions. */
+  /** The fair core of the graph, under the same fairness conditions. */
   readonly core?: FairCore;
-  /** How many formulas ask for the core; one when absent. */
+  /** The number of formulas that use the core (default: 1). */
   readonly formulas?: number;
   readonly sideBySide?: SideBySide;
 }
 
-/** From so many cases on, of all formulas, it is worth knowing where any of them could be. */
+/** The minimum number of cases, over all formulas, for which computing the fair core pays off. */
 const manyCases = 2;
 
 export async function decide(
@@ -52,8 +54,9 @@ export async function decide(
 }
 
 /**
- * Whether the core shows that the formula holds of all fair behaviours. It is one that asks only what is so for ever or again
- * and again; of the graph, no steps are needed but those from the core. Undefined when the caller wanted it to stop.
+ * Returns whether the fair core alone proves that the formula holds in all fair behaviours, or undefined if stopped.
+ * The formula must depend only on what holds eventually always or infinitely often. Only the steps that start in the
+ * core need to be in the graph.
  */
 export async function holdsByCore(
   graph: StateGraph,
@@ -74,7 +77,7 @@ export type Behaviour =
   | Exclude<Decision, { kind: "holds" }>
   | { readonly kind: "none"; readonly heldUp: readonly string[] };
 
-/** A fair behaviour of which the formula is true, or with `negated` one of which it is false. */
+/** Finds a fair behaviour that satisfies the formula, or one that violates it if `negated` is set. */
 export async function findBehaviour(
   graph: StateGraph,
   formula: Formula,
@@ -100,7 +103,7 @@ export async function findBehaviour(
   return { kind: "none", heldUp: [...heldUp] };
 }
 
-/** Says what `findBehaviour` is going to be asked, so that workers have something to do while a formula has few cases. */
+/** Announces upcoming `findBehaviour` calls, so that workers stay busy even when a formula has few cases. */
 export function foresee(
   graph: StateGraph,
   questions: readonly (readonly [formula: Formula, negated: boolean])[],

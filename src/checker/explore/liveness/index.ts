@@ -1,4 +1,4 @@
-/** Behaviours that go on for ever: graphs of states and steps, and whether formulas hold of all fair ways through them. */
+/** Liveness checking: builds state graphs and decides whether temporal formulas hold in all their fair behaviours. */
 
 export { AbstractEngine } from "./abstract-engine.ts";
 export { type Beginning, findBeginning } from "./beginning.ts";

@@ -1,4 +1,4 @@
-/** The search for a fair behaviour in one case of a formula. It needs nothing of other cases, so any thread can do it. */
+/** Searches one case (disjunct) of a formula for a fair behaviour. Cases are independent, so any thread can run one. */
 import { productOf } from "./automata/product.ts";
 import { type FairCondition, Judge } from "./fairness/fair.ts";
 import { type Lasso, lassoIn } from "./fairness/lasso.ts";
@@ -11,13 +11,13 @@ import type { Pause } from "./graph/pause.ts";
 export interface FairGraph {
   readonly graph: StateGraph;
   readonly conditions: readonly FairCondition[];
-  /** No fair behaviour stays on other states. */
+  /** The fair core: every fair behaviour eventually stays within these states. */
   readonly core?: Bits;
 }
 
 export type CaseOutcome =
   | { readonly kind: "violated"; readonly lasso: Lasso }
-  /** `heldUp`: positions of conditions. */
+  /** `heldUp` holds indices of fairness conditions (see `Decision`). */
   | { readonly kind: "none"; readonly heldUp: readonly number[] }
   | { readonly kind: "stopped" }
   | { readonly kind: "large" };

@@ -1,10 +1,12 @@
 /**
- * What may still become of a formula after a finite beginning of a behaviour. It is over when no continuation makes the
- * formula true: when no state of its automaton is left, since from each state of an automaton some run is accepted.
+ * Builds a monitor that detects when a finite prefix refutes a formula, meaning that no continuation satisfies it.
+ * Every state of a trimmed automaton has an accepting run, so the formula is refuted exactly when no automaton state is
+ * left.
  *
- * Parts are followed by themselves where that comes to the same: a disjunction is over when all of its parts are, and a
- * conjunction of independent parts when one of them is. Parts are independent when no predicate helps one of them by being
- * true and another by being false: out of a continuation for each of them, one can then be made for all.
+ * Subformulas are monitored separately where that is equivalent. A disjunction is refuted when all its operands are,
+ * and a conjunction of independent operands when any of them is. Operands are independent if no atom occurs positively
+ * in one and negatively in another; continuations that satisfy each of them can then be combined into one that
+ * satisfies all.
  */
 import { type Automaton, automatonOfAnything } from "./automata/automaton.ts";
 import { Letters } from "./automata/letters.ts";
@@ -17,7 +19,9 @@ export type Prospect =
   | { readonly kind: "automaton"; readonly product: Product }
   | { readonly kind: "and" | "or"; readonly parts: readonly Prospect[] };
 
-/** "never": it is never over, whatever happens; "large": nobody knows. */
+/**
+ * Returns the monitor, "never" if no prefix can refute the formula, or "large" if an automaton is too large to build.
+ */
 export async function prospectOf(
   graph: StateGraph,
   formula: Normal,
@@ -51,7 +55,7 @@ export async function prospectOf(
   return isNeverOver(automaton) ? "never" : { kind: "automaton", product: new Product(letters, automaton, [], []) };
 }
 
-/** Whether a run can always go on, whatever is read. */
+/** Whether some run can continue on every input. */
 function isNeverOver({ moves, free, initial }: Automaton): boolean {
   const left = new Set(moves.keys());
   for (let before = -1; before !== left.size; ) {
@@ -64,7 +68,7 @@ function isNeverOver({ moves, free, initial }: Automaton): boolean {
   return left.has(initial);
 }
 
-/** The operands in groups that are independent of each other. */
+/** Partitions the operands into mutually independent groups. */
 function independent(operands: readonly Normal[]): readonly (readonly Normal[])[] {
   let groups: { readonly members: readonly Normal[]; readonly literals: ReadonlySet<string> }[] = [];
   for (const operand of operands) {

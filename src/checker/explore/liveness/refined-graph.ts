@@ -1,7 +1,7 @@
 /**
- * A graph of states and steps as the model sees it that is refined: in each state, which of its conditions of fairness are
- * enabled there, as predicates; of each step, which of them it takes, as events. Fairness of the graph's own stays as it
- * was, so that a fair behaviour can be looked for that is not fair to the abstract model.
+ * Relabels a state graph with the fairness conditions of the abstract model that it refines. The atoms of a state say
+ * which abstract conditions are enabled in it, and the events of a step say which it takes. The graph's own fairness is
+ * unchanged, so the result can be searched for a fair behaviour whose image is unfair in the abstract model.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -9,22 +9,28 @@ import { NumberedRows } from "../search/numbered-rows.ts";
 import type { Lasso } from "./fairness/lasso.ts";
 import { type GraphStep, StateGraph, type StepLabel, shiftFor } from "./graph/graph.ts";
 
-/** What is known of the abstract model; images are numbers, equal for equal abstract states. */
+/** Fairness information about the abstract model. An image is a number that identifies an abstract state. */
 export interface AbstractBehaviour {
-  /** By valuation of the graph's states. */
+  /** Returns the image of the states that have this valuation. */
   imageOf(valuation: number): number;
-  /** Among orbits, by annotation of a step: of its successor, before that was renamed. */
+  /**
+   * With symmetry reduction: returns the image of a step's successor before canonicalization, given the step's
+   * annotation.
+   */
   imageAfter?(annotation: number): number;
-  /** Positions of the conditions of which some step is enabled that changes something, also if a bound cuts it. */
+  /**
+   * Returns the indices of the conditions that have an enabled non-stuttering step, including steps that a bound cuts
+   * off.
+   */
   enabled(image: number): readonly number[];
-  /** Positions of the conditions that a step between two different images is of. */
+  /** Returns the indices of the conditions that a step between two different images takes. */
   taken(before: number, after: number): readonly number[];
 }
 
 interface RefinedGraph {
-  /** Its predicates and events are the abstract model's conditions of fairness, by position. */
+  /** The relabelled graph. Its atoms and events are indices of the abstract model's fairness conditions. */
   readonly graph: StateGraph;
-  /** A lasso of it as one of the graph that it was made from. */
+  /** Maps a lasso of this graph back to the original graph. */
   original(lasso: Lasso): Lasso;
 }
 
@@ -71,13 +77,13 @@ export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, con
   };
 }
 
-/** Events that a step may be, and by label of the graph the number of both together. */
+/** A set of events, and for each original label the number of the label that combines the two. */
 interface Taken {
   readonly events: readonly number[];
   readonly numbers: number[];
 }
 
-/** Labels of the graph together with events, numbered as they come. */
+/** Interns pairs of an original label and a set of events. */
 class Labels {
   readonly all: StepLabel[] = [];
   readonly #from: readonly StepLabel[];
@@ -109,7 +115,7 @@ class Labels {
   }
 }
 
-/** The steps of the graph with other labels, beside their targets where there is room. */
+/** Encodes the graph's steps with new labels. A label shares a word with its target if both fit. */
 function encoded(graph: StateGraph, labels: Uint16Array, count: number) {
   const { initial, size, offsets } = graph;
   const shift = shiftFor(size, count);

@@ -1,6 +1,6 @@
 /**
- * Cases of formulas on one graph, searched by workers ahead of being asked for. Whoever asks still does so in the order of the
- * text, and gets what it would have found itself: verdicts and lassos do not depend on who was faster.
+ * Searches the cases of formulas speculatively on a worker pool. The caller still requests the results in source order
+ * and gets what a sequential search would find, so verdicts and lassos do not depend on timing.
  */
 
 import type { StartWorkerFor } from "../search/worker.ts";
@@ -19,7 +19,10 @@ export interface CasesTask {
   readonly core?: Uint32Array;
 }
 
-/** A worker's part. It is never asked to stop: it is ended. */
+/**
+ * Worker side: returns a handler that searches one case per request. It has no stop flag; the pool terminates the
+ * worker instead.
+ */
 export function beginCases({ graph, conditions, core }: CasesTask): (disjunct: Disjunct) => Promise<CaseOutcome> {
   const fair = { graph: receiveGraph(graph), conditions, core: core && new Bits(core) };
   return (disjunct) => searchCase(fair, disjunct, async () => false);
@@ -35,7 +38,7 @@ const millisecondsBetweenPauses = 20;
 
 export class SideBySide {
   readonly #workers: CaseWorkers;
-  /** By key, in their order: those that nobody has begun. */
+  /** The cases that have not been started, by key, in priority order. */
   #planned = new Map<string, Disjunct>();
   readonly #outcomes = new Map<string, Promise<CaseOutcome>>();
   #pool: WorkerPool<Disjunct, CaseOutcome> | undefined;
@@ -45,13 +48,13 @@ export class SideBySide {
     this.#workers = workers;
   }
 
-  /** They will be asked for, before those that were planned earlier. */
+  /** Schedules cases that will be requested, ahead of those planned earlier. */
   plan(cases: readonly Disjunct[]): void {
     const keyed = cases.map((disjunct) => [caseKey(disjunct), disjunct] as const);
     this.#planned = new Map([...keyed.filter(([key]) => !this.#outcomes.has(key)), ...this.#planned]);
   }
 
-  /** Of a case that was planned. Graph and conditions are the same each time. */
+  /** Returns the outcome of a planned case. Every call must pass the same graph and conditions. */
   async search(fair: FairGraph, disjunct: Disjunct, stop: Pause): Promise<CaseOutcome> {
     const key = caseKey(disjunct);
     if (!this.#pool && this.#planned.size <= 1) {
@@ -84,7 +87,7 @@ export class SideBySide {
     return new WorkerPool(this.#idle, () => this.#workers.start(task));
   }
 
-  /** One at a time for each worker, since nobody knows how long a case takes. */
+  /** Gives each idle worker one case. Cases are not queued in advance, because their running time is unpredictable. */
   #handOut(pool: WorkerPool<Disjunct, CaseOutcome>): void {
     const next = () => {
       this.#idle += 1;

@@ -1,10 +1,11 @@
 /**
- * The first state from which something lasts for ever, whatever happens: it is true there and in all states that follow by
- * steps that count. Where a bound cut such a step, nobody knows, and it is taken to end.
+ * Finds the first state from which an atom holds permanently: in that state and in every state reachable from it by
+ * steps that are not ignored. A step that a bound cut off has an unknown target, so the atom is assumed to become false
+ * there.
  */
 import { outside, type StateGraph } from "./graph/graph.ts";
 
-/** `atom` lasts; steps of the event `except` do not count. In the order of a breadth-first search. */
+/** Returns the first such state in breadth-first order, if any. Steps with the event `except` are ignored. */
 export function firstForEver(graph: StateGraph, atom: number, except: number): number | undefined {
   const { size, offsets, valuation, labels } = graph;
   const isTrue = graph.valuations.map((_row, number) => graph.isTrue(number, atom));

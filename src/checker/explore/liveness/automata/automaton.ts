@@ -1,10 +1,11 @@
 /**
- * From a formula to a generalised Büchi automaton with acceptance on transitions: a state is a set of formulas that are owed,
- * a transition reads a letter and says what is owed next (`tableau.ts`). Each `until` has a set: the transitions that do not
- * put it off. A behaviour is accepted when some run takes a transition of every set infinitely often.
+ * Translates a formula into a generalized Büchi automaton with transition-based acceptance. A state is a set of
+ * obligations (formulas that must hold), and a transition reads a letter and yields the next obligations (see
+ * `tableau.ts`). Each `until` has an acceptance set: the transitions that do not postpone it. A behaviour is accepted
+ * if some run takes a transition from every set infinitely often.
  *
- * Automata are made for a graph: only letters that it has are read, and where that gives many states, only in orders in
- * which it has them.
+ * An automaton is specialized to one graph. It reads only letters that occur in the graph and, if it would still have
+ * many states, only in orders that occur there.
  */
 import type { Normal } from "../formulas/formula.ts";
 import type { Pause } from "../graph/pause.ts";
@@ -14,36 +15,41 @@ import { Tableau, TooManyWays } from "./tableau.ts";
 
 export interface Transition {
   readonly target: number;
-  /** Sets of acceptance that the move is in. */
+  /** The acceptance sets that contain this transition. */
   readonly sets: readonly number[];
 }
 
-/** By letter; none for letters that are never read there. */
+/** Transitions by letter. Letters that are never read in the state are absent. */
 type Moves = ReadonlyMap<number, readonly Transition[]>;
 
 export interface Automaton {
-  /** By state. */
+  /** The transitions of each state. */
   readonly moves: readonly Moves[];
-  /** A state that owes nothing and stays as it is, whatever is read. */
+  /** The state with no obligations, which loops on every letter. */
   readonly free: number | undefined;
   readonly initial: number;
-  /** A run can stay in the initial state, whatever is read. */
+  /** Whether the initial state has a self-loop on every letter. */
   readonly waits: boolean;
   readonly setCount: number;
-  /** Groups of states that reach each other, each before those that it leads to; `accepts`: a run may stay in it. */
+  /**
+   * The strongly connected components in topological order. `accepts` is true if an accepting run can stay in the
+   * component.
+   */
   readonly components: readonly { readonly states: readonly number[]; readonly accepts: boolean }[];
 }
 
-/** Automata with more states or transitions than that are not made. */
+/** Size limits. Construction gives up beyond them. */
 const mostStates = 20_000;
 const mostTransitions = 300_000;
-/** With more than that, it is worth a look at the graph which letters follow which. */
+/** Above this number of states, it pays to scan the graph for the orders in which letters occur. */
 const fewStates = 50;
 const betweenPauses = 1_000;
 
 type Written = Promise<Automaton | "large" | undefined>;
 
-/** "large": it would have too many states. Undefined when the caller wanted it to stop. */
+/**
+ * Builds the automaton for the graph of `letters`. Returns "large" if it exceeds the limits, or undefined if stopped.
+ */
 export const automatonOf = (formula: Normal, letters: Letters, stop: Pause): Written =>
   withinLimits(formula, async () => {
     const small = await written(formula, letters, letters.loosely, fewStates, stop);
@@ -52,14 +58,14 @@ export const automatonOf = (formula: Normal, letters: Letters, stop: Pause): Wri
     return outline && (await written(formula, letters, outline, mostStates, stop));
   });
 
-/** The automaton for anything that could be read, also what the graph does not have. */
+/** Builds the automaton over all possible letters, including those that do not occur in the graph. */
 export const automatonOfAnything = (formula: Normal, letters: Letters, stop: Pause): Written =>
   withinLimits(formula, async () => {
     const outline = letters.ofAnything;
     return outline ? written(formula, letters, outline, mostStates, stop) : "large";
   });
 
-/** What is true or false of everything needs no writing; what goes on in too many ways is too large. */
+/** Handles the constant formulas directly, and turns a tableau with too many branches into "large". */
 async function withinLimits(formula: Normal, write: () => Written): Written {
   if (formula.kind === "true") return anything;
   if (formula.kind === "false") return nothing;
@@ -81,7 +87,7 @@ const anything: Automaton = {
   components: [{ states: [0], accepts: true }],
 };
 
-/** A transition while the sets of acceptance are not known. */
+/** A transition before the acceptance sets are assigned. */
 interface Draft {
   readonly target: number;
   readonly postponed: bigint;
@@ -157,7 +163,10 @@ function accepting(drafts: readonly Map<number, readonly Draft[]>[], initial: nu
   return { moves, initial, free, setCount: untils.length };
 }
 
-/** Makes one of states that do the same, as long as there are few: every state costs as much as the graph is large. */
+/**
+ * Merges states with identical transitions, for small automata only. Each state adds a copy of the graph to the
+ * product.
+ */
 function merged(automaton: Plain): Plain {
   let { moves, initial, free } = automaton;
   while (moves.length <= fewStates) {
@@ -190,7 +199,7 @@ function textOf(moves: Moves): string {
     .join("; ");
 }
 
-/** Leaves out states from which no run is accepted, and finds the components of the rest. */
+/** Removes states that have no accepting run, and computes the components of the rest. */
 function trimmed(automaton: Plain): Automaton {
   const { moves, initial, free, setCount } = merged(automaton);
   const targets = moves.map((byLetter) => [
@@ -233,7 +242,10 @@ function trimmed(automaton: Plain): Automaton {
   };
 }
 
-/** Components of one kind that follow each other can be gone through together: each way through costs as much as all states. */
+/**
+ * Joins consecutive components that are all accepting or all non-accepting, because each component costs one pass over
+ * the graph.
+ */
 function joined(components: Automaton["components"]): Automaton["components"] {
   const found: { readonly states: number[]; readonly accepts: boolean }[] = [];
   for (const { states, accepts: isAccepting } of components) {

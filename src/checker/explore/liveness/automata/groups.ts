@@ -1,9 +1,12 @@
-/** Strongly connected components of a small graph (Tarjan, 1972), with a stack of its own: automata can be deep. */
+/**
+ * Tarjan's algorithm (1972) for the strongly connected components of a small graph. It uses an explicit stack, because
+ * automata can be deep.
+ */
 
-/** Each before those that it leads to; nodes are numbered from 0. */
+/** Returns the components reachable from `initial`, in topological order. Nodes are numbered from 0. */
 export function groupsOf(successors: readonly (readonly number[])[], initial: number): readonly (readonly number[])[] {
   const found: number[][] = [];
-  /** From 1 on, in the order in which nodes are met; 0: not met. */
+  /** Discovery order, from 1. 0 means unvisited. */
   const index = new Uint32Array(successors.length);
   const low = new Uint32Array(successors.length);
   const isOpen = new Uint8Array(successors.length);

@@ -1,19 +1,23 @@
 /**
- * What an automaton reads: for each state of a graph and each step from it, which of some formulas about now are true there.
- * States and steps for which the same ones are true are one letter, so there are few, however large the graph is.
+ * The alphabet of an automaton. A letter is a truth assignment to a list of propositional (non-temporal) formulas,
+ * evaluated on a state and a step from it. All states and steps with the same assignment share a letter, so the
+ * alphabet stays small however large the graph is.
  */
 import { assert } from "../../../../base/source/index.ts";
 import { holdsNow, type Literal, type Normal } from "../formulas/formula.ts";
 import { outside, type StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 
-/** Nothing of what formulas mention was taken, as in the step that changes nothing. */
+/** The event combination of a step that takes none of the events in the formulas, such as a stuttering step. */
 const noEvents = 0;
 
-/** A graph seen from afar: groups of states that read the same, with every way to go on that some state of them has. */
+/**
+ * A quotient of the graph: groups of states that yield the same letters, with an edge wherever some state of the group
+ * has one.
+ */
 export interface Outline {
   readonly initial: readonly number[];
-  /** By group. */
+  /** The outgoing edges of each group. */
   readonly ways: readonly (readonly { readonly letter: number; readonly to: number }[])[];
 }
 
@@ -21,18 +25,18 @@ const stepsBetweenPauses = 1 << 20;
 
 export class Letters {
   readonly graph: StateGraph;
-  /** By label of the graph: which combination of events its steps are. */
+  /** Maps a graph label to the index of its event combination. */
   readonly eventsOf: Uint16Array;
   readonly #facts: readonly Normal[];
   readonly #positions: ReadonlyMap<string, number>;
   readonly #combinations: readonly ReadonlySet<number>[];
-  /** By valuation and combination of events, one more than the letter; 0 where nobody asked. */
+  /** The letter plus one, by valuation and event combination. 0 means not yet computed. */
   readonly #letters: Uint32Array;
   readonly #numbers = new Map<string, number>();
-  /** By letter: "1" for each fact that is true, "0" for the others. */
+  /** For each letter, a string with "1" for each true fact and "0" for each false one. */
   readonly #truths: string[] = [];
 
-  /** `facts`: formulas about now. */
+  /** `facts` must be propositional formulas. */
   constructor(graph: StateGraph, facts: readonly Normal[]) {
     this.graph = graph;
     const byKey = new Map(facts.map((fact) => [fact.key, fact]));
@@ -52,7 +56,7 @@ export class Letters {
     this.#letters = new Uint32Array(graph.valuations.length * combinations.length);
   }
 
-  /** Combinations of events. */
+  /** The number of event combinations. */
   get eventCount(): number {
     return this.#combinations.length;
   }
@@ -66,10 +70,10 @@ export class Letters {
     return letter;
   }
 
-  /** Whether one of the facts is true where this letter is read. */
+  /** Returns the value of one of the facts under a letter. */
   isTrue(letter: number, { key }: Normal): boolean {
     const position = this.#positions.get(key);
-    assert(position !== undefined, "letters tell apart what formulas ask");
+    assert(position !== undefined, "the formula is one of the alphabet's facts");
     return this.#truths[letter]?.[position] === "1";
   }
 
@@ -89,8 +93,8 @@ export class Letters {
   }
 
   /**
-   * Every letter that there could be, whatever the graph has, in any order: for what may follow where a bound has cut.
-   * Undefined when there are too many.
+   * A letter graph with every possible letter in any order, whether or not the graph has it. It covers whatever may follow
+   * a step that a bound cut off. Undefined if there are too many literals.
    */
   get ofAnything(): Outline | undefined {
     const literals = [...new Set(this.#facts.flatMap(literalsIn))];
@@ -103,7 +107,7 @@ export class Letters {
     return inAnyOrder(ways);
   }
 
-  /** One group, in which everything can follow everything. */
+  /** A letter graph with a single group, in which the graph's letters occur in any order. */
   get loosely(): Outline {
     const ways = new Set<number>();
     for (let valuation = 0; valuation < this.graph.valuations.length; valuation++)
@@ -111,7 +115,7 @@ export class Letters {
     return inAnyOrder(ways);
   }
 
-  /** What can follow what: one look at all steps. Undefined when the caller wanted it to stop. */
+  /** Computes which letters can follow which, in one pass over all steps. Returns undefined if stopped. */
   async closely(stop: Pause): Promise<Outline | undefined> {
     const { graph, eventCount } = this;
     const numbers = new Map<string, number>();
@@ -149,7 +153,7 @@ export class Letters {
   }
 }
 
-/** Twice as many letters for each more, at worst. */
+/** Each additional literal can double the number of letters. */
 const mostLiterals = 13;
 
 const inAnyOrder = (letters: ReadonlySet<number>): Outline => ({

@@ -1,7 +1,8 @@
 /**
- * A graph and an automaton side by side. A node is a state with a state of the automaton; it moves along a step of the graph
- * and, at the same time, along a transition that the state and the step allow. In every state there is one more step, which
- * changes nothing and is of nobody: behaviours may pause, and may stop.
+ * The product of a state graph and an automaton. A node is a pair of a graph state and an automaton state, numbered
+ * `state × width + automatonState`. An edge follows a graph step together with a transition that the state and step
+ * allow. Every state also has an implicit stuttering step, which belongs to no action, because behaviours may stutter
+ * for a while or forever.
  */
 
 import type { Disjunct, Pair } from "../formulas/cases.ts";
@@ -11,11 +12,11 @@ import type { Pause } from "../graph/pause.ts";
 import { type Automaton, automatonOf, type Transition } from "./automaton.ts";
 import { Letters } from "./letters.ts";
 
-/** Where an automaton has many states, the product has no more nodes than that. */
+/** The maximum number of nodes in a product with a large automaton. */
 const mostNodes = 2 ** 27;
 const fewStates = 50;
 
-/** "large": the case is more than can be decided. Undefined when the caller wanted it to stop. */
+/** Builds the product for one case. Returns "large" if it exceeds the limits, or undefined if stopped. */
 export async function productOf(
   graph: StateGraph,
   { rest, recurring, pairs }: Disjunct,
@@ -30,7 +31,7 @@ export async function productOf(
   return new Product(letters, automaton, recurring, pairs);
 }
 
-/** The largest parts of a formula that are about now. */
+/** Returns the maximal propositional subformulas. */
 export function partsOfNow(formula: Normal): readonly Normal[] {
   if (isOfNow(formula)) return [formula];
   if (formula.kind === "and" || formula.kind === "or") return formula.operands.flatMap(partsOfNow);
@@ -42,17 +43,19 @@ export function partsOfNow(formula: Normal): readonly Normal[] {
 export class Product {
   readonly graph: StateGraph;
   readonly automaton: Automaton;
-  /** Of which a behaviour has to do one or the other: like strong fairness. */
+  /** Streett pairs, which are checked like strong fairness. A behaviour must satisfy one side of each. */
   readonly pairs: readonly Pair[];
-  /** States of the automaton. */
+  /** The number of automaton states. */
   readonly width: number;
   readonly setCount: number;
-  /** By label of the graph: which combination of events its steps are. */
+  /** Maps a graph label to the index of its event combination. */
   readonly eventsOf: Uint16Array;
   readonly #letters: Letters;
   readonly #recurring: readonly Normal[];
   readonly #moves: (readonly Transition[] | undefined)[] = [];
-  /** By letter: positions of pairs of which something recurs there, and of those of which something does not last there. */
+  /**
+   * For each letter, the indices of the pairs whose `again` side is true, and of those whose `lasting` side is false.
+   */
   readonly #again: (readonly number[])[] = [];
   readonly #ended: (readonly number[])[] = [];
 
@@ -71,7 +74,10 @@ export class Product {
     return this.#letters.eventCount;
   }
 
-  /** How the automaton may go on from `state`, over a state with this valuation and a step with these events. */
+  /**
+   * Returns the transitions from automaton state `state` for a graph state with this valuation and a step with these
+   * events.
+   */
   moves(state: number, valuation: number, events: number): readonly Transition[] {
     const letter = this.#letters.letterOf(valuation, events);
     const at = letter * this.width + state;
@@ -83,7 +89,7 @@ export class Product {
     return moves;
   }
 
-  /** Positions of pairs for which such a step from such a state is one that has to recur. */
+  /** Returns the indices of the pairs whose infinitely-often side holds for this valuation and these events. */
   again(valuation: number, events: number): readonly number[] {
     if (this.pairs.length === 0) return none;
     const letter = this.#letters.letterOf(valuation, events);
@@ -91,7 +97,7 @@ export class Product {
     return this.#again[letter] as readonly number[];
   }
 
-  /** Positions of pairs for which such a state is one where what should last does not. */
+  /** Returns the indices of the pairs whose eventually-always side is false for this valuation. */
   ended(valuation: number): readonly number[] {
     if (this.pairs.length === 0) return none;
     const letter = this.#letters.letterOf(valuation, 0);

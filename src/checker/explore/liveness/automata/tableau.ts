@@ -1,39 +1,43 @@
 /**
- * What is owed next, when one letter has been read: the tableau of Couvreur ("On-the-fly verification of linear temporal
- * logic", 1999), for letters that are known. Where a formula's arguments are about now, the letter leaves one way only.
+ * Computes the obligations that remain after reading one letter. This is the tableau of Couvreur ("On-the-fly
+ * verification of linear temporal logic", 1999), specialized to concrete letters. If a temporal operator has
+ * propositional operands, the letter determines a single branch.
  */
 import { conjunction, disjunction, isEternal, isOfNow, type Normal } from "../formulas/formula.ts";
 import type { Letters } from "./letters.ts";
 
-/** One way to meet what is owed. Sets of formulas are bits by number. */
+/**
+ * One branch of the tableau: a way to satisfy the current obligations. Sets of formulas are bitmasks over formula
+ * numbers.
+ */
 export interface Way {
   readonly next: bigint;
-  /** `until`s that are put off. */
+  /** The `until` formulas that this branch postpones. */
   readonly postponed: bigint;
 }
 
-/** More ways than that for one letter are too many. */
+/** The maximum number of branches for one letter. */
 const mostWays = 1_000;
-/** Up to so many, each is compared with each. */
+/** The maximum number of branches for which the quadratic subsumption check runs. */
 const mostCompared = 100;
 
 const done: readonly Way[] = [{ next: 0n, postponed: 0n }];
 
-/** Thrown where there are more ways than anybody could follow. */
+/** Thrown when an expansion exceeds `maxBranches`. */
 export class TooManyWays extends Error {}
 
 export class Tableau {
   readonly #letters: Letters;
   readonly #numbers = new Map<string, number>();
   readonly #formulas: Normal[] = [];
-  /** By number of the formula, then by letter. */
+  /** Cached expansions, by formula number and then by letter. */
   readonly #known: (readonly Way[] | undefined)[][] = [];
 
   constructor(letters: Letters) {
     this.#letters = letters;
   }
 
-  /** The set that owes a formula. */
+  /** Returns the obligation set for a formula. */
   owing(formula: Normal): bigint {
     if (formula.kind === "true") return 0n;
     if (formula.kind === "and" && !isOfNow(formula))
@@ -41,7 +45,7 @@ export class Tableau {
     return this.#bit(formula);
   }
 
-  /** All ways to meet a set of formulas. */
+  /** Returns all branches that satisfy a set of obligations on a letter. */
   ways(owed: bigint, letter: number): readonly Way[] {
     let ways = done;
     for (let left = owed, number = 0; left !== 0n && ways.length > 0; left >>= 1n, number++)
@@ -83,7 +87,7 @@ export class Tableau {
       case "release": {
         const { left, right } = formula;
         const self = this.#bit(formula);
-        // □◇: what is owed next says it again, so that the ◇ of now need not be remembered.
+        // □◇p: the next obligation implies ◇p again, so the current ◇p does not have to be carried along.
         if (left.kind === "false" && right.kind === "until" && right.left.kind === "true")
           return either([
             ...both(expand(right.right), [{ next: self, postponed: 0n }]),
@@ -98,8 +102,9 @@ export class Tableau {
   }
 
   /**
-   * Does not choose yet between formulas of which one can only be refuted and the others only be met, or are eternal: as long
-   * as the first is not refuted, nothing is put off; if it never is, it is true. New ones that can be refuted never join.
+   * Delays the choice in a disjunction of a safety formula with co-safety or eternal formulas. Nothing is postponed
+   * while the safety formula has not been refuted, and if it never is, it holds. No new safety formulas are added
+   * later. Returns undefined if the disjunction does not have this form.
    */
   #undecided(operands: readonly Normal[], letter: number): readonly Way[] | undefined {
     const isSimple = (operand: Normal) =>
@@ -142,8 +147,8 @@ function both(one: readonly Way[], other: readonly Way[]): readonly Way[] {
 }
 
 /**
- * Leaves out a way where another one owes nothing more and puts off nothing more: whoever follows it can follow the other
- * one instead, now and at every later letter, and is accepted as well.
+ * Removes subsumed branches. A branch is subsumed if another has a subset of its obligations and postpones a subset of
+ * its `until`s: any accepting run through it can use the other instead.
  */
 function either(ways: readonly Way[]): readonly Way[] {
   if (ways.length < 2) return ways;

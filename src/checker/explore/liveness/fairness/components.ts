@@ -1,7 +1,7 @@
 /**
- * Strongly connected components of a part of a product, found while walking through it: the algorithm of Pearce ("A
- * space-efficient algorithm for finding strongly connected components", 2016), which keeps one number for each node, with a
- * stack of its own, because graphs are far deeper than a call stack. It works in slices, so that its caller can pause.
+ * Finds the strongly connected components of part of a product, on the fly. It uses Pearce's algorithm ("A
+ * space-efficient algorithm for finding strongly connected components", 2016), which stores one number per node, with
+ * an explicit stack because graphs are far deeper than the call stack. It runs in slices so that the caller can pause.
  */
 
 import type { Product } from "../automata/product.ts";
@@ -9,40 +9,44 @@ import type { Bits } from "../graph/bits.ts";
 
 export interface Walk {
   readonly product: Product;
-  /** By state of the automaton: 1 where the walk goes. */
+  /** For each automaton state, 1 if the traversal includes it. */
   readonly region: Uint8Array;
-  /** Nodes that it may go to, beyond being in the region; all when absent. */
+  /** Further restricts the traversal to these nodes (default: all). */
   readonly allowed?: Bits;
-  /** Told of nodes that are reached but not in the region. */
+  /** Called for each node that is reached but is outside the region. */
   readonly leave?: (node: number) => void;
   /**
-   * Every component, those that others lead to first. A component of one node need not have a step to itself; its array is
-   * used again for the next one.
+   * Called for each component, in reverse topological order. A single-node component need not have a self-loop, and its
+   * array is reused for the next one.
    */
   readonly found: (members: Uint32Array) => void;
 }
 
 export class Components {
   readonly #walk: Walk;
-  /** The automaton's states where the walk goes, and by state of the automaton its position among them. */
+  /** The automaton states in the region, and the position of each automaton state in that list (−1 if absent). */
   readonly #inside: readonly number[];
   readonly #position: Int32Array;
-  /** By place, which is state × inside + position. 0: not seen; small: on the stack; large: in a component. */
+  /**
+   * Pearce's index, by slot (`state × inside.length + position`). 0 means unvisited, a small value means on the stack,
+   * and `#component` means finished.
+   */
   readonly #index: Uint32Array;
   readonly #targets: (readonly number[] | undefined)[] = [];
   #next = 1;
-  /** The index of all that is in a component: above what is on the stack. */
+  /** The index of every finished node. It is larger than any index on the stack. */
   readonly #component: number;
-  // Frames: place, which of its steps is next (0: the pause), which move of that step, whether it may be a root.
+  // The stack frames, as parallel arrays: the slot, the next step (0 is stuttering), the next transition for that step,
+  // and whether the node may still be a root.
   #places = new Uint32Array(1024);
   #cursors = new Uint32Array(1024);
   #moves = new Uint16Array(1024);
   #roots = new Uint8Array(1024);
   #depth = 0;
-  // Places whose component is not complete.
+  // Visited slots whose component is not yet complete.
   #open = new Uint32Array(1024);
   #openCount = 0;
-  /** Most components are single nodes: one array does for all of them. */
+  /** A reusable array for single-node components, which are the common case. */
   readonly #single = new Uint32Array(1);
 
   constructor(walk: Walk) {
@@ -53,7 +57,7 @@ export class Components {
     this.#component = this.#index.length + 1;
   }
 
-  /** Walks on from `node`, unless it was there. Whether `advance` has any walking to do. */
+  /** Starts a traversal at `node` unless it was already visited. Returns whether `advance` has work to do. */
   start(node: number): boolean {
     const place = this.#placeOf(node);
     if (this.#index[place] !== 0) return false;
@@ -67,7 +71,10 @@ export class Components {
     return false;
   }
 
-  /** Where nodes are states: whether a step leads to another one that was not seen. If not, it is a component by itself. */
+  /**
+   * For a one-state automaton: whether a step leads to another, unvisited state. If none does, the state is a component
+   * on its own.
+   */
   #leadsOn(state: number): boolean {
     const { offsets, steps, shift } = this.#walk.product.graph;
     const index = this.#index;
@@ -79,12 +86,12 @@ export class Components {
     return unseen !== 0;
   }
 
-  /** Forgets these nodes, so that they can be walked through again with other bounds. */
+  /** Marks nodes as unvisited, so that they can be traversed again under different restrictions. */
   forget(members: Uint32Array): void {
     for (const node of members) this.#index[this.#placeOf(node)] = 0;
   }
 
-  /** So many frames at most; whether everything that was started is finished. */
+  /** Processes at most `budget` frames. Returns whether the traversal has finished. */
   advance(budget: number): boolean {
     const { product, allowed, leave } = this.#walk;
     const { graph, width, eventsOf, eventCount } = product;
@@ -212,7 +219,7 @@ export class Components {
     this.#depth = at + 1;
   }
 
-  /** The component of `root`: it and what was left open since it was entered. */
+  /** Completes the component of `root`, which consists of it and the nodes left open since it was entered. */
   #close(root: number): void {
     const index = this.#index;
     const own = index[root] as number;

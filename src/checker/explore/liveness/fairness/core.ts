@@ -1,8 +1,8 @@
 /**
- * States on which some fair behaviour could stay for ever, whatever a formula says: where time runs out, most states are
- * passed once, and no case of a formula needs to be looked for there. Found in one walk, for all cases of all formulas;
- * a case that has nothing on these states, reached or not, has no behaviour. Fairness is taken loosely here, so that what
- * bounds hold up is not lost.
+ * The fair core: the states in which some fair behaviour can stay forever, regardless of any formula. In a model with
+ * bounded time, for example, most states are transient and need not be searched. One traversal computes the core for
+ * all cases of all formulas. A case with no accepting cycle in the core, reachable or not, has no behaviour. The core
+ * uses loose fairness (see `Strictness`), so that cycles excluded only by cut-off steps are kept.
  */
 
 import { type Product, productOf } from "../automata/product.ts";
@@ -14,13 +14,16 @@ import { stepsFrom } from "../graph/within.ts";
 import type { FairCondition } from "./fair.ts";
 import { findRegion, isEmptyWithin } from "./region.ts";
 
-/** Walking through so much of the graph twice costs less than it may save. */
+/**
+ * The core is used only if it is at most this fraction of the graph. Otherwise traversing it twice may cost more than
+ * it saves.
+ */
 const mostOfAll = 1 / 4;
 
 export class FairCore {
   readonly #graph: StateGraph;
   readonly #conditions: readonly FairCondition[];
-  /** "large": not worth being looked at. */
+  /** "large" if the core is too large to be useful. */
   #states: Bits | "large" | undefined;
 
   constructor(graph: StateGraph, conditions: readonly FairCondition[]) {
@@ -28,19 +31,19 @@ export class FairCore {
     this.#conditions = conditions;
   }
 
-  /** Undefined where they are not worth being looked at, or the caller wanted it to stop. */
+  /** Returns the states of the core, or undefined if it is too large or the search was stopped. */
   async states(stop: Pause): Promise<Bits | undefined> {
     this.#states ??= await this.#find(stop);
     return this.#states === "large" ? undefined : this.#states;
   }
 
-  /** The graph with the steps from these states only. */
+  /** Returns `graph` restricted to the steps that start in the core. */
   async stepsOf(graph: StateGraph, stop: Pause): Promise<StateGraph | undefined> {
     const states = await this.states(stop);
     return states && stepsFrom(states, graph);
   }
 
-  /** Whether it shows that a product has no fair, accepted behaviour. Undefined when the caller wanted it to stop. */
+  /** Returns whether the core proves that the product has no fair accepting behaviour, or undefined if stopped. */
   async excludes(product: Product, stop: Pause): Promise<boolean | undefined> {
     const states = await this.states(stop);
     return states !== undefined && isEmptyWithin(states, product, this.#conditions, stop);

@@ -1,9 +1,11 @@
 /**
- * Whether behaviours can stay in a component for ever, fairly, and be accepted. Fairness and acceptance are met by steps
- * inside of the component, not by its nodes; a condition of weak fairness also by a node in which nothing of it is enabled.
- * Where strong fairness fails, nodes in which the condition is enabled are taken out, and what remains is looked at again
- * (Emerson and Lei, 1987). What is enabled is a matter of all steps of a state: also of those that a bound cut.
- * Among orbits, all this is asked of threads of conditions.
+ * Decides whether a behaviour can stay in a strongly connected component forever while being fair and accepted.
+ *
+ * Acceptance sets and fairness conditions are satisfied by steps inside the component. A weak fairness condition is
+ * also satisfied by a node in which it is disabled. If a strong fairness condition fails, the nodes that enable it are
+ * removed and the remainder is examined again (Emerson and Lei, 1987). Enabledness takes all steps of a state into
+ * account, including those that a bound cut off. With symmetry reduction, the same rules apply to threads of conditions
+ * (see `threads.ts`).
  */
 
 import type { Transition } from "../automata/automaton.ts";
@@ -11,29 +13,31 @@ import type { Product } from "../automata/product.ts";
 import type { Bits } from "../graph/bits.ts";
 import { Threads } from "./threads.ts";
 
-/** A condition of fairness: steps whose label names its position. */
+/** A fairness condition. Its steps are those whose label lists its index. */
 export interface FairCondition {
   readonly name: string;
   readonly strength: "weak" | "strong";
 }
 
-/** What becomes of a component: with `left`, only what remains without some nodes may be accepted. */
+/**
+ * The result for a component. "smaller" means that only the nodes in `left` may still contain an accepted component.
+ */
 export type Acceptance =
   | { readonly kind: "accepted" | "rejected" }
   | { readonly kind: "smaller"; readonly left: Uint32Array };
 
 export interface Judgement {
   readonly strictly: Acceptance;
-  /** The same if steps that bounds cut were not enabled; absent where that makes no difference. */
+  /** The result if cut-off steps do not count as enabled. Absent if it is the same. */
   readonly loosely?: Acceptance;
-  /** Positions of conditions that fail and of which somewhere only steps are enabled that bounds cut. */
+  /** The indices of the failing conditions that, in some node, are enabled only by cut-off steps. */
   readonly heldUp: readonly number[];
 }
 
 const rejected: Acceptance = { kind: "rejected" };
 const plainlyRejected: Judgement = { strictly: rejected, heldUp: [] };
 
-/** Conditions by position, a bit for each. */
+/** A bitset of condition indices. */
 type ConditionSet = Int32Array;
 
 function add(set: ConditionSet, at: number): void {
@@ -48,7 +52,7 @@ function meet(one: ConditionSet, other: ConditionSet): boolean {
   return false;
 }
 
-/** Adds a word of conditions; among orbits, their threads. */
+/** Adds one word of a condition bitset to `set`. With symmetry reduction, adds the conditions' threads instead. */
 function addAll(set: ConditionSet, word: number, bits: number, threadOf: Uint32Array | undefined): void {
   if (!threadOf) set[word] = (set[word] as number) | bits;
   else
@@ -56,33 +60,33 @@ function addAll(set: ConditionSet, word: number, bits: number, threadOf: Uint32A
       add(set, threadOf[32 * word + 31 - Math.clz32(rest & -rest)] as number);
 }
 
-/** What is known of conditions under one reading of "enabled". */
+/** Working sets for one definition of "enabled" (strict or loose). */
 interface Enabledness {
-  /** Enabled in the state that was looked at last. */
+  /** The conditions enabled in the state last passed to `loadState`. */
   readonly here: ConditionSet;
-  /** Of the component: enabled in some node, disabled in some node, and not met. */
+  /** Over the whole component: the conditions enabled in some node, disabled in some node, and unsatisfied. */
   readonly on: ConditionSet;
   readonly off: ConditionSet;
   readonly failing: ConditionSet;
 }
 
-/** There may be millions of small components: nothing is allocated for one that is rejected. */
+/** There may be millions of small components, so rejecting one allocates nothing. */
 export class Judge {
   readonly #product: Product;
   readonly #conditions: readonly FairCondition[];
-  /** Conditions from this position on are the product's pairs: strong fairness is what they say. */
+  /** Conditions from this index on stand for the product's Streett pairs, which are equivalent to strong fairness. */
   readonly #pairsFrom: number;
   readonly #all: ConditionSet;
   readonly #weak: ConditionSet;
-  /** For one label behind the other: what its steps are of. */
+  /** The condition bitset of each label, concatenated. */
   readonly #ofLabels: Int32Array;
-  /** With steps that bounds cut, and without. */
+  /** Strict enabledness counts cut-off steps; loose enabledness does not. */
   readonly #strictly: Enabledness;
   readonly #loosely: Enabledness;
   readonly #taken: ConditionSet;
-  /** In some node, only steps of it are enabled that were cut. */
+  /** The conditions that, in some node, are enabled only by cut-off steps. */
   readonly #cut: ConditionSet;
-  /** By set of the automaton: 1 if a move inside of the component is in it. */
+  /** For each acceptance set, 1 if it contains a transition inside the component. */
   readonly #sets: Uint8Array;
 
   constructor(product: Product, conditions: readonly FairCondition[]) {
@@ -105,7 +109,7 @@ export class Judge {
       for (const at of fair) add(this.#ofLabels, 32 * words * label + at);
   }
 
-  /** `inside` has exactly the members. */
+  /** Evaluates a component. `inside` must contain exactly `members`. */
   judge(members: Uint32Array, inside: Bits): Judgement {
     const { product } = this;
     const threads = product.graph.orbits && new Threads(product, members, inside, this.#conditions.length);
@@ -120,7 +124,8 @@ export class Judge {
     if (moves === 0 || this.#sets.includes(0)) return plainlyRejected;
     const strictly = this.#standing(members, threads, this.#strictly);
     const { failing } = this.#strictly;
-    // Fewer are enabled without what was cut, so fewer fail; a failing one of strong fairness may take fewer nodes out.
+    // Ignoring cut-off steps enables fewer conditions, so fewer fail, and a failing strong condition may remove fewer
+    // nodes.
     if (!meet(failing, this.#cut)) return strictly === rejected ? plainlyRejected : { strictly, heldUp: [] };
     const heldUp = [...this.#conditions.keys()].filter((at) => has(failing, at) && has(this.#cut, at));
     return { strictly, loosely: this.#standing(members, threads, this.#loosely), heldUp };
@@ -135,7 +140,7 @@ export class Judge {
     }
   }
 
-  /** What the moves of a node meet that stay inside; how many there are. */
+  /** Records what the node's edges inside the component satisfy, and returns the number of such edges. */
   #noteMoves(node: number, inside: Bits, threadOf: Uint32Array | undefined): number {
     const { product } = this;
     const { graph, width, eventsOf } = product;
@@ -190,7 +195,7 @@ export class Judge {
       failing[word] = (on[word] as number) & ~(this.#taken[word] as number) & ~excused;
     }
     if (!meet(failing, this.#all)) return { kind: "accepted" };
-    // What is enabled everywhere, as a failing one of weak fairness is, leaves no node.
+    // A failing condition that is enabled in every node, as a failing weak condition always is, would remove all nodes.
     for (let word = 0; word < failing.length; word++)
       if (((failing[word] as number) & ~(off[word] as number)) !== 0) return rejected;
     const left = members.filter((node) => {
@@ -202,7 +207,7 @@ export class Judge {
     return left.length === 0 ? rejected : { kind: "smaller", left };
   }
 
-  /** Finds out what is enabled in a state, for `isEnabled`. */
+  /** Computes the conditions enabled in a state, for `isEnabled`. */
   look(state: number): void {
     const { graph } = this.product;
     const words = this.#all.length;
@@ -225,13 +230,16 @@ export class Judge {
     }
   }
 
-  /** Conditions that are pairs of the product, and are met by such a step from such a state, also if it changes nothing. */
+  /**
+   * Returns the conditions for the Streett pairs that this valuation and these events satisfy. Stuttering steps count
+   * too.
+   */
   again(valuation: number, events: number): readonly number[] {
     const found = this.#product.again(valuation, events);
     return found.length === 0 ? found : found.map((pair) => this.#pairsFrom + pair);
   }
 
-  /** Whether a step of the condition that changes something is enabled in the state that was looked at last. */
+  /** Whether the condition has an enabled non-stuttering step in the state last passed to `loadState`. */
   isEnabled(condition: number): boolean {
     return has(this.#strictly.here, condition);
   }

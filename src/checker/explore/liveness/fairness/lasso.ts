@@ -1,7 +1,7 @@
 /**
- * A behaviour as a lasso: a shortest way into the region in which a fair, accepted behaviour can stay, then a loop there
- * that does everything which has to happen again and again, from the nearest to the nearest. Pauses cost nothing and are
- * left out of the result, except where the behaviour stops: then there is no step in the loop.
+ * Extracts a lasso from a product. The prefix is a shortest path into the accepting region. The loop greedily visits
+ * the nearest outstanding acceptance set or fairness condition until all are satisfied. Stuttering steps have no cost
+ * and are omitted, so a behaviour that ends by stuttering forever has an empty loop.
  */
 
 import type { Product } from "../automata/product.ts";
@@ -14,13 +14,13 @@ export interface Lasso {
   readonly initial: number;
   readonly prefix: readonly GraphStep[];
   /**
-   * From the prefix' last state back to it; without a step, nothing happens there any more. Among orbits it may
-   * end in another state of the orbit; it is fair and accepted each time round.
+   * Leads from the last state of the prefix back to it. Empty if the behaviour stutters there forever. With symmetry
+   * reduction it may end in another state of the same orbit; every iteration is still fair and accepting.
    */
   readonly loop: readonly GraphStep[];
 }
 
-/** How a node was reached: from which node, by which step of its state (−1: a pause). */
+/** How a node was reached: its predecessor and the graph step (−1 for stuttering). */
 interface Arrival {
   readonly from: number;
   readonly step: number;
@@ -47,7 +47,7 @@ export function lassoIn(product: Product, region: Region, judge: Judge): Lasso {
       return region.good.has(edge.to) ? "found" : "new";
     })?.to;
   }
-  if (entry === undefined) throw new Error("a region that is not empty is reached");
+  if (entry === undefined) throw new Error("a non-empty region must be reachable");
   const prefix = pathTo(entry, arrivals);
   const group = region.groups.find((members) => members.includes(entry)) ?? Uint32Array.of(entry);
   const inside = new Bits((graph.size + 1) * width);
@@ -62,8 +62,9 @@ export function lassoIn(product: Product, region: Region, judge: Judge): Lasso {
 const nodesOf = ({ graph, width }: Product): number => (graph.size + 1) * width;
 
 /**
- * Breadth-first over edges; a pause is no step, so it does not count. Returns the edge that was found. A node may carry a condition
- * of fairness along, whatever that comes to be called: it is then node + all nodes × (condition + 1).
+ * Breadth-first search over edges, in which stuttering has zero cost. Returns the edge for which `visit` says "found".
+ * A node can track one fairness condition through renamings; it is then encoded as
+ * `node + nodeCount × (condition + 1)`.
  */
 function explore(
   product: Product,
@@ -122,11 +123,11 @@ class Loop {
   readonly #start: number;
   readonly #edges: Edge[] = [];
   #owedSets = new Set<number>();
-  /** Conditions by what they are called at the start: those that are owed, that were taken, and that were enabled. */
+  /** The conditions that are outstanding, taken and enabled, by their indices at the start of the loop. */
   #owed = new Set<number>();
   readonly #taken = new Set<number>();
   readonly #enabled = new Set<number>();
-  /** By such a name: what the condition is called where the loop has come to. */
+  /** Maps a condition's index at the start of the loop to its index at the current node. */
   #here: readonly number[] = [];
 
   constructor(product: Product, judge: Judge, inside: Bits, start: number) {
@@ -158,7 +159,7 @@ class Loop {
     }
   }
 
-  /** Goes to the nearest edge or node that does something which is owed. */
+  /** Extends the loop to the nearest edge or node that satisfies an outstanding obligation. */
   #nearest(from: number): number {
     const owed = [...this.#owed].map((at) => this.#here[at] as number);
     if (!this.#product.graph.orbits) return this.#append([from], (edge) => this.#owes(edge, owed, owed));
@@ -169,7 +170,7 @@ class Loop {
     );
   }
 
-  /** Without what is carried. */
+  /** Strips the tracked condition from both ends of an edge. */
   #plain(edge: Edge): Edge {
     const nodes = nodesOf(this.#product);
     return { ...edge, from: edge.from % nodes, to: edge.to % nodes };
@@ -185,14 +186,17 @@ class Loop {
       arrivals.set(edge.to, edge);
       return "new";
     });
-    if (!goal) throw new Error("everything that is owed happens somewhere in the component");
+    if (!goal) throw new Error("every obligation must be satisfiable within the component");
     const path: Edge[] = [];
     for (let edge: Edge | undefined = goal; edge; edge = arrivals.get(edge.from)) path.push(this.#plain(edge));
     for (const edge of path.reverse()) this.#settle(edge);
     return goal.to % nodes;
   }
 
-  /** `before`, `after`: conditions that are owed, as they are called at the two ends of the edge. */
+  /**
+   * Whether an edge satisfies an outstanding obligation. `before` and `after` are the outstanding conditions, by their
+   * indices at the edge's source and target.
+   */
   #owes(edge: Edge, before: readonly number[], after: readonly number[]): boolean {
     if (edge.sets.some((set) => this.#owedSets.has(set))) return true;
     if (this.#fairOf(edge).some((at) => before.includes(at))) return true;
@@ -224,7 +228,10 @@ class Loop {
     }
   }
 
-  /** Conditions that a step which changes something is of, and pairs that any step meets. */
+  /**
+   * Returns the conditions that an edge satisfies: the fairness conditions of a non-stuttering step, and the Streett
+   * pairs of any step.
+   */
   #fairOf({ from, step }: Edge): readonly number[] {
     const { graph, width, eventsOf } = this.#product;
     const state = Math.floor(from / width);

@@ -1,6 +1,7 @@
 /**
- * All nodes of a product on which a fair, accepted behaviour can stay for ever. The automaton's components are gone through
- * in their order: where a run can't stay, nodes are only reached; where it can, the components of the product are judged.
+ * Finds the accepting region of a product: all nodes on which a fair, accepted behaviour can stay forever. The
+ * automaton's components are processed in topological order. A non-accepting component needs only reachability; in an
+ * accepting one, the product's components are checked for fairness.
  */
 
 import type { Product } from "../automata/product.ts";
@@ -11,19 +12,19 @@ import { type Acceptance, type FairCondition, Judge } from "./fair.ts";
 
 export interface Region {
   readonly good: Bits;
-  /** Components of several nodes; a good node that is in none of them is one by itself. */
+  /** The accepted components with more than one node. Any other node in `good` is a component on its own. */
   readonly groups: readonly Uint32Array[];
   readonly isEmpty: boolean;
-  /** Conditions of fairness without which there would be more: their steps were cut by bounds. */
+  /** The fairness conditions that excluded a component only because a bound cut off their steps. */
   readonly heldUp: readonly number[];
 }
 
 const slice = 1 << 18;
 
-/** How strictly fairness is taken: "loosely" if steps that bounds cut do not count as enabled. */
+/** Whether steps that a bound cut off count as enabled ("strictly") or not ("loosely"). */
 export type Strictness = "strictly" | "loosely";
 
-/** Undefined when the caller wanted it to stop. */
+/** Computes the region. Returns undefined if stopped. */
 export async function findRegion(
   product: Product,
   conditions: readonly FairCondition[],
@@ -35,8 +36,8 @@ export async function findRegion(
 }
 
 /**
- * Whether no behaviour could stay on these states, reached or not, for ever and be accepted, even if fairness is taken
- * loosely. Undefined when the caller wanted it to stop.
+ * Returns true if no accepted, loosely fair behaviour can stay within `states` forever, whether or not they are
+ * reachable. Returns undefined if stopped.
  */
 export async function isEmptyWithin(
   states: Bits,
@@ -62,15 +63,15 @@ class Finder {
   readonly #inside: Bits;
   readonly #groups: Uint32Array[] = [];
   readonly #heldUp = new Set<number>();
-  /** By label: 1 if steps with it count for a condition of fairness. */
+  /** For each label, 1 if its steps belong to some fairness condition. */
   readonly #isFair: Uint8Array;
   readonly #resting: (boolean | undefined)[] = [];
   readonly #leaving: (readonly WayOut[] | undefined)[] = [];
   #isEmpty = true;
-  /** What is left of components from which nodes were taken out. */
+  /** The remainders of components from which nodes were removed, still to be examined. */
   readonly #waiting: { readonly members: Uint32Array; readonly heldUp: readonly number[] | undefined }[] = [];
   readonly #isLoose: boolean;
-  /** What fails strictly, while it is looked for what there would be loosely. */
+  /** While a remainder is examined under loose fairness, the conditions that failed under strict fairness. */
   #heldUpHere: readonly number[] | undefined;
 
   constructor(product: Product, conditions: readonly FairCondition[], stop: Pause, strictness: Strictness) {
@@ -98,7 +99,7 @@ class Finder {
     const { graph, width, automaton } = this.#product;
     if (automaton.initial < 0) return true;
     for (const state of graph.initial) this.#entered.add(state * width + automaton.initial);
-    // Where a run is free from the start, it comes to every state.
+    // If the automaton accepts everything from the start, every graph state is reached.
     if (automaton.initial === automaton.free)
       for (let state = 1; state <= graph.size; state++) this.#entered.add(state * width + automaton.initial);
     for (const { states, accepts } of automaton.components) {
@@ -110,7 +111,7 @@ class Finder {
     return true;
   }
 
-  /** Judges everything on these states where a run can stay, as if it were reached. */
+  /** Examines all nodes over these states whose automaton component is accepting, as if they were reachable. */
   async runWithin(within: Bits): Promise<boolean> {
     const { graph, width, automaton } = this.#product;
     for (const { states, accepts } of automaton.components) {
@@ -126,19 +127,20 @@ class Finder {
     return true;
   }
 
-  /** Enters everything that can be reached, first inside of a part of the automaton, then from there. */
+  /** Marks everything reachable within one automaton component, and the nodes by which it is left. */
   async #reach(region: Uint8Array, states: readonly number[]): Promise<boolean> {
     const { graph, width, automaton } = this.#product;
     const [only] = states;
     if (states.length === 1 && only === automaton.initial && automaton.waits) {
-      // A run can wait here: every state is reached.
+      // The automaton can wait in its initial state, so every graph state is reached.
       for (let state = 1; state <= graph.size; state++) {
         if (state % slice === 0 && (await this.#stop())) return false;
         this.#leave(state, only);
       }
       return true;
     }
-    // One sweep in the order of the numbers, which most steps follow; what is entered behind it is caught up with at once.
+    // Sweep once in node order, which most steps follow. Nodes that are reached behind the sweep are processed
+    // immediately.
     const behind: number[] = [];
     let swept = -1;
     for (let count = 1; ; count++) {
@@ -150,7 +152,7 @@ class Finder {
     }
   }
 
-  /** Enters what the moves of a node lead to; in the same state of the automaton that is not needed. */
+  /** Marks the successors of a node. Those with the same automaton state may be skipped. */
   #leave(state: number, own: number): void {
     const { product } = this;
     const { graph, eventCount, width } = product;
@@ -158,7 +160,7 @@ class Finder {
       const end = graph.offsets[state + 1] as number;
       for (const { to, stays } of this.#waysOut(own, graph.valuation[state] as number)) {
         this.#entered.add(state * width + to);
-        // A run that pauses here first comes to the same nodes.
+        // A run that stutters here first reaches the same nodes.
         if (stays) continue;
         for (let step = graph.offsets[state] as number; step < end; step++) {
           const target = graph.target(step);
@@ -170,7 +172,9 @@ class Finder {
     this.#follow(state, own, 0, []);
   }
 
-  /** Where the automaton may go from a state of it, other than to itself, and whether it may stay there with the next step. */
+  /**
+   * Returns the other states that the automaton can move to, and for each whether it can stay there on the next step.
+   */
   #waysOut(own: number, valuation: number): readonly WayOut[] {
     const { product } = this;
     const at = valuation * product.width + own;
@@ -187,14 +191,14 @@ class Finder {
     return ways;
   }
 
-  /** Enters what the moves of a node lead to; what is new and less than `swept` is added to `behind`. */
+  /** Marks the successors of a node. New nodes below `swept` are added to `behind`. */
   #follow(state: number, own: number, swept: number, behind: number[]): void {
     const [product, entered] = [this.#product, this.#entered];
     const { graph, width, eventsOf, eventCount } = product;
     const valuation = graph.valuation[state] as number;
     const [first, end] = [graph.offsets[state] as number, graph.offsets[state + 1] as number];
     const uneventful = product.moves(own, valuation, 0);
-    // Behind its steps comes the pause.
+    // The last iteration is the stuttering step.
     for (let step = first; step <= end; step++) {
       const next = step === end ? state : graph.target(step);
       if (next === 0) continue;
@@ -211,19 +215,19 @@ class Finder {
     return this.#judgeAll({ region, leave: (node) => this.#entered.add(node) }, this.#entered);
   }
 
-  /** `starts`: those outside of the region do not count. */
+  /** Finds and evaluates all components reachable from `starts`. Start nodes outside the region are ignored. */
   async #judgeAll(where: Pick<Walk, "region" | "allowed" | "leave">, starts: Bits): Promise<boolean> {
     const { product } = this;
     const found = (members: Uint32Array) => this.#component(members);
     const first = new Components({ product, ...where, found });
-    // Most steps lead to higher numbers. From the end, walks are short, and read the graph as it lies in memory.
+    // Most steps lead to higher numbers, so starting from the end keeps traversals short and reads memory sequentially.
     for (let node = starts.before(), count = 1; node >= 0; node = starts.before(node), count++) {
       if (count % slice === 0 && (await this.#stop())) return false;
       if (where.region[node % product.width] === 0) continue;
       if (first.start(node) && !first.advance(slice) && !(await this.#walkOn(first))) return false;
     }
     if (this.#waiting.length === 0) return true;
-    // What is left after nodes were taken out falls into components again.
+    // After nodes have been removed from a component, decompose the remainder again.
     const allowed = new Bits((product.graph.size + 1) * product.width);
     const again = new Components({ product, region: where.region, allowed, found });
     for (let next = this.#waiting.pop(); next; next = this.#waiting.pop()) {
@@ -239,7 +243,7 @@ class Finder {
     return true;
   }
 
-  /** A walk that takes long: false when the caller wanted it to stop. */
+  /** Finishes a long traversal, pausing between slices. Returns false if stopped. */
   async #walkOn(components: Components): Promise<boolean> {
     do if (await this.#stop()) return false;
     while (!components.advance(slice));
@@ -266,7 +270,7 @@ class Finder {
     else if (standing.kind === "accepted") this.#accept(members, heldUp);
   }
 
-  /** A behaviour can stay here for ever; or could, but for the conditions that are held up. */
+  /** Records a component in which a behaviour can stay forever, or could if not for the conditions in `heldUp`. */
   #accept(members: Uint32Array, heldUp: readonly number[] | undefined): void {
     if (heldUp) {
       for (const at of heldUp) this.#heldUp.add(at);
@@ -278,8 +282,8 @@ class Finder {
   }
 
   /**
-   * A quick look at a node by itself, which most components are. It can only pause, or step to itself: pausing is fair when
-   * nothing fair is enabled. "unknown" where that does not tell.
+   * The fast path for single-node components, which are the common case. The node can only stutter or take a self-loop,
+   * and stuttering is fair if no fair step is enabled. Returns "unknown" if the full check is needed.
    */
   #standing(node: number): "accepted" | "rejected" | "unknown" {
     const { graph, width, eventCount, pairs } = this.#product;
@@ -303,7 +307,7 @@ class Finder {
     return stepsToItself ? "unknown" : "rejected";
   }
 
-  /** Whether a step leads to another state of the same orbit. */
+  /** Whether a step leads to a different state of the same orbit. */
   #turns(state: number): boolean {
     const { graph } = this.#product;
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++)
@@ -311,7 +315,7 @@ class Finder {
     return false;
   }
 
-  /** Whether pausing for ever in such a node is accepted. */
+  /** Whether the automaton accepts stuttering forever in such a node. */
   #rests(own: number, valuation: number): boolean {
     const at = valuation * this.#product.width + own;
     let rests = this.#resting[at];

@@ -1,8 +1,11 @@
 /**
- * Conditions of fairness, followed through a component of a graph of orbits. Each step may rename members, so "n1 moves" in one
- * node is "n2 moves" in the next. All are called as in the first node, along a tree of steps from there. Any other step may bring a
- * condition to where the tree has brought another: a behaviour can then put either one in the other's place, as often as it likes,
- * and the two are one *thread*. What is so of a condition somewhere in the component can be had for each of its thread.
+ * Tracks fairness conditions through a component of a symmetry-reduced graph. Each step may rename members, so "n1
+ * moves" in one node is "n2 moves" in the next.
+ *
+ * A spanning tree from the first node gives every condition in every node a canonical name: its name in the first node.
+ * A non-tree step may map a condition to one with a different canonical name. A behaviour can then exchange the two as
+ * often as it likes, so they belong to one *thread*. If something holds for one condition somewhere in the component, a
+ * behaviour can make it hold for every condition of that thread.
  */
 import type { Product } from "../automata/product.ts";
 import type { Bits } from "../graph/bits.ts";
@@ -10,12 +13,15 @@ import type { Bits } from "../graph/bits.ts";
 export class Threads {
   readonly #nodes: Uint32Array;
   readonly #count: number;
-  /** By node and condition: what that is called in the first node. */
+  /** The canonical name of each condition, by node and condition. */
   readonly #names: Uint32Array;
-  /** Threads as disjoint sets. */
+  /** A union-find forest of the threads. */
   readonly #parents: Uint32Array;
 
-  /** `inside` has exactly the members; of `count` conditions, those that the graph does not know stay what they are. */
+  /**
+   * `inside` must contain exactly `members`. Of the `count` conditions, those that the graph does not have are never
+   * renamed.
+   */
   constructor(product: Product, members: Uint32Array, inside: Bits, count: number) {
     const { graph, width } = product;
     this.#nodes = members.toSorted();
@@ -50,7 +56,7 @@ export class Threads {
     for (let at = 0; at < names.length; at++) names[at] = this.#threadOf(names[at] as number);
   }
 
-  /** By condition in this node, its thread, which is known by one of its conditions. */
+  /** Returns the thread of each condition in a node. A thread is identified by one of its conditions. */
   at(node: number): Uint32Array {
     const start = this.#positionOf(node) * this.#count;
     return this.#names.subarray(start, start + this.#count);
