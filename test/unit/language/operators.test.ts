@@ -92,7 +92,7 @@ describe("the reference", () => {
 
   it("says how tightly every infix operator binds", () => {
     const infix = operators.filter(({ level }) => level !== undefined);
-    const [, order = ""] = /From loose to tight: (.*?)\.\s/s.exec(section) ?? [];
+    const [, order = ""] = /from lowest to highest: (.*?)\.\s/s.exec(section) ?? [];
     const levels = order.split(/\s·\s/).map(codeIn);
     const ofInfix = levels.filter((signs) => infix.some(({ ascii }) => signs.includes(ascii)));
     const levelIn = (sign: string) => 1 + ofInfix.findIndex((signs) => signs.includes(sign));
@@ -102,7 +102,7 @@ describe("the reference", () => {
   });
 
   it("says which words are reserved", () => {
-    const [, list = ""] = /Reserved are (`[^`]+`)/.exec(section) ?? [];
+    const [, list = ""] = /The reserved words are (`[^`]+`)/.exec(section) ?? [];
     const words = operators.map(({ ascii }) => ascii).filter((ascii) => /^[a-z]+$/.test(ascii));
     expect(words.filter((word) => !codeIn(list).includes(word))).toEqual([]);
   });
