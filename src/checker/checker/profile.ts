@@ -1,6 +1,6 @@
 /**
- * After the verdict, the states of its search are visited once more by a compiled model that is measured. A
- * pass of its own, so that nothing that measures is in the way of a search.
+ * Profiles a model. After the verdict, an instrumented build of the model visits the same states again. This is a
+ * separate pass so that instrumentation does not slow down the search.
  */
 
 import type { Verdict } from "../counterexample/index.ts";
@@ -12,7 +12,7 @@ import { memoryFor, type SearchRequest } from "./request.ts";
 import { Watch } from "./watch.ts";
 import type { World } from "./world.ts";
 
-/** How far the search went that is to be looked at again. */
+/** Returns limits that make the profiling pass stop where the search did. */
 function extentOf(verdict: Verdict, continues: boolean): { readonly maxDepth?: number; readonly maxStates?: number } {
   const { statistics, findings, limit } = verdict;
   if (limit === "time" || limit === "memory" || limit === "interrupted") return { maxStates: statistics.states };

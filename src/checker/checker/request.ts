@@ -1,58 +1,61 @@
-/** How a model is to be checked: what is looked for, with what, and when to stop. */
+/** The options of a model check: what to look for, which engine to use, and when to stop. */
 import type { Sort } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
 import type { World } from "./world.ts";
 
-/** Of one search, and of what is decided on the states that it finds. */
+/** Options for one search, and for the liveness check on the states that it finds. */
 export interface SearchRequest {
   /** Look for all violations, not only the first. */
   readonly continue: boolean;
   readonly maxStates?: number;
   readonly maxDepth?: number;
-  /** Seconds. */
+  /** The time limit, in seconds. */
   readonly maxTime?: number;
-  /** Whether a state without a step is looked for. */
+  /** Whether to check for deadlock. */
   readonly deadlock: boolean;
   readonly engine: "compiled" | "interpreter";
-  /** Threads that search; all cores when absent. */
+  /** The number of search threads. Defaults to the number of cores. */
   readonly workers?: number;
-  /** From how many states on they are worth starting. */
+  /** The number of states at which worker threads are started. */
   readonly spreadFrom?: number;
   /** Compare whole states, not their fingerprints. */
   readonly exact: boolean;
-  /** Of the fingerprints' keys, or of random walks. */
+  /** The seed for the fingerprint keys, or for random walks. */
   readonly seed?: number;
-  /** Bytes that the search may use; most of what is free when absent. */
+  /** The memory limit in bytes. Defaults to 70% of free memory. */
   readonly memory?: number;
-  /** Members that need not be told apart, and what is to be said about it. */
+  /** The symmetry reduction to apply, and how to report it. */
   readonly renaming?: SymmetryPlan;
 }
 
 export interface SymmetryPlan {
   readonly sorts: readonly Sort[];
   readonly use: SymmetryUse;
-  /** Where there are not more states than this, all of them are looked at. */
+  /** A model with at most this many states is searched without symmetry reduction. */
   readonly fewStates: number;
 }
 
 export const symmetries = ["off", "auto"] as const;
 
-/** Of a whole configuration, which says itself what is looked for. */
+/** Options for a whole configuration. The configuration itself determines which properties are checked. */
 export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming"> {
-  /** Whether states that differ only in the names of members are one; where it is sound and nothing is counted when absent. */
+  /**
+   * Whether to use symmetry reduction. By default it is used if it is sound and worthwhile, and the file expects no
+   * state or transition counts.
+   */
   readonly symmetry?: (typeof symmetries)[number];
   /** Take random walks instead of visiting every state. */
   readonly simulate: boolean;
   readonly walks?: number;
-  /** States of a walk, at most. */
+  /** The maximum number of states in a walk. */
   readonly depth?: number;
   readonly profile: boolean;
   readonly coverage: boolean;
-  /** Whether the verdict is held against what the file expects of the configuration. */
+  /** Whether to check the verdict against the configuration's `expect` clause. */
   readonly compares: boolean;
 }
 
-/** All states, up to the first violation, and nothing else. */
+/** An exhaustive search that stops at the first violation, with no extra tasks. */
 export const plainSearch: JobRequest = {
   engine: "compiled",
   continue: false,
@@ -63,11 +66,11 @@ export const plainSearch: JobRequest = {
   compares: false,
 };
 
-/** Part of the free memory that a search may use, and what it may where nobody knows what is free. */
+/** The fraction of free memory that a search may use, and the free memory assumed if the real amount is unknown. */
 const partOfFree = 0.7;
 const someMemory = 2 ** 30;
 
-/** Bytes that a search may use. */
+/** Returns the memory limit of a search, in bytes. */
 export function memoryFor(request: Pick<SearchRequest, "memory">, { computer }: World): number {
   return request.memory ?? Math.floor((computer?.freeMemory() ?? someMemory) * partOfFree);
 }

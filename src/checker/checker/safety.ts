@@ -1,6 +1,6 @@
 /**
- * What can be said of single states and steps: a search for a state or a step that is wrong, with the compiled engine or the
- * interpreter, over all states or one of each orbit. What came of it is a `Verdict`.
+ * Checks safety properties by searching for a state or step that violates one. The search uses the compiled engine or
+ * the interpreter, and visits either all states or one per orbit.
  */
 
 import type { Sort, StepClasses } from "../../language/ir/index.ts";
@@ -17,11 +17,11 @@ import type { World } from "./world.ts";
 
 interface Explored {
   readonly verdict: Verdict;
-  /** Where it was wanted and was written down while the states were visited. */
+  /** The state graph, if it was requested and could be recorded during the search. */
   readonly graph?: ImagedGraph;
 }
 
-/** Looks at everything that `request` allows; `classes`: the graph is wanted, too. */
+/** Runs the safety search within the limits of `request`. Pass `classes` to record the state graph too. */
 export async function checkSafety(
   machine: Machine,
   request: SearchRequest,
@@ -66,7 +66,7 @@ export async function checkSafety(
   }
 }
 
-/** Ended before there was a single state. */
+/** The verdict of a search that was stopped before it found any state. */
 function nothingYet({ model }: Machine, limit: Verdict["limit"], seconds: number): Verdict {
   return {
     findings: [],
@@ -85,7 +85,10 @@ interface Found {
   readonly graph?: ImagedGraph;
 }
 
-/** With symmetry, if that is asked for; where it is not asked for expressly, first without: it may turn out not to be needed. */
+/**
+ * Runs the search with the planned symmetry reduction. Unless the user explicitly asked for symmetry, it first tries a
+ * limited search without it, which is enough for small models.
+ */
 async function runReduced(
   machine: Machine,
   request: SearchRequest,

@@ -1,6 +1,6 @@
 /**
- * Which units and configurations of a file are meant, and the typed model of each: from a parsed file to jobs that can be
- * run. Everything that is wrong on the way is a diagnostic.
+ * Selects the models and configurations of a file that the user asked for, and lowers each to a job that can be run.
+ * Every error is returned as a diagnostic.
  */
 
 import { closest, type Diagnostic, mistakesOfSize, type Phase, type Span } from "../../base/source/index.ts";
@@ -24,27 +24,35 @@ export interface Job {
   readonly path: string;
   readonly configuration: Configuration;
   readonly model: Model;
-  /** `TwoPhase`, `TwoPhase (seven)`. */
+  /** The display name: `TwoPhase`, `TwoPhase (seven)`. */
   readonly name: string;
-  /** Which member of a family it is; empty outside of one. */
+  /** The parameter values that identify this member of a family. Empty if the job is not in a family. */
   readonly member: FamilyMember;
-  /** The properties that are looked at, `deadlock` among them; all when absent. */
+  /** The properties to check, which may include `deadlock`. If absent, all are checked. */
   readonly wanted?: readonly string[];
   /** Whether `wanted` is the user's choice (`--only`), to which the file's expectation does not apply. */
   readonly isNarrowedByUser: boolean;
-  /** The same job with all properties. Present where `wanted` has only the violations that the file expects. */
+  /**
+   * Returns the same job with all properties. Present only if `wanted` was narrowed to the violations that the file
+   * expects.
+   */
   readonly withAllProperties?: () => Job | undefined;
-  /** With the values that stand in the file, and no others. */
+  /** Whether the job uses the file's own values, with no overrides. */
   readonly isAsWritten: boolean;
-  /** Scenarios are run with the model's first or `default` configuration as it stands in the file. */
+  /**
+   * Whether to run the scenarios. They run only with the model's first or `default` configuration, without overrides.
+   */
   readonly withRuns: boolean;
-  /** What linking had to say about the model although nothing is wrong. */
+  /** Warnings from linking and lowering the model. */
   readonly warnings: readonly Diagnostic[];
-  /** Scenarios that are not run because something else is set than in the file. */
+  /** The number of scenarios skipped because settings were overridden. */
   readonly runsLeftOut: number;
 }
 
-/** `check NAME for p in S`. A member is typed when it has its turn: there may be thousands. */
+/**
+ * A family of configurations, declared with `check NAME for p in S`. Members are lowered on demand, because there may
+ * be thousands.
+ */
 export interface Family extends Pick<Job, "path" | "configuration" | "name"> {
   readonly members: readonly FamilyMember[];
   jobOf(member: FamilyMember): Phase<Job>;
@@ -52,7 +60,7 @@ export interface Family extends Pick<Job, "path" | "configuration" | "name"> {
 
 export const isJob = (check: Job | Family): check is Job => "model" in check;
 
-/** Whether this job is about a property: `deadlock`, or one of the model's. */
+/** Whether the job checks `property`, which is `deadlock` or the name of a property. */
 export const looksFor = (property: string, { wanted }: Job): boolean =>
   wanted === undefined || wanted.includes(property);
 
@@ -62,18 +70,21 @@ export interface Lack {
 }
 
 interface Selection {
-  /** In the order of the file. */
+  /** In file order. */
   readonly checks: readonly (Job | Family)[];
-  /** Those that are no families. */
+  /** The checks that are not families. */
   readonly jobs: readonly Job[];
-  /** What is asked for and a model has not: that model is left out, as long as another one has it. */
+  /**
+   * Models that lack a requested configuration, property or parameter. They are skipped, provided that another model
+   * has it.
+   */
   readonly lacking: readonly Lack[];
   readonly theories: readonly {
     readonly path: string;
     readonly name: string;
     readonly warnings: readonly Diagnostic[];
   }[];
-  /** Configurations called `deep` that `--all` leaves to those who ask for them by name. */
+  /** The number of configurations named `deep`, which `--all` skips and which must be requested by name. */
   readonly deep: number;
 }
 
@@ -81,25 +92,25 @@ interface Choice {
   readonly config?: string;
   readonly all: boolean;
   readonly only: readonly string[];
-  /** Also the properties that the configuration's `checks` leave out. */
+  /** Also check the properties that the configuration's `checks` clause omits. */
   readonly every?: boolean;
-  /** The only one of them that will be evaluated. */
+  /** The only property that will be evaluated. */
   readonly judged?: string;
-  /** All violations are looked for, not only those that are expected. */
+  /** Look for all violations, not only the expected ones. */
   readonly continue?: boolean;
-  /** Whether the caller can go through a family; otherwise naming one is a mistake. */
+  /** Whether the caller supports families. If not, selecting one is an error. */
   readonly families?: boolean;
-  /** Given beside the file; they win over those of the configuration. */
+  /** Settings given outside the file. They override those of the configuration. */
   readonly settings: readonly Setting[];
-  /** Whether a model that lacks what is named may be left out; otherwise that is a mistake. */
+  /** Whether to skip a model that lacks a requested name. If not, that is an error. */
   readonly skips?: boolean;
-  /** Only this model of the file. */
+  /** Select only the model with this name. */
   readonly model?: string;
-  /** It is for the interpreter alone, whose sets may have any size. */
+  /** Allow sets of any size. Only the interpreter supports them. */
   readonly largeSets?: boolean;
 }
 
-/** What `choice` means in the file at `path`. */
+/** Resolves `choice` against the file at `path`. */
 export function selectJobs(path: string, library: Library, choice: Choice): Phase<Selection> {
   const program = link(path, library);
   if (!program.value || program.diagnostics.length > 0) return { diagnostics: program.diagnostics };
@@ -124,7 +135,7 @@ export function selectJobs(path: string, library: Library, choice: Choice): Phas
       else diagnostics.push(mistake);
     }
   }
-  // A model that has syntax errors, or uses a file that has, is not missing: the library reports those.
+  // Do not report a model as missing if it, or a file that it uses, has syntax errors. The library reports those.
   const { units, unread } = program.value;
   const isThere =
     unread.has(choice.model ?? "") || units.some(({ kind, name }) => kind === "model" && name.text === choice.model);
@@ -134,20 +145,22 @@ export function selectJobs(path: string, library: Library, choice: Choice): Phas
   return { value: { checks, jobs: checks.filter(isJob), lacking, theories, deep }, diagnostics };
 }
 
-/** Minutes of work, by convention: what only a bug that hides deep would need. */
+/**
+ * By convention, a configuration named `deep` takes minutes, and is needed only to find bugs that require long traces.
+ */
 const isDeep = ({ name }: Configuration): boolean => name === "deep";
 
-/** About what was asked for, and one model only. */
+/** Whether a diagnostic says only that this one model lacks something that was requested. */
 function isLack({ rule, span }: Diagnostic, { settings }: Choice): boolean {
   if (rule === "unknown-configuration" || rule === "unknown-property") return true;
   return rule === "unknown-parameter" && isIn(settings, span);
 }
 
-/** Whether a place is in one of these settings, and not in the file. */
+/** Whether a span is in one of these settings rather than in the file. */
 const isIn = (settings: readonly Setting[], span: Span | undefined): boolean =>
   settings.some((setting) => setting.span.source === span?.source);
 
-/** The settings that were given win over those of the configuration. */
+/** Merges settings. Those in `given` override those of the configuration. */
 function override(configured: readonly Setting[], given: readonly Setting[]): readonly Setting[] {
   const last = new Map(given.map((setting) => [settingName(setting), setting]));
   return [...configured.filter((setting) => !last.has(settingName(setting))), ...last.values()];
@@ -183,7 +196,7 @@ function selectModel(path: string, program: Program, unit: Unit, choice: Choice)
   return { value: phases.flatMap(({ value }) => value ?? []), diagnostics };
 }
 
-/** The same mistake shows in every configuration; it is told once. */
+/** Removes duplicate diagnostics. The same error usually appears in every configuration. */
 export function onceEach(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const told = new Map<string, Diagnostic>();
   for (const item of diagnostics) if (!told.has(placeOf(item))) told.set(placeOf(item), item);
@@ -194,7 +207,7 @@ function chosenOf(known: readonly Configuration[], unit: Unit, { config, all }: 
   if (config !== undefined) return known.filter(({ name }) => name === config);
   if (!all) return [standardOf(known)];
   const shallow = known.filter((item) => !isDeep(item));
-  // Beside families, a `default` that nobody wrote is needed for scenarios only.
+  // Next to families, an implicit `default` configuration is needed only to run scenarios.
   const written = shallow.filter(({ outcomes }) => outcomes.length > 0);
   return written.length === 0 || unit.declarations.some(({ kind }) => kind === "run") ? shallow : written;
 }
@@ -208,7 +221,7 @@ interface Meant {
   readonly choice: Choice;
 }
 
-/** A single job, where all its parameters are given. */
+/** Selects a family, or a single job if all of its parameters are given. */
 function selectFamily(meant: Meant): Phase<Job | Family> {
   const { path, program, unit, configuration, choice } = meant;
   const { value: members = [], diagnostics } = membersOfFamily(program, unit, configuration, choice.settings);
@@ -220,13 +233,13 @@ function selectFamily(meant: Meant): Phase<Job | Family> {
   };
   const tried: Phase<Job> = first ? jobOf(first) : { diagnostics };
   if (!first || !tried.value) {
-    // What is wrong with the model's own values too is not the family's fault.
+    // If the model also fails with its own values, report that error rather than the member's.
     const plain = selectJob(meant);
     return plain.value ? tried : plain;
   }
   const { name } = tried.value;
   if (choice.families) return { value: { path, configuration, name, members, jobOf }, diagnostics: [] };
-  const message = `${name} is a family, and a single configuration is needed here`;
+  const message = `${name} is a family, but a single configuration is needed here`;
   return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
 }
 
@@ -262,7 +275,10 @@ function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
   return { value: job, diagnostics: [] };
 }
 
-/** A check that expects a violation looks for that alone: another one would end the search before it. */
+/**
+ * Returns the properties to check. A configuration that expects a violation checks only that property, because another
+ * violation could stop the search first.
+ */
 function wantedOf(configuration: Configuration, choice: Choice): Job["wanted"] {
   const { checks, family } = configuration;
   if (choice.only.length > 0) return choice.only;
@@ -270,13 +286,13 @@ function wantedOf(configuration: Configuration, choice: Choice): Job["wanted"] {
   if (choice.continue) return checks;
   const expected = violationsOf(configuration);
   if (choice.all || family) return expected ?? checks;
-  // Other values may be a repair, and then everything is of interest.
+  // Overridden values may fix the expected violation, so all properties matter again.
   return choice.settings.length > 0 ? checks : (checks ?? expected);
 }
 
 /**
- * The mistakes worth telling: where a size is wrong, not its consequences; and when the file is fine with its own values,
- * the given setting that broke it.
+ * Selects the errors to report. If a size is invalid, its follow-on errors are dropped. If the file is valid with its
+ * own values, the error is reported at the setting that broke it.
  */
 function blame(
   diagnostics: readonly Diagnostic[],
@@ -292,7 +308,7 @@ function blame(
     {
       ...first,
       span: setting.span,
-      related: [{ span: first.span, message: "this is what it breaks" }, ...(first.related ?? [])],
+      related: [{ span: first.span, message: "the setting causes an error here" }, ...(first.related ?? [])],
     },
   ];
 }
@@ -300,7 +316,7 @@ function blame(
 const placeOf = ({ rule, message, span }: Diagnostic): string =>
   `${rule} ${span?.start} ${span?.source.path} ${message}`;
 
-/** `name` as it is declared, or an axiom's name without its theory. */
+/** Whether `wanted` contains `name`, either in full or, for an axiom, without its theory. */
 const named = (name: string, wanted: readonly string[]) =>
   wanted.includes(name) || wanted.includes(name.slice(name.lastIndexOf(".") + 1));
 
@@ -312,13 +328,13 @@ function unknownProperty(name: string, model: Model): readonly Diagnostic[] {
     {
       rule: "unknown-property",
       message: `${model.name} has no property \`${name}\``,
-      expected: names.length === 0 ? "nothing: the model has none" : names.join(", "),
+      expected: names.length === 0 ? "nothing, because the model has no properties" : names.join(", "),
       hint: near ? `did you mean \`${near}\`?` : undefined,
     },
   ];
 }
 
-/** The model with the wanted properties only. */
+/** Returns the model with only the wanted properties. */
 function restrict(model: Model, wanted: readonly string[] | undefined): Model {
   if (!wanted) return model;
   return {

@@ -1,6 +1,6 @@
 /**
- * Random walks through a model, on all cores. A violation is made shorter, and then looked for among all shorter behaviours,
- * as far as that is affordable: so it is known whether it is a shortest one.
+ * Runs random walks through a model on all cores. If a walk finds a violation, its trace is minimized, and a limited
+ * exhaustive search then looks for a shorter one. That also shows whether the trace is a shortest one.
  */
 
 import { type Finding, minimise, type Traced, type Verdict } from "../counterexample/index.ts";
@@ -19,24 +19,24 @@ interface SimulationRequest extends SearchRequest {
   readonly depth?: number;
 }
 
-/** What was done, beside the verdict. */
+/** The statistics of a simulation, reported along with its verdict. */
 export interface Simulation extends WalkStatistics {
   readonly seed: number;
-  /** States of a walk, at most. */
+  /** The maximum number of states in a walk. */
   readonly depth: number;
-  /** What became of the violation, if there was one. */
+  /** How the violation was found, if there is one. */
   readonly found?: {
-    /** From 1. */
+    /** The 1-based number of the walk. */
     readonly walk: number;
-    /** Steps of the walk that found it. */
+    /** The number of steps in that walk. */
     readonly steps: number;
-    /** Whether no behaviour with fewer steps ends like this, as far as anybody has looked. */
+    /** Whether the search confirmed that no shorter trace has this violation. */
     readonly shortest: boolean;
   };
 }
 
 const defaults = { walks: 10_000, depth: 100, seed: 1 };
-/** States that may be visited to find a shorter way. */
+/** The maximum number of states to visit when searching for a shorter trace. */
 const mostSearched = 2_000_000;
 
 export async function simulateModel(
@@ -121,7 +121,9 @@ async function takeWalks(machine: Machine, request: SimulationRequest & typeof d
   }
 }
 
-/** The same violation with fewer steps, and whether there is none with fewer still. */
+/**
+ * Returns the same violation with as few steps as can be found, and whether that trace is known to be a shortest one.
+ */
 async function shorten(
   finding: Traced,
   machine: Machine,
@@ -134,13 +136,13 @@ async function shorten(
   const search = {
     ...request,
     continue: false,
-    // A step that fails leads to no state: the states in front of it are what is to be fewer.
+    // A failing step has no target state, so a trace to an error has one more step than its states account for.
     maxDepth: finding.kind === "error" ? states : states - 1,
     maxStates: mostSearched,
     exact: false,
   };
   const { showProgress } = world;
-  const shown = showProgress && ((phase: string) => showProgress(`shorter ways, ${phase}`));
+  const shown = showProgress && ((phase: string) => showProgress(`looking for a shorter trace, ${phase}`));
   const { verdict } = await checkSafety(machine, search, { ...world, showProgress: shown });
   const other = verdict.findings.find((item) => isSame(item, finding));
   if (other && isTraced(other) && other.trace.steps.length < minimal.trace.steps.length)

@@ -1,17 +1,17 @@
-/** What is said where time, memory or somebody's patience ended before there was any verdict. */
+/** The diagnostics for a run that hit a time or memory limit, or was interrupted, before reaching any verdict. */
 
 import { type Diagnostic, isLackOfMemory } from "../../base/source/index.ts";
 import { Ended } from "../explore/index.ts";
 
 const texts = {
-  time: "the limit on time was reached before there was a verdict",
-  memory: "the system has no more memory to give: there is no verdict",
-  interrupted: "interrupted before there was a verdict",
+  time: "the time limit was reached before a verdict",
+  memory: "the system ran out of memory before a verdict was reached",
+  interrupted: "interrupted before a verdict was reached",
 } as const;
 
 type Limit = keyof typeof texts;
 
-/** Undefined for an error of ours. */
+/** Returns the limit that an exception stands for, or undefined if it is an internal error. */
 export function limitOf(error: unknown): Limit | undefined {
   if (error instanceof Ended) return error.limit;
   return isLackOfMemory(error) ? "memory" : undefined;

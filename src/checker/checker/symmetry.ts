@@ -1,7 +1,7 @@
 /**
- * Whether a configuration is searched with symmetry: what is asked for, and what is in the way. Where nothing is said,
- * it is used wherever it is sound and there is something to be gained: not where the file says how many states there are,
- * which are all of them, and not where there are few, which people like to count.
+ * Decides whether to search a configuration with symmetry reduction. By default it is used whenever it is sound and
+ * worthwhile. It is not used if the file expects state counts, which refer to the full state space, or if the model is
+ * so small that users may want to count its states.
  */
 import { type Asymmetry, Followed, type Sort, symmetryOf } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
@@ -10,18 +10,26 @@ import type { JobRequest, SymmetryPlan } from "./request.ts";
 import type { Job } from "./selection.ts";
 
 const fewStates = 20_000;
-/** With fewer, a graph of orbits takes longer than that of all states, which is written while they are visited. */
+/**
+ * With fewer renamings than this, building a graph of orbits takes longer than recording the full graph during the
+ * search.
+ */
 const fewRenamings = 12;
 
 export const allWereFew: SymmetryUse = {
   types: [],
-  refused: [{ reason: "there are few states, and all were looked at" }],
+  refused: [{ reason: "the model is small, so all states were explored" }],
   exact: true,
 };
 
 export const whereOrderShows: SymmetryUse = {
   types: [],
-  refused: [{ reason: "a quantifier has no value for some member, and whether that is noticed depends on the order" }],
+  refused: [
+    {
+      reason:
+        "a quantifier's body is undefined for some member, and whether that is detected depends on the order of members",
+    },
+  ],
   exact: true,
 };
 
@@ -32,30 +40,34 @@ export function planSymmetry({ model, configuration, isAsWritten }: Job, request
   const { sorts, refused } = symmetryOf(model);
   const mustPay = request.symmetry === undefined && sorts.length > 0 && needsGraph(model);
   if (mustPay && renamingsAmong(new Followed(model, sorts, false).sorts) < fewRenamings) {
-    const reason = "with so few renamings, behaviours are decided sooner on all states";
+    const reason = "there are so few renamings that temporal properties are faster to check on all states";
     return { sorts: [], use: useOf([], [...refused, { reason }]), fewStates: 0 };
   }
   return { sorts, use: useOf(sorts, refused), fewStates: request.symmetry === undefined ? fewStates : 0 };
 }
 
-/** `use`, and of which types only single states and steps were looked at up to renaming: of all but `sorts`. */
+/**
+ * Adds to `use` the types that were reduced in the safety search but not in the liveness check, which are those not in
+ * `sorts`.
+ */
 export function inBehaviours(use: SymmetryUse, sorts: readonly Sort[]): SymmetryUse {
   const named = use.types.filter((type) => !sorts.some(({ name }) => name === type));
-  const reason = "in behaviours, where all its members have to be followed";
+  const reason = "only for temporal properties, which must track each of its members";
   return { ...use, refused: [...use.refused, ...named.map((type) => ({ type, reason }))] };
 }
 
-/** How many there are of those members that are not followed. */
+/** The number of permutations of the members that are not tracked individually. */
 export const renamingsAmong = (sorts: readonly Sort[]): number =>
   sorts.flatMap(({ members, followed }) => [...members.slice(followed).keys()]).reduce((all, at) => all * (at + 1), 1);
 
-/** What keeps a search from using any symmetry, in words. */
+/** Returns the reason why the search cannot use symmetry at all, if there is one. */
 function obstacleOf(request: JobRequest, counts: boolean): string | undefined {
-  if (request.symmetry === "off") return "it is switched off";
-  if (request.simulate) return "random walks look at single states";
-  if (request.engine === "interpreter") return "the interpreter looks at all states";
-  if (request.profile || request.coverage) return "all states are measured";
-  if (counts && (request.compares || request.symmetry === undefined)) return "the file says how many states there are";
+  if (request.symmetry === "off") return "it is turned off";
+  if (request.simulate) return "random walks visit individual states";
+  if (request.engine === "interpreter") return "the interpreter explores all states";
+  if (request.profile || request.coverage) return "profiling and coverage measure all states";
+  if (counts && (request.compares || request.symmetry === undefined))
+    return "the file expects a number of states or transitions";
   return undefined;
 }
 

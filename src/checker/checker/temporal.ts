@@ -1,6 +1,7 @@
 /**
- * One property of behaviours on the graph of all states and steps: what becomes of it, with the behaviour that shows it. Each
- * behaviour that is found is judged once more by the machine alone. What a bound hides is left open, never guessed.
+ * Decides a temporal property on the state graph, and returns a counterexample or witness. The interpreter
+ * independently validates every behaviour that is found. If the answer depends on steps that a bound cut, the property
+ * is left undecided.
  */
 
 import { assert, InternalError, type Span } from "../../base/source/index.ts";
@@ -44,32 +45,32 @@ import { atomsOf } from "./graph.ts";
 interface Decided {
   readonly verdict: PropertyResult;
   readonly finding?: Extract<Finding, { readonly kind: "liveness" | "impossible" }>;
-  /** Why it is left open: a bound cut what would decide it, or its formula is too large. */
+  /** Why the property is undecided: a bound cut steps that it depends on, or its formula is too large. */
   readonly open?: "bounds" | "formula";
 }
 
-/** What shows that a property is violated, or that something is possible. */
+/** A lasso or finite prefix that violates a property, or that witnesses a `possible` one. */
 type Shown =
   | Extract<Awaited<ReturnType<typeof findBehaviour>>, { readonly kind: "violated" }>
   | { readonly kind: "begun"; readonly beginning: Beginning };
 
-/** In a larger graph, nobody asks whether what an implication is about is so of any behaviour. */
+/** In a graph with more steps than this, the vacuity check of temporal antecedents is skipped. */
 const mostStepsOfPremise = 5_000_000;
 
-/** States that the machine looks at to find out for itself what can be reached. */
+/** The maximum number of states that the interpreter explores to validate a reachability result. */
 const mostStatesOfCheck = 500;
 
 export class TemporalJudge {
   readonly reach: Reach;
-  /** Also of the graph that this one was made from: it has the same states and steps. */
+  /** Also valid for the graph that `reach.graph` was derived from, which has the same states and steps. */
   readonly core: FairCore;
   readonly #machine: Machine;
   readonly #numbering: Numbering;
   readonly #pause: Pause;
-  /** Whether a step leads out of the graph. */
+  /** Whether any step leads out of the graph, because a bound cut it. */
   readonly #isCut: boolean;
   readonly #shared: NonNullable<Parameters<typeof findBehaviour>[5]>;
-  /** The predicate of being inside the constraints. */
+  /** The index of the predicate that is true in states that satisfy the constraints. */
   readonly #inside: number | undefined;
 
   constructor(
@@ -87,7 +88,8 @@ export class TemporalJudge {
     this.#numbering = numbering;
     this.#pause = pause;
     this.#isCut = isCut;
-    // What can be reached is known for each state: which members it is alike for is not.
+    // Reachability of goals is computed per state, without regard to which members are interchangeable, so exchanges
+    // cannot be used with it.
     const alike = goals.length === 0 ? exchanges(machine.model) : [];
     this.core = new FairCore(this.reach.graph, fairness);
     const owed = fairRefinements(machine.model).flatMap(conditionsOf);
@@ -95,7 +97,7 @@ export class TemporalJudge {
     this.#shared = { exchanges: alike, core: this.core, formulas, sideBySide };
   }
 
-  /** They are going to be decided, in this order. */
+  /** Announces the properties that will be decided, in order, so that work on them can start early. */
   foresee(properties: readonly TemporalProperty[]): void {
     const questions = properties
       .filter(({ kind }) => kind !== "invariant")
@@ -109,7 +111,7 @@ export class TemporalJudge {
     return this.#decideForAll(property);
   }
 
-  /** The first state in which time stands still for ever. */
+  /** Finds the first state in which time can never advance again. */
   timelock(): Finding | undefined {
     const { timelock } = this.#machine.model.behaviours;
     const state = timelock && firstForEver(this.reach.graph, timelock.blocked, timelock.except);
@@ -117,7 +119,7 @@ export class TemporalJudge {
     const trace = this.#wayTo(state);
     const last = lastState(trace);
     if (timelockIn(this.#machine, last, mostStatesOfCheck) === undefined)
-      throw new InternalError("time was found to stand still, but the machine goes on");
+      throw new InternalError("the graph has a timelock, but the interpreter can advance time");
     return { kind: "error", failure: standstill(this.#machine, last), trace };
   }
 
@@ -154,15 +156,15 @@ export class TemporalJudge {
     return { verdict: { name, verdict: "violated" }, finding: { kind: "impossible", property } };
   }
 
-  /** Of all states: the first one that it is false of is enough, whatever comes after. */
+  /** Decides an invariant. The first state in which it is false is a counterexample, whatever follows. */
   #decideInvariant(property: TemporalProperty): Decided {
     const { name, formula } = property;
     const { graph } = this.reach;
     const badWith = (doubt: boolean) => {
       const whole = this.reach.formula(formula, doubt);
-      assert(whole.kind === "always", "an invariant is about all states");
+      assert(whole.kind === "always", "an invariant must have the form `always P`");
       const bad = { kind: "not", operand: whole.operand } as const;
-      // Just outside the constraints, only what is certain counts.
+      // In states just outside the constraints, count only definite violations.
       const isAsked = doubt || this.#inside === undefined;
       return stateWhere(
         graph,
@@ -181,7 +183,7 @@ export class TemporalJudge {
     return { verdict: { name, verdict: "holds", ...more } };
   }
 
-  /** What stands left of implications of the property and is never true. */
+  /** Returns the antecedents of the property's implications that are never true. */
   async #emptyOf({ antecedents }: TemporalProperty): Promise<readonly Span[]> {
     const empty: Span[] = [];
     for (const { formulas, span } of antecedents) {
@@ -192,12 +194,18 @@ export class TemporalJudge {
     return empty;
   }
 
-  /** Undefined for what is about more than a state and the step from it. Where nobody knows, it is. */
+  /**
+   * Whether the formula is true in some state or step; an unknown value counts as true. Undefined if the formula spans
+   * more than one step.
+   */
   #isEverTrue(formula: TemporalProperty["formula"]): boolean | undefined {
     return isEverTrue(this.reach.graph, this.reach.formula(formula, true));
   }
 
-  /** Whether some fair behaviour is so at some time; as far as anybody looks. */
+  /**
+   * Whether the formula is true at some point of some fair behaviour. Assumes so if the graph is too large or has cut
+   * steps.
+   */
   async #isSometimesSo(operand: TemporalProperty["formula"]): Promise<boolean> {
     const { graph } = this.reach;
     if (graph.steps.length > mostStepsOfPremise || this.#isCut) return true;
@@ -219,13 +227,16 @@ export class TemporalJudge {
     return this.#isCut && this.#machine.model.behaviours.goals.length > 0;
   }
 
-  /** What nobody knows about states just outside the constraints is not asked there: they are left out. */
+  /** The graph without the states just outside the constraints, whose successors are unknown. */
   get #insideOnly(): StateGraph {
     const { graph } = this.reach;
     return this.#inside === undefined ? graph : insideOf(graph, this.#inside);
   }
 
-  /** A lasso, or where steps are cut a beginning of which nothing that follows matters any more. */
+  /**
+   * Searches for a lasso. If there is none and steps were cut, searches for a finite prefix that decides the formula
+   * whatever follows.
+   */
   async #find(
     { formula }: Pick<TemporalProperty, "formula">,
     negated: boolean,
@@ -242,7 +253,10 @@ export class TemporalJudge {
     return beginning === "none" ? found : { kind: "begun", beginning };
   }
 
-  /** Undefined where the machine can't tell by itself that a beginning is enough. */
+  /**
+   * Builds and validates the trace. Undefined if the interpreter cannot confirm that a finite prefix decides the
+   * property.
+   */
   #traceOf(shown: Shown, property: TemporalProperty): Trace | undefined {
     if (shown.kind === "violated") {
       const trace = traceOfLasso(shown.lasso, this.#machine, this.#numbering);
@@ -260,10 +274,12 @@ export class TemporalJudge {
   #require(trace: Trace, property: TemporalProperty): void {
     const problem = problemWith(trace, property, this.#machine, this.#reaching);
     if (problem !== undefined)
-      throw new InternalError(`a behaviour was found that decides ${property.name}, but ${problem}`);
+      throw new InternalError(`a behaviour was reported to decide ${property.name}, but ${problem}`);
   }
 
-  /** What the graph says can be reached, and not otherwise than the machine where it finds out. */
+  /**
+   * Answers reachability queries from the graph, and cross-checks each answer with a limited search by the interpreter.
+   */
   get #reaching(): Reaching {
     const bySearch = reachingBySearch(this.#machine, mostStatesOfCheck);
     return (goal: number, state: State) => {
@@ -273,7 +289,7 @@ export class TemporalJudge {
       const said = this.reach.canReach(number, goal);
       const found = bySearch(goal, state);
       if (found !== undefined && found !== said)
-        throw new InternalError("the graph and the interpreter disagree about what can be reached");
+        throw new InternalError("the graph and the interpreter disagree about reachability");
       return said;
     };
   }
@@ -281,7 +297,7 @@ export class TemporalJudge {
 
 export const unknown = ({ name }: TemporalProperty): PropertyResult => ({ name, verdict: "unknown" });
 
-/** The way to the last state of the graph. */
+/** Returns the trace to the last state of the graph. */
 export function pathToLast(graph: StateGraph, machine: Machine, numbering: Numbering): Trace {
   const { model, initial, steps } = traceOfLasso({ ...shortestPath(graph, graph.size), loop: [] }, machine, numbering);
   return { model, initial, steps };
@@ -303,7 +319,7 @@ function shortestPath(
         continue searching;
       }
     }
-    throw new InternalError("every state is reached from one before it");
+    throw new InternalError("every state must have a predecessor with a lower number");
   }
   return { initial: at, prefix };
 }

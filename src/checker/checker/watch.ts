@@ -1,24 +1,27 @@
 /**
- * What every phase is given that may take long: it shows how far the phase is, hears who interrupts, and knows when time is up.
- * Work that can pause asks it (`pause`, `progress`); work that never does is ended from outside (`endable`).
+ * Supervises a long-running phase: it shows progress, listens for interrupts and enforces the time limit. Cooperative
+ * work polls it with `pause` or `progress`. Work that never yields runs in `cancellable`, which stops it from outside.
  */
 import { type Endable, Ended, type Pause, type Progress } from "../explore/index.ts";
 import type { ProgressDisplay, ProgressFigures, World } from "./world.ts";
 
-/** Work that pauses now and then ends by itself when time is up, and keeps what it has found: that is waited for. */
+/**
+ * Extra time before work is cancelled from outside. Cooperative work stops itself at the time limit and keeps its
+ * results, so it is worth waiting for.
+ */
 const graceMilliseconds = 500;
 
 export class Watch {
   limit: "time" | "interrupted" | undefined;
   readonly #world: World;
-  /** Seconds. */
+  /** The time limit, in seconds. */
   readonly #maxTime: number | undefined;
   readonly #started: number;
   readonly #forget: () => void;
   #display: ProgressDisplay | undefined;
   #progress: ProgressFigures | string = "";
 
-  /** `seconds`: how long it has taken already. */
+  /** `seconds` is the time already spent, which counts towards the limit. */
   constructor(world: World, { maxTime }: { readonly maxTime?: number }, seconds = 0) {
     this.#world = world;
     this.#maxTime = maxTime;
@@ -32,23 +35,26 @@ export class Watch {
     return (this.#world.now() - this.#started) / 1000;
   }
 
-  /** From here on, something else is being done: `behaviours`. */
+  /** Starts a new phase in the progress display, such as `behaviours`. */
   enter(phase: string): void {
     this.#display?.clear();
     this.#display = this.#world.showProgress?.(phase);
   }
 
-  /** What `pause` shows until there is something else. */
+  /** Shows progress. `pause` repeats it until it is replaced. */
   show(progress: ProgressFigures | string): void {
     this.#progress = progress;
     this.#display?.show(progress);
   }
 
-  /** The world for one of many parts, `3 of 81`: its phases show in this line, whose clock runs on. */
+  /**
+   * Returns the environment for one of many parts, such as `3 of 81`. The part's progress appears in this supervisor's
+   * line, whose clock keeps running.
+   */
   part(place: string): World {
     const show = (progress: ProgressFigures | string) =>
       this.show(typeof progress === "string" ? place : `${place}, ${progress.states.toLocaleString("en")} states`);
-    // Work that is ended from outside is the only one to hear of the interrupt.
+    // An interrupt during cancellable work is seen only by that call, so record it here.
     const endable: World["endable"] = (work, milliseconds) => {
       const done = this.#world.endable(work, milliseconds);
       if ("ended" in done && done.ended === "interrupted") this.limit = done.ended;
@@ -57,7 +63,7 @@ export class Watch {
     return { ...this.#world, endable, showProgress: () => ({ show, clear() {} }) };
   }
 
-  /** Whether to stop. */
+  /** Yields to the event loop, and resolves to whether the work should stop. */
   readonly pause: Pause = async () => {
     this.show(this.#progress);
     await this.#world.breathe();
@@ -65,7 +71,7 @@ export class Watch {
     return this.limit !== undefined;
   };
 
-  /** For searches, which look at the time themselves. */
+  /** Like `pause`, for searches that enforce the time limit themselves. */
   readonly progress: Progress = async (figures) => {
     this.show(figures);
     await this.#world.breathe();
@@ -81,7 +87,7 @@ export class Watch {
     throw new Ended(done.ended);
   };
 
-  /** Takes away what is shown, before something else is written. */
+  /** Erases the progress display, before other output is written. */
   clear(): void {
     this.#display?.clear();
   }

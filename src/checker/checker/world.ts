@@ -1,45 +1,45 @@
 /**
- * What the checker sees of the world: a clock, somebody who may want it to stop, somebody who looks how far it is, and a
- * computer to work with. It knows no terminal, no files and no process: the command line makes a world of those.
+ * The checker's interface to its host: a clock, interrupts, a progress display and computing resources. The checker has
+ * no direct access to the terminal, files or the process; the command line builds an environment from those.
  */
 import type { Figures, StartWorker, WalkFigures } from "../explore/index.ts";
 
 export interface World {
-  /** Milliseconds; only differences mean something. */
+  /** The current time in milliseconds. Only differences are meaningful. */
   now(): number;
-  /** Calls `handler` when somebody interrupts, until the returned function is called. */
+  /** Calls `handler` on each interrupt, until the returned function is called. */
   onInterrupt(handler: () => void): () => void;
-  /** Lets pending events happen: signals, writes. */
+  /** Yields to the event loop, so that pending signals and writes are handled. */
   breathe(): Promise<void>;
-  /** Carries out work that never does: ended from outside after so many milliseconds, or when somebody interrupts. */
+  /** Runs work that never yields, and stops it after `milliseconds` or on an interrupt. */
   endable<T>(work: () => T, milliseconds?: number): Done<T>;
-  /** Where a phase, such as `searching`, shows how far it is. Absent where nobody looks. */
+  /** Creates the progress display for a phase, such as `searching`. Absent if progress is not shown. */
   showProgress?(phase: string): ProgressDisplay;
-  /** Absent where there is nothing but this thread. */
+  /** Absent if only the current thread is available. */
   readonly computer?: Computer;
 }
 
-/** What became of work: its value, or what ended it. */
+/** The result of cancellable work: its value, or the reason why it was stopped. */
 export type Done<T> = { readonly value: T } | { readonly ended: "time" | "interrupted" };
 
 export interface ProgressDisplay {
-  /** Figures, or what else there is to say. */
+  /** Shows statistics or a status text. */
   show(progress: ProgressFigures | string): void;
-  /** Takes away what is shown, before something else is written. */
+  /** Erases the display, before other output is written. */
   clear(): void;
 }
 
-/** Of a search, or of random walks. */
+/** The progress of a search or of random walks. */
 export type ProgressFigures = Pick<Figures, "states" | "transitions" | "depth" | "queue"> | WalkFigures;
 
-/** What there is to work with. */
+/** The computing resources available to a search. */
 interface Computer {
   readonly cores: number;
-  /** Bytes of memory that nobody uses. */
+  /** Free memory, in bytes. */
   freeMemory(): number;
-  /** Of this process so far, all threads together. A browser says neither this nor the next. */
+  /** The CPU time used by all threads of this process. Undefined in a browser. */
   cpuSeconds(): number | undefined;
-  /** The most memory that this process has had, in bytes. */
+  /** The peak memory of this process, in bytes. Undefined in a browser. */
   peakMemory(): number | undefined;
   sleep(milliseconds: number): Promise<void>;
   readonly startWorker: StartWorker;

@@ -1,6 +1,7 @@
 /**
- * Fairness of a model that is refined, looked at by the interpreter alone: which of its conditions are enabled in an abstract
- * state, which of them a step takes, and whether a lasso of the concrete model is fair there and unfair to the abstract one.
+ * Evaluates the fairness of a refinement's abstract model with the interpreter: which conditions are enabled in an
+ * abstract state, which ones a step takes, and whether a lasso is fair in the concrete model but unfair in the abstract
+ * one.
  */
 
 import { assert } from "../../base/source/index.ts";
@@ -13,13 +14,13 @@ import { type Snapshot, snapshot } from "./story.ts";
 import { actionText } from "./text/label.ts";
 import { shower } from "./text/show.ts";
 
-/** The abstract model's conditions. */
+/** Returns the fairness conditions of the abstract model. */
 export function conditionsOf({ abstraction }: Property): readonly Fairness[] {
-  assert(abstraction, "a refinement is of something");
+  assert(abstraction, "a refinement must have an abstract model");
   return abstraction.model.behaviours.fairness;
 }
 
-/** What can happen in an abstract state and changes something, with the key of where it leads. */
+/** The non-stuttering steps from an abstract state, each with the key of its target. */
 class Possible {
   readonly #machine: Machine;
   readonly #steps: readonly (Step & { readonly key: string })[];
@@ -45,7 +46,10 @@ class Possible {
   }
 }
 
-/** The abstract states of a concrete machine as numbers, and what the abstract machine can do in them. */
+/**
+ * Numbers the abstract images of concrete states, and computes the fairness conditions that are enabled in them or
+ * taken between them.
+ */
 export class AbstractMachine {
   readonly #conditions: readonly Fairness[];
   readonly #image;
@@ -57,7 +61,7 @@ export class AbstractMachine {
     this.#image = machine.image(refinement);
   }
 
-  /** The number of what the mapping makes of a state; undefined when that has no value. */
+  /** Returns the number of a state's image, or undefined if the mapping fails in that state. */
   numberOf(state: State): number | undefined {
     const image = this.#image.of(state);
     if ("failure" in image) return undefined;
@@ -83,13 +87,16 @@ export class AbstractMachine {
 
   #possible(image: number): Possible {
     const entry = this.#images[image];
-    assert(entry, "a number of an image");
+    assert(entry, "the image number must be known");
     entry.possible ??= new Possible(this.#image.machine, entry.state);
     return entry.possible;
   }
 }
 
-/** A refinement as a property of behaviours: what is decided of it is not said by a formula. */
+/**
+ * Represents a refinement as a temporal property. The formula is a placeholder, because abstract fairness is decided
+ * separately.
+ */
 export const asTemporal = ({ name, cites, span }: Property): TemporalProperty => ({
   name,
   kind: "refinement",
@@ -99,7 +106,10 @@ export const asTemporal = ({ name, cites, span }: Property): TemporalProperty =>
   span,
 });
 
-/** A sentence when the lasso does not show that a fair behaviour is unfair to the abstract model; undefined when it does. */
+/**
+ * Checks that the lasso is fair in the concrete model and violates `condition` in the abstract one. Returns an error
+ * message if not.
+ */
 export function problemWithFairness(
   trace: Trace,
   refinement: Property,
@@ -121,26 +131,26 @@ export function problemWithFairness(
   for (const [at, place] of places.entries()) {
     const before = seen(place);
     const after = seen(places[at + 1] ?? stateAt(trace, start));
-    if (!before || !after) return "the mapping has no value on it";
+    if (!before || !after) return "the mapping fails in a state of the loop";
     const possible = new Possible(image.machine, before);
     const isEnabled = possible.enabled(condition).length > 0;
-    if (!isEnabled && condition.strength === "weak") return `${condition.name} is not always enabled on it`;
+    if (!isEnabled && condition.strength === "weak") return `${condition.name} is not always enabled in the loop`;
     somewhere ||= isEnabled;
-    if (possible.takes(condition, image.machine.key(after))) return `${condition.name} is taken on it`;
+    if (possible.takes(condition, image.machine.key(after))) return `${condition.name} is taken in the loop`;
   }
-  return somewhere ? undefined : `${condition.name} is nowhere enabled on it`;
+  return somewhere ? undefined : `${condition.name} is never enabled in the loop`;
 }
 
-/** What the abstract model owes on a lasso. */
+/** Describes a fairness condition of the abstract model that a lasso violates. */
 export interface OwedAccount {
   readonly model: string;
-  /** `weak fairness of r1`. */
+  /** The name of the condition, such as `r1`. */
   readonly condition: string;
   readonly strength: Fairness["strength"];
   readonly span: Fairness["span"];
-  /** The abstract state where the loop begins. */
+  /** The abstract state at the start of the loop. */
   readonly here: Snapshot | undefined;
-  /** Actions that could be taken somewhere on the loop. */
+  /** The actions of the condition that are enabled somewhere in the loop. */
   readonly enabled: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Everything there is to say about one finding, as data: the story of its trace, why the property fails, what blocks each
- * action of a deadlock, the expression of a model error with its values. Reports only lay it out.
+ * Explains a finding as plain data: its formatted trace, why the property fails, what blocks each action in a deadlock,
+ * and the failing expression of a model error with its values. Reports only lay this data out.
  */
 
 import { type Span, spanText, unreachable } from "../../base/source/index.ts";
@@ -21,9 +21,9 @@ import { type Unexplained, unexplainedIn, withoutMonitor } from "./unexplained.t
 import type { Finding } from "./verdict.ts";
 
 export interface Account {
-  /** `invariant Agreement violated`. */
+  /** For example, `invariant Agreement violated`. */
   readonly title: string;
-  /** It shows what was wanted. */
+  /** True for a witness of a `possible` property, rather than a counterexample. */
   readonly isGood?: boolean;
   /** The property or statement at fault. */
   readonly span?: Span;
@@ -34,30 +34,30 @@ export interface Account {
   readonly reason?: Reason;
   /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
   readonly timedReasons?: readonly TimedReason[];
-  /** Why a history that the property is about is not linearizable. */
+  /** Why the history that the property refers to is not linearizable. */
   readonly unexplained?: Unexplained;
-  /** How the step looks to the model that is refined. */
+  /** The last step as the abstract model of a refinement sees it. */
   readonly image?: ImageAccount;
-  /** What the model that is refined would have to do. */
+  /** The fairness condition of the abstract model that the trace violates. */
   readonly owed?: OwedAccount;
-  /** How it goes on for ever. */
+  /** The loop of an infinite behaviour. */
   readonly lasso?: LassoAccount;
-  /** It decides the property, however it goes on. */
+  /** Whether the trace is a finite prefix that decides the property for every continuation. */
   readonly isBeginning?: boolean;
   readonly blocked: readonly BlockedAction[];
   readonly failure?: { readonly message: string; readonly span: Span; readonly values: readonly string[] };
   readonly fullNetwork?: FullNetwork;
-  /** What somebody who sees this for the first time may want to know. */
+  /** A hint for users who are new to this kind of violation. */
   readonly advice?: string;
-  /** The formula that no state satisfies, or no behaviour, or not this state. */
+  /** The text of the formula that is not satisfied: by any state, by any behaviour, or by the last state. */
   readonly unreached?: string;
 }
 
 interface LassoAccount {
-  /** Steps before the loop, and in it; none when nothing happens any more. */
+  /** The number of steps before the loop, and in it. A loop of length 0 means that the last state stutters forever. */
   readonly prefix: number;
   readonly length: number;
-  /** What changes on the loop: each variable with the values that it goes through. */
+  /** Each variable that changes in the loop, with the values that it takes. */
   readonly changing: readonly string[];
   readonly fairness: readonly FairnessOnLoop[];
 }
@@ -94,7 +94,10 @@ export function account(finding: Finding, machine: Machine): Account {
       };
     case "liveness":
       return {
-        ...about(finding.property, finding.property.kind === "possible" ? "is so in this behaviour" : "violated"),
+        ...about(
+          finding.property,
+          finding.property.kind === "possible" ? "is satisfied by this behaviour" : "violated",
+        ),
         ...(finding.property.kind === "possible" ? { isGood: true } : {}),
         ...told(finding.trace, machine),
         unexplained: unexplainedIn(finding.property, finding.trace, machine),
@@ -111,7 +114,7 @@ export function account(finding: Finding, machine: Machine): Account {
       };
     case "impossible":
       return {
-        ...about(finding.property, "is so in no fair behaviour"),
+        ...about(finding.property, "is not satisfied by any fair behaviour"),
         unreached: formulaText(finding.property),
         blocked: [],
       };
@@ -142,7 +145,7 @@ export function account(finding: Finding, machine: Machine): Account {
         failure: {
           message: failure.message,
           span: failure.span,
-          // A constant says its value already.
+          // Omit literals, whose text is already their value.
           values: failure.values
             .map((item) => ({
               text: oneLine(item.text),
@@ -155,7 +158,7 @@ export function account(finding: Finding, machine: Machine): Account {
         fullNetwork: fullNetworkOf(failure, machine.model),
         ...(failure.kind === "error" &&
           failure.rule === "order" && {
-            advice: "`pick` one of them, collect first and assign once, or declare the members `ordered`",
+            advice: "`pick` one member, collect the values and assign once, or declare the members `ordered`",
           }),
       };
     }
@@ -164,7 +167,7 @@ export function account(finding: Finding, machine: Machine): Account {
   }
 }
 
-/** What stands behind the name and the places that are cited. */
+/** Returns the source text of a property's formula, without its name and citations. */
 export const formulaText = ({ span }: Property | TemporalProperty): string =>
   oneLine(spanText(span).replace(/^(?:"[^"]*"|[^":])*:\s*/, ""));
 
@@ -180,7 +183,7 @@ function onLoop(trace: Trace, machine: Machine): LassoAccount {
 
 const mostValues = 6;
 
-/** `p1.hungry: True, False`: variables that have several values on the loop, in the order in which they come. */
+/** Lists the variables that change in the loop, with their values in order of appearance: `p1.hungry: True, False`. */
 function changing(trace: Trace, start: number, machine: Machine): readonly string[] {
   const show = shower(machine);
   const states = trace.steps.slice(start).map(({ target }) => target);
@@ -212,8 +215,8 @@ function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {
     .steps.map(({ label }) => label.action)
     .find(endsFault);
   const hints = [
-    end && !end.fair && `the fault may last for ever without \`fair weak ${end.kind}\``,
-    machine.model.terminal.length === 0 && "where the model may stop, say so: `terminal when …`",
+    end && !end.fair && `without \`fair weak ${end.kind}\`, the fault may last forever`,
+    machine.model.terminal.length === 0 && "if the model may stop here, declare `terminal when …`",
   ];
   return hints.filter(Boolean).join("; ") || undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * A trace as a scenario: `run NAME { … }` in the language itself, to be pasted into the model as a regression test. It says
- * each step with its parameters, picks and message, and expects of the last state what the trace changed.
+ * Converts a trace to a scenario, `run NAME { … }`, that can be pasted into the model as a regression test. It lists
+ * each step with its parameters, picks and message, and ends with an `expect` for each variable that the trace changed.
  */
 
 import { unreachable } from "../../base/source/index.ts";
@@ -11,7 +11,10 @@ import { sameLabel } from "./match.ts";
 import { parameterTexts } from "./text/label.ts";
 import { type Show, shower, writer } from "./text/show.ts";
 
-/** `failing`: the step that could not be completed, when the trace ends in front of one. A scenario can't take it: a comment tells. */
+/**
+ * Returns the source text of the scenario. `failing` is the step that failed after the trace, if any. A scenario cannot
+ * take that step, so it becomes a comment.
+ */
 export function asRun(trace: Trace, machine: Machine, name: string, failing?: Label): string {
   const write = writer(machine);
   const lines = trace.steps.map((step) => stepText(step.label, write));
@@ -20,7 +23,7 @@ export function asRun(trace: Trace, machine: Machine, name: string, failing?: La
     `run ${name} {`,
     ...lines.map((line) => `  ${line}`),
     ...wanted.map((line) => `  expect ${line}`),
-    ...(failing ? [`  // and then this fails: ${stepText(failing, write)}`] : []),
+    ...(failing ? [`  // the next step fails: ${stepText(failing, write)}`] : []),
     "}",
     "",
   ].join("\n");
@@ -73,7 +76,10 @@ function envelopeText(envelope: Envelope | undefined, write: Show): string {
   return `${envelope.message.name}${content} from ${envelope.from} to ${envelope.to}`;
 }
 
-/** Bags have no literal of their own, and a map is written by its type: what holds another is left out. */
+/**
+ * Whether a value can be written as a literal. Bags have no literal syntax, and a map can be written only if its type
+ * is known.
+ */
 function writable(value: Value, type?: Type): boolean {
   if (typeof value !== "object") return true;
   if ("kind" in value && value.kind === "bag") return false;
@@ -87,8 +93,8 @@ function writable(value: Value, type?: Type): boolean {
 }
 
 /**
- * What the last state is like, for each variable that the trace changed, as far as the scenario's steps determine it: the
- * scenario is followed here with every state that its words allow.
+ * Returns an equation for each variable that the trace changed, provided that it has the same value in every state in
+ * which the scenario can end.
  */
 function expectations(trace: Trace, machine: Machine): readonly string[] {
   const ends = followed(trace, machine);
@@ -114,7 +120,7 @@ function expectations(trace: Trace, machine: Machine): readonly string[] {
   return lines;
 }
 
-/** All states that the steps' labels lead to from all initial states. */
+/** Returns all states that the trace's step labels can lead to, from any initial state. */
 function followed(trace: Trace, machine: Machine): readonly State[] {
   let states = machine.initialStates().states;
   if (states.length === 1) return [lastState(trace)];
@@ -128,7 +134,7 @@ function followed(trace: Trace, machine: Machine): readonly State[] {
   return states;
 }
 
-/** `place = value`; maps by the entries that changed. */
+/** Returns `target = value`, or for a map, one equation per changed entry. */
 function equations(place: string, type: Type, value: Value, before: Value, machine: Machine): readonly string[] {
   if (type.kind === "map" && typeof value === "object" && "kind" in value && value.kind === "map") {
     return [...value.entries].flatMap(([key, item]) => {

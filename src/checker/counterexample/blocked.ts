@@ -1,6 +1,6 @@
 /**
- * What keeps each action from happening in a state where nothing can: the condition that is false, and the values that make
- * it so. Instances that are blocked for the same reason share an entry.
+ * Explains a deadlock: for each action, the condition that is false and the values that make it false. Instances that
+ * are blocked for the same reason share an entry.
  */
 
 import type { Span } from "../../base/source/index.ts";
@@ -10,18 +10,18 @@ import type { Frame } from "./text/expressions.ts";
 import { messageText } from "./text/label.ts";
 import { shower } from "./text/show.ts";
 
-/** An action that cannot happen, for all processes that it is blocked for in the same way. */
+/** A disabled action, with all the processes for which it is disabled for the same reason. */
 export interface BlockedAction {
   readonly processes: readonly string[];
   readonly action: string;
   readonly reason: string;
-  /** What makes the guard false: `holder[p1.left] = Some(p2)`. */
+  /** The values that make the guard false: `holder[p1.left] = Some(p2)`. */
   readonly values: readonly string[];
   readonly span: Span;
 }
 
 const mostBlocked = 400;
-/** Of an entry: there may be one for each process. */
+/** The maximum number of values per entry. Without a limit there could be one for each process. */
 const mostValues = 4;
 
 export function blockedActions(state: State, machine: Machine): readonly BlockedAction[] {
@@ -50,7 +50,7 @@ export function blockedActions(state: State, machine: Machine): readonly Blocked
   }));
 }
 
-/** What is true instead of the guard, as far as the guard does not say it itself, and the values that it reads. */
+/** Returns the facts that make the guard false, unless they only restate the guard, and the values that it reads. */
 function factsOf({ formula, action, self, parameters, envelope }: Blocked, state: State, machine: Machine): string[] {
   if (!formula) return [];
   const bindings = new Map<number, Value>();
@@ -71,7 +71,9 @@ function factsOf({ formula, action, self, parameters, envelope }: Blocked, state
   return reason ? [...deeper(reason, formula.span), ...reason.values] : [];
 }
 
-/** Facts about a part of the guard say more than that the guard is false. */
+/**
+ * Returns the facts only if they are about a subexpression. Otherwise they would just repeat that the guard is false.
+ */
 function deeper({ facts, span, bindings }: Reason, whole: Span): readonly string[] {
   const isWhole = span.source === whole.source && span.start === whole.start && span.end === whole.end;
   return isWhole ? [] : [...facts, ...bindings];

@@ -1,4 +1,4 @@
-/** What clients asked for and were told along a trace. */
+/** Extracts the invocations and responses of clients from a trace. */
 
 import type { ClientEvent, ModelHistory, TypedOperation } from "../../language/ir/index.ts";
 import type { Machine, Value, Variant } from "../interpreter/index.ts";
@@ -11,18 +11,18 @@ export interface Invocation {
   readonly client: string;
   readonly operation: TypedOperation;
   readonly call: Value;
-  /** `write(1)` */
+  /** For example, `write(1)`. */
   readonly text: string;
 }
 
 export interface TracedEvent {
   readonly kind: ClientEvent["kind"];
   readonly invocation: Invocation;
-  /** Of an operation that has a result. */
+  /** Present for the response to an operation that has a result. */
   readonly answer?: { readonly value: Value; readonly text: string };
-  /** From 1. */
+  /** The 1-based number of the step. */
   readonly step: number;
-  /** `c1 is told 0` */
+  /** For example, `c1 gets 0`. */
   readonly text: string;
 }
 
@@ -56,9 +56,9 @@ export function eventsOf(trace: Trace, machine: Machine): readonly TracedEvent[]
       const invocation = open.get(key);
       if (!invocation) return [];
       const value = values[meant.findIndex(({ operation }) => operation === invocation.operation)];
-      if (value === undefined) return [{ kind, invocation, step, text: `${client} is answered` }];
+      if (value === undefined) return [{ kind, invocation, step, text: `${client} gets a response` }];
       const answer = { value, text: show(value, invocation.operation.result?.type) };
-      return [{ kind, invocation, answer, step, text: `${client} is told ${answer.text}` }];
+      return [{ kind, invocation, answer, step, text: `${client} gets ${answer.text}` }];
     }),
   );
 }

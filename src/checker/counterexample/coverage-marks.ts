@@ -1,6 +1,6 @@
 /**
- * Coverage marks noted while the interpreter visits the states: what the compiled engine notes by itself. Whoever searches a
- * machine searches what `watched` makes of it instead.
+ * Records coverage marks while the interpreter explores states, as the compiled engine does in generated code. To use
+ * it, search the `searchable` that `recordMarks` returns instead of the machine.
  */
 
 import { coverageMarksOf, type Pick } from "../../language/ir/index.ts";
@@ -11,7 +11,7 @@ interface Watched {
   readonly searchable: ReturnType<typeof asSearchable>;
   /** 1 for each mark that was seen (`coverageMarksOf`). */
   readonly seen: Uint8Array;
-  /** Nothing more is noted. */
+  /** Stops recording. */
   readonly end: () => void;
 }
 

@@ -1,16 +1,18 @@
 /**
- * The counterexamples that members of a family have had so far. Most tables fail for the same few reasons, and trying a known
- * run on the next one takes a fraction of compiling and searching it (docs/decisions/0031).
+ * A cache of the counterexamples found so far for members of a family. Most members fail for the same few reasons, and
+ * replaying a known trace takes a fraction of the time needed to compile and search a member (docs/decisions/0031).
  */
 
 import { retraceOn, type Trace, type Verdict } from "../../counterexample/index.ts";
 import type { Machine } from "../../interpreter/index.ts";
 
-/** Trying more would take longer than a search. */
+/** Replaying more traces than this would take longer than a search. */
 const mostKept = 32;
 
 export class Counterexamples {
-  /** What helped last comes first, since neighbours are alike. `start`: a position among the initial states. */
+  /**
+   * Most recently useful first, because neighbouring members are similar. `start` is an index into the initial states.
+   */
   #known: readonly { readonly trace: Trace; readonly start: number }[] = [];
 
   keep({ findings: [finding] }: Verdict, machine: Machine): void {
@@ -20,7 +22,10 @@ export class Counterexamples {
     this.#known = [{ trace, start }, ...this.#known].slice(0, mostKept);
   }
 
-  /** The verdict, if one of them violates a property of this machine too. No state is searched for it. */
+  /**
+   * Replays the cached traces on `machine`, and returns a verdict if one of them violates a property there too. No
+   * search is run.
+   */
   tryOn(machine: Machine): Verdict | undefined {
     if (this.#known.length === 0) return undefined;
     const { states } = machine.initialStates();

@@ -1,6 +1,7 @@
 /**
- * The members of `check NAME for p in S where P`. Each is written as `--set` would have it, so that whatever is said of one can
- * be asked again, saved and replayed. Sets are evaluated from left to right, each with the parameters that are chosen so far.
+ * Enumerates the members of `check NAME for p in S where P`. Each member is a list of `--set` arguments, so that it can
+ * be rechecked, saved and replayed on its own. The sets are evaluated from left to right, each with the parameters
+ * chosen so far.
  */
 
 import { assert, type Diagnostic, type Phase, type Span } from "../../../base/source/index.ts";
@@ -10,7 +11,7 @@ import { writer } from "../../counterexample/index.ts";
 import { createMachine } from "../../interpreter/index.ts";
 import { sliceFor } from "./slice.ts";
 
-/** `["Generals=4", "M=2"]`. */
+/** For example, `["Generals=4", "M=2"]`. */
 export type FamilyMember = readonly string[];
 
 const mostChoices = 100_000;
@@ -18,11 +19,14 @@ const memberPath = "a member of a family";
 
 export function settingsOfMember(member: FamilyMember): readonly Setting[] {
   const settings = readSettings(memberPath, member);
-  assert(settings.length === member.length, "values are written as they are read");
+  assert(settings.length === member.length, "formatted values must parse as settings");
   return settings;
 }
 
-/** A mistake that shows with these values only. What is wrong with a value itself is shown at `place`. */
+/**
+ * Adds the member's values to the message of a diagnostic. An error in one of the values itself is reported at
+ * `location`.
+ */
 export function inMember(mistake: Diagnostic, member: FamilyMember, place: Span): Diagnostic {
   if (member.length === 0) return mistake;
   const span = mistake.span?.source.path === memberPath ? place : mistake.span;
@@ -35,7 +39,10 @@ interface Surroundings {
   readonly settings: readonly Setting[];
 }
 
-/** Parameters that are `given` have that value only. Where none is left to choose, there is one member, which sets nothing. */
+/**
+ * Returns the members of a family. Parameters in `given` are fixed to that value. If all are fixed, there is a single
+ * member with no settings.
+ */
 export function membersOfFamily(
   program: Program,
   unit: Unit,
@@ -50,7 +57,7 @@ export function membersOfFamily(
     if (!chosen.value) return chosen;
     choices = chosen.value;
   }
-  if (choices.length === 0) return refusal(span, "no value is left: a set is empty");
+  if (choices.length === 0) return refusal(span, "the family has no members, because one of its sets is empty");
   if (!family?.where || open.length === 0) return { value: choices, diagnostics: [] };
   const ask = question(family.where, around);
   const members: FamilyMember[] = [];
@@ -60,7 +67,10 @@ export function membersOfFamily(
     if (value.isTrue) members.push(choice);
   }
   if (members.length > 0) return { value: members, diagnostics: [] };
-  return refusal(family.where.span, `no value is left: \`where\` is false for all ${choices.length}`);
+  return refusal(
+    family.where.span,
+    `the family has no members, because \`where\` is false for all ${choices.length} combinations`,
+  );
 }
 
 type Ranging = Binder & { readonly domain: Expression };
@@ -72,7 +82,9 @@ const withDomains = (binders: readonly Binder[]): readonly Ranging[] =>
     return domain ? [{ name, domain }] : [];
   });
 
-/** Each of `choices` with each value of one more parameter; `open`: those that have no value yet. */
+/**
+ * Extends each of `choices` with each value of one more parameter. `open` lists the parameters that have no value yet.
+ */
 function choose(
   { name, domain }: Ranging,
   open: readonly Binder[],
@@ -83,10 +95,11 @@ function choose(
   const { mentioned } = sliceFor(domain, around.unit, around.settings);
   const early = open.find((other) => mentioned.has(other.name.text))?.name.text;
   if (early !== undefined) {
-    const hint = early === name.text ? "write out its values" : `put \`${early}\` before \`${name.text}\``;
+    const hint = early === name.text ? "list its values explicitly" : `put \`${early}\` before \`${name.text}\``;
     return refusal(span, `this set depends on \`${early}\`, which has no value yet`, hint);
   }
-  // `∃ x ∈ S: True` has S typed and evaluated as everywhere; no model can have a name like this x.
+  // Wrapping S in `∃ x ∈ S: True` reuses the normal type checking and evaluation. The name of x cannot clash with a
+  // name in the model.
   const binders = [{ name: { ...name, text: `${name.text}'` }, domain }];
   const body: Expression = { kind: "boolean", value: true, span };
   const ask = question({ kind: "quantifier", quantifier: "exists", symbol: "∃", binders, body, span }, around);
@@ -103,18 +116,18 @@ function choose(
 
 interface Answer {
   readonly isTrue: boolean;
-  /** Of a quantifier: what it ranges over, as expressions. */
+  /** For a quantifier: the values that it ranges over, as source text. */
   values(): readonly string[];
 }
 
-/** Evaluates a condition on parameters, as the only formula of a model without state. */
+/** Returns a function that evaluates a condition on parameters, by making it the only formula of a stateless model. */
 function question(condition: Expression, around: Surroundings): (choice: FamilyMember) => Phase<Answer> {
   const { program, unit, settings } = around;
   const { span } = condition;
   const { declarations, mentioned } = sliceFor(condition, unit, settings);
   for (const node of unit.declarations)
     if (node.kind === "field" && mentioned.has(node.name.text))
-      return () => refusal(span, `members are chosen before there is a state: \`${node.name.text}\` is no parameter`);
+      return () => refusal(span, `\`${node.name.text}\` is not a parameter, and a family cannot depend on the state`);
   const slice: Unit = { ...unit, declarations: [...declarations, { kind: "terminal", condition, span }] };
   return (choice) => {
     const refuse = (all: readonly Diagnostic[]) => ({ diagnostics: all.map((one) => inMember(one, choice, span)) });
@@ -138,8 +151,8 @@ function question(condition: Expression, around: Surroundings): (choice: FamilyM
 const tooMany = (span: Span) =>
   refusal(
     span,
-    `a family has ${mostChoices.toLocaleString("en")} choices at most, and these are more`,
-    "take smaller sets",
+    `this family has more than the maximum of ${mostChoices.toLocaleString("en")} combinations`,
+    "use smaller sets",
   );
 
 const refusal = (span: Span, message: string, hint?: string): Phase<never> => ({

@@ -1,6 +1,7 @@
 /**
- * The part of a model that an expression over parameters depends on. The sets of a family are evaluated in that part alone:
- * the rest may make no sense for a choice that is not complete yet, or that `where` is about to reject.
+ * Computes the slice of a model that an expression over parameters depends on. A family's sets are evaluated in that
+ * slice only, because the rest of the model may be invalid for an incomplete combination, or for one that `where`
+ * rejects.
  */
 import { settingName } from "../../../language/ir/index.ts";
 import {
@@ -16,7 +17,7 @@ import {
 interface Slice {
   /** Parameters, types, definitions, and processes without their bodies. */
   readonly declarations: readonly Declaration[];
-  /** The names that the expression mentions, itself or through these. */
+  /** The names that the expression mentions, directly or through these declarations. */
   readonly mentioned: ReadonlySet<string>;
 }
 
@@ -24,7 +25,7 @@ export function sliceFor(expression: Expression, unit: Unit, settings: readonly 
   const all = unit.declarations.flatMap(withoutState).map((node) => ({ node, names: declaredBy(node) }));
   const needed = new Set<Declaration>();
   const mentioned = new Set(mentionedIn(expression));
-  // The set grows while it is gone through.
+  // The set grows during iteration, which computes the transitive closure.
   for (const name of mentioned) {
     const prefix = name.replace(/\d+$/, "#");
     for (const { node, names } of all) {
@@ -44,7 +45,7 @@ function withoutState(node: Declaration): readonly Stateless[] {
   return node.kind === "param" || node.kind === "type" || node.kind === "define" ? [node] : [];
 }
 
-/** With its cases and members; `n#` stands for n1, n2, … */
+/** The names that a declaration introduces, including its cases and members. `n#` stands for n1, n2, … */
 function declaredBy(node: Stateless): readonly string[] {
   if (node.kind === "process") return [node.name.text, `${node.alias.text}${node.range ? "#" : ""}`];
   const values = typesIn(node).flatMap((type) => {
