@@ -1,6 +1,6 @@
 /**
- * Pairs invocations with completions. An operation without a completion is pending. The first event that does not fit ends the
- * history: a prefix of a linearizable history is linearizable, so the part before it can be checked.
+ * Pairs invocations with completions. An operation without a completion is pending. The first inconsistent event ends
+ * the history; every prefix of a linearizable history is linearizable, so the part before it can still be checked.
  */
 import type { HistoryEvent } from "./history-event.ts";
 import type { History, Operation } from "./operation.ts";
@@ -18,7 +18,7 @@ export class Pairing {
   private readonly open = new Map<string, Mutable<Operation>>();
   private events = 0;
 
-  /** An event that does not fit is not added. */
+  /** Adds an event, or returns an error and ignores the event if it is inconsistent. */
   add(event: HistoryEvent, line: number): PairingError | undefined {
     const { kind, client, id } = event;
     const name = `${client.length} ${client} ${id ?? ""}`;
@@ -66,21 +66,24 @@ function misplaced({ kind, client, id, name }: HistoryEvent, begun: Operation | 
     if (!begun) return undefined;
     const message =
       id === undefined
-        ? `client ${client} begins an operation while its last one is not over`
-        : `client ${client} begins operation ${id} a second time`;
+        ? `client ${client} invokes an operation before its previous one has completed`
+        : `client ${client} invokes operation ${id} a second time`;
     return { message, begunAt: begun.firstLine };
   }
-  if (!begun) return { message: `an operation of client ${client} ends here and has not begun` };
+  if (!begun) return { message: `an operation of client ${client} completes here but was never invoked` };
   if (name === undefined || name === begun.call.name) return undefined;
-  return { message: `\`${begun.call.name}\` of client ${client} ends as \`${name}\``, begunAt: begun.firstLine };
+  return {
+    message: `client ${client} invoked \`${begun.call.name}\`, but the completion is for \`${name}\``,
+    begunAt: begun.firstLine,
+  };
 }
 
-/** The same operation, had its completion not been logged. */
+/** Returns the operation as if its completion had not been logged. */
 export function asPending({ result, taggedResult, endTime, endIndex, lastLine, ...operation }: Operation): Operation {
   return { ...operation, outcome: "pending", end: Number.POSITIVE_INFINITY };
 }
 
-/** The history up to the event `place`, without it: what ended later is pending. */
+/** Returns the history before the event at `position`. Operations that complete later become pending. */
 export function prefixOf({ operations }: History, place: number): History {
   const begun = operations.filter((operation) => operation.begin < place);
   const kept = begun.map((one) => (one.end < place || one.outcome === "pending" ? one : asPending(one)));

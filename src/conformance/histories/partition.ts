@@ -1,6 +1,6 @@
 /**
- * The operations on one object of the history, and the search for an order of them. When there is an answer, only that is
- * kept.
+ * The operations on one object (key) of a history, and the search for their linearization. Once a linearization is
+ * found, the search state is released.
  */
 
 import { assert } from "../../base/source/index.ts";
@@ -11,7 +11,7 @@ import { type Linearization, LinearizationSearch } from "./search.ts";
 import { type Effect, isEffect, type SequentialObject } from "./sequential-object.ts";
 import { layOutOperations, type Timetable } from "./timetable.ts";
 
-/** One object of the history. */
+/** The result for one object of the history. */
 export interface PartitionResult {
   /** Absent when the operations name no key. */
   readonly key?: Datum;
@@ -19,12 +19,12 @@ export interface PartitionResult {
   readonly operations: number;
   readonly pending: number;
   readonly configurations: number;
-  /** Answers explained together, of how many. */
+  /** The number of completions linearized, and their total. */
   readonly reached: number;
   readonly ends: number;
-  /** Of an explained partition: an order that explains it. */
+  /** The linearization, if one was found. */
   readonly order: readonly Operation[];
-  /** What each of them did: `read → 2`. */
+  /** A description of each operation in `order`, such as `read → 2`. */
   readonly texts: readonly string[];
   readonly violation?: Anomaly;
 }
@@ -53,7 +53,7 @@ export class Partition {
   }
 
   get outcome(): Linearization["outcome"] {
-    // An order counts only once it is confirmed.
+    // A linearization counts only after it has been verified.
     return this.answer?.outcome ?? (this.search?.outcome === "unexplainable" ? "unexplainable" : "unfinished");
   }
 
@@ -61,7 +61,7 @@ export class Partition {
     return this.answer?.configurations ?? this.search?.configurations ?? 0;
   }
 
-  /** Bytes that the search uses, roughly. */
+  /** The approximate memory used by the search. */
   get bytes(): number {
     return this.search?.bytes ?? 0;
   }
@@ -82,7 +82,7 @@ export class Partition {
     this.search = undefined;
   }
 
-  /** What is known so far, without further work. It is valid even if `advance` was ended from outside. */
+  /** Returns the result so far without further work. It is valid even if `advance` was cancelled. */
   summary(): PartitionResult {
     return (
       this.answer ?? {
@@ -99,7 +99,7 @@ export class Partition {
     );
   }
 
-  /** The summary, and the explanation of a violation, which takes further searches. */
+  /** Returns the summary plus an explanation of any violation, which requires further searches. */
   result(): PartitionResult {
     if (this.search?.outcome !== "unexplainable") return this.summary();
     const { found, table, exact } = this.blame(this.search);
@@ -109,9 +109,9 @@ export class Partition {
   }
 
   /**
-   * A search that looks ahead gives up before the operation that fails. Without looking it goes on to there, which shows
-   * more of the history explained; where that takes too long, as far as it came. Then the search is done once more, and keeps
-   * the dead ends that are to be told.
+   * Locates the violation. A search with lookahead prunes before it reaches the failing operation, so search again
+   * without lookahead to linearize a longer prefix, up to a step limit. Then repeat that search to collect the dead
+   * ends to report.
    */
   private blame(search: LinearizationSearch): {
     readonly found: LinearizationSearch;
@@ -127,7 +127,10 @@ export class Partition {
     const { timetable: table } = layOutOperations(this.operations, this.object, false);
     const plain = new LinearizationSearch(table, initial, false);
     plain.advance(stepsForBlame);
-    assert(plain.outcome !== "explained", "what has no explanation has one without looking ahead");
+    assert(
+      plain.outcome !== "explained",
+      "the search without lookahead linearized a history that the search with lookahead rejected",
+    );
     const found = new LinearizationSearch(table, initial, false, plain.deepest);
     found.advance(stepsForBlame);
     return { found, table, exact: plain.outcome === "unexplainable" };
@@ -136,32 +139,32 @@ export class Partition {
 
 function meaningOf(operation: Operation, object: SequentialObject): Effect {
   const meaning = object.meaning(operation);
-  assert(isEffect(meaning), "an operation that was placed means nothing");
+  assert(isEffect(meaning), "a linearized operation has no effect defined");
   return meaning;
 }
 
-/** Deadlines that were passed are no answers. */
+/** Counts the real completions among the first `passed` ends, excluding inferred deadlines. */
 function answers({ byEnd, operations }: Timetable, passed: number): number {
   return byEnd.subarray(0, passed).reduce((sum, number) => sum + (operations[number]?.outcome === "ok" ? 1 : 0), 0);
 }
 
-/** An order that was found is followed once more, without the search's tables and shortcuts: what it claims must be so. */
+/** Verifies a linearization by replaying it independently of the search's tables and pruning. */
 function confirm(order: readonly Operation[], table: Timetable, object: SequentialObject): void {
   let state: Datum = object.initial;
   for (const operation of order) {
     const after = meaningOf(operation, object).apply(state);
-    assert(after !== undefined, "an operation of the order that was found does not fit");
+    assert(after !== undefined, "the linearization contains an operation that is not valid in its state");
     state = after;
   }
   let earliestEnd = Number.POSITIVE_INFINITY;
   for (const operation of order.toReversed()) {
-    assert(operation.begin < earliestEnd, "the order that was found puts an operation before one that was over");
+    assert(operation.begin < earliestEnd, "the linearization violates the real-time order");
     earliestEnd = Math.min(earliestEnd, operation.end);
   }
   const positions = new Map(order.map((operation, at) => [operation, at]));
   const positionOf = (number: number) => positions.get(table.operations[number] as Operation) ?? -1;
   const keepsChains = table.predecessor.every((before, at) => before < 0 || positionOf(before) < positionOf(at));
-  assert(keepsChains, "the order that was found reverses two operations of a chain");
+  assert(keepsChains, "the linearization reverses two operations of a chain");
   const complete = table.operations.every((operation) => operation.outcome === "pending" || positions.has(operation));
-  assert(complete && positions.size === order.length, "the order that was found is not complete");
+  assert(complete && positions.size === order.length, "the linearization omits or repeats an operation");
 }

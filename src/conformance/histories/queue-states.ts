@@ -29,7 +29,8 @@ export class QueueStates implements States {
   /** For each step that enqueues: the number of its item. */
   private readonly enqueued: Int32Array;
 
-  // For each node. `jumpLatest` is the greatest `Stay.from` among the nodes that its jump skips, itself included.
+  // Per-node arrays. `jumpLatest` is the greatest `Stay.from` among the nodes that a node's jump skips, itself
+  // included.
   private readonly item = [-1];
   private readonly parent = [root];
   private readonly jump = [root];
@@ -37,7 +38,7 @@ export class QueueStates implements States {
   private readonly leavesFrom = [Number.NEGATIVE_INFINITY];
   private readonly jumpLatest = [Number.NEGATIVE_INFINITY];
 
-  // For each state.
+  // Per-state arrays.
   private readonly last = [root];
   private readonly length = [0];
   private readonly hash = [0];
@@ -48,8 +49,8 @@ export class QueueStates implements States {
   private readonly powers = [1];
 
   /**
-   * With `mergesUnseen`, all items that no dequeue returned count as one. No step tells them apart, so the search need not try
-   * their orders; but `state` then shows the first of them in place of each.
+   * With `mergesUnseen`, all items that no dequeue returned are treated as equal. No step distinguishes them, so the
+   * search need not try their orders; but `state` then shows the first of them in place of each.
    */
   constructor(
     steps: readonly QueueStep[],
@@ -89,7 +90,7 @@ export class QueueStates implements States {
     return known === unfit ? this.add(last, length, hash, true) : known;
   }
 
-  /** False if an item must leave before one that is in front of it can. */
+  /** False if some item must be dequeued before an item in front of it can be. */
   hasOutlook(state: number): boolean {
     return this.isInOrder[state]!;
   }
@@ -117,7 +118,7 @@ export class QueueStates implements States {
     return this.add(this.addNode(last, item, stay?.from ?? Number.NEGATIVE_INFINITY), length + 1, hash, isInOrder);
   }
 
-  /** The state with this hash and length whose last node passes `isSame`, or `unfit`. */
+  /** The state with this hash and length whose last node passes `isSame`, or `noState`. */
   private find(hash: number, length: number, isSame: (last: number) => boolean): number {
     let state = this.buckets.get(hash >>> bucketShift) ?? unfit;
     while (

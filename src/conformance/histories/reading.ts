@@ -1,4 +1,7 @@
-/** One reading of a history: Jepsen's conventions are resolved, the object is chosen, and every operation must fit it. */
+/**
+ * Interprets a history: resolves Jepsen's conventions, chooses the object, and checks that the object supports every
+ * operation.
+ */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import type { Datum } from "./datum.ts";
 import { drainMisfit, expandDrains } from "./drain.ts";
@@ -15,21 +18,24 @@ export interface HistoryOptions extends EventOptions, Conventions {
   /** Chooses the object for these operations. */
   readonly specify: (operations: readonly Operation[]) => Phase<Specification>;
   readonly initial?: Datum;
-  /** Whether Jepsen's values are pairs of a key and a value. By default, that is detected. */
+  /** Whether Jepsen's values are `[key value]` pairs. Detected automatically by default. */
   readonly keyed?: boolean;
-  /** What orders the events. By default the lines do, and the timestamps must not lead to another verdict. */
+  /**
+   * The source of the event order. By default it is the line order, and the timestamps must not lead to a different
+   * verdict.
+   */
   readonly order?: "lines" | "time";
   readonly ignoreNilReads?: boolean;
 }
 
-/** Operations, each with a clear meaning for the object. */
+/** A history in which every operation has an unambiguous meaning for the object. */
 export interface Reading {
   readonly operations: readonly Operation[];
   readonly specification: Specification;
   readonly object: SequentialObject;
 }
 
-/** How to read a history. `keys` says where they are: in `[key value]` pairs, or in the whole value. */
+/** Choices for interpreting a history. `keys` says whether keys are in `[key value]` pairs or are the whole value. */
 export interface Choices {
   readonly keys?: "pairs" | "values";
   readonly clock?: "time" | "index";

@@ -1,14 +1,17 @@
 /**
- * Is there an order of these operations on one object that explains all results? The search of Wing and Gong ("Testing and
- * verifying concurrent objects", 1993) with the memory of Lowe ("Testing for linearizability", 2017): take any operation that
- * began before the first one that must still be placed had ended, apply it, go on; when nothing fits, go back.
+ * Searches for a linearization of the operations on one object, using the algorithm of Wing and Gong ("Testing and
+ * verifying concurrent objects", 1993) with the memoization of Lowe ("Testing for linearizability", 2017): apply any
+ * operation that was invoked before the earliest completion of a remaining operation, and backtrack when none is valid.
  *
- * Some things are not tried, because something else does as well:
- * an operation that only looks is placed at once where it fits; of open operations with one meaning, the one that ends first
- * goes first, answered ones before pending ones; a pending operation that changes nothing is left out; and a configuration
- * that differs from a known one only by more pending operations used. And with `looksAhead`, a configuration is left when an
- * observation to come has seen less than there is already, and nothing before it can take anything away; or when the object
- * knows that its state leads nowhere.
+ * These reductions skip choices that another choice dominates:
+ * - A read-only operation is linearized as soon as it is valid.
+ * - Among open operations with the same effect, the one that completes first goes first, and completed ones go before
+ *   pending ones.
+ * - A pending operation that changes nothing is omitted.
+ * - A configuration is pruned if it differs from a visited one only by having used more pending operations.
+ *
+ * With `looksAhead`, a configuration is also pruned if a future read returns less than the state already contains and
+ * nothing before it can remove anything, or if the object reports that its state is a dead end.
  */
 import { type Datum, isList } from "./datum.ts";
 import { KnownConfigurations } from "./known-configurations.ts";
@@ -16,25 +19,28 @@ import { QueueStates } from "./queue-states.ts";
 import { type States, StateTable, unfit } from "./state-table.ts";
 import { fromStart, noSource, type Timetable } from "./timetable.ts";
 
-/** A configuration from which nothing fits: numbers of the operations placed, in their order, and the state. */
+/** A configuration that cannot be extended: the indexes of the linearized operations, in order, and the state. */
 interface DeadEnd {
   readonly order: readonly number[];
   readonly state: number;
 }
 
-/** What a search knows: `reached` ends of operations can be explained together, more can't (or were not reached yet). */
+/** The result of a search so far. `reached` is the largest number of completions that were linearized together. */
 export interface Linearization {
   readonly outcome: "explained" | "unexplainable" | "unfinished";
   readonly reached: number;
-  /** Of an explained history: the order. */
+  /** The linearization, if one was found. */
   readonly order: readonly number[];
-  /** Of a search with a target: one dead end for each state of the object, at most a few. */
+  /** For a search with a target: one dead end per object state, up to a small limit. */
   readonly deadEnds: readonly DeadEnd[];
   readonly configurations: number;
 }
 
 const mostDeadEnds = 8;
-/** So many observations to come are looked at, and so many operations that fit one state only. */
+/**
+ * Lookahead limits: the number of future reads to examine, and the number of future operations to check for a unique
+ * source.
+ */
 const farthestLook = 6;
 const farthestSource = 64;
 const start = -2;
@@ -48,20 +54,29 @@ function statesFor({ effects, outlook, stayOf }: Timetable, initial: Datum, merg
 
 export class LinearizationSearch {
   private readonly table: Timetable;
-  /** Whether what is to come is looked at: it was asked for, and there is something to see. */
+  /** Whether lookahead is active: it was requested, and the history offers something to prune on. */
   readonly looksAhead: boolean;
   readonly states: States;
   private readonly known: KnownConfigurations;
   private readonly slotWords: number;
   private readonly width: number;
-  /** Ends that have passed, state, bits of slots, bits of pending operations. */
+  /**
+   * The current configuration:
+   *     word 0        the number of completions passed
+   *     word 1        the object's state
+   *     slotWords     one bit per slot: its open operation is linearized
+   *     the rest      one bit per pending operation: it has been used
+   */
   private readonly row: Int32Array;
-  /** Answered operations that are not placed yet, by their begin; the place `ended` is before the first. */
+  /**
+   * A circular doubly linked list of the completed operations not yet linearized, in invocation order. Index `ended` is
+   * the sentinel.
+   */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
   private readonly placed: Uint8Array;
   private readonly trail: number[] = [];
-  /** Choices that were made: the row, the length of the trail, and what was tried last. */
+  /** The stack of choice points: for each, the row, the length of the trail, and the last candidate tried. */
   private frameRows: Int32Array;
   private readonly frameTrail: number[] = [];
   private readonly frameTried: number[] = [];
@@ -71,13 +86,16 @@ export class LinearizationSearch {
   private reached = 0;
   private readonly deadEnds = new Map<number, DeadEnd>();
 
-  /** With `target`, dead ends are kept where so many ends are explained: a search that is done once more, to tell about it. */
+  /**
+   * With `target`, the search records the dead ends that pass that many completions. This is used when a search is
+   * repeated to explain a violation.
+   */
   constructor(table: Timetable, initial: Datum, looksAhead: boolean, target = Number.POSITIVE_INFINITY) {
     this.target = target;
     this.table = table;
     this.looksAhead =
       looksAhead && (table.grows || table.hasSources || table.outlook !== undefined || table.stayOf !== undefined);
-    // The states of a search with a target are shown, so they must have the real items.
+    // The states of a search with a target are displayed, so they must contain the real items.
     this.states = statesFor(table, initial, this.looksAhead && target === Number.POSITIVE_INFINITY);
     this.slotWords = Math.ceil(table.slots / 32);
     this.width = 2 + this.slotWords + Math.ceil(table.twin.length / 32);
@@ -102,12 +120,12 @@ export class LinearizationSearch {
     };
   }
 
-  /** The most ends that were explained together so far. */
+  /** The largest number of completions linearized together so far. */
   get deepest(): number {
     return this.reached;
   }
 
-  /** That the search uses, roughly. */
+  /** The approximate memory used by the search. */
   get bytes(): number {
     return this.known.bytes + this.states.bytes;
   }
@@ -116,7 +134,7 @@ export class LinearizationSearch {
     return this.known.size;
   }
 
-  /** Takes at most `steps` steps: a configuration looked at, or an operation tried. */
+  /** Runs at most `steps` steps. A step visits a configuration or tries an operation. */
   advance(steps: number): void {
     for (let left = steps; left > 0 && this.outcome === "unfinished"; left--) {
       if (this.arriving) this.arrive();
@@ -132,7 +150,10 @@ export class LinearizationSearch {
     return this.row[1] ?? 0;
   }
 
-  /** A new configuration: what needs no choice is done; if it is not known, its choices are next. */
+  /**
+   * Enters a new configuration: applies the forced moves, then pushes a choice point unless it is pruned or already
+   * visited.
+   */
   private arrive(): void {
     this.arriving = false;
     this.settle();
@@ -154,7 +175,7 @@ export class LinearizationSearch {
     this.frameTried.push(start);
   }
 
-  /** Back to the last choice, and on with what has not been tried there. */
+  /** Restores the last choice point and tries its next candidate. */
   private depart(): void {
     const frame = this.frameTrail.length - 1;
     if (frame < 0) {
@@ -181,7 +202,10 @@ export class LinearizationSearch {
     this.arriving = true;
   }
 
-  /** Passes ends of what is placed, and places operations that only look and fit, until there is nothing more of that. */
+  /**
+   * Repeatedly passes the completions of linearized operations and linearizes valid read-only operations, until neither
+   * is possible.
+   */
   private settle(): void {
     const { ended, byEnd, slot, observes, effect, begin, endOf } = this.table;
     for (;;) {
@@ -204,13 +228,13 @@ export class LinearizationSearch {
     }
   }
 
-  /** Whether something to come can't fit any more. */
+  /** Whether lookahead shows that some future operation can never be valid. */
   private isHopeless(): boolean {
     if (!this.states.hasOutlook(this.state)) return true;
     return (this.table.hasSources && this.isTooLate()) || (this.table.grows && this.isTooMuch());
   }
 
-  /** Whether an operation to come fits only what is gone for good. */
+  /** Whether a future operation needs a state that has been overwritten and cannot recur. */
   private isTooLate(): boolean {
     const { ended, source, effect } = this.table;
     let looks = 0;
@@ -224,7 +248,9 @@ export class LinearizationSearch {
     return false;
   }
 
-  /** Whether there is more than an observation to come has seen: until it ends, the state can only grow. */
+  /**
+   * Whether the state already contains more than a future read returns, and can only grow until that read completes.
+   */
   private isTooMuch(): boolean {
     const { ended, begin, rank, endOf, effect, effects, nextReset, pendingResets } = this.table;
     let at = this.next[ended] ?? ended;
@@ -242,7 +268,10 @@ export class LinearizationSearch {
     return false;
   }
 
-  /** The operation to try after `tried`: first the one that must come next, then others that are open, then pending ones. */
+  /**
+   * Returns the candidate after `tried`: first the operation that completes next, then the other open operations, then
+   * pending ones.
+   */
   private candidateAfter(tried: number): number {
     const { ended, byEnd, begin, endOf, operations } = this.table;
     const due = byEnd[this.end] ?? 0;
@@ -266,7 +295,7 @@ export class LinearizationSearch {
     return none;
   }
 
-  /** Whether an answered operation with this effect could be placed instead of a pending one. */
+  /** Whether a completed operation with this effect could be linearized instead of a pending one. */
   private isOpen(wanted: number, limit: number): boolean {
     const { ended, begin, effect } = this.table;
     for (let at = this.next[ended] ?? ended; at !== ended && (begin[at] ?? 0) < limit; at = this.next[at] ?? ended)
@@ -274,7 +303,7 @@ export class LinearizationSearch {
     return false;
   }
 
-  /** Whether another open operation means the same and ends earlier. */
+  /** Whether another open operation has the same effect and completes earlier. */
   private hasEarlierTwin(operation: number, limit: number): boolean {
     const { ended, begin, effect, rank, isChained } = this.table;
     if (isChained[operation] === 1) return false;
@@ -287,7 +316,7 @@ export class LinearizationSearch {
     return false;
   }
 
-  /** Whether the operation before this one in its chain, if there is one, is placed. */
+  /** Whether the operation's predecessor in its chain, if any, is linearized. */
   private isReady(operation: number): boolean {
     const before = this.table.predecessor[operation] ?? none;
     return before === none || this.placed[before] === 1;
@@ -297,7 +326,7 @@ export class LinearizationSearch {
     return (((this.row[2 + this.slotWords + (pending >> 5)] ?? 0) >>> (pending & 31)) & 1) === 1;
   }
 
-  /** Places an answered operation. */
+  /** Linearizes a completed operation. */
   private take(operation: number): void {
     const before = this.previous[operation] ?? 0;
     const after = this.next[operation] ?? 0;
@@ -310,7 +339,7 @@ export class LinearizationSearch {
     this.trail.push(operation);
   }
 
-  /** Lets a pending operation have happened. */
+  /** Linearizes a pending operation. */
   private use(operation: number): void {
     const pending = operation - this.table.ended;
     const word = 2 + this.slotWords + (pending >> 5);
@@ -318,7 +347,7 @@ export class LinearizationSearch {
     this.trail.push(operation);
   }
 
-  /** Takes the last placement back; rows are restored by whoever calls. */
+  /** Undoes the last linearization. The caller restores the row. */
   private putBack(operation: number): void {
     if (operation >= this.table.ended) return;
     this.placed[operation] = 0;
@@ -332,7 +361,7 @@ export class LinearizationSearch {
     this.deadEnds.set(this.state, { order: [...this.trail], state: this.state });
   }
 
-  /** An explanation is the better the more answers it explains, and then the fewer pending operations it needs. */
+  /** Scores an order: more completed operations are better, and then fewer pending ones. */
   private worth(order: readonly number[]): number {
     const answered = order.reduce((sum, operation) => sum + (operation < this.table.ended ? 1 : 0), 0);
     return answered * (this.table.twin.length + 1) - (order.length - answered);

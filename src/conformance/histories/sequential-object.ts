@@ -1,27 +1,27 @@
 /**
- * The meaning of one operation: which states of the object it may be applied to, and what it makes of them. An object is
- * nothing but a first state and the effects that its operations are.
+ * The meaning of one operation: the states in which it is valid, and the state that it produces. A sequential object is
+ * just an initial state and the effects of its operations.
  */
 import type { Type, TypedObject } from "../../language/ir/index.ts";
 import type { Datum } from "./datum.ts";
 import type { Operation, Problem } from "./operation.ts";
 
 export interface Effect {
-  /** `write 3`, `read → 2`. */
+  /** A description, such as `write 3` or `read → 2`. */
   readonly text: string;
-  /** Effects of one object that share it have the same meaning. */
+  /** A key that is equal for effects of one object that have the same meaning. */
   identity(): string;
-  /** It never changes a state that it fits. */
+  /** True for a read-only effect. */
   readonly observes: boolean;
-  /** A change after which the state has only more: what an observation saw too much of stays too much. */
+  /** True for a monotonic update: a state that contains more than a read returned still does afterwards. */
   readonly grows?: boolean;
-  /** Of an observation: whether it fits `state`, or may fit it after changes that grow it. Absent where nothing is known. */
+  /** For a read: whether it is valid in `state` or may become valid after monotonic updates. Undefined if unknown. */
   readonly ahead?: (state: Datum) => boolean;
-  /** What it does, if it is an operation of a FIFO queue. It agrees with `apply`. */
+  /** The same effect as a FIFO queue step, if it is one. It must agree with `apply`. */
   readonly queueStep?: QueueStep;
-  /** The state afterwards; nothing when the operation can't have had its result here. */
+  /** Returns the next state, or undefined if the operation cannot have had its result in this state. */
   apply(state: Datum): Datum | undefined;
-  /** Why it does not fit `state`, for people. */
+  /** Explains why the effect is not valid in `state`. */
   refusal(state: Datum): string;
 }
 
@@ -30,68 +30,77 @@ export type QueueStep =
   | { readonly kind: "dequeue"; accepts(head: Datum): boolean }
   | { readonly kind: "findEmpty" };
 
-/** The earliest and the latest moment at which an item can leave a queue. */
+/** The earliest and latest positions at which an item can leave a queue. */
 export interface Stay {
   readonly from: number;
   readonly to: number;
 }
 
-/** The effect of an operation, or why it is not one of this object's. */
+/** The effect of an operation, or the reason why the object does not support it. */
 export type Meaning = Effect | Problem;
 
-/** What the user says about the fields and results of a log. */
+/** User options for interpreting the fields and results in a log. */
 export interface Conventions {
-  /** Arguments that no parameter takes, and fields of results, that have no meaning. */
+  /** Result fields, and arguments that match no parameter, to ignore. */
   readonly ignoredFields?: readonly string[];
-  /** The field that holds the result, where a result is a record. */
+  /** The field that holds the result when a result is a record. */
   readonly resultField?: string;
-  /** Operations whose results have no meaning. */
+  /** The names of operations whose results are ignored. */
   readonly ignoredResults?: readonly string[];
 }
 
-/** The objects of a file. */
+/** The objects defined in a `.spec` file. */
 export interface Specification {
   readonly name: string;
   readonly operations: readonly string[];
-  /** The first object, with the types that its theory does not define. */
+  /** The first object, and the types that its theory leaves undefined. */
   readonly first: { readonly object: TypedObject; readonly open: ReadonlySet<Type> };
-  /** For these operations, and no others. `initial`: what it holds at first instead; a text says why it can't. */
+  /**
+   * Creates a sequential object that is valid for these operations only. `initial` overrides its initial value; if that
+   * is invalid, returns an error message.
+   */
   objectFor(operations: readonly Operation[], initial?: Datum, conventions?: Conventions): SequentialObject | string;
 }
 
 export interface SequentialObject extends ObjectBehaviour {
-  /** Operations with different keys are on different objects. */
+  /** Whether each key is an independent object. */
   readonly isOnePerKey: boolean;
-  /** Why the meaning of an operation is only a guess: it has an unused argument, or a result of an unexpected shape. */
+  /**
+   * Reports an operation whose meaning is only a guess, because it has an unused argument or a result of an unexpected
+   * shape.
+   */
   ambiguity(operation: Operation): Problem | undefined;
-  /** Whether the operation's `value` was taken for the name of the caller, and is not that name. */
+  /** Whether the operation's `value` was interpreted as the client's name although it differs from that name. */
   takesValueAsClient(operation: Operation): boolean;
 }
 
 export interface ObjectBehaviour {
   readonly initial: Datum;
   meaning(operation: Operation): Meaning;
-  /** What more is known once all operations are. It may only leave out what no explanation needs. */
+  /**
+   * Derives pruning information from the complete set of operations. It may exclude only choices that no linearization
+   * needs.
+   */
   narrow?(operations: readonly Operation[]): Narrowing | undefined;
   /** Set once the object has computed an integer that it cannot hold exactly. A violation then proves nothing. */
   overflow?(): string | undefined;
-  /** The state as a sentence: `it holds 3`. */
+  /** Describes the state in a sentence, such as `it holds 3`. */
   describe(state: Datum): string;
 }
 
 export interface Narrowing {
-  /** What an operation that is pending, or was answered, does: nothing where it need not have happened. */
+  /** Refines the effect of a pending or completed operation. Returns undefined if the operation can be omitted. */
   effect(operation: Operation, plain: Effect): Effect | undefined;
-  /** A moment before which such an operation has happened, if any explanation exists. */
+  /** A position before which a pending operation must take effect, if the history is linearizable at all. */
   deadline(operation: Operation): number;
   /**
-   * The one operation that makes the states which this one fits: once anything else has happened after it, this one never
-   * fits again. `start`: only the first state is such.
+   * The only operation that produces a state in which this one is valid, so that any later update rules this one out.
+   * `start` means that only the initial state qualifies.
    */
   source?(operation: Operation): Operation | "start" | undefined;
-  /** False for states from which the operations can't be explained. It may be true for such states as well. */
+  /** Returns false only for states from which no linearization exists. True is inconclusive. */
   outlook?(state: Datum): boolean;
-  /** In a queue: when this item leaves, if that is known. */
+  /** For a queue: the interval in which this item is dequeued, if known. */
   stayOf?(item: Datum): Stay | undefined;
 }
 

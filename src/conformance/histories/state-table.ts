@@ -1,27 +1,27 @@
 /**
- * States of an object as small numbers, and what effects make of them. Equal states have one number, so that the search
- * compares numbers. V8's maps take 2^24 entries at most: there are as many maps as it needs.
+ * Interns an object's states as small integers and caches the transitions between them, so that the search compares
+ * only numbers. A V8 map holds at most 2^24 entries, so the table uses as many maps as it needs.
  */
 import { canonical, type Datum } from "./datum.ts";
 import type { Effect } from "./sequential-object.ts";
 
 const entriesPerMap = 2 ** 23;
 const mostCached = 2 ** 16;
-/** What a state costs beside its text, roughly. */
+/** The approximate memory cost of a state, excluding its text. */
 const bytesPerState = 120;
 
-/** What `next` gives when an effect does not fit. */
+/** Returned by `next` if the effect is not valid in the state. */
 export const unfit = -1;
 
-/** The states that a search has met, numbered. */
+/** The states that a search has encountered, identified by number. */
 export interface States {
   readonly initial: number;
   /** Memory used, roughly. */
   readonly bytes: number;
   state(number: number): Datum;
-  /** The number of the state that `effect` makes of `state`, or `unfit`. */
+  /** Returns the state that results from applying `effect` to `state`, or `noState`. */
   next(state: number, effect: number): number;
-  /** False for a state from which the remaining operations cannot be explained. It may be true for such a state too. */
+  /** Returns false only for states from which the remaining operations cannot be linearized. True is inconclusive. */
   hasOutlook(state: number): boolean;
 }
 
@@ -33,7 +33,7 @@ export class StateTable implements States {
   private readonly maps: Map<string, number>[] = [new Map()];
   private readonly effects: readonly Effect[];
   private readonly room: number;
-  /** Transitions that were computed lately: state, effect, next state. A new one takes the place of an old one. */
+  /** A direct-mapped cache of transitions. Each entry is three words: state, effect, next state. */
   private readonly cache: Int32Array;
   private readonly cacheMask: number;
   private characters = 0;
@@ -48,7 +48,7 @@ export class StateTable implements States {
     this.initial = this.number(initial);
   }
 
-  /** Of all states, roughly. */
+  /** The approximate memory used by all states. */
   get bytes(): number {
     return this.states.length * bytesPerState + 4 * this.characters;
   }
@@ -64,7 +64,7 @@ export class StateTable implements States {
   }
 
   number(state: Datum): number {
-    // Long texts are frequent, and quoting them is not needed to tell them from other values.
+    // Long strings are common, and a leading quote is enough to distinguish them from other values without escaping.
     const key = typeof state === "string" ? `"${state}` : canonical(state);
     for (const map of this.maps) {
       const found = map.get(key);

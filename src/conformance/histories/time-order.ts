@@ -1,6 +1,6 @@
 /**
- * The timestamps of a history: whether they contradict the order of its lines, and the history in the order of its timestamps.
- * Jepsen's `:index` counts as a timestamp where the times have no contradiction.
+ * Detects timestamps that contradict the line order of a history, and reorders a history by timestamp. Jepsen's
+ * `:index` is checked in the same way if the times show no conflict.
  */
 import type { HistoryEvent } from "./history-event.ts";
 import type { Misfit, Operation, Time } from "./operation.ts";
@@ -51,8 +51,8 @@ export class TimeCheck {
 }
 
 /**
- * The operations with their places renumbered by a clock. An operation that ends at the time at which another begins overlaps
- * it, unless both are of one client and the lines show that it ended first.
+ * Renumbers the positions of the operations by a clock. An operation that completes at the time when another is invoked
+ * overlaps it, unless both belong to one client and the lines show that it completed first.
  */
 export function inTimeOrder(operations: readonly Operation[], clock: Clock): readonly Operation[] | Misfit {
   const moments: { readonly time: Time; readonly at: number; readonly isEnd: boolean }[] = [];
@@ -62,8 +62,9 @@ export function inTimeOrder(operations: readonly Operation[], clock: Clock): rea
     const begin = beginOf(operation);
     const end = operation.outcome === "pending" ? Number.POSITIVE_INFINITY : endOf(operation);
     if (begin === undefined || end === undefined)
-      return { operation, problem: `this operation lacks a ${nouns[clock]}` };
-    if (end < begin) return { operation, problem: `by its ${nouns[clock]}, this operation ends before it begins` };
+      return { operation, problem: `this operation has no ${nouns[clock]}` };
+    if (end < begin)
+      return { operation, problem: `according to its ${nouns[clock]}, this operation completes before it is invoked` };
     moments.push({ time: begin, at, isEnd: false });
     if (operation.outcome !== "pending") moments.push({ time: end, at, isEnd: true });
   }

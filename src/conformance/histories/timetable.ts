@@ -1,50 +1,56 @@
 /**
- * The operations of one object as numbers, laid out for the search: effects numbered, operations that were answered in the order
- * in which they began and in which they ended, and the pending ones, which nothing forces to happen at all.
+ * Lays out the operations of one object in arrays for the search: numbered effects, completed operations in invocation
+ * order and in completion order, and pending operations, which need not take effect at all.
  *
- * Only operations that overlap have to be told apart in a set, so each has a slot: a bit that another operation takes over
- * when this one has ended. A set of linearised operations is then the number of ends that have passed and a few bits.
+ * Only overlapping operations must be distinguished in a set, so each gets a slot: a bit that is reused once the
+ * operation has completed. A set of linearized operations is then the number of completions passed plus a few bits.
  */
 import type { Misfit, Operation } from "./operation.ts";
 import { type Effect, isEffect, type Narrowing, type SequentialObject } from "./sequential-object.ts";
 
 export interface Timetable {
   readonly effects: readonly Effect[];
-  /** Operations that have ended or have a deadline, by their begin. Pending ones that might change something follow, by their begin. */
+  /**
+   * First the operations with a completion or a deadline, then the pending operations that might change the state, each
+   * in invocation order.
+   */
   readonly operations: readonly Operation[];
-  /** How many of them have ended. */
+  /** The number of operations with a completion or a deadline. */
   readonly ended: number;
-  /** For each operation: its effect. */
+  /** For each operation, the index of its effect. */
   readonly effect: Int32Array;
   readonly begin: Float64Array;
   readonly observes: Uint8Array;
-  /** For each operation that has ended: the bit that stands for it while it is open; how many ended before it. */
+  /** For each completed operation: its slot while it is open, and its rank in completion order. */
   readonly slot: Int32Array;
   readonly rank: Int32Array;
-  /** Operations by their rank, and when they ended. */
+  /** Indexed by rank: the operation, and the position of its completion. */
   readonly byEnd: Int32Array;
   readonly endOf: Float64Array;
   readonly slots: number;
-  /** For each pending operation: the one before it with the same effect, or -1. Of interchangeable ones, the first goes first. */
+  /**
+   * For each pending operation, the previous one with the same effect, or -1. Interchangeable operations are used in
+   * this order.
+   */
   readonly twin: Int32Array;
-  /** Whether there are changes that only let the state grow. All others are resets. */
+  /** Whether there are monotonic updates. All other updates are called resets. */
   readonly grows: boolean;
-  /** For each place among the operations that have ended: the first reset there or later, or `ended`. */
+  /** For each index of a completed operation, the first reset at or after it, or `ended`. */
   readonly nextReset: Int32Array;
   readonly pendingResets: readonly number[];
-  /** For each operation that has ended: the one that makes what it fits; or one of these two. */
+  /** For each completed operation: the only operation that can make it valid, or `noSource`, or `fromStart`. */
   readonly source: Int32Array;
   readonly hasSources: boolean;
-  /** For each operation that has ended: the one before it in its chain, or -1; and whether it is in a chain. */
+  /** For each completed operation: its predecessor in its chain (or -1), and whether it is in a chain. */
   readonly predecessor: Int32Array;
   readonly isChained: Uint8Array;
   readonly outlook?: Narrowing["outlook"];
   readonly stayOf?: Narrowing["stayOf"];
 }
 
-/** Any operation may make what this one fits. */
+/** Any operation may produce a state in which this one is valid. */
 export const noSource = -1;
-/** Only what was there at first fits. */
+/** The operation is valid only in the initial state. */
 export const fromStart = -2;
 
 export function layOutOperations(
@@ -67,7 +73,7 @@ export function layOutOperations(
     if (operation.outcome === "fail") continue;
     const effect = narrowing ? narrowing.effect(operation, meaning) : meaning;
     if (!effect) continue;
-    // A look that nobody was told about explains nothing and hinders nothing.
+    // A pending read neither explains nor constrains anything.
     if (operation.outcome === "pending" && effect.observes) continue;
     const identity = effect.identity();
     let number = numbers.get(identity);
@@ -76,7 +82,8 @@ export function layOutOperations(
       numbers.set(identity, number);
     }
     const deadline = operation.outcome === "pending" ? narrowing?.deadline(operation) : undefined;
-    // A deadline that was over when the operation began has no explanation; the search finds that by itself.
+    // A deadline before the invocation means that there is no linearization; the search discovers that without the
+    // deadline.
     const end = deadline !== undefined && deadline > operation.begin ? deadline : operation.end;
     (Number.isFinite(end) ? ended : pending).push({ operation, number, end });
   }
@@ -85,7 +92,7 @@ export function layOutOperations(
 
 interface Entry {
   readonly operation: Operation;
-  /** Of its effect. */
+  /** The index of its effect. */
   readonly number: number;
   readonly end: number;
 }
@@ -174,7 +181,7 @@ function findResets(
   return { nextReset, pendingResets: [...effect.keys()].filter((at) => at >= ended && resets(at)) };
 }
 
-/** Goes through begins and ends in time, and gives each operation the lowest slot that is free. */
+/** Sweeps over invocations and completions in time order, and assigns each operation a free slot. */
 function giveSlots(begin: Float64Array, byEnd: Int32Array, endOf: Float64Array): Pick<Timetable, "slot" | "slots"> {
   const slot = new Int32Array(byEnd.length);
   const free: number[] = [];

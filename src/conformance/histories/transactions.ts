@@ -52,5 +52,9 @@ export function transactionMisfit(operation: Operation): Misfit | undefined {
   )
     return undefined;
   const hint = "a completion repeats the invocation, with the values of the reads filled in";
-  return { operation, problem: "this transaction completes with other micro-operations than it began with", hint };
+  return {
+    operation,
+    problem: "this transaction completes with different micro-operations than it was invoked with",
+    hint,
+  };
 }

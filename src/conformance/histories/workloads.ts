@@ -3,9 +3,9 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import type { Operation } from "./operation.ts";
 
 const workloads: readonly { readonly name: string; readonly operations: readonly string[]; readonly why: string }[] = [
-  { name: "Maelstrom's `broadcast`", operations: ["broadcast"], why: "it promises eventual delivery only" },
+  { name: "Maelstrom's `broadcast`", operations: ["broadcast"], why: "it guarantees only eventual delivery" },
   { name: "Maelstrom's `echo`", operations: ["echo"], why: "it has no shared state" },
-  { name: "Maelstrom's `unique-ids`", operations: ["generate"], why: "it promises distinct results only" },
+  { name: "Maelstrom's `unique-ids`", operations: ["generate"], why: "it guarantees only distinct results" },
   {
     name: "Maelstrom's `kafka`",
     operations: ["send", "poll", "assign", "subscribe"],

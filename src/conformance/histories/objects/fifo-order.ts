@@ -1,15 +1,17 @@
 /**
- * Where operations append one item or take the first, items leave in their order: a queue is hopeless when one of its items is
- * taken out before a dequeue begins that takes one in front of it. What an answered dequeue got, no pending one got; and a pending
- * enqueue of what nobody got may as well not have happened. All this of items that are enqueued once: of others, nobody knows
- * which dequeue took which.
+ * Pruning for FIFO queues, whose operations append one item or remove the first:
+ * - A state is a dead end if one of its items is dequeued before the dequeue of an item in front of it is invoked.
+ * - A pending dequeue cannot have taken an item that a completed dequeue returned.
+ * - A pending enqueue of an item that no dequeue returned can be omitted.
+ *
+ * These rules apply only to items that are enqueued once; otherwise it is unknown which dequeue took which copy.
  */
 import { canonical, type Datum, isList, sameDatum } from "../datum.ts";
 import type { Operation } from "../operation.ts";
 import type { Narrowing, Stay } from "../sequential-object.ts";
 import { itemsIn, needed, type Primitive } from "./primitive.ts";
 
-/** An enqueue, a dequeue, or a look that finds it empty. */
+/** Whether the operation is an enqueue, a dequeue, or a read that finds the queue empty. */
 function isOfQueue({ outcome }: Operation, { needs, update }: Primitive): boolean {
   if (update.kind === "append") return needs.length === 0 && isList(update.value) && update.value.length === 1;
   const others = needs.filter(
@@ -32,7 +34,7 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
   for (const name of [...itemsIn(initial), ...enqueued.values()].map(canonical))
     times.set(name, (times.get(name) ?? 0) + 1);
   const unanswered = [...dequeues.keys()].filter((operation) => operation.outcome === "pending");
-  // What no answer tells of may have gone to somebody who never heard, or stays for ever.
+  // An item that no completed dequeue returned was either taken by a pending dequeue or stays in the queue forever.
   const from = unanswered.reduce((earliest, { begin }) => Math.min(earliest, begin), Number.POSITIVE_INFINITY);
   const other: Stay = { from, to: Number.POSITIVE_INFINITY };
   const stays = new Map<string, Stay>();
@@ -64,7 +66,10 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
   };
 }
 
-/** What leaves at `stay` was enqueued before it left, and before everything that leaves later for sure. */
+/**
+ * Computes enqueue deadlines: an item must be enqueued before it is dequeued, and before every item that is certainly
+ * dequeued later.
+ */
 function deadlines(
   enqueued: ReadonlyMap<Operation, Datum>,
   stays: ReadonlyMap<string, Stay>,
@@ -75,7 +80,7 @@ function deadlines(
       return stay ? [{ from: stay.from, end }] : [];
     })
     .sort((a, b) => b.from - a.from);
-  // From the last to leave to the first: the earliest end of their enqueues.
+  // A running minimum of the enqueue completions, from the last item dequeued to the first.
   let earliest = Number.POSITIVE_INFINITY;
   const ends = later.map(({ end }) => {
     earliest = Math.min(earliest, end);
@@ -90,7 +95,7 @@ function deadlines(
       if ((later[middle]?.from ?? 0) > stay.to) low = middle + 1;
       else high = middle;
     }
-    // Between two events, so that no two moments are the same.
+    // Subtract 0.5 so that the deadline does not coincide with an event.
     return Math.min(stay.to, ends[low - 1] ?? Number.POSITIVE_INFINITY) - 0.5;
   };
 }

@@ -27,7 +27,7 @@ export function narrowGrowingSet(happened: ReadonlyMap<Operation, SetStep>, init
     else if (step.kind === "insert" && !inserted.has(step.bit)) inserted.add(step.bit);
     else if (step.kind !== "nothing") return undefined;
   }
-  // A subset is never the greater number.
+  // A subset's mask is never greater than its superset's.
   seen.sort((a, b) => (a.mask < b.mask ? -1 : a.mask > b.mask ? 1 : 0));
 
   /** For each element that is read: the number of insertions that the last read without it has seen. */

@@ -1,4 +1,4 @@
-/** The objects of `.spec` files, as the operations of a log are held against them. */
+/** Adapts the objects in `.spec` files for checking logged operations against them. */
 export { likelyObject, objectByValues } from "./likely-object.ts";
 export { isCalled } from "./logged-arguments.ts";
 export { specificationOf } from "./specification.ts";

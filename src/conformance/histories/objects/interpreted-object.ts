@@ -1,6 +1,6 @@
 /**
- * Any object, run by the interpreter. Its open types have the values that the log mentions; to the search, a state is the text of
- * its fields.
+ * Runs an arbitrary object in the interpreter. Its open types consist of the values that occur in the log, and the
+ * search sees each state as the text of its fields.
  */
 import { createObjectRunner, equal, type Value } from "../../../checker/interpreter/index.ts";
 import { showType, type TypedObject } from "../../../language/ir/index.ts";
@@ -14,7 +14,10 @@ import { partsIn } from "./written-values.ts";
 const longest = 120;
 const exactRange = `this object computes with integers up to ${Number.MAX_SAFE_INTEGER}`;
 
-/** A text says what is wrong with the first state. Reading all values, it also lets `values` meet them. */
+/**
+ * Returns the object's behaviour, or an error message if the initial state is invalid. As a side effect, registers
+ * every logged value with `values`.
+ */
 export function interpretedObject(
   object: TypedObject,
   calls: ReadonlyMap<Operation, LoggedCall>,
@@ -43,7 +46,7 @@ export function interpretedObject(
       return { problem: `${shown(refused)} is too large: ${exactRange}`, isInResult: !parameter };
     if (parameter)
       return {
-        problem: `\`${parameter.name}\` of \`${operation.name}\` is ${showType(parameter.type)}, and can't be ${shown(call.given[wrong]!)}`,
+        problem: `the parameter \`${parameter.name}\` of \`${operation.name}\` has type ${showType(parameter.type)}, so it cannot be ${shown(call.given[wrong]!)}`,
       };
     const perform = (state: Datum) => runner.perform(operation, given as Value[], states.get(state)!);
     return {
@@ -70,12 +73,12 @@ export function interpretedObject(
   const names = object.fields.map(({ name }) => name);
   const said = first === undefined ? {} : names.length === 1 ? { [names[0]!]: first } : first;
   if (!isFields(said) || Object.keys(said).some((name) => !names.includes(name)))
-    return `its fields are given by name: ${names.join(", ")}`;
+    return `its fields must be given by name: ${names.join(", ")}`;
   const instead = object.fields.map(({ name, type }) =>
     Object.hasOwn(said, name) ? values.value(type, said[name]!) : null,
   );
   const wrong = object.fields[instead.indexOf(undefined)];
-  if (wrong) return `\`${wrong.name}\` is ${showType(wrong.type)}`;
+  if (wrong) return `\`${wrong.name}\` has type ${showType(wrong.type)}`;
   if ("refusal" in runner.initial) return runner.initial.refusal;
   const initial = stateOf(runner.initial.fields.map((value, at) => instead[at] ?? value));
   return { initial, describe, overflow: () => overflow, meaning: (operation) => meanings.get(calls.get(operation)!)! };

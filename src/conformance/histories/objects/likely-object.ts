@@ -5,7 +5,10 @@ import type { Specification } from "../sequential-object.ts";
 import { isTransaction, modeOf } from "../transactions.ts";
 import { nameFor } from "./logged-call.ts";
 
-/** The first that knows most of the log's words, by their own names rather than by others. Those behind a perfect one are not asked for. */
+/**
+ * Returns the first candidate that supports the most operation names, preferring exact names to synonyms. Iteration
+ * stops at a perfect match.
+ */
 export function likelyObject<Candidate extends Pick<Specification, "operations">>(
   candidates: Iterable<Candidate>,
   operations: readonly Operation[],
@@ -21,7 +24,10 @@ export function likelyObject<Candidate extends Pick<Specification, "operations">
   return best?.candidate;
 }
 
-/** The package's object that the values call for, where the names of the operations alone would choose another. */
+/**
+ * Returns the built-in object that the values imply, in cases where the operation names alone would select a different
+ * one.
+ */
 export function objectByValues(operations: readonly Operation[]): string | undefined {
   const names = new Set(operations.map(({ call }) => call.name));
   const hasOnly = (...words: string[]) => [...names].every((name) => words.includes(name));

@@ -6,13 +6,13 @@ import type { Call } from "../operation.ts";
 export interface Arguments {
   /** For each parameter: its value, if the call gives one. */
   readonly said: readonly (Datum | undefined)[];
-  /** The name of an argument that is not `null` and has no parameter. */
+  /** The name of a non-null argument that matches no parameter. */
   readonly unused?: string;
-  /** A `Client` parameter got the `value`. */
+  /** True if `value` was bound to a `Client` parameter. */
   readonly takesValueAsClient: boolean;
 }
 
-/** By its own name or that of its type. */
+/** Whether a parameter is a key or a client, judging by its name or its type's name. */
 export const isCalled = (word: "Key" | "Client", { name, type }: Local): boolean =>
   name === word.toLowerCase() || showType(type) === word;
 
@@ -28,8 +28,9 @@ const aliases = new Map([
 ]);
 
 /**
- * By name first. The other parameters get `key`, `expected` and `value` in this order, or the items or fields of a `value` that has
- * them all. `takesKey`: the `key` is an argument, and not the name of one of many objects.
+ * Binds a call's arguments to parameters, first by name. The remaining parameters get `key`, `expected` and `value` in
+ * that order, or the items or fields of a `value` that supplies them all. If `takesKey` is set, `key` is an argument
+ * rather than the name of one of many objects.
  */
 export function argumentsOf(
   call: Call,
@@ -60,7 +61,7 @@ export function argumentsOf(
   const used = new Set(parameters.map(({ name }) => name));
   let takesValueAsClient = false;
   const parts = wanted.length > 1 && spare.length === 1 && spare[0] === "value" ? partsOf(value, wanted) : undefined;
-  // Counted from the end: `value` is the last argument, whatever else is there or is missing.
+  // Align from the end: `value` is always the last argument, whichever others are present.
   const offset = value === undefined ? 0 : spare.length - wanted.length;
   for (const [at, parameter] of wanted.entries()) {
     const name = parts ? "value" : spare[offset + at];

@@ -1,4 +1,4 @@
-/** Which operation of an object a line of a log means, with which arguments and which answer. */
+/** Resolves a logged operation to an operation of the object, with its arguments and result. */
 import type { TypedObject, TypedOperation } from "../../../language/ir/index.ts";
 import { eachStatement } from "../../logs/model/reads.ts";
 import { canonical, type Datum, isFields, isInteger, isList, sameDatum, shown, wordOf } from "../datum.ts";
@@ -9,14 +9,14 @@ import { meaningOfResult, type ResultContext, repeatsArgument, resultOf } from "
 export interface LoggedCall {
   readonly operation: TypedOperation;
   readonly given: readonly Datum[];
-  /** Absent where it has no result, or was not answered. */
+  /** Undefined if the operation has no result or did not complete. */
   readonly answer?: Datum;
   readonly isAnswered: boolean;
   /** `cas 1 7 → false` */
   readonly text: string;
 }
 
-/** What the words of logs may be called in an object that does not have them. */
+/** Alternative names to try if the object has no operation with the logged name. */
 const synonyms = new Map([
   ["read", "get"],
   ["get", "read"],
@@ -29,17 +29,17 @@ const synonyms = new Map([
   ["unlock", "release"],
 ]);
 
-/** Operations that some systems answer and others do not: what they are called with an answer of this type. */
+/** Operations that return a result in some systems only. Maps "name resultType" to the variant that returns it. */
 const answering = new Map([
   ["add number", "addAndGet"],
   ["delete boolean", "remove"],
 ]);
 
-/** The name among `names` that a word of a log stands for. */
+/** Returns the name in `names` that a logged operation name refers to. */
 export const nameFor = (word: string, names: readonly string[]): string | undefined =>
   names.includes(word) ? word : names.find((name) => name === synonyms.get(word));
 
-/** A value whole, and unlike every other one. */
+/** Formats a value in full and unambiguously. */
 export function wholeText(value: Datum): string {
   if (isList(value)) return `[${value.map(wholeText).join(" ")}]`;
   const isWord =
@@ -57,16 +57,16 @@ export function onlyLooks({ body, result }: TypedOperation): boolean {
 
 export interface CallContext extends ResultContext {
   readonly object: TypedObject;
-  /** A `key` is an argument, and not the name of one of many objects. */
+  /** Whether `key` is an argument rather than the name of one of many objects. */
   readonly takesKey: boolean;
   /** Some `add` returns a number other than its argument, so one that returns its argument is a sum too. */
   readonly addsReturnSums: boolean;
 }
 
-/** A call, and why it is only a guess, if it is. */
+/** A resolved call, with the reason if the resolution is only a guess. */
 export interface CallReading {
   readonly call: LoggedCall;
-  /** The same for calls that are equal. */
+  /** A key that is equal for equal calls. */
   readonly identity: string;
   readonly ambiguity?: Problem;
   readonly takesValueAsClient: boolean;
@@ -77,7 +77,7 @@ export function operationNamed(word: string, { operations }: TypedObject): Typed
   return operations.find(({ name }) => name === word) ?? operations.find(({ name }) => name === synonyms.get(word));
 }
 
-/** The variant of an operation without a result that returns one, if the log gives such a result. */
+/** If the log has a result for an operation that returns none, finds the variant of the operation that does. */
 function answeringVariant(logged: Operation, plain: TypedOperation, context: CallContext): TypedOperation | undefined {
   if (plain.result || context.ignoredResults?.includes(logged.call.name)) return undefined;
   const whole = resultOf(logged, context);
@@ -96,7 +96,7 @@ export function loggedCall(logged: Operation, context: CallContext): CallReading
   const plain = operationNamed(call.name, object);
   if (!plain) {
     const names = object.operations.map(({ name }) => name);
-    return { problem: `${object.name} has no operation \`${call.name}\`, only ${names.join(", ")}` };
+    return { problem: `${object.name} has no operation \`${call.name}\`; its operations are ${names.join(", ")}` };
   }
   const other = answeringVariant(logged, plain, context);
   const operation = other ?? plain;
@@ -113,7 +113,7 @@ export function loggedCall(logged: Operation, context: CallContext): CallReading
   const asked = [call.name, ...said.filter((value) => value !== undefined).map(wholeText)].join(" ");
   const isAnswered = logged.outcome === "ok";
   const type = isAnswered ? operation.result?.type : undefined;
-  // Of an attempt, logs say that it failed, or nothing.
+  // For an update that may fail, such as `cas`, logs often record only failure.
   const isAttempt = type?.kind === "bool" && !onlyLooks(operation);
   const meaning = isAnswered ? meaningOfResult(logged, operation, isAttempt, context) : {};
   const isUnclear = "problem" in meaning;
@@ -138,12 +138,12 @@ function unusedArgument({ call, outcome, result, isJepsen }: Operation, name: st
   if (isCopy && (outcome === "pending" || sameDatum(call.value ?? null, result ?? null))) return undefined;
   const keyed = name === "value" && isList(call.value) ? "`--keyed` reads values as [key value], " : "";
   return {
-    problem: `\`${call.name}\` has no use for the argument \`${name}\``,
-    hint: `${keyed}\`--key-field ${name}\` takes it for the key, \`--ignore-field ${name}\` drops it, and \`--object\` chooses another object`,
+    problem: `\`${call.name}\` does not take the argument \`${name}\``,
+    hint: `${keyed}\`--key-field ${name}\` uses it as the key, \`--ignore-field ${name}\` drops it, and \`--object\` chooses another object`,
   };
 }
 
-/** Whether an answer repeats the question, with values in place of `null`: then it says all. */
+/** Whether a result repeats the argument with values in place of `null`, in which case showing the result is enough. */
 function fillsIn(answer: Datum | undefined, question: Datum | undefined): boolean {
   if (!isList(answer) || !isList(question)) return question === null || answer === question;
   return answer.length === question.length && answer.every((item, at) => fillsIn(item, question[at]));
