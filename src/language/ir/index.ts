@@ -1,17 +1,17 @@
 /**
- * Meaning: from syntax trees and parameter values to the typed model. `lower.ts` lists the passes; the rooms, each of which
- * knows only those above it:
- *
- * - `model`: what comes out, types, code and behaviours, and what can be read off an expression or a type;
- * - `program`: what goes in, files with all that they use, configurations, settings and constants;
- * - `names`: what a name means, and from where;
- * - `expressions`: a file for each form, which lowers its parts through the context;
- * - `declarations`: parameters, types, variables and messages enter the tables of names;
- * - `environment`: faults, time and rounds as hidden variables and ordinary actions;
- * - `code`: statements, and the actions that they are the bodies of;
- * - `properties`: what is claimed of states, steps and behaviours, refinement, fairness, scenarios;
- * - `histories`: objects, and linearizability as ghosts;
- * - `analysis`: what is found out about a finished model: which orders count, who may stand for whom, what has to be seen.
+ * The compiler's middle end: lowers syntax trees and parameter values to the typed model (the IR). `lower.ts` lists the
+ * passes.
+ * Each subfolder imports only from those listed above it:
+ * - `model`: the IR itself (types, code, temporal formulas) and simple queries on it
+ * - `program`: the input (linked files, configurations, settings, constants)
+ * - `names`: name resolution, scopes and access rules
+ * - `expressions`: type checking and lowering, one file per form of expression
+ * - `declarations`: parameters, types, variables and messages
+ * - `environment`: faults, time and rounds, as hidden variables and ordinary actions
+ * - `code`: statements and actions
+ * - `properties`: invariants, temporal properties, refinement, fairness and scenarios
+ * - `histories`: objects, and linearizability checking with ghost variables
+ * - `analysis`: analyses of a finished model (order dependence, symmetry, observability)
  */
 
 export { type CoverageMarks, coverageMarksOf, type ImplicationMark, type Pick } from "./analysis/coverage-marks.ts";

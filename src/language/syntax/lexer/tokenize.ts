@@ -1,7 +1,7 @@
 /**
- * Source text to tokens. On the way every word and sign gets its token type, comments go to a list of their own, and what
- * cannot be read (foreign signs, open strings, stray characters) is reported and repaired, so that the parser meets only
- * tokens of the language. Afterwards the brackets balance: `balance.ts` sees to that.
+ * Converts source text to tokens. It assigns a token type to every word and symbol, and collects comments separately.
+ * Foreign symbols, unterminated strings and unexpected characters are reported and repaired, so the parser sees only
+ * valid tokens. Finally, `balance.ts` balances the brackets.
  */
 import type { IToken } from "chevrotain";
 import { codePoint, type Diagnostic, replace, type Source, spanText } from "../../../base/source/index.ts";
@@ -29,7 +29,7 @@ export interface Tokens extends Balanced {
   readonly comments: readonly Comment[];
 }
 
-/** What a person should be shown of `text`: control characters and lone surrogates by their code. */
+/** Prepares `text` for a message: truncates it, and shows invisible characters and lone surrogates as code points. */
 export function showText(text: string): string {
   const short = text.length > 40 ? `${text.slice(0, 40)}…` : text;
   return short.replace(/[\p{C}\p{Default_Ignorable_Code_Point}\u2028\u2029]/gu, codePoint);
@@ -41,18 +41,18 @@ class Tokenizer {
 
   constructor(private readonly source: Source) {}
 
-  /** Classifies one token of the lexer and keeps it, unless it is to be dropped. */
+  /** Classifies a token from the lexer and appends it, unless it must be dropped. */
   accept(token: IToken): void {
-    // The lexer keeps starts only, and a repair may change the image: this is where the end is still known.
+    // The lexer records only start offsets, and a repair may change the image, so compute the end offset first.
     token.endOffset = token.startOffset + token.image.length - 1;
     if (token.tokenType === Identifier) {
       const type = typeSpelt(token.image);
       if (type) retype(token, type);
       const unseen = /\p{Default_Ignorable_Code_Point}/u.exec(token.image)?.[0];
       if (unseen)
-        this.report(token, "hidden-character", `a character of this name can't be seen: ${codePoint(unseen)}`, {});
+        this.report(token, "hidden-character", `this name contains the invisible character ${codePoint(unseen)}`, {});
     } else if (token.tokenType === OpenText) {
-      this.report(token, "open-string", "this string is not closed on its line", { hint: 'put `"` at its end' });
+      this.report(token, "open-string", "unterminated string", { hint: 'add `"` before the end of the line' });
       retype(token, TextToken);
     } else if (token.tokenType === Integer) {
       if (!Number.isSafeInteger(Number(token.image))) {
@@ -61,7 +61,7 @@ class Tokenizer {
       }
     } else if (token.tokenType === BlockComment) {
       const fix = fixOfComment(tokenSpan(this.source, token));
-      this.report(token, "foreign-sign", "comments of this kind don't exist", {
+      this.report(token, "foreign-sign", "this comment syntax is not supported", {
         hint: "start each line with `//`",
         fix,
       });
@@ -77,7 +77,7 @@ class Tokenizer {
       return this.splitAngle(token);
     }
     const mistake = mistakenSigns.get(token.image);
-    this.report(token, "foreign-sign", `\`${token.image}\` is not a sign of this language`, {
+    this.report(token, "foreign-sign", `unsupported symbol \`${token.image}\``, {
       found: `\`${token.image}\``,
       hint: this.hintInPlace(token) ?? mistake?.hint,
       fix: fixOfSign(tokenSpan(this.source, token)),
@@ -89,21 +89,24 @@ class Tokenizer {
     return true;
   }
 
-  /** What a sign means where it stands, when that is more than it means elsewhere. */
+  /** A hint that depends on the preceding tokens, if it is more specific than the symbol's general hint. */
   private hintInPlace({ image }: IToken): string | undefined {
     const before = this.tokens.slice(-40).map((token) => token.image);
     const declares = before.findLastIndex((word) => /^(?:define|param|type)$/.test(word));
     if (/^(?:==|≜)$/.test(image) && declares >= 0 && !before.slice(declares).includes("=")) {
-      return `behind \`${before[declares]}\` stands a single \`=\``;
+      return `a \`${before[declares]}\` declaration uses a single \`=\``;
     }
     if (image === "->" && before.at(-2) === "[")
-      return "functions from S to T are the type `Map<S, T>`; give it a name, and that is the set of them";
+      return "functions from S to T have the type `Map<S, T>`; declare it as a named type, and use that name for the set of all such functions";
     return undefined;
   }
 
   private angles = 0;
 
-  /** `Set<P>= {}` lexes as `>=`. Only types have `<` straight after one of five words, so the sign can be taken apart. */
+  /**
+   * Splits the `>=` in `Set<P>= {}` into two tokens. This is safe because a `<` directly after `Set`, `Map`, `Seq`,
+   * `Bag` or `Option` always opens type arguments.
+   */
   private splitAngle(token: IToken): boolean {
     const sign = token.image;
     const previous = this.tokens.at(-1);
@@ -112,7 +115,7 @@ class Tokenizer {
     else if (sign === "=" || sign === ":=") this.angles = 0;
     else if (sign === ">=" && this.angles > 0) {
       this.angles--;
-      this.report(token, "angle-equals", "`>=` is read as one sign here", {
+      this.report(token, "angle-equals", "`>=` is parsed as a single operator here", {
         found: "`>=`",
         hint: "put a space between `>` and `=`",
         fix: replace(tokenSpan(this.source, token), "> ="),
@@ -129,7 +132,7 @@ class Tokenizer {
     return true;
   }
 
-  /** A comma before a closing bracket says nothing: it is dropped, and `fmt` does not print it. */
+  /** Appends `token`. A trailing comma before a closing bracket is dropped, so `fmt` does not print it. */
   private keep(token: IToken): void {
     this.repairBox(token);
     const previous = this.tokens.at(-1);
@@ -141,7 +144,9 @@ class Tokenizer {
     this.tokens.push(token);
   }
 
-  /** TLA+ writes □ as `[]`, which is an empty sequence here; nothing can follow one that closely. */
+  /**
+   * Repairs the TLA+ spelling `[]` of □. It is normally an empty sequence, but an operand cannot directly follow one.
+   */
   private repairBox(next: IToken): void {
     const [open, close] = this.tokens.slice(-2);
     if (open?.image !== "[" || close?.image !== "]" || close.startOffset !== open.startOffset + 1) return;
@@ -149,9 +154,9 @@ class Tokenizer {
     const touches = next.startOffset === close.startOffset + 1 && /^[\p{L}(¬]/u.test(next.image);
     if (!type || !(touches || next.image === "◇")) return;
     const box = { ...open, image: "□", endOffset: close.endOffset };
-    this.report(box, "foreign-sign", "`[]` is not a sign of this language", {
+    this.report(box, "foreign-sign", "unsupported operator `[]`", {
       found: "`[]`",
-      hint: "`[]` is TLA+; here it is `always` or `□`",
+      hint: "`[]` is TLA+ syntax; write `always` or `□`",
       fix: replace(tokenSpan(this.source, box), "always "),
     });
     retype(box, type);
@@ -167,11 +172,11 @@ class Tokenizer {
     this.diagnostics.push({ rule, span: tokenSpan(this.source, token), message, ...more });
   }
 
-  /** Characters that no token starts with. */
+  /** Reports characters that cannot start a token. */
   reportStray(start: number, length: number): void {
     const span = { source: this.source, start, end: start + length };
     const found = `\`${showText(spanText(span))}\``;
-    this.diagnostics.push({ rule: "stray-character", span, message: `${found} means nothing here`, found });
+    this.diagnostics.push({ rule: "stray-character", span, message: `unexpected character ${found}`, found });
   }
 }
 
@@ -181,7 +186,7 @@ function makeComment(source: Source, token: IToken): Comment {
   return { doc, text: token.image.slice(doc ? 3 : 2).trimEnd(), span };
 }
 
-/** The tokens and comments of `source`, everything unreadable reported and repaired. */
+/** Returns the tokens and comments of `source`, with all lexical errors reported and repaired. */
 export function tokenize(source: Source): Tokens {
   const lexed = lexerOnce().tokenize(source.text);
   const tokenizer = new Tokenizer(source);

@@ -1,30 +1,34 @@
 /**
- * The tokens of the language. chevrotain's lexer finds shapes (a word, a sign, a string, a comment); the tables here say
- * which token each word and sign is. Words are classified after lexing, so that a word such as `state` can be a keyword
- * where the grammar asks for it and a name elsewhere, and so that starting up costs seven patterns and not two hundred.
+ * Defines the tokens of the language. Chevrotain's lexer recognizes only token shapes (word, symbol, string, comment),
+ * and the tables here map each word and symbol to its token type. Classifying words after lexing lets a word such as
+ * `state` be a keyword in one position and a name in another. It also means that startup compiles seven patterns
+ * instead of two hundred.
  */
 import { createToken, type IToken, Lexer, type TokenType } from "chevrotain";
 import type { Source, Span } from "../../../base/source/index.ts";
 import { mistakenSigns } from "./mistakes.ts";
 import { level, type Operator, operators } from "./operators.ts";
 
-/** Who belongs to a category is worked out once, by the parser: `createToken` would do it again for each new member. */
+/**
+ * Creates an abstract token type. Categories are assigned directly so that the parser resolves them once; `createToken`
+ * would do so for every new member.
+ */
 function category(name: string, ...categories: TokenType[]): TokenType {
   return Object.assign(createToken({ name, pattern: Lexer.NA }), { CATEGORIES: categories });
 }
 
-/** Any word at all: what stands after `.` and names a field. */
+/** Any word, including reserved ones. Allowed after `.` and as a field name. */
 export const Word = category("a word");
-/** A word that is not reserved: what a declaration can be called. */
+/** A word that is not reserved, and so is a valid name for a declaration. */
 export const NameToken = category("a name", Word);
-/** What can stand between two operands, what can before one, and what can inside a range (`..` and arithmetic). */
+/** Operator categories: infix, prefix, list bullets, and the operators allowed in a range (`..` and arithmetic). */
 export const InfixOperator = category("an operator");
 export const PrefixOperator = category("a prefix operator");
 export const ListSign = category("`∧` or `∨`");
 export const RangeOperator = category("an arithmetic operator", InfixOperator);
 export const RelationTest = category("is or at");
 
-// ------------------------------------------------------------------------------------------------------------- words
+// Words
 
 const contextualWords = [
   "use",
@@ -129,7 +133,7 @@ const contextualWords = [
   "sum",
   "choose",
   "inFlight",
-] as const; // prettier-ignore
+] as const;
 
 const reservedWords = [
   "if",
@@ -149,7 +153,7 @@ const reservedWords = [
   "False",
   "is",
   "at",
-] as const; // prettier-ignore
+] as const;
 
 type KeywordName = (typeof contextualWords)[number] | (typeof reservedWords)[number];
 
@@ -164,17 +168,19 @@ function declareWords(): Readonly<Record<KeywordName, TokenType>> {
   return Object.fromEntries(wordTypes) as Record<KeywordName, TokenType>;
 }
 
-/** The keywords by their spelling: `keywords.state`. */
+/** The keyword token types by spelling, such as `keywords.state`. */
 export const keywords = declareWords();
 
-/** Every word that means something to the grammar; for "did you mean". */
+/** All keywords, for spelling suggestions. */
 export const allKeywords = (): Iterable<string> => wordTypes.keys();
 
-// ------------------------------------------------------------------------------------------------------------- signs
+// Symbols
 
 const signTypes = new Map<string, TokenType>();
 
-/** One token type per operator; its words (`and`) are types of their own beneath it, so that they stay words too. */
+/**
+ * Creates the token type of an operator. A word spelling such as `and` gets its own subtype, which is also a `Word`.
+ */
 function declareOperator(operator: Operator): TokenType {
   const categories: TokenType[] = [];
   if (operator.level !== undefined) categories.push(operator.level >= level.range ? RangeOperator : InfixOperator);
@@ -225,18 +231,21 @@ export const Assign = declareSign(":=");
 export const PlusAssign = declareSign("+=");
 export const MinusAssign = declareSign("-=");
 
-// ------------------------------------------------------------------------------------------------------------- shapes
+// Token shapes
 
 const identifier = /[\p{L}_][\p{L}\p{M}\p{Nd}_]*/uy;
 
-/** chevrotain drops a pattern's `u` flag, so `\p{L}` needs a matcher of its own. */
+/** Chevrotain drops a pattern's `u` flag, so `\p{L}` needs a custom matcher. */
 function matchIdentifier(text: string, offset: number): RegExpExecArray | null {
   identifier.lastIndex = offset;
   const match = identifier.exec(text);
   return match?.index === offset ? match : null;
 }
 
-/** Where identifiers can start. chevrotain keeps codes above 255 in buckets of 255: one code for each bucket is enough. */
+/**
+ * The character codes that can start an identifier. Chevrotain groups codes above 255 into buckets of 255, so one code
+ * per bucket is enough.
+ */
 function identifierStarts(): number[] {
   const starts = ["_".charCodeAt(0)];
   for (let code = 65; code < 256; code++) if (/\p{L}/u.test(String.fromCharCode(code))) starts.push(code);
@@ -254,7 +263,7 @@ export const Identifier = createToken({
 });
 
 const escaped = (sign: string) => sign.replace(/[.*+?^${}()|[\]\\/]/g, "\\$&");
-/** The longest sign wins, so the longest stand first. */
+/** Sorted longest first, so that the longest symbol matches. */
 const signPattern = new RegExp(
   [...signTypes.keys(), ...mistakenSigns.keys()]
     .sort((a, b) => b.length - a.length)
@@ -262,10 +271,10 @@ const signPattern = new RegExp(
     .join("|"),
 );
 
-const Sign = createToken({ name: "a sign", pattern: signPattern });
+const Sign = createToken({ name: "a symbol", pattern: signPattern });
 export const Integer = createToken({ name: "a number", pattern: /[0-9]+/ });
 export const TextToken = createToken({ name: "a string", pattern: /"(?:[^"\\\r\n]|\\[^\r\n])*"/ });
-/** A string whose closing quote is missing ends with its line. */
+/** A string with no closing quote, which extends to the end of the line. */
 export const OpenText = createToken({ name: "an unterminated string", pattern: /"[^\r\n]*/ });
 const LineComment = createToken({ name: "a comment", pattern: /\/\/[^\r\n]*/, group: "comments" });
 export const BlockComment = createToken({
@@ -278,7 +287,7 @@ const Space = createToken({ name: "space", pattern: /\s+/, group: Lexer.SKIPPED,
 
 const shapes = [Space, LineComment, BlockComment, Identifier, Integer, TextToken, OpenText, Sign];
 
-/** Everything that the parser has to know. */
+/** All token types, for the parser. */
 export const vocabulary: TokenType[] = [
   ...new Set([
     Word,
@@ -297,24 +306,24 @@ export const vocabulary: TokenType[] = [
 
 let lexer: Lexer | undefined;
 
-/** The lexer, made when it is first needed: a worker that gets a compiled model never pays for it. */
+/** The lexer, created on first use so that workers that only receive a compiled model do not pay for it. */
 export function lexerOnce(): Lexer {
   lexer ??= new Lexer(shapes, { positionTracking: "onlyOffset", skipValidations: true, ensureOptimizations: false });
   return lexer;
 }
 
-/** The type of a word or sign as it is spelt; nothing for an ordinary name. */
+/** The token type of a keyword or symbol. Undefined for an ordinary name. */
 export function typeSpelt(image: string): TokenType | undefined {
   return wordTypes.get(image) ?? signTypes.get(image);
 }
 
-/** Makes `token` one of type `type`. */
+/** Changes the type of `token`. */
 export function retype(token: IToken, type: TokenType): void {
   token.tokenType = type;
   token.tokenTypeIdx = type.tokenTypeIdx as number;
 }
 
-/** The range of `token`; the end of the file for the token that stands for it. */
+/** The span of `token`. For the EOF token, an empty span at the end of the file. */
 export function tokenSpan(source: Source, token: IToken): Span {
   if (Number.isNaN(token.startOffset)) return { source, start: source.text.length, end: source.text.length };
   return { source, start: token.startOffset, end: (token.endOffset ?? token.startOffset) + 1 };

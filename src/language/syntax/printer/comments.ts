@@ -1,6 +1,6 @@
 /**
- * Comments for the formatter. They are no part of the tree, so the printer, which walks the tree in the order of the text,
- * asks here at each node which comments stood before it, and whether the author left a blank line there.
+ * Tracks comments for the formatter. Comments are not attached to tree nodes. The printer walks the tree in source
+ * order, and at each node takes the comments that precede it and checks for a blank line.
  */
 import { startsLine } from "../lexer/columns.ts";
 import type { Comment, File } from "../tree/index.ts";
@@ -10,7 +10,7 @@ export function commentText(comment: Comment): string {
   return `${comment.doc ? "///" : "//"}${comment.text}`;
 }
 
-/** A comment at the end of the line that is being printed. */
+/** A comment at the end of the current output line. */
 export function trailing(comment: Comment): Doc {
   return suffix(commentText(comment));
 }
@@ -25,7 +25,7 @@ export class Comments {
     this.source = file.span.source.text;
   }
 
-  /** The comments that start before `offset` and were not printed yet. */
+  /** Takes the comments that start before `offset` and have not been printed yet. */
   takeBefore(offset: number): Comment[] {
     const taken: Comment[] = [];
     for (let at = this.comments[this.next]; at && at.span.start < offset; at = this.comments[++this.next])
@@ -33,7 +33,7 @@ export class Comments {
     return taken;
   }
 
-  /** The comments behind `offset` on the same line, with nothing but separators between. */
+  /** Takes the comment that follows `offset` on the same line, if only separators come between. */
   takeTrailing(offset: number): Doc[] {
     const at = this.comments[this.next];
     if (!at || at.span.start < offset || !/^[ \t;,]*$/.test(this.source.slice(offset, at.span.start))) return [];
@@ -41,12 +41,12 @@ export class Comments {
     return [trailing(at)];
   }
 
-  /** Whether only space stands before `comment` on its line. */
+  /** Whether `comment` is on a line of its own. */
   ownsLine(comment: Comment): boolean {
     return startsLine(comment.span.source, comment.span.start);
   }
 
-  /** Whether a blank line stands before the line that starts with what is at `offset`. */
+  /** Whether `offset` starts a line that is preceded by a blank line. */
   blankBefore(offset: number): boolean {
     let newlines = 0;
     for (let at = offset - 1; at >= 0 && newlines < 2; at--) {
@@ -57,7 +57,7 @@ export class Comments {
     return newlines >= 2;
   }
 
-  /** Whether the author broke the line between two offsets. */
+  /** Whether the source has a line break between two offsets. */
   brokenBetween(start: number, end: number): boolean {
     return this.source.slice(start, end).includes("\n");
   }

@@ -1,4 +1,4 @@
-/** Declarations as layouts. */
+/** Formats declarations. */
 import { type Span, unreachable } from "../../../base/source/index.ts";
 import type {
   Cites,
@@ -129,7 +129,7 @@ export class DeclarationPrinter extends StatementPrinter {
     }));
   }
 
-  // ------------------------------------------------------------------------------------------------------------- code
+  // Code
 
   private code(d: CodeDeclaration): Doc {
     switch (d.kind) {
@@ -175,7 +175,9 @@ export class DeclarationPrinter extends StatementPrinter {
     return [event.message.text, event.from ? ` from ${event.from.text}` : ""];
   }
 
-  /** A head with its guard and bound, which go to lines of their own, further in than the body, when they are long. */
+  /**
+   * A header with its guard and bound. If they do not fit, each goes on its own line, indented further than the body.
+   */
   private guarded(head: Doc, guard: Expression | undefined, bound?: Expression): Doc {
     const parts: Doc[] = [];
     if (guard) parts.push(line, "when ", indent(this.expression(guard)));
@@ -196,7 +198,7 @@ export class DeclarationPrinter extends StatementPrinter {
     return ["object ", d.name.text, " ", this.shortBraces(entries, after(d.span, d.name.span.end), ";")];
   }
 
-  // ------------------------------------------------------------------------------------------------ fairness, mappings
+  // Fairness and mappings
 
   private fair(d: Of<"fair">): Doc {
     const targets = d.targets.map(({ atoms, grouped, as }): Doc => {
@@ -224,9 +226,9 @@ export class DeclarationPrinter extends StatementPrinter {
     return [[d.kind, " ", d.target.text, only, binders, " with ", body], group(indent(...except))];
   }
 
-  // -------------------------------------------------------------------------------------------------------- scenarios
+  // Scenarios
 
-  /** Steps stay on the author's lines. */
+  /** Steps keep their original grouping into lines. */
   private run(d: Of<"run">): Doc {
     const lines: RunStep[][] = [];
     for (const step of d.steps) {

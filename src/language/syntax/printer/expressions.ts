@@ -1,6 +1,6 @@
 /**
- * Expressions as layouts. Operators break before themselves, outermost first; braces that the author opened with
- * a new line stay open, others close up when they fit.
+ * Formats expressions. Lines break before operators, outermost first. Brackets followed by a newline in the source stay
+ * expanded; others are collapsed if they fit.
  */
 import { type Span, unreachable } from "../../../base/source/index.ts";
 import { respell } from "../lexer/operators.ts";
@@ -110,7 +110,7 @@ export class ExpressionPrinter extends ListPrinter {
       case "index":
         return [this.expression(e.object), "[", this.inBrackets(e.index), "]"];
       case "call": {
-        // `[](` would be read as the box of TLA+.
+        // `[](` would be parsed as the TLA+ box operator.
         const isEmpty = e.callee.kind === "sequence" && e.callee.items.length === 0;
         const callee = [this.expression(e.callee), isEmpty ? " " : ""];
         const around = { ...e.span, start: e.callee.span.end };
@@ -148,7 +148,7 @@ export class ExpressionPrinter extends ListPrinter {
     return group(e.operator, "(", indent(softLine, binders, this.where(e.comprehension?.where)), softLine, ")");
   }
 
-  /** `a..b`, with the arithmetic in it closed up: `0..N-1`. */
+  /** `a..b`, with no spaces around arithmetic: `0..N-1`. */
   protected range(low: Expression, high: Expression): Doc {
     return [this.compact(low), "..", this.compact(high)];
   }
@@ -158,7 +158,7 @@ export class ExpressionPrinter extends ListPrinter {
     return [this.compact(e.left), this.sign(e.symbol), this.compact(e.right)];
   }
 
-  /** Items that group by column stay below each other. */
+  /** A bulleted list, with its bullets aligned. */
   private bullets(e: Junction): Doc {
     const sign = this.sign(e.symbol);
     const parts: Doc[] = [];
@@ -172,7 +172,8 @@ export class ExpressionPrinter extends ListPrinter {
   private junction(e: Junction): Doc {
     const sign = this.sign(e.symbol);
     const parts: Doc[] = [];
-    // At the start of a line the sign of the list around would look like its next item.
+    // Inside a bulleted list of the same operator, put the operator at the end of the line, or it would look like the
+    // next bullet.
     const ends = this.listAround === e.operator;
     e.items.forEach((item, index) => {
       if (index > 0 && ends) parts.push(` ${sign}`);
@@ -183,7 +184,7 @@ export class ExpressionPrinter extends ListPrinter {
     return group(...parts);
   }
 
-  /** What separates `item` from the one before it: comments that stand there, and a line. */
+  /** The comments and line break between `item` and the previous item. */
   private between(item: Expression, index: number, separator: Doc): Doc[] {
     const comments = this.commentsBefore(item.span.start);
     const behind = comments.flatMap(({ layout, own }) =>
@@ -193,7 +194,7 @@ export class ExpressionPrinter extends ListPrinter {
     return [...behind, separator, ...comments.flatMap(({ layout, own }) => (own ? [layout, hardLine] : []))];
   }
 
-  /** Whether `e` may start on the line of what comes before it even if it does not fit there. */
+  /** Whether `e` may start on the current line even if it does not fit on it. */
   private hugs(e: Expression): boolean {
     if (e.kind === "with") return this.hugs(e.object);
     if (e.kind === "call") return e.arguments.length > 0;
@@ -202,7 +203,7 @@ export class ExpressionPrinter extends ListPrinter {
     return /^(?:set|record|map|sequence|setOf|mapOf|sequenceOf|tuple|quantifier)$/.test(e.kind);
   }
 
-  /** `head e`, with `e` on the next line when it is too long and does not open with a bracket. */
+  /** `head e`. Moves `e` to the next line if it is too long and does not start with a bracket. */
   protected after(head: Doc, e: Expression): Doc {
     const comments = this.commentsBefore(e.span.start);
     const behind = comments.filter(({ own }) => !own).map(({ layout }) => layout);

@@ -1,6 +1,6 @@
 /**
- * Documents for the formatter, after Wadler and Oppen: text with places where a line may break. `render` puts as much on
- * a line as fits its width; a group breaks at all of its places or at none, outer groups first.
+ * A pretty-printer in the style of Wadler and Oppen. A document is text with optional line breaks, and `render` fits as
+ * much on each line as the width allows. A group takes all of its breaks or none, and outer groups break first.
  */
 
 import { characters } from "../lexer/columns.ts";
@@ -11,11 +11,11 @@ export type Doc =
   | { readonly kind: "line"; readonly flat: string; readonly hard: boolean }
   | { readonly kind: "group"; readonly content: Doc; readonly breaks: boolean; readonly waiting: boolean }
   | { readonly kind: "indent"; readonly content: Doc }
-  /** Lines inside start at the column at which the content starts. */
+  /** Indents the lines inside to the column where the content starts. */
   | { readonly kind: "align"; readonly content: Doc }
-  /** One text where the group around it is broken, another where it is on one line. */
+  /** Text that depends on whether the enclosing group is broken or flat. */
   | { readonly kind: "choice"; readonly broken: string; readonly flat: string }
-  /** Text for the end of the line, however much follows on it: a comment. */
+  /** Text that is deferred to the end of the line, used for comments. */
   | { readonly kind: "suffix"; readonly text: string };
 
 export const line: Doc = { kind: "line", flat: " ", hard: false };
@@ -31,11 +31,14 @@ export const suffix = (text: string): Doc => ({ kind: "suffix", text });
 
 interface Walk {
   breaks: boolean;
-  /** A comment waits for the end of its line. */
+  /** A comment is pending until the end of the line. */
   waiting: boolean;
 }
 
-/** Looks through `layout` in order: a group with a fixed line end in it breaks, and so does one with a comment before a line. */
+/**
+ * Determines whether a group must break: it must if it contains a hard line break, or a comment followed by a line
+ * break.
+ */
 function walk(layout: Doc, state: Walk): void {
   if (typeof layout === "string") return;
   if (!("kind" in layout)) {
@@ -57,7 +60,7 @@ function makeGroup(content: Doc, broken: boolean): Doc {
 }
 
 export const group = (...content: Doc[]): Doc => makeGroup(content, false);
-/** A group that is broken in any case. */
+/** A group that always breaks. */
 export const brokenGroup = (...content: Doc[]): Doc => makeGroup(content, true);
 
 export function intersperse(items: readonly Doc[], separator: Doc): Doc[] {
@@ -70,7 +73,7 @@ interface Task {
   readonly flat: boolean;
 }
 
-/** Whether `task`, laid flat, and what follows it up to the next possible break fit into `room` columns. */
+/** Whether `task`, printed flat, and the text after it up to the next possible break fit in `available` columns. */
 function fits(task: Task, rest: readonly Task[], room: number): boolean {
   const tasks = [task];
   let left = room;
@@ -92,7 +95,7 @@ function fits(task: Task, rest: readonly Task[], room: number): boolean {
   return false;
 }
 
-/** The text of `layout` in lines of `width` columns where possible; two spaces a level, no space at the end of a line. */
+/** Renders `layout` within `width` columns where possible, with two-space indentation and no trailing whitespace. */
 export function render(layout: Doc, width: number): string {
   const lines: string[] = [];
   let current = "";
@@ -100,7 +103,8 @@ export function render(layout: Doc, width: number): string {
   let suffixes: string[] = [];
   const tasks: Task[] = [{ layout, indentation: 0, flat: false }];
   const endLine = () => {
-    // Of several comments the last stays on the line and the others go above it, where they stay when printed again.
+    // If several comments are pending, the last stays on the line and the others go above it. That placement is stable
+    // when reformatting.
     const last = current.trimStart().startsWith("//") ? undefined : suffixes.pop();
     for (const above of suffixes) lines.push(" ".repeat(indentationHere) + above);
     lines.push(current.replace(/ +$/, "") + (last === undefined ? "" : `  ${last}`));

@@ -1,6 +1,6 @@
 /**
- * Lists in brackets as layouts, with the comments between their elements. What the author opened with a new line stays
- * open, everything else closes up when it fits.
+ * Formats bracketed lists and the comments between their elements. A list that starts with a newline in the source
+ * stays expanded; others are collapsed if they fit.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { type Comments, commentText, trailing } from "./comments.ts";
@@ -8,7 +8,7 @@ import { brokenGroup, type Doc, group, hardLine, indent, line, softLine } from "
 
 type Spelling = "ascii" | "unicode" | undefined;
 
-/** One of several things in brackets: where it starts, and its layout, made when its turn comes. */
+/** A list element. `print` is lazy, because comments must be consumed in source order. */
 export interface Element {
   readonly span: Span;
   readonly print: () => Doc;
@@ -26,7 +26,7 @@ export class ListPrinter {
     protected readonly comments?: Comments,
   ) {}
 
-  /** The operator of the list of `∧` or `∨` whose item is being printed, unless brackets lie between. */
+  /** The operator of the enclosing bulleted list, unless there are brackets in between. */
   protected listAround: "and" | "or" | undefined;
 
   protected within<T>(list: "and" | "or" | undefined, print: () => T): T {
@@ -38,8 +38,8 @@ export class ListPrinter {
   }
 
   /**
-   * `open a, b, c close`. Comments between the elements stay where they are: behind an element or on lines of their own.
-   * `tail` follows the elements inside the brackets (a comprehension).
+   * Prints `open a, b, c close`. Comments keep their position, either after an element or on their own line. `tail` is
+   * printed after the elements, inside the brackets, and is used for comprehensions.
    */
   protected list(open: string, elements: readonly Element[], close: string, around: Span, options: ListOptions): Doc {
     return this.within(undefined, () => this.elementsIn(open, elements, close, around, options));
@@ -78,7 +78,7 @@ export class ListPrinter {
     return (expanded ? brokenGroup : group)(open, indent(...parts), edge, close);
   }
 
-  /** Whether the newline before the first element follows the bracket, and not something before it. */
+  /** Whether the newline before the first element comes after the opening bracket. */
   private opensAt(around: Span, open: string, first: number): boolean {
     const before = around.source.text.slice(around.start, first);
     return before.slice(before.lastIndexOf(open.slice(-1))).includes("\n");
@@ -91,7 +91,7 @@ export class ListPrinter {
     });
   }
 
-  /** Comments inside an expression, where no line of their own can be given to them: they go to the end of the line. */
+  /** Comments in a position where they cannot have their own line. They move to the end of the line. */
   protected strayComments(offset: number): Doc[] {
     return (this.comments?.takeBefore(offset) ?? []).map(trailing);
   }

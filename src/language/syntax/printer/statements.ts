@@ -1,4 +1,4 @@
-/** Blocks and statements as layouts, and what all vertical sequences share: comments, blank lines, documentation. */
+/** Formats blocks and statements, and handles comments, blank lines and doc comments in all vertical sequences. */
 import { type Span, unreachable } from "../../../base/source/index.ts";
 import type { Block, Expression, Statement } from "../tree/index.ts";
 import { commentText } from "./comments.ts";
@@ -6,7 +6,7 @@ import { quoted } from "./expressions.ts";
 import { blankLine, choice, type Doc, group, hardLine, indent, intersperse, line } from "./layout.ts";
 import { TypePrinter } from "./types.ts";
 
-/** One thing among others below each other. */
+/** An item of a vertical sequence. */
 export interface Entry {
   readonly span: Span;
   readonly doc?: string;
@@ -19,9 +19,12 @@ interface Row {
 }
 
 export class StatementPrinter extends TypePrinter {
-  // -------------------------------------------------------------------------------------------------------- sequences
+  // Vertical sequences
 
-  /** Entries on lines of their own, with their comments; `end` is where the comments behind the last one end. */
+  /**
+   * Prints each entry on its own row, with its comments. Comments after the last entry are included up to the offset
+   * `end`.
+   */
   protected rows(entries: readonly Entry[], end: number): Row[] {
     const rows: Row[] = [];
     for (const entry of entries) {
@@ -36,8 +39,8 @@ export class StatementPrinter extends TypePrinter {
   }
 
   /**
-   * The comments before `offset` as rows. Where the tree has the documentation, its comments are left out and a mark
-   * remembers whether a blank line stood before them.
+   * Appends the comments before `offset` as rows. Doc comments that are stored in the tree are skipped, and a marker
+   * row records whether a blank line preceded them.
    */
   private commentRows(rows: Row[], offset: number, documented: boolean): void {
     let mark: Row | undefined;
@@ -61,7 +64,7 @@ export class StatementPrinter extends TypePrinter {
     return rows.map(({ blank, layout }, index) => (index === 0 ? layout : [blank ? blankLine : hardLine, layout]));
   }
 
-  /** `{ … }` below each other; comments behind the opening brace stay there. */
+  /** A multi-line `{ … }`. A comment after the opening brace stays on that line. */
   protected braces(entries: readonly Entry[], around: Span): Doc {
     const opening = this.trailingComments(this.openingBrace(around));
     const rows = this.rows(entries, around.end);
@@ -69,13 +72,16 @@ export class StatementPrinter extends TypePrinter {
     return ["{", ...opening, indent(hardLine, this.stack(rows)), hardLine, "}"];
   }
 
-  /** The offset behind the first `{` of `around`, which starts at it or before. */
+  /** The offset just after the first `{` in `around`. */
   private openingBrace(around: Span): number {
     const at = around.source.text.indexOf("{", around.start);
     return at < 0 ? around.start : at + 1;
   }
 
-  /** As `braces`, but on one line when the author wrote it so and it fits; `separator` then stands between the entries. */
+  /**
+   * Like `braces`, but keeps a block on one line if it was written that way and fits. The entries are then joined with
+   * `separator`.
+   */
   protected shortBraces(entries: readonly Entry[], around: Span, separator: ";" | ""): Doc {
     const text = around.source.text.slice(around.start, around.end);
     if (entries.length === 0 || text === "" || text.includes("\n")) return this.braces(entries, around);
@@ -87,14 +93,14 @@ export class StatementPrinter extends TypePrinter {
     const stray = this.strayComments(block.span.start);
     const last = block.statements.at(-1);
     const entries = block.statements.map((statement) => {
-      // What follows on the next line would be read as the value.
+      // Without a semicolon, the next line would be parsed as the return value.
       const bare = statement.kind === "return" && !statement.value && statement !== last;
       return { span: statement.span, print: () => (bare ? "return;" : this.statement(statement)) };
     });
     return [...stray, this.shortBraces(entries, block.span, ";")];
   }
 
-  // ------------------------------------------------------------------------------------------------------- statements
+  // Statements
 
   private statement(s: Statement): Doc {
     switch (s.kind) {
@@ -159,7 +165,7 @@ export class StatementPrinter extends TypePrinter {
     }
   }
 
-  /** `else` follows its brace on the line, unless the block before it is on one line and so was the author's break. */
+  /** `else` stays on the line of the closing brace, unless the source has a line break there. */
   private conditional(s: Extract<Statement, { kind: "if" }>): Doc {
     const head = group("if ", indent(this.expression(s.condition)));
     const then = this.block(s.then);
@@ -176,5 +182,5 @@ export class StatementPrinter extends TypePrinter {
   }
 }
 
-/** Stands for documentation among rows of comments. */
+/** Marks the position of a doc comment among the comment rows. */
 const docMark: Doc = [];

@@ -1,4 +1,4 @@
-/** Types as layouts. */
+/** Formats types. */
 import { type Span, unreachable } from "../../../base/source/index.ts";
 import type { TypedName, TypeNode } from "../tree/index.ts";
 import { ExpressionPrinter, names } from "./expressions.ts";

@@ -1,4 +1,4 @@
-/** What a variant changes of its base, as layouts. */
+/** Formats the edits of a model variant. */
 import type { Declaration, RemovalTarget, TaskStep, Unit, VariantEdit } from "../tree/index.ts";
 import { DeclarationPrinter } from "./declarations.ts";
 import { quoted } from "./expressions.ts";
@@ -8,7 +8,7 @@ import type { Entry } from "./statements.ts";
 type Opened = Extract<VariantEdit, { kind: "open process" | "open task" }>;
 
 export class VariantPrinter extends DeclarationPrinter {
-  /** What stands in a unit, in the order of the text. */
+  /** The declarations and edits of a unit, in source order. */
   protected unitEntries({ declarations, variant }: Unit): readonly Entry[] {
     return inOrder([...declarations.map((item) => this.entry(item)), ...this.edits(variant?.edits ?? [])]);
   }

@@ -1,4 +1,4 @@
-/** Declarations as they were written; see `index.ts`. */
+/** Syntax tree nodes for declarations. */
 import type { Span } from "../../../base/source/index.ts";
 import type { Binder, Comprehension, Expression, MessageValue, Setting, TypedName, TypeNode } from "./expressions.ts";
 import type { Cites, Name, Text } from "./names.ts";
@@ -24,7 +24,7 @@ export type Declaration =
   | RunDeclaration;
 
 interface Declared {
-  /** The `///` lines that stand before the declaration, joined by newlines. */
+  /** The preceding `///` lines, joined by newlines. */
   readonly doc?: string;
   readonly span: Span;
 }
@@ -66,7 +66,7 @@ export interface NetworkDeclaration extends Declared {
   /** `synchronous rounds K`. */
   readonly rounds?: Expression;
   readonly capacity?: Expression;
-  /** The capacity counts per message, sender and receiver. */
+  /** Whether the capacity applies separately to each message type, sender and receiver. */
   readonly each: boolean;
   readonly overflow?: "drop" | "block" | "bound";
   readonly carries: readonly Name[];
@@ -79,7 +79,7 @@ export interface FieldDeclaration extends Declared {
   readonly timer: boolean;
   readonly name: Name;
   readonly type: TypeNode;
-  /** `= e` starts with a value, `in S` with any value of a set. A theory's `state` has none. */
+  /** `= e` gives the initial value, and `in S` allows any element of a set. Absent for a theory's `state`. */
   readonly initial?: { readonly mode: "=" | "in"; readonly symbol: string; readonly value: Expression };
 }
 
@@ -87,7 +87,7 @@ export interface FieldDeclaration extends Declared {
 export interface ProcessDeclaration extends Declared {
   readonly kind: "process";
   readonly name: Name;
-  /** The word that members are called by: `s` for s1, s2, …, or the name of the single member. */
+  /** The prefix of the members' names (`s` for s1, s2, …), or the name of the only member. */
   readonly alias: Name;
   readonly range?: Expression;
   readonly ordered: boolean;
@@ -177,7 +177,7 @@ export interface FairDeclaration extends Declared {
 
 export interface FairTarget {
   readonly atoms: readonly FairAtom[];
-  /** The atoms stand in parentheses: one condition for all of them. */
+  /** Whether the atoms are parenthesized, which makes them a single fairness condition. */
   readonly grouped: boolean;
   readonly as?: Name;
   readonly span: Span;
@@ -188,7 +188,9 @@ export type FairAtom =
   | { readonly kind: "on"; readonly process?: Name; readonly message: Name } // Server.on Vote, on Vote
   | { readonly kind: "deliver"; readonly message: Name };
 
-/** `satisfies Consensus only { Agreement } for (i in S) with { … } except A because "…"`; `refines` alike. */
+/**
+ * `satisfies Consensus only { Agreement } for (i in S) with { … } except A because "…"`, or the same with `refines`.
+ */
 export interface MappingDeclaration extends Declared {
   readonly kind: "satisfies" | "refines";
   readonly target: Name;
@@ -239,7 +241,7 @@ export interface HistoryDeclaration extends Declared {
 
 export type ExpectedOutcome =
   | { readonly kind: "holds" | "deadlocks"; readonly span: Span }
-  /** `violates A or B`: one of them at least. */
+  /** `violates A or B`: at least one of the properties is violated. */
   | { readonly kind: "violates"; readonly properties: readonly Name[]; readonly span: Span }
   | { readonly kind: "states" | "transitions"; readonly count: number; readonly span: Span };
 
@@ -247,7 +249,7 @@ export type ExpectedOutcome =
 export interface CheckDeclaration extends Declared {
   readonly kind: "check";
   readonly name: Name;
-  /** `for p in S where P`: once for each of these values of parameters. */
+  /** `for p in S where P`: runs the check once for each combination of parameter values. */
   readonly family?: Comprehension;
   readonly settings: readonly Setting[];
   readonly checks?: readonly Name[];
@@ -261,7 +263,7 @@ export interface RunDeclaration extends Declared {
   readonly steps: readonly RunStep[];
 }
 
-/** A step that a scenario names; `picks` chooses among its branches: `s1.vote with { q: s2 }`. */
+/** A step of a scenario. `picks` selects among its nondeterministic choices: `s1.vote with { q: s2 }`. */
 export type RunTarget =
   | {
       readonly kind: "action"; // s1.timeout, passToken(n2), p1.loop (a task's step)

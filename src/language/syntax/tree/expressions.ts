@@ -1,8 +1,8 @@
-/** Expressions and types as they were written; see `index.ts`. */
+/** Syntax tree nodes for expressions and types. */
 import type { Span } from "../../../base/source/index.ts";
 import type { Name } from "./names.ts";
 
-/** `x in S`; in `p, q in S` only the last has a domain, which is that of those before it too. */
+/** `x in S`. In `p, q in S`, only the last binder has a domain, which also applies to those before it. */
 export interface Binder {
   readonly name: Name;
   readonly symbol?: string;
@@ -22,7 +22,10 @@ export interface Pattern {
   readonly span: Span;
 }
 
-/** `Name { field: e, shorthand }`: absent value = the field of that name in scope. Also used as a pattern in `sent(…)`. */
+/**
+ * `Name { field: e, shorthand }`. A field with no value takes the variable of that name in scope. Also used as a
+ * pattern in `sent(…)`.
+ */
 export interface MessageValue {
   readonly name: Name;
   readonly fields: readonly { readonly name: Name; readonly value?: Expression }[];
@@ -52,7 +55,7 @@ export type BinaryOperator =
   | "minus"
   | "*"
   | "div"
-  | "mod"; // prettier-ignore
+  | "mod";
 
 export type Expression =
   | { readonly kind: "integer"; readonly value: number; readonly span: Span }
@@ -73,7 +76,7 @@ export type Expression =
       readonly right: Expression;
       readonly span: Span;
     }
-  /** A chain of one operator, two items or more; or one item or more behind a leading bullet. */
+  /** Two or more items joined by the same operator, or a bulleted list (`leading`) of one or more items. */
   | {
       readonly kind: "junction";
       readonly operator: "and" | "or";
@@ -151,7 +154,7 @@ export type Expression =
       readonly comprehension: Comprehension;
       readonly span: Span;
     }
-  /** `r.field`, `t.1`, and `Server.on Vote` as an action's name inside `taken(…)`: then `on` is set. */
+  /** `r.field` or `t.1`. `on` is set for a handler name such as `Server.on Vote` inside `taken(…)`. */
   | {
       readonly kind: "field";
       readonly object: Expression;
@@ -175,7 +178,7 @@ export type Expression =
 
 export type TypeNode =
   | { readonly kind: "rangeType"; readonly low: Expression; readonly high: Expression; readonly span: Span }
-  /** `Term`, `Set<T>`, `Seq<T, 4>`, `Map<K, V>`: an argument that is a bare name may turn out to be a size. */
+  /** `Term`, `Set<T>`, `Seq<T, 4>`, `Map<K, V>`. An argument that is a bare name may later resolve to a size. */
   | {
       readonly kind: "namedType";
       readonly name: Name;
@@ -210,7 +213,7 @@ export interface TypedName {
   readonly type: TypeNode;
 }
 
-/** `name.part = e`, `name: e` or `[key]: e`; which separator was used does not matter. */
+/** `name.part = e`, `name: e` or `[key]: e`. Both separators have the same meaning. */
 export interface Setting {
   readonly target:
     | { readonly kind: "path"; readonly names: readonly Name[] }

@@ -1,7 +1,8 @@
 /**
- * The syntax tree of a `.spec` file: what was written, before any name has a meaning. The parser makes it, the printer
- * makes text of it again, and `ir/` gives it meaning. Nodes are plain immutable data. `symbol` fields keep the spelling
- * that was found (`∧` or `and`), so that the formatter keeps it too; two trees are the same when they differ only in spans.
+ * The syntax tree of a `.spec` file, before name resolution. The parser builds it, the printer formats it, and `ir/`
+ * lowers it to a typed model.
+ * Nodes are plain immutable data. `symbol` fields record the original spelling (`∧` or `and`) so that the formatter can
+ * keep it. Two trees are considered equal if they differ only in spans.
  */
 import type { Diagnostic, Span } from "../../../base/source/index.ts";
 import type { Declaration } from "./declarations.ts";
@@ -20,11 +21,11 @@ export interface File {
   /** Every `//` and `///` comment, in order, for the printer. */
   readonly comments: readonly Comment[];
   /**
-   * Present when declarations or statements were left out because of mistakes in them: the names that stand in what was
-   * left out, about which nothing should be said (they may be declared there).
+   * The names that occur in declarations or statements dropped because of syntax errors. They may have been declared
+   * there, so they must not be reported as unknown. Absent if nothing was dropped.
    */
   readonly unread?: readonly Name[];
-  /** Warnings about deprecated syntax, if there is any. The tree has today's forms in its place. */
+  /** Warnings about deprecated syntax, which has already been rewritten in the tree. */
   readonly deprecations?: readonly Diagnostic[];
   readonly span: Span;
 }
@@ -32,11 +33,11 @@ export interface File {
 export interface Unit {
   readonly kind: "theory" | "model";
   readonly name: Name;
-  /** `model B from A`: linking makes an ordinary unit of it. */
+  /** Set for `model B from A`. Linking expands a variant to an ordinary unit. */
   readonly variant?: VariantEdits;
   readonly cites: readonly Cites[];
   readonly declarations: readonly Declaration[];
-  /** The `///` lines that stand before the unit, joined by newlines. */
+  /** The preceding `///` lines, joined by newlines. */
   readonly doc?: string;
   readonly span: Span;
 }

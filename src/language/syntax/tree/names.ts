@@ -1,26 +1,26 @@
-/** The leaves of the syntax tree: names, strings, comments and citations, each with its place. */
+/** The leaves of the syntax tree: names, strings, comments and citations. */
 import type { Span } from "../../../base/source/index.ts";
 
-/** A name as it stands in the source. */
+/** An identifier and its location. */
 export interface Name {
   readonly text: string;
   readonly span: Span;
 }
 
-/** A string literal; `value` is without its quotes and escapes. */
+/** A string literal. `value` has the quotes removed and the escapes decoded. */
 export interface Text {
   readonly value: string;
   readonly span: Span;
 }
 
-/** A comment; `doc` for `///`. `text` is what follows the slashes, trimmed at its end. */
+/** A comment. `doc` is true for `///`. `text` is the text after the slashes, without trailing whitespace. */
 export interface Comment {
   readonly doc: boolean;
   readonly text: string;
   readonly span: Span;
 }
 
-/** `cites "title", "place"`. */
+/** `cites "title", "section"`. */
 export interface Cites {
   readonly texts: readonly Text[];
   readonly span: Span;

@@ -1,4 +1,4 @@
-/** Statements as they were written; see `index.ts`. */
+/** Syntax tree nodes for statements. */
 import type { Span } from "../../../base/source/index.ts";
 import type { Binder, Expression, MessageValue, Pattern, TypeNode } from "./expressions.ts";
 import type { Name, Text } from "./names.ts";
@@ -46,7 +46,7 @@ export type Statement =
       readonly body: Block;
       readonly span: Span;
     }
-  /** Without a body the names stay in scope to the end of the block. */
+  /** Without a body, the picked names stay in scope until the end of the enclosing block. */
   | {
       readonly kind: "pick";
       readonly binders: readonly Binder[];

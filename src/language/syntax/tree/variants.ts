@@ -1,9 +1,9 @@
-/** Variants as they were written: `model B from A`, and what it changes of A; see `index.ts`. */
+/** Syntax tree nodes for model variants: `model B from A` and its edits of A. */
 import type { Span } from "../../../base/source/index.ts";
 import type { CodeDeclaration, Declaration, FieldDeclaration, HandlerEvent, TaskStep } from "./declarations.ts";
 import type { Name, Text } from "./names.ts";
 
-/** What a variant changes of its base. What is new stands among the declarations of the unit, written as always. */
+/** A variant's edits of its base. New declarations are in the unit's ordinary `declarations`. */
 export interface VariantEdits {
   readonly base: Name;
   readonly edits: readonly VariantEdit[];
@@ -12,7 +12,7 @@ export interface VariantEdits {
 export type VariantEdit = Edit<Declaration> | OpenedProcess | OpenedTask;
 export type ProcessEdit = Edit<FieldDeclaration | CodeDeclaration> | OpenedTask;
 
-/** A change of something that the base has, found by its name. */
+/** An edit of a declaration in the base, which is identified by name. */
 export type Edit<Item> = Replacement<Item> | Removal;
 
 /** `replace procedure becomeLeader() { … }`. */
@@ -27,19 +27,19 @@ export interface Removal {
   readonly kind: "remove";
   readonly target: RemovalTarget;
   readonly because: Text;
-  /** The `///` lines that stand before it, joined by newlines. */
+  /** The preceding `///` lines, joined by newlines. */
   readonly doc?: string;
   readonly span: Span;
 }
 
-/** What has no name of its own is called by what it is about. */
+/** Identifies the declaration to remove. An unnamed declaration is identified by its event, fault or target. */
 export type RemovalTarget =
   | { readonly kind: "name"; readonly name: Name }
   | { readonly kind: "handler"; readonly event: HandlerEvent }
   | { readonly kind: "fault"; readonly fault: Name }
   | { readonly kind: "satisfies" | "refines"; readonly target: Name };
 
-/** `process Server { … }`, without `as`: the base's process, with what is new in it and what is changed. */
+/** `process Server { … }` without `as`: reopens the base's process to add or edit declarations. */
 export interface OpenedProcess {
   readonly kind: "open process";
   readonly name: Name;
@@ -49,7 +49,7 @@ export interface OpenedProcess {
   readonly span: Span;
 }
 
-/** `task copy { replace step read { … } }`. A task whose steps are all new is a declaration as always. */
+/** `task copy { replace step read { … } }`. A task that has only new steps is an ordinary declaration. */
 export interface OpenedTask {
   readonly kind: "open task";
   readonly name: Name;

@@ -1,10 +1,10 @@
-/** Everything inside of a part of the tree, for those who look for something wherever it stands. */
+/** Generic traversal of the syntax tree. */
 export interface Node {
   readonly kind: string;
   readonly [part: string]: unknown;
 }
 
-/** The part itself and all nodes inside, each before what it is made of. */
+/** All nodes in `part`, including `part` itself, in preorder. */
 export function nodesIn(part: unknown): readonly Node[] {
   const nodes: Node[] = [];
   const visit = (inner: unknown): void => {
@@ -16,6 +16,6 @@ export function nodesIn(part: unknown): readonly Node[] {
   return nodes;
 }
 
-/** The names in its expressions. */
+/** The names used in the expressions of `part`. */
 export const namesIn = (part: unknown): readonly string[] =>
   nodesIn(part).flatMap(({ kind, name }) => (kind === "name" ? [String(name)] : []));
