@@ -1,23 +1,7 @@
-import { configDefaults, defineConfig, type Plugin } from "vitest/config";
-
-/**
- * Vitest reads an import through a getter each time it is used, and through one more for each `index.ts` on the way. No export of
- * ours is ever assigned to, so a module that has run may have values in their place. As a prototype, V8 takes them for constants.
- */
-const constantExports: Plugin = {
-  name: "constant exports",
-  transform(code, id) {
-    if (!id.startsWith(`${import.meta.dirname}/src/`)) return undefined;
-    const settle = `for (const [name, value] of Object.entries(__vite_ssr_exports__))
-      Object.defineProperty(__vite_ssr_exports__, name, { value });
-    for (const _ in Object.create(__vite_ssr_exports__));`;
-    return { code: `${code}\n${settle}`, map: null };
-  },
-};
+import { configDefaults, defineConfig } from "vitest/config";
 
 export default defineConfig(({ mode }) => ({
-  plugins: [constantExports],
-  // As `paths` in tsconfig.json.
+  // Mirrors `paths` in tsconfig.json.
   resolve: {
     alias: [
       { find: /^lockstep$/, replacement: `${import.meta.dirname}/src/index.ts` },
@@ -25,20 +9,24 @@ export default defineConfig(({ mode }) => ({
     ],
   },
   test: {
-    // `--mode full` is how an npm script sets the variable on any system: cmd.exe rejects `NAME=1 command`.
+    // `--mode full` lets an npm script set the variable on any system: cmd.exe rejects `NAME=1 command`.
     env: mode === "full" ? { LOCKSTEP_FULL: "1" } : {},
-    // Those of users, and fixtures made with earlier releases.
+    // Timeouts only catch hangs, so they leave room for a busy machine.
+    testTimeout: mode === "full" || process.env.LOCKSTEP_FULL !== undefined ? 1_200_000 : 300_000,
+    hookTimeout: 300_000,
+    maxWorkers: "100%",
+    // Templates for users, and fixtures made with earlier releases.
     exclude: [...configDefaults.exclude, "examples/**", "test/compat/0f38c42/**", "test/compat/7ab3765/**"],
-    // A worker imports the checker once, and not again for each file: no test leaves anything behind in its modules.
+    // Each worker imports the checker once for all its files, so tests must not leave state behind in modules.
     isolate: false,
-    // Packages are imported as Node does it, and not through a proxy.
+    // Import packages as Node does, without a proxy.
     deps: { interopDefault: false },
-    // Searches and simulated runs make much garbage: with more room, less of it is still alive when it is collected.
-    // Tests end before much inlining has paid for the time that the optimiser spends on it.
+    // Searches and simulations allocate many short-lived objects, which a larger young generation collects cheaply.
+    // Most tests end before aggressive inlining pays for its compile time.
     execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=100"],
     setupFiles: ["./test/seed.ts"],
-    reporters: process.env.CI ? ["default", "./test/dearest-files.ts"] : ["default"],
-    // What was transformed once is read from `node_modules` by the next run.
+    reporters: process.env.CI ? ["default", "./test/slowest-files.ts"] : ["default"],
+    // Cache transformed modules in `node_modules` between runs.
     experimental: { fsModuleCache: true },
   },
 }));

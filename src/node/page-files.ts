@@ -1,28 +1,26 @@
-/** The page as the package has it: compressed, in `dist/page`. */
+/** Reads the built web UI from the package's `dist/page`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { brotliDecompressSync } from "node:zlib";
 import type { PageData } from "../output/view/run/index.ts";
 import type { Host } from "./host.ts";
 
 type Package = Pick<Host, "packageFolder">;
 
+const template = "standalone.html";
 const folderOf = ({ packageFolder }: Package): string => join(packageFolder, "dist", "page");
-const textOf = (host: Package, name: string): string =>
-  brotliDecompressSync(readFileSync(join(folderOf(host), `${name}.br`))).toString();
+const textOf = (host: Package, name: string): string => readFileSync(join(folderOf(host), name), "utf8");
 
-/** All files of the playground but `site.json`, by their names. */
+/** The contents of the playground's files by name, except for `site.json`, which depends on the user's models. */
 export function pageFiles(host: Package): Map<string, string> {
-  const names = readdirSync(folderOf(host)).map((name) => name.replace(/\.br$/, ""));
-  const files = new Map(names.filter((name) => name !== "alone.html").map((name) => [name, textOf(host, name)]));
-  return files.set("licences.txt", readFileSync(join(folderOf(host), "../licences.txt"), "utf8"));
+  const names = readdirSync(folderOf(host)).filter((name) => name !== template);
+  return new Map(names.map((name) => [name, textOf(host, name)])).set("licences.txt", textOf(host, "../licences.txt"));
 }
 
-/** One file that shows `data`, and needs no other. */
+/** A self-contained HTML file that displays `data`. */
 export function pageAlone(host: Package, data: unknown): string {
   const json = JSON.stringify(data).replaceAll("<", "\\u003c");
-  return textOf(host, "alone.html").replace('id="data">', (opening) => opening + json);
+  return textOf(host, template).replace('id="data">', (opening) => opening + json);
 }
 
-/** What `pageAlone` was given. */
+/** Extracts the data from a self-contained HTML file. */
 export const dataOfPage = (html: string): PageData => JSON.parse(/id="data">([^<]*)/.exec(html)![1]!);

@@ -61,7 +61,7 @@ beforeAll(async () => {
       symlinkSync(path.join(modules, "lockstep", name), path.join(folderOf(release), name));
   }
   program = installedProgram(project);
-}, 180_000);
+});
 
 afterAll(() => {
   program.end();

@@ -81,18 +81,14 @@ describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
   const root = `test/compat/${release}`;
   const recorded = recordedIn(root);
 
-  it.each([...new Set(recorded.map(({ file }) => file))])(
-    "%s has its verdicts and counts",
-    { timeout: 120_000 },
-    async (file) => {
-      for (const one of recorded.filter((other) => other.file === file)) {
-        const report = await expectRecorded(createSession(), root, one);
-        if (release === "7ab3765") expect(isDeprecated(report)).toBe(false);
-      }
-    },
-  );
+  it.each([...new Set(recorded.map(({ file }) => file))])("%s has its verdicts and counts", async (file) => {
+    for (const one of recorded.filter((other) => other.file === file)) {
+      const report = await expectRecorded(createSession(), root, one);
+      if (release === "7ab3765") expect(isDeprecated(report)).toBe(false);
+    }
+  });
 
-  it("all its models and theories load", { timeout: 120_000 }, async () => {
+  it("all its models and theories load", async () => {
     const others = filesIn(root, ".spec").filter(
       (path) => /\/(?:models|spec)\//.test(path) && !recorded.some(({ file }) => path === `${root}/${file}`),
     );
@@ -100,7 +96,7 @@ describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
     expect(results.length).toBeGreaterThan(0);
   });
 
-  it.each(filesIn(`${root}/counterexamples`, ".itf.json"))("%s replays", { timeout: 120_000 }, async (path) => {
+  it.each(filesIn(`${root}/counterexamples`, ".itf.json"))("%s replays", async (path) => {
     const { code, text } = await createSession().run(["--replay", path, "--json"]);
     expect(text).toContain('"verdict": "confirmed"');
     expect(code).toBe(0);
@@ -111,20 +107,16 @@ describe("the deprecated forms of 0f38c42", () => {
   const root = "test/compat/0f38c42";
   const recorded = recordedIn(root);
 
-  it.each(filesIn(`${root}/models/forms`, ".spec"))(
-    "%s keeps its verdicts and counts after `fmt`",
-    { timeout: 120_000 },
-    async (path) => {
-      const session = createSession();
-      const own = recorded.filter(({ file }) => path === `${root}/${file}`);
-      expect(isDeprecated(await expectRecorded(session, root, own[0]!))).toBe(true);
-      expect((await session.run(["fmt", "--write", path])).code).toBe(0);
-      expect(await session.run(["fmt", "--check", path])).toMatchObject({ code: 0, text: "" });
-      for (const one of own) expect(isDeprecated(await expectRecorded(session, root, one))).toBe(false);
-    },
-  );
+  it.each(filesIn(`${root}/models/forms`, ".spec"))("%s keeps its verdicts and counts after `fmt`", async (path) => {
+    const session = createSession();
+    const own = recorded.filter(({ file }) => path === `${root}/${file}`);
+    expect(isDeprecated(await expectRecorded(session, root, own[0]!))).toBe(true);
+    expect((await session.run(["fmt", "--write", path])).code).toBe(0);
+    expect(await session.run(["fmt", "--check", path])).toMatchObject({ code: 0, text: "" });
+    for (const one of own) expect(isDeprecated(await expectRecorded(session, root, one))).toBe(false);
+  });
 
-  it("its models load with today's theories", { timeout: 120_000 }, async () => {
+  it("its models load with today's theories", async () => {
     const session = createSession();
     for (const path of filesIn(`${root}/spec`, ".spec"))
       session.files.set(path, readFileSync(posix.relative(root, path), "utf8"));

@@ -1,125 +1,126 @@
 /**
- * The rooms of `src` and who may import whom, as `docs/architecture.md` draws them: no cycles, and no side effects on
- * import. Also the conventions that Biome does not check: named exports, file names in kebab-case, an opening comment.
+ * Enforces the module structure that `docs/architecture.md` describes: the direction of imports, no cycles, and no side
+ * effects on import. Also checks the conventions that Biome does not: named exports, kebab-case file names, file headers.
  */
 import path from "node:path";
 import { describe, expect, it } from "vitest";
-import { circlesIn, filesBelow, graphOf } from "./imports.ts";
+import { cyclesIn, filesBelow, graphOf } from "./imports.ts";
 
-/** Room → the rooms and packages that it may import. */
-const table: Readonly<Record<string, readonly string[]>> = {
-  source: [],
-  syntax: ["source", "chevrotain"],
-  ir: ["source", "syntax", "immutable"],
-  interpreter: ["source", "ir", "immutable"],
-  engine: ["source", "ir"],
-  explore: ["source", "engine"],
-  // What a running system writes, and others read.
-  log: [],
-  // What a step of code does, whoever runs it.
-  runtime: ["log", "immutable"],
-  // Written like anybody's: `package` is this one, as users import it.
-  protocols: ["package"],
-  // Nodes as processes.
-  cluster: ["ir", "log", "runtime", "lockstep", "node"],
-  trace: ["source", "ir", "interpreter", "explore", "log"],
-  // How a model is checked. It knows trees, not the parser; and no terminal, no files and no process.
-  checker: ["source", "syntax", "ir", "interpreter", "engine", "explore", "trace"],
-  report: ["source", "ir", "interpreter", "explore", "trace", "checker", "conform", "lockstep", "simulation", "chalk"],
-  // Is this a behaviour of that model?
-  conform: ["source", "syntax", "ir", "interpreter", "engine", "explore", "trace", "log", "ts-morph", "lossless-json"],
-  // Anybody's code beside anybody's model.
-  lockstep: ["source", "ir", "interpreter", "trace", "log", "runtime", "conform"],
-  // Runs of anybody's code in virtual time.
-  simulation: ["source", "ir", "interpreter", "trace", "log", "runtime", "conform", "lockstep"],
-  // Edits that make a model or a core right.
-  repair: ["source", "syntax", "ir", "interpreter", "trace", "checker", "report"],
-  // What an editor asks about a text.
-  language: ["source", "syntax", "ir", "checker"],
-  // What pictures are drawn from, as plain data.
-  view: [
-    "source",
-    "syntax",
-    "ir",
-    "interpreter",
-    "engine",
-    "explore",
-    "trace",
-    "checker",
-    "conform",
-    "lockstep",
-    "simulation",
-    "report",
-  ],
-  // The browser as a host.
-  page: [
-    "source",
-    "syntax",
-    "ir",
-    "explore",
-    "checker",
-    "report",
+/** The top-level folders of `src`. Each may import only those before it. */
+const layers = ["base", "language", "checker", "conformance", "output", "node", "api", "apps"];
+
+/**
+ * Each module, with the modules and packages that it may import. A folder such as `base` stands for all modules in it.
+ * `node:` stands for Node's built-in modules.
+ */
+const allowedImports: Readonly<Record<string, readonly string[]>> = {
+  "base/source": [],
+  "base/log": [],
+  "base/random": [],
+  "language/syntax": ["base/source", "chevrotain"],
+  "language/ir": ["base/source", "language/syntax", "immutable"],
+  "checker/interpreter": ["base/source", "language/ir", "immutable"],
+  "checker/engine": ["base/source", "language/ir"],
+  "checker/explore": ["base/source", "base/random", "checker/engine"],
+  "checker/counterexample": ["base", "language/ir", "checker/interpreter", "checker/explore"],
+  "checker/checker": ["base/source", "language", "checker"],
+  "conformance/input": ["base", "lossless-json"],
+  "conformance/static": ["base/source", "language/ir", "ts-morph"],
+  "conformance/logs": [
+    "base",
     "language",
-    "view",
+    "checker/interpreter",
+    "checker/explore",
+    "conformance/input",
+    "lossless-json",
+  ],
+  "conformance/histories": ["base", "language", "checker/interpreter", "conformance/input", "conformance/logs"],
+  "conformance/protocol": ["base", "language/ir", "conformance/histories", "immutable"],
+  "conformance/lockstep": [
+    "base",
+    "language/ir",
+    "checker/interpreter",
+    "checker/counterexample",
+    "conformance/logs",
+    "conformance/protocol",
+  ],
+  "conformance/simulation": [
+    "base",
+    "language/ir",
+    "checker/interpreter",
+    "checker/counterexample",
+    "conformance/logs",
+    "conformance/histories",
+    "conformance/protocol",
+    "conformance/lockstep",
+  ],
+  "conformance/cluster": ["base/log", "language/ir", "conformance/protocol", "conformance/lockstep", "node:"],
+  "output/report": ["base/source", "language/ir", "checker", "conformance", "chalk"],
+  "output/view": ["base/source", "language", "checker", "conformance", "output/report"],
+  node: ["base", "language", "checker", "conformance", "output", "jiti", "node:"],
+  api: ["base", "language", "checker", "conformance", "output", "node", "node:"],
+  "apps/lsp/language": ["base/source", "language", "checker/checker"],
+  "apps/lsp": [
+    ...layers.slice(0, -2),
+    "apps/lsp/language",
+    "vscode-languageserver",
+    "vscode-languageserver-textdocument",
+    "node:",
+  ],
+  "apps/help": ["base/source", "language", "output", "node", "apps/lsp/language", "node:"],
+  "apps/mcp/repair": ["base/source", "language", "checker", "output/report"],
+  "apps/mcp": [...layers.slice(0, -1), "apps/help", "apps/mcp/repair", "@modelcontextprotocol", "zod", "jiti", "node:"],
+  "apps/web/server": ["language/ir", "output/view", "node", "node:"],
+  "apps/web": [
+    "base/source",
+    "language",
+    "checker/explore",
+    "checker/checker",
+    "output",
+    "apps/lsp/language",
     "preact",
     "@preact",
     "@codemirror",
     "@lezer",
     "comlink",
   ],
-  cli: [
-    "source",
-    "syntax",
-    "ir",
-    "interpreter",
-    "engine",
-    "explore",
-    "trace",
-    "checker",
-    "log",
-    "runtime",
-    "cluster",
-    "conform",
-    "lockstep",
-    "simulation",
-    "report",
-    "language",
-    "view",
-    "repair",
-    "@modelcontextprotocol",
-    "zod",
-    "vscode-languageserver",
-    "vscode-languageserver-textdocument",
-    "commander",
-    "jiti",
-    "node",
-  ],
+  "apps/cli": [...layers, "commander", "node:"],
+  // Written like a user's protocols: they import the package by its name.
+  protocols: ["lockstep"],
 };
 
-/** The files that may touch files, processes and the clock. `lockstep/purity` intercepts the calls that user code makes to them. */
-const touchesTheWorld = (name: string): boolean =>
-  ["cli", "cluster", "page"].includes(roomOf(name)) || name.startsWith("lockstep/purity/");
+/** The module that contains a file: the longest key of `allowedImports` that is a prefix of its path. */
+function moduleOf(file: string): string {
+  if (file === "index.ts") return "api";
+  if (file === "cli.ts") return "apps/cli";
+  let folder = path.dirname(file);
+  while (folder !== "." && !(folder in allowedImports)) folder = path.dirname(folder);
+  return folder;
+}
+const layerOf = (file: string): number => layers.indexOf(moduleOf(file).split("/")[0] ?? "");
+const folderOf = (file: string): string => (file.includes("/") ? path.dirname(file) : file);
+/** The name of a package or its scope, or `node:` for a built-in module. */
+const packageOf = (specifier: string): string => specifier.replace(/(?<=:).*|\/.*/, "");
 
-/** Files that other rooms may import beside a room's `index.ts`: the tree is all that `ir` knows of syntax. */
-const doors = new Set(["language/syntax/tree.ts"]);
-/** A room that imports only part of another: it sees trees, not the parser. */
-const narrow: Readonly<Record<string, readonly string[]>> = {
-  "ir → syntax": ["language/syntax/tree.ts"],
-};
+/** Whether a file may use files, processes and the clock. `lockstep/purity` intercepts such calls in user code. */
+const mayDoIo = (file: string): boolean =>
+  ["apps/web", "conformance/lockstep/purity"].some((folder) => file.startsWith(`${folder}/`)) ||
+  allowedImports[moduleOf(file)]!.includes("node:");
 
-/** Two files whose ideas need each other, and why: no other circles may stay. */
-const mutual: readonly { readonly files: readonly [string, string]; readonly because: string }[] = [
+/** Pairs of files that may import each other, and why. No other cycles are allowed. */
+const allowedCycles: readonly { readonly files: readonly [string, string]; readonly reason: string }[] = [
   {
     files: ["language/ir/model/code.ts", "language/ir/model/declarations.ts"],
-    because: "expressions mention what is declared, and declarations have bodies of expressions",
+    reason: "expressions refer to declarations, and declarations contain expressions",
   },
   {
     files: ["language/ir/code/procedures.ts", "language/ir/code/statements.ts"],
-    because: "a statement may be a call, and a procedure's body is statements",
+    reason: "a statement may be a call, and a procedure's body consists of statements",
   },
 ];
-/** Where the program and its threads start. */
-const entries = new Set([
+
+/** The entry points of the program and its threads. */
+const entryPoints = new Set([
   "cli.ts",
   "apps/cli/child.ts",
   "node/worker.ts",
@@ -130,41 +131,52 @@ const entries = new Set([
   "apps/web/isolation.ts",
 ]);
 
-/** Protocols are written as anybody would write them: a default export, and their tests beside it. */
-const isDefinition = (name: string): boolean => name.startsWith("protocols/");
+const isProtocol = (file: string): boolean => file.startsWith("protocols/");
 const all = filesBelow(path.resolve(import.meta.dirname, "../../src"));
-const files = all.filter(({ name }) => !isDefinition(name) || !name.endsWith(".test.ts"));
+const files = all.filter(({ name }) => !isProtocol(name) || !name.endsWith(".test.ts"));
 const imports = files.flatMap((file) => file.imports);
+const namesOf = (isWrong: (file: (typeof files)[number]) => boolean): readonly string[] =>
+  files.filter(isWrong).map(({ name }) => name);
 
-/** The room of a file; `cli.ts` and `index.ts` at the root belong to the room of the command line. */
-const roomOf = (name: string): string => (name.includes("/") ? (name.split("/")[0] ?? "") : "cli");
-/** A package, or the scope of several; Node's modules are one. */
-const packageOf = (name: string): string => (name === "lockstep" ? "package" : name.replace(/[:/].*/, ""));
-const folderOf = (name: string): string => (name.includes("/") ? path.dirname(name) : "cli");
-const namesOf = (wrong: (file: (typeof files)[number]) => boolean): readonly string[] =>
-  files.filter(wrong).map(({ name }) => name);
+describe("the modules of src", () => {
+  it("contain every file", () => {
+    expect(namesOf(({ name }) => !(moduleOf(name) in allowedImports))).toEqual([]);
+  });
 
-describe("the rooms of src", () => {
-  it("are all in the table, with nothing loose beside them", () => {
-    const unknown = [...new Set(files.map(({ name }) => roomOf(name)))].filter((room) => !(room in table));
-    expect(unknown).toEqual([]);
-    const loose = files.map(({ name }) => name).filter((name) => !name.includes("/"));
-    expect(loose).toEqual(["cli.ts", "index.ts"]);
+  it("never import a higher layer", () => {
+    expect(imports.filter(({ from, to, external }) => !external && layerOf(to) > layerOf(from))).toEqual([]);
   });
 
   it("import only what the table allows", () => {
     const wrong = imports.filter(({ from, to, external }) => {
-      const room = roomOf(from);
-      const target = external ? packageOf(to) : roomOf(to);
-      if (target === "node" && touchesTheWorld(from)) return roomOf(from) === "page";
-      return target !== room && !table[room]?.includes(target);
+      const allowed = allowedImports[moduleOf(from)] ?? [];
+      if (!external)
+        return (
+          ![moduleOf(to), moduleOf(to).split("/")[0]].some((one) => allowed.includes(one!)) &&
+          moduleOf(to) !== moduleOf(from)
+        );
+      if (packageOf(to) === "node:" && from.startsWith("conformance/lockstep/purity/")) return false;
+      return !allowed.includes(packageOf(to));
     });
     expect(wrong).toEqual([]);
   });
 
-  it("leave protocols to themselves: a definition imports the package, and nothing of its insides", () => {
+  it("are imported through an index.ts, except by the Node-specific layers", () => {
+    const wrong = imports.filter(({ from, to, external }) => {
+      if (external || moduleOf(from) === moduleOf(to)) return false;
+      if (layerOf(from) >= layers.indexOf("node") && allowedImports[moduleOf(from)]!.includes("node:")) return false;
+      // Lowering depends on the syntax tree, not on the parser.
+      if (to === "language/syntax/tree.ts") return false;
+      return (moduleOf(from) === "language/ir" && moduleOf(to) === "language/syntax") || !to.endsWith("/index.ts");
+    });
+    expect(wrong).toEqual([]);
+  });
+});
+
+describe("the bundled protocols", () => {
+  it("import only the public package", () => {
     const wrong = all
-      .filter(({ name }) => isDefinition(name))
+      .filter(({ name }) => isProtocol(name))
       .flatMap((file) => file.imports)
       .filter(({ from, to, external }) => {
         // `NAME-more` may build on `NAME`, as its model does.
@@ -174,79 +186,79 @@ describe("the rooms of src", () => {
     expect(wrong).toEqual([]);
   });
 
-  it("know no protocol by name: each is a folder that is found", () => {
-    const protocols = new Set(files.filter(({ name }) => isDefinition(name)).map(({ name }) => name.split("/")[1]));
+  it("are found by their folders, and never named in other source files", () => {
+    const protocols = new Set(files.filter(({ name }) => isProtocol(name)).map(({ name }) => name.split("/")[1]));
     expect(protocols.size).toBeGreaterThan(2);
-    // The model of one is an example like others.
+    // Their models may be named, as examples.
     const named = new RegExp(`(?<!models/)\\b(?:${[...protocols].join("|")})\\b(?!\\.(?:spec|itf))`);
-    expect(namesOf(({ name, text }) => !isDefinition(name) && named.test(text))).toEqual([]);
-  });
-
-  it("are entered through index.ts", () => {
-    const wrong = imports.filter(({ from, to, external }) => {
-      if (external || roomOf(from) === roomOf(to) || roomOf(from) === "cli") return false;
-      const allowed = narrow[`${roomOf(from)} → ${roomOf(to)}`];
-      return allowed ? !allowed.includes(to) : !to.endsWith("/index.ts") && !doors.has(to);
-    });
-    expect(wrong).toEqual([]);
+    expect(namesOf(({ name, text }) => !isProtocol(name) && named.test(text))).toEqual([]);
   });
 });
 
 describe("imports in src", () => {
-  const circles = (group: (name: string) => string): readonly string[] =>
-    circlesIn(graphOf(imports, group)).map((circle) => circle.join(" ↔ "));
+  const cycles = (group: (name: string) => string): readonly string[] =>
+    cyclesIn(graphOf(imports, group)).map((cycle) => cycle.join(" ↔ "));
 
-  it("make no circles of files, types included, but for pairs that are truly mutual", () => {
-    expect(circles((name) => name).toSorted()).toEqual(
-      mutual.map(({ files }) => files.toSorted().join(" ↔ ")).toSorted(),
+  it("form no cycles of files, type imports included, except for the listed pairs", () => {
+    expect(cycles((name) => name).toSorted()).toEqual(
+      allowedCycles.map(({ files }) => files.toSorted().join(" ↔ ")).toSorted(),
     );
   });
 
-  it("make no circles of folders, nor of rooms", () => {
-    expect(circles(folderOf)).toEqual([]);
-    expect(circles(roomOf)).toEqual([]);
+  it("form no cycles of folders or modules", () => {
+    expect(cycles(folderOf)).toEqual([]);
+    expect(cycles(moduleOf)).toEqual([]);
   });
 
-  it("have no effect: nothing registers itself when it is loaded", () => {
+  it("have no side effects", () => {
     expect(imports.filter(({ unnamed }) => unnamed)).toEqual([]);
-    // A statement that no declaration holds starts its line: a call, an assignment, a loop. What follows `(${` is the text of
-    // another program.
+    // A top-level statement starts its line: a call, an assignment or a loop. `(${` belongs to generated program text.
     const statement =
       /^(?:(?:await|delete|do|for|if|new|switch|throw|try|void|while)\b|[\w.?!]+(?:\((?!\$\{)|\S* \S*= ))/m;
-    expect(namesOf(({ name, body }) => !entries.has(name) && statement.test(body))).toEqual([]);
+    expect(namesOf(({ name, body }) => !entryPoints.has(name) && statement.test(body))).toEqual([]);
   });
 
-  it("stand before everything else", () => {
+  it("come before all other code", () => {
     expect(namesOf(({ body }) => /^(?:import|export)[^"`;(=]*\bfrom "\./m.test(body))).toEqual([]);
   });
 });
 
 describe("files in src", () => {
-  it("have names in kebab-case that say something", () => {
+  it("have specific, kebab-case names", () => {
     expect(namesOf(({ name }) => !/^[a-z0-9]+(-[a-z0-9]+)*(\/[a-z0-9]+(-[a-z0-9]+)*)*\.tsx?$/.test(name))).toEqual([]);
     expect(namesOf(({ name }) => /util|helper|misc|common/.test(name))).toEqual([]);
   });
 
-  it("open with a comment that says what they are for", () => {
-    // `check types` begins its files as it does for everybody.
-    expect(namesOf(({ text }) => !/^\/(?:\*\*|\/ The names of the model )/.test(text))).toEqual([]);
+  it("start with a comment that says what they are for", () => {
+    // Files generated by `check types` start with a line comment.
+    expect(namesOf(({ name, text }) => !text.startsWith(isProtocol(name) ? "/" : "/**"))).toEqual([]);
   });
 
-  it("export by name", () => {
-    const byDefault = namesOf(
-      ({ name, text }) => !isDefinition(name) && /^export default\b|\bas default\b/m.test(text),
+  it("use named exports", () => {
+    expect(namesOf(({ name, text }) => !isProtocol(name) && /^export default\b|\bas default\b/m.test(text))).toEqual(
+      [],
     );
-    expect(byDefault).toEqual([]);
   });
 
-  it("leave the browser to the page", () => {
+  it("use `#name` for private members", () => {
+    expect(
+      namesOf(({ text }) =>
+        /(?:^ *|[(,] ?)private (?:static |readonly |async |get |set |\*)*\w+[?!]?(?:[(<:;]| =)/m.test(
+          text.replaceAll("private constructor", ""),
+        ),
+      ),
+    ).toEqual([]);
+  });
+
+  it("use browser APIs only in the web UI", () => {
     const browser = /\b(?:navigator|localStorage)\.\w|\bdocument\.(?:body|query|create|getE)|\bHTML\w*Element\b/;
-    expect(namesOf(({ name, text }) => roomOf(name) !== "page" && browser.test(text))).toEqual([]);
+    expect(namesOf(({ name, text }) => moduleOf(name) !== "apps/web" && browser.test(text))).toEqual([]);
   });
 
-  it("leave files, processes and the clock to the command line and to nodes that are processes", () => {
-    const world =
+  it("use files, processes and the clock only in the modules that do I/O", () => {
+    const io =
       /\bprocess\.(env|argv|exit|std|cwd|on|cpu|memory|hr|pid|kill)|\bDate\.now|\bperformance\.now|\bconsole\.log/;
-    expect(namesOf(({ name, text }) => !touchesTheWorld(name) && world.test(text))).toEqual([]);
+    // Doc comments may show such calls in examples.
+    expect(namesOf(({ name, text }) => !mayDoIo(name) && io.test(text.replace(/^ *\* .*/gm, "")))).toEqual([]);
   });
 });

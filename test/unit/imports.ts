@@ -62,7 +62,7 @@ export function graphOf(imports: readonly Import[], group: (name: string) => str
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
 /** What can be reached from each other: the strongly connected components of more than one node (Tarjan, 1972). */
-export function circlesIn(graph: Graph): readonly (readonly string[])[] {
+export function cyclesIn(graph: Graph): readonly (readonly string[])[] {
   const found: string[][] = [];
   const numbers = new Map<string, number>();
   const open: string[] = [];
@@ -78,8 +78,8 @@ export function circlesIn(graph: Graph): readonly (readonly string[])[] {
       else if (open.includes(next)) least = Math.min(least, known);
     }
     if (least === number) {
-      const circle = open.splice(place);
-      if (circle.length > 1) found.push(circle.sort());
+      const cycle = open.splice(place);
+      if (cycle.length > 1) found.push(cycle.sort());
     }
     return least;
   };

@@ -19,7 +19,6 @@ it("lists the options, and says what is wrong with one", () => {
 
 it.runIf(process.env.LOCKSTEP_FULL).each(["soundness", "histories", "mutation", "oracle", "bench"])(
   "npm run %s -- --help",
-  { timeout: 60_000 },
   (script) => {
     const { status, stdout, stderr } = spawnSync("npm", ["run", "--silent", script, "--", "--help"], {
       encoding: "utf8",

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { takesPart } from "./calls.ts";
 import generals from "./index.ts";
 
-it("of three generals, a loyal lieutenant retreats while his commander attacks", { timeout: 60_000 }, async () => {
+it("of three generals, a loyal lieutenant retreats while his commander attacks", async () => {
   await expect(simulate({ ...generals, runs: { Generals: 3 } })).rejects.toThrow(
     /IC2 does not hold: g1 says Attack, and g\d says Retreat.*lies of g\d/s,
   );

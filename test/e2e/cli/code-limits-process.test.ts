@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 let program: string;
 beforeAll(async () => {
   program = join(await installedProject(), "node_modules/lockstep/dist/cli.js");
-}, 180_000);
+});
 
 const files = {
   "busy.mjs": 'import "node:os";\nfor (;;);\n',
@@ -29,7 +29,7 @@ it.each([
   ["simulate", "waiting.mjs"],
   ["lockstep", "wide.mjs"],
   ["simulate", "wide.mjs"],
-])("%s %s is undecided at the limit", { timeout: 120_000 }, async (command, file) => {
+])("%s %s is undecided at the limit", async (command, file) => {
   const { code, stdout } = await new Promise<{ code: unknown; stdout: string }>((resolve) =>
     execFile(
       process.execPath,

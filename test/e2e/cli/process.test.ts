@@ -29,7 +29,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, "many.spec"), many);
   writeFileSync(join(folder, "bytes.spec"), Buffer.from(Array.from({ length: 600 }, (_, index) => (index * 37) % 256)));
   writeFileSync(join(folder, "wrong.spec"), "model Wrong\nstate x: 0..3 = y\n");
-}, 180_000);
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function run(args: readonly string[], environment: Readonly<Record<string, string>> = {}) {
@@ -49,7 +49,7 @@ test("a model, also with Windows line ends", () => {
     expect(stdout).toMatch(/^✓ Small holds {2}4 states · 4 transitions · depth 4/);
     expect([status, stderr]).toEqual([0, ""]);
   }
-}, 120_000);
+});
 
 test("binary data, and no stack trace", () => {
   const { status, stderr } = run(["bytes.spec"]);
@@ -65,7 +65,7 @@ test("colours: none in a pipe, some when forced, none with NO_COLOR or in JSON",
   expect(run(["small.spec"], { FORCE_COLOR: "1", NO_COLOR: "1" }).stdout).not.toContain(colour);
   expect(run(["small.spec", "--json"], { FORCE_COLOR: "1" }).stdout).not.toContain(colour);
   expect(run(["wrong.spec"], { FORCE_COLOR: "1" }).stderr).toContain(colour);
-}, 120_000);
+});
 
 test("Ctrl-C prints the figures so far and exits 130", async () => {
   const child = spawn(process.execPath, [program, "small.spec", "large.spec"], { cwd: folder });
@@ -81,38 +81,30 @@ test("Ctrl-C prints the figures so far and exits 130", async () => {
   expect(await ended).toBe(130);
   expect(output).toMatch(/Large is inconclusive: interrupted/);
   expect(output).toMatch(/[\d,]+ states · [\d,]+ transitions · depth \d+/);
-}, 90_000);
+});
 
-test.each(["endless.spec", "many.spec"])(
-  "time ends what never pauses: %s",
-  (file) => {
-    const { status, stdout } = run([file, "--max-time", "3"]);
-    expect(stdout).toMatch(/is inconclusive: the limit on time was reached/);
-    expect(status).toBe(3);
-  },
-  30_000,
-);
+test.each(["endless.spec", "many.spec"])("time ends what never pauses: %s", (file) => {
+  const { status, stdout } = run([file, "--max-time", "3"]);
+  expect(stdout).toMatch(/is inconclusive: the limit on time was reached/);
+  expect(status).toBe(3);
+});
 
 test.each([
   ["SIGINT", 130, null],
   ["SIGTERM", null, "SIGTERM"],
-] as const)(
-  "%s ends what never pauses",
-  async (signal, code, by) => {
-    const child = spawn(process.execPath, [program, "endless.spec"], { cwd: folder });
-    const ended = new Promise((resolve) => child.on("exit", (...how) => resolve(how)));
-    await new Promise((resolve) => setTimeout(resolve, 3000));
-    child.kill(signal);
-    expect(await ended).toEqual([code, by]);
-  },
-  30_000,
-);
+] as const)("%s ends what never pauses", async (signal, code, by) => {
+  const child = spawn(process.execPath, [program, "endless.spec"], { cwd: folder });
+  const ended = new Promise((resolve) => child.on("exit", (...how) => resolve(how)));
+  await new Promise((resolve) => setTimeout(resolve, 3000));
+  child.kill(signal);
+  expect(await ended).toEqual([code, by]);
+});
 
 test("a folder that can't be made is told", () => {
   const { status, stderr } = run(["small.spec", "--coverage", "/proc/nope/deeper/x.lcov"]);
   expect(stderr).toMatch(/cannot write `\/proc\/nope/);
   expect(status).toBe(151);
-}, 30_000);
+});
 
 test("a reader that goes away is no error", async () => {
   const child = spawn(process.execPath, [program, "explain"], { cwd: folder });

@@ -16,7 +16,7 @@ const golden = "test/fixtures/golden";
 const protocols = "src/protocols";
 
 function tell(path: string, given: ReadonlyMap<string, string>): void {
-  test(path, { timeout: 60_000 }, async () => {
+  test(path, async () => {
     const saved = readFileSync(path, "utf8");
     const today = await retell(saved, given);
     if (process.env.LOCKSTEP_REWRITE) writeFileSync(path, today);

@@ -58,7 +58,7 @@ const history = [
 
 const text = (lines: readonly string[]) => `${lines.join("\n")}\n`;
 
-it("runs, step by step, and leaves the reports that it uploads", { timeout: 240_000 }, async () => {
+it("runs, step by step, and leaves the reports that it uploads", async () => {
   const reader = await createReader();
   try {
     // The page's project has models of its own.

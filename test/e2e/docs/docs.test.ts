@@ -17,7 +17,7 @@ const pages = documentation();
 let reader: Reader;
 beforeAll(async () => {
   reader = await createReader();
-}, 180_000);
+});
 afterAll(() => reader.end());
 
 for (const [at, path] of pages.entries()) {
@@ -35,7 +35,7 @@ for (const [at, path] of pages.entries()) {
     const updates: Update[] = [];
     // All pages are long; those that are left out today are read in the full run.
     for (const block of isSampled(at, 3) || process.env.UPDATE_DOCS ? page.blocks : []) {
-      it(`line ${block.line}`, { timeout: 60_000 }, async () => {
+      it(`line ${block.line}`, async () => {
         if (block.kind === "file") session.write(block.file, block.text);
         else if (block.kind === "spec") await checkSpec(block, page, session);
         else if (block.kind === "command") await checkCommand(block, session);

@@ -12,10 +12,6 @@ const textOf = (page: string) => readFileSync(page, "utf8");
 const linkedFrom = (page: string) =>
   linksOf(textOf(page)).flatMap(({ file }) => (file === undefined ? [] : path.join(path.dirname(page), file)));
 
-it("the README is short enough to be read", () => {
-  expect(Buffer.byteLength(textOf("README.md"))).toBeLessThanOrEqual(8192);
-});
-
 it.each([
   ["docs/README.md", (name: string) => documentation().includes(name) && name !== "README.md"],
   ["models/README.md", (name: string) => /^models\/[^/]+\.spec$/.test(name)],

@@ -11,7 +11,7 @@ const page = "spec/README.md";
 const begin = "<!-- theories -->\n";
 const end = "<!-- /theories -->";
 
-it.runIf(process.env.LOCKSTEP_FULL)("the table of axioms is today's", { timeout: 180_000 }, async () => {
+it.runIf(process.env.LOCKSTEP_FULL)("the table of axioms is today's", async () => {
   const text = readFileSync(page, "utf8");
   const from = text.indexOf(begin) + begin.length;
   const to = text.indexOf(end, from);

@@ -9,7 +9,7 @@ import { installedProject } from "./package.ts";
 let folder: string;
 beforeAll(async () => {
   folder = mkdtempSync(path.join(await installedProject(), "library "));
-}, 180_000);
+});
 
 const write = (name: string, text: string): string => {
   writeFileSync(path.join(folder, name), text);
@@ -62,7 +62,7 @@ it("finds the model of a user's protocol that is derived from a bundled one", ()
   expect(execFileSync(process.execPath, args, { cwd: folder, encoding: "utf8" })).toMatch(/^✓ /);
 });
 
-it("has types for either kind of module", { timeout: 60_000 }, () => {
+it("has types for either kind of module", () => {
   const use = `const verdict: Promise<"holds" | string> = check("a.spec", { maxStates: 5 }).then((one) => one.verdict);
 // @ts-expect-error: no such option
 const wrong = check("a.spec", { maxState: 5 });

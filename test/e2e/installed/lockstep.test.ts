@@ -18,11 +18,11 @@ beforeAll(async () => {
   symlinkSync(path.resolve("node_modules/vitest"), path.join(folder, "node_modules/vitest"));
   cpSync("test/unit/conformance/lockstep/lock.spec", path.join(folder, "lock.spec"));
   const server = readFileSync("test/unit/conformance/lockstep/lock.ts", "utf8").replace(
-    "../../src/index.ts",
+    "../../../../src/index.ts",
     "lockstep",
   );
   writeFileSync(path.join(folder, "lock.ts"), server);
-}, 180_000);
+});
 
 const run = async (file: string, ...args: readonly string[]): Promise<string> => {
   // Nothing of the runner that runs this test.

@@ -30,7 +30,7 @@ const home = "node_modules/lockstep";
 beforeAll(async () => {
   project = await installedProject();
   program = installedProgram(project);
-}, 180_000);
+});
 afterAll(() => program.end());
 
 /** A folder of the project, with these files in it. */
@@ -106,7 +106,7 @@ const header = (variable: string) =>
 const log = (action: string, variable: string) =>
   `${header(variable)}\n{"node":"n1","i":1,"action":"${action}","set":{"${variable}":true},"vc":{"n1":1}}\n{"end":{"n1":1,"n2":0}}\n`;
 
-it("runs every command where nothing else is installed", { timeout: 120_000 }, async () => {
+it("runs every command where nothing else is installed", async () => {
   const history = `{"operation":"invoke","client":"c1","id":1,"call":{"kind":"put","key":"x","value":1}}\n{"operation":"ok","client":"c1","id":1}\n`;
   const folder = folderWith({
     "mine.spec": model,
@@ -179,7 +179,7 @@ it("writes tests that find the protocols in the package", async () => {
 
 const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));
 
-it.each(isFull ? protocols : ["zab"])("runs a copy of the folder %s", { timeout: 60_000 }, async (name) => {
+it.each(isFull ? protocols : ["zab"])("runs a copy of the folder %s", async (name) => {
   const folder = folderWith({});
   for (const one of ["models", "spec"]) symlinkSync(path.join(project, home, one), path.join(folder, one));
   // `NAME-more` builds on `NAME`.

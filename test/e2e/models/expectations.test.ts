@@ -40,20 +40,16 @@ describe.each(models)("%s", (path) => {
   for (const own of configurationsOf(path)) {
     const { name, checks, outcomes, family } = own;
     if (byHand.includes(configuration(path, name))) continue;
-    it.runIf(isFull || (name === "default" && !isSlow(path, name)))(
-      `${name}: ends as it expects`,
-      { timeout: 300_000 },
-      async () => {
-        for (const settings of membersOf(path, own)) {
-          const model = modelOf(path, { config: name, settings });
-          const verdict = await verdictOf(model, { only: checks });
-          const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict), verdict);
-          expect(outcomes.length).toBeGreaterThan(0);
-          expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
-          if (name === "deep" && !family) expect(verdict.statistics.states).toBeGreaterThanOrEqual(1_000_000);
-        }
-      },
-    );
+    it.runIf(isFull || (name === "default" && !isSlow(path, name)))(`${name}: ends as it expects`, async () => {
+      for (const settings of membersOf(path, own)) {
+        const model = modelOf(path, { config: name, settings });
+        const verdict = await verdictOf(model, { only: checks });
+        const { expected, found, met } = expectationText(checkExpectation(outcomes, verdict), verdict);
+        expect(outcomes.length).toBeGreaterThan(0);
+        expect(met, `${settings} expected ${expected}; found ${found}`).toBe(true);
+        if (name === "deep" && !family) expect(verdict.statistics.states).toBeGreaterThanOrEqual(1_000_000);
+      }
+    });
   }
 });
 

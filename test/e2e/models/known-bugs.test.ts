@@ -42,7 +42,7 @@ describe.each(bugs.filter((_, at) => isSampled(at, 6)))(`${folder}/%s`, (name) =
   });
 
   for (const { name: config, checks, outcomes } of configurationsOf(path)) {
-    it(`${config}: ends as it expects`, { timeout: 300_000 }, async () => {
+    it(`${config}: ends as it expects`, async () => {
       const model = modelOf(path, { config });
       const verdict = await verdictOf(model, { only: checks });
       const { found, expected } = expectationText(checkExpectation(outcomes, verdict), verdict);

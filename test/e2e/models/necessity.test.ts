@@ -46,10 +46,8 @@ let position = 0;
 describe.each(models)("%s", (path) => {
   for (const reduced of reductions(unitOf(path))) {
     position += 1;
-    it.runIf(process.env.LOCKSTEP_FULL || position % stride === 0)(
-      `${reduced.what}: not the same any more`,
-      { timeout: 300_000 },
-      async () => expect(await difference(path, reduced)).toBeDefined(),
+    it.runIf(process.env.LOCKSTEP_FULL || position % stride === 0)(`${reduced.what}: not the same any more`, async () =>
+      expect(await difference(path, reduced)).toBeDefined(),
     );
   }
 });

@@ -59,7 +59,7 @@ describe("a Paxos that is not safe has a party that is not valid", () => {
       "ValidAcceptor",
       [["  on Accept when msg.number ≥ promised {\n    promised :=", "  on Accept {\n    promised :="]],
     ],
-  ])("%s", { timeout: 120_000 }, async (_, hypothesis, edits) => {
+  ])("%s", async (_, hypothesis, edits) => {
     const model = modelOf("models/paxos.spec", { edits });
     expect(await judge(model, { only: [hypothesis] })).toBe(`violates ${hypothesis}`);
     expect(await judge(model, { only: ["Safety"] })).toBe("violates Safety");

@@ -13,7 +13,7 @@ const few = 5000;
 const cases = published.map((row) => [`${row.file}, ${row.config}`, row.module, row] as const);
 const chosen = cases.filter(([, , { large }], at) => isFull || (!large && isSampled(at, 3)));
 
-test.each(chosen)("%s: has the states of %s", { timeout: 300_000 }, async (_file, module, row) => {
+test.each(chosen)("%s: has the states of %s", async (_file, module, row) => {
   const text = readSpec(row.file);
   const { model, figures, verdict, configuration } = await explore(row.file, text, row.config);
   const { states, depth = figures.depth } = row;
@@ -89,22 +89,18 @@ test("one step for each disjunct of a guard gives the generated states of EWD840
   expect(figures).toMatchObject({ states: 302, transitions: 2001, depth: 9 });
 });
 
-test.runIf(isFull)(
-  "one step for each disjunct of a guard gives the generated states of EWD998 in TLC",
-  async () => {
-    const text = edit(
-      readSpec("ewd998-small.spec"),
-      "action initiateProbe when token.at_ = n0 ∧ (token.color = Black ∨ n0.color = Black ∨ n0.counter + token.sum > 0) {",
-      `action initiateProbe(why in 1..3) when token.at_ = n0
+test.runIf(isFull)("one step for each disjunct of a guard gives the generated states of EWD998 in TLC", async () => {
+  const text = edit(
+    readSpec("ewd998-small.spec"),
+    "action initiateProbe when token.at_ = n0 ∧ (token.color = Black ∨ n0.color = Black ∨ n0.counter + token.sum > 0) {",
+    `action initiateProbe(why in 1..3) when token.at_ = n0
        ∧ (∨ (why = 1 ∧ token.color = Black)
           ∨ (why = 2 ∧ n0.color = Black)
           ∨ (why = 3 ∧ n0.counter + token.sum > 0)) {`,
-    );
-    const { figures } = await explore("ewd998-small.spec", text, "deep");
-    expect(figures).toMatchObject({ states: 1520618, transitions: 11238019, depth: 59 });
-  },
-  120_000,
-);
+  );
+  const { figures } = await explore("ewd998-small.spec", text, "deep");
+  expect(figures).toMatchObject({ states: 1520618, transitions: 11238019, depth: 59 });
+});
 
 test.runIf(isFull)(
   "one step for each witness of a decision gives the generated states of PaxosCommit in TLC",
@@ -134,5 +130,4 @@ test.runIf(isFull)(
     const { figures } = await explore("paxos-commit.spec", text, "deep");
     expect(figures).toMatchObject({ states: 1321761, transitions: 16959159, depth: 28 });
   },
-  120_000,
 );

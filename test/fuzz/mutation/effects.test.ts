@@ -24,7 +24,7 @@ async function findingOf(protocol: Protocol, name: string, { processes }: Slip):
 const strict = Object.keys(subjects).filter((name) => subjects[name]!.mindsEveryEffect);
 
 describe.each(strict)("each effect of a step of %s", (name) => {
-  it("is missed when it is left out, and minded when it is there for nothing", { timeout: 600_000 }, async () => {
+  it("is missed when it is left out, and minded when it is there for nothing", async () => {
     const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
     const { mistakes, slips } = await slipsIn(protocol, isFull ? 5 : 1);
     expect(mistakes).toBeGreaterThan(500);

@@ -23,7 +23,7 @@ it.each([
   ["stores", lookAtStores, full ? 25 : 1],
   ["values", lookAtEachValue, full ? 15 : 1],
   ["formulas", lookAtFormulas, full ? 300 : 10],
-])("random %s are judged as they are meant", { timeout: full ? 3_600_000 : 300_000 }, async (name, look, runs) => {
+])("random %s are judged as they are meant", async (name, look, runs) => {
   for (let run = 0; run < runs; run++) {
     const finding = await look(seed, run);
     const again = `npm run soundness -- --only ${name} --seed ${seed} --run ${run}`;

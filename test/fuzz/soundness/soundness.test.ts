@@ -49,7 +49,7 @@ describe("random models", () => {
       modelIn(text);
       expect(modelOf(7, run)).toBe(text);
     }
-  }, 600_000);
+  });
 });
 
 describe("the engine's other ways", () => {
@@ -85,5 +85,5 @@ describe("shrinking", () => {
     };
     const small = await shrink(text, keeps, 20, () => performance.now());
     expect(small.split("\n").length).toBeLessThanOrEqual(5);
-  }, 60_000);
+  });
 });

@@ -15,7 +15,7 @@ it("are the committed ones", () => {
   expect(readFileSync(file, "utf8"), "UPDATE_DECLARATIONS=1 writes them anew, to be read as a diff").toBe(declared);
 });
 
-it("can be read by a compiler, and know everything that they mention", { timeout: 60_000 }, () => {
+it("can be read by a compiler, and know everything that they mention", () => {
   const program = ts.createProgram([file], {
     strict: true,
     noEmit: true,

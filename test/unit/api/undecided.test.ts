@@ -213,7 +213,7 @@ describe("simulate", () => {
     expect(await verdicts(simulate(protocolOf(lamp, more), { seeds: 3 }))).toEqual(["holds"]);
   });
 
-  it("is undecided for a history with too many orders", { timeout: 120_000 }, async () => {
+  it("is undecided for a history with too many orders", async () => {
     // No addition is confirmed, so any of them may have happened, in any order, before the first item is taken.
     const bin: Process = {
       recover: () => ({ lit: false, added: 0 }),

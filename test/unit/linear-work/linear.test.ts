@@ -30,7 +30,7 @@ beforeAll(async () => {
     const { name, work } = JSON.parse(line) as { readonly name: string; readonly work: readonly number[] };
     counts.set(name, work);
   }
-}, 120_000);
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it.each(names)("%s", (name) => {

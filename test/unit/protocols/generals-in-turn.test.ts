@@ -68,11 +68,11 @@ function compared(config: string, choose: Choose, times = 1): number {
   return all.length;
 }
 
-it("three generals do what the model does, whatever a traitor says", { timeout: 60_000 }, () => {
+it("three generals do what the model does, whatever a traitor says", () => {
   expect(compared("three", (all) => all)).toBe(32);
 });
 
-it.runIf(isFull)("so do four; and seven in OM(2), with lies at random", { timeout: 120_000 }, () => {
+it.runIf(isFull)("so do four; and seven in OM(2), with lies at random", () => {
   const random = createRandom(1);
   expect(compared("default", (all) => all)).toBe(110);
   expect(compared("deep", (all) => [random.pick(all)], 3)).toBe(3);

@@ -53,7 +53,7 @@ it.each(["SingleServer", "JointConsensus"])(
   },
 );
 
-it.runIf(isFull)("clients see one store in simulated runs", { timeout: 300_000 }, async () => {
+it.runIf(isFull)("clients see one store in simulated runs", async () => {
   let installed = 0;
   const counting: typeof both.contract = {
     ...both.contract,

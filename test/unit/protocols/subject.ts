@@ -11,17 +11,17 @@ export interface Subject {
   /** The files whose code its nodes run, and of which mutants are made: not those that watch or describe it. */
   readonly code: readonly string[];
   /**
-   * Lock-step, each to its end, with the pairs that it has. Together they take every action and handler, find every planted
-   * mistake, and have 12 seconds of processor time. The first is for `npm test`, and has one. Each may have a `within` of its own.
+   * Complete lock-step searches, each with its number of product states and an optional `within`. Together they take every
+   * action and handler and find every planted bug. `npm test` runs only the first.
    */
   readonly searches: readonly (readonly [set: Settings, pairs: number, within?: Protocol["within"]])[];
   /** Searches that only mutants get, and not to their end. */
   readonly further?: readonly Settings[];
-  /** Of simulated runs: as many as fit into five seconds, and 100 at least. */
+  /** The number of simulated runs, at least 100. */
   readonly seeds: number;
   /** Other simulated clusters than the protocol's own: each gets a tenth of the seeds. */
   readonly runs?: readonly Settings[];
-  /** The three seeds whose traces are held against the model, if not the first. */
+  /** The seeds whose traces are validated against the model (default: 1, 2 and 3). */
   readonly traced?: readonly number[];
   readonly bounds?: { readonly [seed: number]: Bounds };
   /** `check cluster NAME`, installed. Its trace has to be accepted, and the history of an `object` linearizable. */

@@ -24,8 +24,6 @@ import type { Settings, Subject } from "./subject.ts";
 import { explained, subjects } from "./subjects.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");
-/** Every line of a trace is explained. The model's invariants, which its own checks decide, are sampled more thinly than usual. */
-const limits = { work: 300_000 };
 /** Nodes use no certificates, and Node would read them at each start. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 const sample = <Item>(items: readonly Item[]): readonly Item[] => (isFull ? items : items.slice(0, 1));
@@ -59,15 +57,14 @@ export async function trial(name: string): Promise<void> {
   const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
   const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
 
-  describe(name, { timeout: 300_000 }, () => {
+  describe(name, () => {
     // First: lock-step gives the code its data in other orders of fields, after which V8 runs it more slowly.
     it("keeps its rules in simulated runs", async () => {
       expect(seeds).toBeGreaterThanOrEqual(100);
       for (const [at, runs] of sample(clusters).entries()) {
-        const tenths = at > 0 ? 1 : 11 - clusters.length;
-        const share = Math.ceil(isFull ? (seeds * tenths) / 10 : seeds / 50);
-        const { operations } = await simulate({ ...protocol, runs }, { seeds: share });
-        if (protocol.object) expect(operations).toBeGreaterThan(share);
+        const count = Math.ceil(seeds / (!isFull ? 50 : at > 0 ? 10 : 1));
+        const { operations } = await simulate({ ...protocol, runs }, { seeds: count });
+        if (protocol.object) expect(operations).toBeGreaterThan(count);
       }
     });
 
@@ -80,7 +77,7 @@ export async function trial(name: string): Promise<void> {
     });
 
     it.runIf(isFull)("leaves traces that are behaviours of its model", () => {
-      expect([...verdictsOfTraces(protocol, traced, limits, bounds)]).toEqual(["accepted", "accepted", "accepted"]);
+      expect([...verdictsOfTraces(protocol, traced, {}, bounds)]).toEqual(traced.map(() => "accepted"));
     });
 
     it.runIf(isFull)("runs as processes", async () => {
@@ -94,9 +91,7 @@ export async function trial(name: string): Promise<void> {
       );
       expect([code, stdout]).toEqual([exit, expect.stringMatching(answers)]);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
-      expect(verdictOf(hold(modelPathOf(protocol), trace, { limits, mapping: { bounds: cluster.bounds } }))).toBe(
-        "accepted",
-      );
+      expect(verdictOf(hold(modelPathOf(protocol), trace, { mapping: { bounds: cluster.bounds } }))).toBe("accepted");
       const history = ["history", path.join(folder, "run/clients.jsonl"), "--object", String(protocol.object)];
       if (protocol.object)
         expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);

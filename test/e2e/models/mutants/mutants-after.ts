@@ -13,7 +13,7 @@ export interface MutantAfter extends Mutant {
 export function mutants(path: string, list: readonly MutantAfter[]): void {
   describe(path, () => {
     for (const { what, edits, breaks, config, settings, only, after } of list.filter((_, at) => isSampled(at, 5))) {
-      it(`${what}: breaks ${breaks}`, { timeout: 300_000 }, async () => {
+      it(`${what}: breaks ${breaks}`, async () => {
         const machine = machineOf(path, { edits, config, settings });
         const from = after && [follow(machine, after)];
         const looked = only ?? lookedAt(machine);

@@ -28,7 +28,6 @@ export function mutants(path: string, list: readonly Mutant[]): void {
     const looked = list.filter((_, at) => isSampled(at, 5));
     it.each(looked.map((mutant) => [mutant.what, mutant] as const))(
       "%s: breaks something",
-      { timeout: 300_000 },
       async (_, { edits, breaks, config, settings, only }) => {
         const checked = only ?? configurationsOf(path).find(({ name }) => name === config)?.checks;
         const found = await judge(modelOf(path, { edits, config, settings }), { only: checked });
@@ -58,7 +57,6 @@ export function areNoticed(path: string, list: readonly Mutant[]): void {
   const others = list.filter(({ settings }) => isFull && settings !== undefined);
   it.each(others.map((mutant) => [mutant.what, mutant] as const))(
     "%s: a check of the file notices it",
-    { timeout: 300_000 },
     async (_, { edits, noticedBy = "default" }) => {
       const own = configurationsOf(path).find(({ name }) => name === noticedBy);
       if (own === undefined) throw new Error(`${path} has no check ${noticedBy}`);

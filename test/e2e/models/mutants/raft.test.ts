@@ -242,16 +242,12 @@ describe("models/raft.spec as it is", () => {
     ["logs that differ", divergent, `MaxTerm = 3, MaxElections = 3, ${quiet}`],
     ["a delayed message", delayed, `MaxTerm = 3, MaxElections = 3, InFlight = 2, ${quiet}`],
   ] as const;
-  it.each(settled.filter((_, at) => isSampled(at, 3)))(
-    "keeps its properties after %s",
-    { timeout: 300_000 },
-    async (_, steps, settings) => {
-      const machine = machineOf("models/raft.spec", { settings });
-      const safety = machine.model.properties
-        .filter(({ kind }) => !["reachable", "refinement"].includes(kind))
-        .map(({ name }) => name);
-      const found = await exploreMachine(machine, { only: safety, maxStates: 4_000 }, [follow(machine, steps)]);
-      expect(["holds", "inconclusive"]).toContain(found.verdict);
-    },
-  );
+  it.each(settled.filter((_, at) => isSampled(at, 3)))("keeps its properties after %s", async (_, steps, settings) => {
+    const machine = machineOf("models/raft.spec", { settings });
+    const safety = machine.model.properties
+      .filter(({ kind }) => !["reachable", "refinement"].includes(kind))
+      .map(({ name }) => name);
+    const found = await exploreMachine(machine, { only: safety, maxStates: 4_000 }, [follow(machine, steps)]);
+    expect(["holds", "inconclusive"]).toContain(found.verdict);
+  });
 });

@@ -16,7 +16,7 @@ const refinements = [
 ] as const;
 
 describe("the models as they are", () => {
-  it.each(refinements)("%s refines %s (%s)", { timeout: 120_000 }, async (path, name, config) => {
+  it.each(refinements)("%s refines %s (%s)", async (path, name, config) => {
     const found = await exploreFast(path, { config }, [name]);
     expect(found.verdict).toBe("holds");
   });

@@ -22,7 +22,7 @@ async function run(...args: readonly string[]) {
 
 const figures = "16,807 states · 72,031 transitions · depth 31";
 
-test("the engine and the interpreter find the same", { timeout: 60_000 }, async () => {
+test("the engine and the interpreter find the same", async () => {
   const fast = await run();
   expect(fast).toMatchObject({ code: 0, errors: "" });
   expect(fast.output).toContain(`${figures} · 0.0 s · P(missed) < 1e-9`);

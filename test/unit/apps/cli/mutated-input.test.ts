@@ -85,5 +85,5 @@ describe("every file is answered", () => {
       ),
       runs,
     );
-  }, 600_000);
+  });
 });

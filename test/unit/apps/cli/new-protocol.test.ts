@@ -28,7 +28,7 @@ it("writes a folder whose code does only what its model can", async () => {
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 151 });
 });
 
-it("shows every part of a definition, which works as it stands", { timeout: 60_000 }, async () => {
+it("shows every part of a definition, which works as it stands", async () => {
   const text = readFileSync(definition, "utf8");
   const lines = text
     .split("\n")

@@ -37,7 +37,8 @@ it("writes a page of less than a megabyte, with the model, what that uses, and n
   const users = Object.keys(files).filter((path) => !/^(?:examples|models|spec)\//.test(path));
   expect(users).toEqual(["shop/cart.spec", "shop/spec/consensus.spec"]);
   expect(files["spec/consensus.spec"]).toContain("theory Consensus");
-  const sizes = readdirSync(join(folder, "site")).map((name) => gzipSync(read(name)).length);
+  const downloaded = readdirSync(join(folder, "site")).filter((name) => !name.endsWith(".map"));
+  const sizes = downloaded.map((name) => gzipSync(read(name)).length);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
 });
 

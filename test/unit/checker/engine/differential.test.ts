@@ -20,17 +20,13 @@ const files = ["models/from-tla", "test/fixtures/models", "models"]
   .filter((path) => configurationNames(join(root, path)).length > 0);
 
 describe("files", () => {
-  test.each(files.filter((_, at) => isSampled(at, 8)))(
-    "%s",
-    (path) => {
-      for (const name of configurationNames(join(root, path)).slice(0, isFull ? undefined : 1)) {
-        const { states, difference } = compare(modelOf(join(root, path), name), mostStates);
-        expect(`${name}: ${difference ?? "same"}`).toBe(`${name}: same`);
-        expect(states).toBeGreaterThan(0);
-      }
-    },
-    60_000,
-  );
+  test.each(files.filter((_, at) => isSampled(at, 8)))("%s", (path) => {
+    for (const name of configurationNames(join(root, path)).slice(0, isFull ? undefined : 1)) {
+      const { states, difference } = compare(modelOf(join(root, path), name), mostStates);
+      expect(`${name}: ${difference ?? "same"}`).toBe(`${name}: same`);
+      expect(states).toBeGreaterThan(0);
+    }
+  });
 });
 
 describe("constructs", () => {
@@ -39,6 +35,5 @@ describe("constructs", () => {
     (_name, text) => {
       expect(compare(modelOfText(text), mostStates).difference).toBeUndefined();
     },
-    60_000,
   );
 });

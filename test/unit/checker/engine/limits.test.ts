@@ -58,15 +58,11 @@ const models: readonly (readonly [string, string])[] = [
 ];
 
 describe("room that turns out too little", () => {
-  it.each(models)(
-    "%s",
-    async (_name, text) => {
-      const { disagreements, sample } = await compare(text, limits, engine);
-      expect(disagreements).toEqual([]);
-      expect(sample.findings.transitions).toBeGreaterThan(1);
-    },
-    60_000,
-  );
+  it.each(models)("%s", async (_name, text) => {
+    const { disagreements, sample } = await compare(text, limits, engine);
+    expect(disagreements).toEqual([]);
+    expect(sample.findings.transitions).toBeGreaterThan(1);
+  });
 });
 
 it("an instance that would need more memory than there is gives no verdict", async () => {

@@ -150,7 +150,7 @@ const named = chosen
 /** As far as the interpreter comes in some seconds. */
 const mostStates = 5_000;
 
-test.each(named)("%s, %s", { timeout: 240_000 }, async (path, _, { config, settings, least = 1000 }) => {
+test.each(named)("%s, %s", async (path, _, { config, settings, least = 1000 }) => {
   const { states } = await expectSame(modelOf(path, { config, settings }), mostStates);
   expect(states).toBeGreaterThanOrEqual(least);
   expect(states).toBeLessThanOrEqual(200_000);
@@ -161,7 +161,7 @@ const namedTraps = trapped
   .filter((_, at) => isSampled(at, 6))
   .map((each) => [each.path, each.config ?? each.settings ?? "default", each] as const);
 
-test.each(namedTraps)("%s, %s, with a trap", { timeout: 240_000 }, async (path, _, { config, settings, trap }) => {
+test.each(namedTraps)("%s, %s, with a trap", async (path, _, { config, settings, trap }) => {
   const check = "check default {";
   const variation: Variation = { config, settings, edits: [[check, `${trap}\n${check}`]] };
   const { about, trace } = await expectSame(modelOf(path, variation));
@@ -177,6 +177,6 @@ const others = specs.filter((path) => !cases.some((each) => each.path === path))
 const sample = others.filter((_, at) => isSampled(at, 12));
 
 // What is not named above is compared as far as the interpreter comes in a short time.
-test.each(sample)("%s, its first states", { timeout: 240_000 }, async (path) => {
+test.each(sample)("%s, its first states", async (path) => {
   await expectSame(modelOf(path), process.env.LOCKSTEP_FULL ? 4_000 : 500);
 });

@@ -9,7 +9,6 @@ import { asSearchable, createMachine, type Machine } from "../../../../src/check
 import type { Found } from "../../../fuzz/soundness/examine.ts";
 import { modelOf, modelOfText } from "./differential.ts";
 
-const timeout = 120_000;
 const compiled = { memoryBytes: 2 ** 28, workers: 1, exact: false, seed: 0, now: () => 0 };
 
 async function compare(machine: Machine, options: { readonly continueAfterViolation?: boolean } = {}): Promise<Found> {
@@ -48,7 +47,7 @@ it.each([
   "peterson",
   "mc-paxos-tiny",
   "async-termination-detection",
-])("%s is explored as the interpreter does", { timeout }, async (name) => {
+])("%s is explored as the interpreter does", async (name) => {
   const machine = createMachine(modelOf(`models/from-tla/${name}.spec`));
   const { statistics } = await compare(machine);
   for (const options of [{ seed: 12345 }, { exact: true }]) {
@@ -86,13 +85,13 @@ it.each<[string, string]>([
     "several initial states",
     `model M\nstate x: 0..5 in 0..5\naction a when x < 5 { x += 1 }\ninvariant I: x ≠ 4\nterminal when True`,
   ],
-])("%s is found as the interpreter finds it", { timeout }, async (_name, text) => {
+])("%s is found as the interpreter finds it", async (_name, text) => {
   const machine = createMachine(modelOfText(`${text}\n`));
   await compare(machine);
   await compare(machine, { continueAfterViolation: true });
 });
 
-it("more messages than there was room for are found when the model is compiled again", { timeout }, async () => {
+it("more messages than there was room for are found when the model is compiled again", async () => {
   const text = `model M
 message Hello { number: 0..20000 } from P to P
 network set

@@ -45,14 +45,10 @@ describe("failures while the search goes on", () => {
   it.each([
     ["late, after many at another place", late, 8],
     ["of two rules at one place", twoRules, 1],
-  ])(
-    "%s",
-    async (_name, text, count) => {
-      const ways = { engine: evaluators.engine!, ...exact, ...workers };
-      const { sample, disagreements } = await compare(text, limits, ways);
-      expect(disagreements).toEqual([]);
-      expect(sample.findings.all.split("; ")).toHaveLength(count);
-    },
-    60_000,
-  );
+  ])("%s", async (_name, text, count) => {
+    const ways = { engine: evaluators.engine!, ...exact, ...workers };
+    const { sample, disagreements } = await compare(text, limits, ways);
+    expect(disagreements).toEqual([]);
+    expect(sample.findings.all.split("; ")).toHaveLength(count);
+  });
 });

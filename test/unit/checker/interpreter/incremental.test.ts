@@ -29,7 +29,7 @@ function compare(model: Model, dice: Dice, length: number, jumps: number, about:
 const sum = (runs: number, count: (run: number) => number): number =>
   Array.from({ length: runs }, (_, run) => count(run)).reduce((all, one) => all + one, 0);
 
-describe("incremental evaluation agrees with the interpreter", { timeout: 600_000 }, () => {
+describe("incremental evaluation agrees with the interpreter", () => {
   it("on random formulas about logs, sets and messages", () => {
     const runs = isFull ? 150 : 4;
     const changes = sum(runs, (run) =>

@@ -27,7 +27,7 @@ const folder = mkdtempSync(path.join(tmpdir(), "lockstep-commands-"));
 let program: Program;
 beforeAll(async () => {
   program = await bundleProgram();
-}, 60_000);
+});
 afterAll(() => {
   program.remove();
   rmSync(folder, { recursive: true, force: true });
@@ -202,44 +202,40 @@ describe("a cluster", () => {
     expect(await held.ended, held.said.output + held.said.errors).toBe(0);
     const checked = run(["history", path.join(folder, "traces/clients.jsonl"), "--object", "kv"]);
     expect(await checked.ended, checked.said.output + checked.said.errors).toBe(0);
-  }, 60_000);
+  });
 
-  it.runIf(isFull)(
-    "goes on with its data, its traces and its history",
-    async () => {
-      const again = (script: string) =>
-        run([
-          "cluster",
-          "raft",
-          "--nodes",
-          "2",
-          "--data",
-          "one",
-          "--trace-dir",
-          "one-traces",
-          "--wait",
-          "election=200-400",
-          "--do",
-          script,
-        ]);
-      for (const script of ["put x 1", "get x; kill s2", "put x 2; get x"]) {
-        const { ended, said } = again(script);
-        expect(await ended, said.errors).toBe(0);
-      }
-      const checked = run(["history", "one-traces/clients.jsonl", "--object", "kv"]);
-      expect(await checked.ended, checked.said.output + checked.said.errors).toBe(0);
-      expect(checked.said.output).toContain("4 operations");
-      const lines = readTrace(path.join(folder, "one-traces/trace.jsonl"));
-      for (const node of ["s1", "s2"]) {
-        const own = lines.filter((line) => "node" in line && line.node === node);
-        const faults = own.flatMap((line) => ("fault" in line ? [line.fault] : []));
-        expect(faults, node).toEqual(["crash", "restart", "crash", "restart"]);
-        const numbers = own.flatMap((line) => ("action" in line ? [line.i] : []));
-        expect(numbers, node).toEqual(numbers.map((_, at) => at + 1));
-      }
-    },
-    60_000,
-  );
+  it.runIf(isFull)("goes on with its data, its traces and its history", async () => {
+    const again = (script: string) =>
+      run([
+        "cluster",
+        "raft",
+        "--nodes",
+        "2",
+        "--data",
+        "one",
+        "--trace-dir",
+        "one-traces",
+        "--wait",
+        "election=200-400",
+        "--do",
+        script,
+      ]);
+    for (const script of ["put x 1", "get x; kill s2", "put x 2; get x"]) {
+      const { ended, said } = again(script);
+      expect(await ended, said.errors).toBe(0);
+    }
+    const checked = run(["history", "one-traces/clients.jsonl", "--object", "kv"]);
+    expect(await checked.ended, checked.said.output + checked.said.errors).toBe(0);
+    expect(checked.said.output).toContain("4 operations");
+    const lines = readTrace(path.join(folder, "one-traces/trace.jsonl"));
+    for (const node of ["s1", "s2"]) {
+      const own = lines.filter((line) => "node" in line && line.node === node);
+      const faults = own.flatMap((line) => ("fault" in line ? [line.fault] : []));
+      expect(faults, node).toEqual(["crash", "restart", "crash", "restart"]);
+      const numbers = own.flatMap((line) => ("action" in line ? [line.i] : []));
+      expect(numbers, node).toEqual(numbers.map((_, at) => at + 1));
+    }
+  });
 
   it("reads commands from its input, and keeps data", async () => {
     const args = ["cluster", lock, "--data", "kept"];
@@ -250,7 +246,7 @@ describe("a cluster", () => {
     const second = run(args, "c2: Request\nquit\n");
     expect(await second.ended, second.said.errors).toBe(0);
     expect(second.said.output).toContain("server: Refuse c2\n");
-  }, 60_000);
+  });
 
   const processes = (output: string) => [...output.matchAll(/runs as process (\d+)/g)].map((found) => Number(found[1]));
 
@@ -266,68 +262,60 @@ describe("a cluster", () => {
     child.kill("SIGINT");
     expect(await ended).toBe(0);
     expect(nodes.filter(isAlive)).toEqual([]);
-  }, 60_000);
+  });
 
   it("leaves nothing running when it is killed", async () => {
     const { child, ended, nodes } = await running();
     child.kill("SIGKILL");
     await ended;
     await vi.waitFor(() => expect(nodes.filter(isAlive)).toEqual([]), patient);
-  }, 60_000);
+  });
 });
 
 /** A full disk needs a file system of its own; to the program, a limit on the size of files is the same. */
-it.skipIf(process.platform === "win32")(
-  "a cluster without room on its disk ends by itself, and says why",
-  async () => {
-    const often = "c1: Request; c1: Release; ".repeat(20);
-    const args = ["cluster", lock, "--trace-dir", "full", "--do", often];
-    const limited = `ulimit -f 2; exec "$0" "$@"`;
-    const child = spawn("bash", ["-c", limited, process.execPath, program.file, ...args], {
-      cwd: folder,
-      env: { ...process.env, TMPDIR: folder },
-    });
-    let said = "";
-    for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (said += text));
-    expect(await new Promise((resolve) => child.on("close", resolve)), said).toBe(3);
-    expect(said).toContain("the file has the largest size that is allowed");
-    expect(readdirSync(folder).filter((name) => name.startsWith("lockstep-cluster-"))).toEqual([]);
-    expect(readdirSync(path.join(folder, "full")).filter((name) => name.endsWith(".part"))).toEqual([]);
-  },
-  90_000,
-);
+it.skipIf(process.platform === "win32")("a cluster without room on its disk ends by itself, and says why", async () => {
+  const often = "c1: Request; c1: Release; ".repeat(20);
+  const args = ["cluster", lock, "--trace-dir", "full", "--do", often];
+  const limited = `ulimit -f 2; exec "$0" "$@"`;
+  const child = spawn("bash", ["-c", limited, process.execPath, program.file, ...args], {
+    cwd: folder,
+    env: { ...process.env, TMPDIR: folder },
+  });
+  let said = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (said += text));
+  expect(await new Promise((resolve) => child.on("close", resolve)), said).toBe(3);
+  expect(said).toContain("the file has the largest size that is allowed");
+  expect(readdirSync(folder).filter((name) => name.startsWith("lockstep-cluster-"))).toEqual([]);
+  expect(readdirSync(path.join(folder, "full")).filter((name) => name.endsWith(".part"))).toEqual([]);
+});
 
-it.runIf(isFull)(
-  "nodes that were started by hand are found by a client",
-  async () => {
-    const [one, two] = await findFreeAddresses(2);
-    const peers = `:${one?.port},:${two?.port}`;
-    const nodes = ["1", "s2"].map((node) =>
-      run(["node", "raft", "--node", node, "--peers", peers, "--data", `hand-${node}`]),
-    );
-    const ask = ["cluster", "raft", "--connect", peers, "--do", "put x 7; get x; kill s1"];
-    // The first node has made the key, beside the folders.
-    await vi.waitFor(() => expect(nodes.map(({ said }) => said.output).join("")).toContain("reaches"), patient);
-    const client = run([...ask, "--key", "key"]);
-    expect(await client.ended, client.said.errors).toBe(1);
-    expect(client.said.output).toBe("written\n7\n");
-    expect(client.said.errors).toContain("`kill s1` is for nodes that were started here");
-    expect(statSync(path.join(folder, "key")).mode & 0o777).toBe(0o600);
-    const without = run(ask);
-    expect(await without.ended).toBe(151);
-    expect(without.said.errors).toMatch(/^error\[usage\] the nodes let nobody in without their key/);
-    writeFileSync(path.join(folder, "other-key"), Buffer.alloc(32), { mode: 0o600 });
-    const stranger = run(["cluster", "raft", "--connect", peers, "--key", "other-key"]);
-    await vi.waitFor(() => expect(stranger.said.output).toContain("does not let clients in"), patient);
-    expect(stranger.said.output).toContain("who listens there has another key");
-    stranger.child.kill("SIGTERM");
-    expect(await stranger.ended).toBe(0);
-    for (const { child } of nodes) child.kill("SIGTERM");
-    expect(await Promise.all(nodes.map(({ ended }) => ended))).toEqual([0, 0]);
-    expect(nodes.map(({ said }) => said.output.trimEnd().split("\n").at(-1))).toEqual([
-      "s1 has stopped",
-      "s2 has stopped",
-    ]);
-  },
-  60_000,
-);
+it.runIf(isFull)("nodes that were started by hand are found by a client", async () => {
+  const [one, two] = await findFreeAddresses(2);
+  const peers = `:${one?.port},:${two?.port}`;
+  const nodes = ["1", "s2"].map((node) =>
+    run(["node", "raft", "--node", node, "--peers", peers, "--data", `hand-${node}`]),
+  );
+  const ask = ["cluster", "raft", "--connect", peers, "--do", "put x 7; get x; kill s1"];
+  // The first node has made the key, beside the folders.
+  await vi.waitFor(() => expect(nodes.map(({ said }) => said.output).join("")).toContain("reaches"), patient);
+  const client = run([...ask, "--key", "key"]);
+  expect(await client.ended, client.said.errors).toBe(1);
+  expect(client.said.output).toBe("written\n7\n");
+  expect(client.said.errors).toContain("`kill s1` is for nodes that were started here");
+  expect(statSync(path.join(folder, "key")).mode & 0o777).toBe(0o600);
+  const without = run(ask);
+  expect(await without.ended).toBe(151);
+  expect(without.said.errors).toMatch(/^error\[usage\] the nodes let nobody in without their key/);
+  writeFileSync(path.join(folder, "other-key"), Buffer.alloc(32), { mode: 0o600 });
+  const stranger = run(["cluster", "raft", "--connect", peers, "--key", "other-key"]);
+  await vi.waitFor(() => expect(stranger.said.output).toContain("does not let clients in"), patient);
+  expect(stranger.said.output).toContain("who listens there has another key");
+  stranger.child.kill("SIGTERM");
+  expect(await stranger.ended).toBe(0);
+  for (const { child } of nodes) child.kill("SIGTERM");
+  expect(await Promise.all(nodes.map(({ ended }) => ended))).toEqual([0, 0]);
+  expect(nodes.map(({ said }) => said.output.trimEnd().split("\n").at(-1))).toEqual([
+    "s1 has stopped",
+    "s2 has stopped",
+  ]);
+});

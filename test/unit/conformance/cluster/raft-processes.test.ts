@@ -22,7 +22,7 @@ const patience = 900_000;
 let program: Program;
 beforeAll(async () => {
   program = await bundleProgram();
-}, 60_000);
+});
 afterAll(() => program.remove());
 
 function judge({ folder, history, befell }: RaftRun, operations: number): void {

@@ -158,7 +158,7 @@ require("node:module").syncBuiltinESMExports();
     }
     // Create, write, sync, rename and sync the folder: for the original, and then for the journal. The last run is not killed.
     expect(states).toEqual([...Array(9).fill("old"), "new", "new"]);
-  }, 120_000);
+  });
 });
 
 describe("a file of a newer version is refused by name, and nothing changes:", () => {

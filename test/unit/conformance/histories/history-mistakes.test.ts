@@ -4,19 +4,23 @@
  */
 
 import { describe, expect, it } from "vitest";
-import type { Operation } from "../../../../src/conformance/histories/index.ts";
-import type * as Histories from "../../../../src/conformance/index.ts";
+import type * as Histories from "../../../../src/conformance/histories/index.ts";
+import type * as Objects from "../../../../src/conformance/histories/objects/index.ts";
+import { type PlantedBug, plantIn } from "../../../plant-bug.ts";
 import { isSampled } from "../../../sample.ts";
-import { type Mistake, plantIn } from "../logs/variant.ts";
 import { explainable } from "./history-oracle.ts";
 import { declaredIn, objectNames } from "./objects.ts";
 import { createHistory, firstAgain, lateEnqueue, smallShape } from "./random-history.ts";
 
+type Variant = typeof Histories & typeof Objects;
+const variantWith = (bug: Omit<PlantedBug, "what">) =>
+  plantIn<Variant>("conformance/histories", bug, ["index.ts", "objects/index.ts"]);
+
 /** Tried first. */
-const rare: Readonly<Record<string, readonly Operation[]>> = { queue: lateEnqueue, register: firstAgain };
+const rare: Readonly<Record<string, readonly Histories.Operation[]>> = { queue: lateEnqueue, register: firstAgain };
 
 /** The first seed whose history the variant judges wrongly. */
-function firstError(variant: typeof Histories, seeds = 3000): string | undefined {
+function firstError(variant: Variant, seeds = 3000): string | undefined {
   const specified = new Map(objectNames.map((name) => [name, variant.specificationOf(name, declaredIn(name)).value!]));
   for (let seed = 0; seed <= seeds; seed++) {
     for (const object of objectNames) {
@@ -39,76 +43,76 @@ function firstError(variant: typeof Histories, seeds = 3000): string | undefined
   return undefined;
 }
 
-const mistakes: readonly Mistake[] = [
+const mistakes: readonly PlantedBug[] = [
   {
     what: "an operation is placed before one that was over when it began",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "while (at !== ended && (begin[at] ?? 0) < limit) {\n        if (at !== due",
     by: "while (at !== ended) {\n        if (at !== due",
   },
   {
     what: "an observation is placed whether it fits or not",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: " && this.states.next(this.state, effect[at] ?? 0) !== unfit)",
     by: ")",
   },
   {
     what: "configurations are told apart without the operations that are open",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "this.known = new KnownConfigurations(this.width, 2 + this.slotWords);",
     by: "this.known = new KnownConfigurations(2, 2);",
   },
   {
     what: "configurations are told apart without the pending operations that were used",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "this.known = new KnownConfigurations(this.width, 2 + this.slotWords);",
     by: "this.known = new KnownConfigurations(2 + this.slotWords, 2 + this.slotWords);",
   },
   {
     what: "who has used more pending operations is taken to be better",
-    file: "histories/known-configurations.ts",
+    file: "known-configurations.ts",
     replace: "if (this.within(chunk, start, row)) return false;",
     by: "if (this.within(row, 0, chunk, start)) return false;",
   },
   {
     what: "of two operations with one meaning, neither may go first",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "effect[at] === effect[operation] && (rank[at] ?? 0) < (rank[operation] ?? 0)",
     by: "effect[at] === effect[operation] && at !== operation",
   },
   {
     what: "pending operations never happened",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "!this.isOpen(this.table.effect[pending] ?? 0, limit)) return pending;",
     by: "false) return pending;",
   },
   {
     what: "a pending operation happens before it begins",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "pending < operations.length && (begin[pending] ?? 0) < limit;",
     by: "pending < operations.length;",
   },
   {
     what: "an operation that was taken back stays placed",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "    this.placed[operation] = 0;\n",
     by: "",
   },
   {
     what: "a slot is given away while its operation is open",
-    file: "histories/timetable.ts",
+    file: "timetable.ts",
     replace: "(endOf[ends] ?? 0) < (begin[operation] ?? 0)) {",
     by: "(endOf[ends] ?? 0) < (begin[operation] ?? 0) + 1.5) {",
   },
   {
     what: "failed operations happen",
-    file: "histories/timetable.ts",
+    file: "timetable.ts",
     replace: '    if (operation.outcome === "fail") continue;\n',
     by: "",
   },
   {
     what: "looking ahead forgets what takes away",
-    file: "histories/timetable.ts",
+    file: "timetable.ts",
     replace: "return !observes && !grows;",
     by: "return false;",
   },
@@ -120,7 +124,7 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: "a queue is given up when its items leave in their order",
-    file: "histories/queue-states.ts",
+    file: "queue-states.ts",
     replace: "stay.to < this.latestIn(",
     by: "stay.from < this.latestIn(",
   },
@@ -168,7 +172,7 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: "what fits one state only is given up before that state was there",
-    file: "histories/search.ts",
+    file: "search.ts",
     replace: "const happened = from === fromStart ||",
     by: "const happened = true ||",
   },
@@ -186,13 +190,13 @@ const mistakes: readonly Mistake[] = [
   },
   {
     what: "two different states have one number",
-    file: "histories/state-table.ts",
+    file: "state-table.ts",
     replace: ": canonical(state);",
     by: ': "";',
   },
   {
     what: "the head of a queue is looked for at the wrong distance from its end",
-    file: "histories/queue-states.ts",
+    file: "queue-states.ts",
     replace: "this.ancestor(last, length)",
     by: "this.ancestor(last, Math.max(0, length - 1))",
   },
@@ -200,20 +204,19 @@ const mistakes: readonly Mistake[] = [
 
 describe("a random history shows, when", () => {
   it("nothing is changed, nothing", async () => {
-    const same = await plantIn<typeof Histories>("conform", {
-      file: "histories/search.ts",
+    const same = await variantWith({
+      file: "search.ts",
       replace: "none = -1;",
       by: "none = -1;",
     });
     expect(firstError(same, 500)).toBeUndefined();
-  }, 60_000);
+  });
 
   it.each(mistakes.filter((_, at) => isSampled(at, 9)).map((mistake) => [mistake.what, mistake] as const))(
     "%s",
     async (_, mistake) => {
-      const variant = await plantIn<typeof Histories>("conform", mistake);
+      const variant = await variantWith(mistake);
       expect(firstError(variant)).toBeDefined();
     },
-    60_000,
   );
 });

@@ -16,7 +16,7 @@ const runs = process.env.LOCKSTEP_FULL ? 20_000 : 600;
 
 describe("a random history", () => {
   for (const object of objectNames) {
-    it(`of a ${object} gets the verdict and the longest prefix of the slow way`, { timeout: 120_000 }, () => {
+    it(`of a ${object} gets the verdict and the longest prefix of the slow way`, () => {
       let wrong = 0;
       for (let seed = 1; seed <= runs; seed++) {
         const operations = createHistory(seed, smallShape(object, seed));

@@ -10,6 +10,6 @@ const knob: Process = {
 it.each([
   { Steps: 1, Loud: false, Pace: "Slow" },
   { Steps: 3, Loud: true, Pace: "Fast" },
-])("as they are set: %o", { timeout: 60_000 }, async (set) => {
+])("as they are set: %o", async (set) => {
   expect(await lockstep(new URL("dial.spec", import.meta.url), { Knob: knob }, { set })).toMatchObject({ pairs: 2 });
 });

@@ -51,7 +51,7 @@ function complaints(texts: ReadonlyMap<string, string>): readonly string[] {
   });
 }
 
-it("compiles for every model", { timeout: 60_000 }, async () => {
+it("compiles for every model", async () => {
   const sampled = models.filter((_, at) => isSampled(at, 8));
   const files = new Map<string, string>();
   for (const name of sampled) files.set(`${name}.ts`, await typesOf(`models/${name}`));
@@ -179,7 +179,7 @@ const wrong: readonly (readonly [right: string, wrong: string, says: string])[] 
   ["  shows: { holder: ({ owner }) => owner },\n", "", "shows"],
 ];
 
-it("accepts code that fits, and says what it misspells", { timeout: 60_000 }, async () => {
+it("accepts code that fits, and says what it misspells", async () => {
   const files = new Map<string, string>();
   for (const [name, [model, text]] of Object.entries(definitions)) {
     files.set(`${name}/types.ts`, await typesOf(model));

@@ -59,7 +59,7 @@ function deedsOf(machine: Machine, state: State, name: string, kind: string, isM
 it.each<[string, IsMeant]>([
   ["all actions", () => true],
   ["those of the code", isOfCode],
-])("holds in all models, of %s", { timeout: 60_000 }, (_which, isMeant) => {
+])("holds in all models, of %s", (_which, isMeant) => {
   let compared = 0;
   for (const file of models) {
     const machine = machineOf(file);

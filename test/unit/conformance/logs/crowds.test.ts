@@ -37,21 +37,17 @@ const run = (model: string, parameter: string, members: number, seed: number): r
     },
   });
 
-describe.each(protocols.filter((_, at) => isSampled(at, 4)))(
-  "%s with 16 members",
-  { timeout: 120_000 },
-  (_name, model, parameter) => {
-    it.each(seeds)("run %i is accepted with names and arguments only", (seed) => {
-      const lines = run(model, parameter, 16, seed);
-      for (const order of orders) {
-        const outcome = hold(model, textOf(tell(lines, { namesOnly: true, order })), { limits: { places: 10_000 } });
-        expect(`${order.join()}: ${verdictOf(outcome)}`).toBe(`${order.join()}: accepted`);
-      }
-    });
-  },
-);
+describe.each(protocols.filter((_, at) => isSampled(at, 4)))("%s with 16 members", (_name, model, parameter) => {
+  it.each(seeds)("run %i is accepted with names and arguments only", (seed) => {
+    const lines = run(model, parameter, 16, seed);
+    for (const order of orders) {
+      const outcome = hold(model, textOf(tell(lines, { namesOnly: true, order })), { limits: { places: 10_000 } });
+      expect(`${order.join()}: ${verdictOf(outcome)}`).toBe(`${order.join()}: accepted`);
+    }
+  });
+});
 
-describe("a run is accepted, whatever is left out", { timeout: 120_000 }, () => {
+describe("a run is accepted, whatever is left out", () => {
   const parts = ["action", "args", "set", "msg"] as const;
 
   it.each(
@@ -88,7 +84,7 @@ describe("a run is accepted, whatever is left out", { timeout: 120_000 }, () => 
   });
 });
 
-describe("following one node where no more can come for it", { timeout: 120_000 }, () => {
+describe("following one node where no more can come for it", () => {
   /** An action that is nobody's, and never possible: so that all orders are searched. */
   const inAllOrders = (model: string) => `${model}state never: 0..1 = 0\naction spy when never = 1 { never := 0 }\n`;
 

@@ -187,7 +187,7 @@ describe("a log of any length is read in pieces", () => {
     expect(() => [...readLines(pieces)]).toThrow("line 2 is longer than the limit of 256 MB");
   });
 
-  it.runIf(process.env.LOCKSTEP_FULL)("of a gigabyte", { timeout: 900_000 }, () => {
+  it.runIf(process.env.LOCKSTEP_FULL)("of a gigabyte", () => {
     const filler = " ".repeat(2000);
     const events = 500_000;
     const encoder = new TextEncoder();

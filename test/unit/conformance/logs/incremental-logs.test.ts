@@ -54,7 +54,7 @@ function compareOn(model: string, log: string): void {
 
 const bundled = isFull ? ["raft-duplication", "raft", "raft-calm", "raft-restarts"] : ["raft-duplication"];
 
-it.each(bundled)("on the bundled log %s", { timeout: 120_000 }, (name) => {
+it.each(bundled)("on the bundled log %s", (name) => {
   compareOn("raft", readFileSync(`test/fixtures/logs/${name}.jsonl`, "utf8"));
 });
 
@@ -63,7 +63,7 @@ it.runIf(isFull).each([
   ["multi-paxos", "multi-paxos-service"],
   ["pbft", "pbft"],
   ["key-value-store", "key-value-store"],
-])("on a simulated run of %s", { timeout: 600_000 }, async (name, model) => {
+])("on a simulated run of %s", async (name, model) => {
   const { default: protocol } = await import(`../../../../src/protocols/${name}/index.ts`);
   compareOn(model, textOf(simulated(protocol, 1)));
 });

@@ -17,7 +17,7 @@ const ups = (count: number) => logOf("Counter", ["node"], Array(count).fill(up))
 /** False only while the count is 150, and expensive in every state. */
 const brief = "invariant Brief: ∀ a, b ∈ 1..40: (a + b) * node.count ≠ 12000 ∨ a ≠ 40 ∨ b ≠ 40";
 
-describe("invariants", { timeout: 60_000 }, () => {
+describe("invariants", () => {
   it("are evaluated in every state, and each has its own verdict", async () => {
     const model = counter(`${brief}\ninvariant Small: node.count < 180\ninvariant Sane: node.count ≥ 0`);
     const { code, checks, text } = await runConform(model, ups(200));

@@ -19,7 +19,7 @@ beforeAll(async () => {
   const program = await bundleProgram();
   remove = program.remove;
   logs = await collectLogs(program.file, count);
-}, 600_000);
+});
 afterAll(() => remove());
 
 /** Where bounds begin: growing them again for each log takes more time than anything else. */
@@ -37,12 +37,12 @@ const nameOf = ({ model, seed, script }: ProcessLog): string => `${model} ${seed
  */
 const few = { inFile: 2 + count / 10, repaired: 2 + count / 3 };
 
-it("accepts them", { timeout: 120_000 }, () => {
+it("accepts them", () => {
   expect(logs).toHaveLength(count);
   for (const log of logs) expect(`${nameOf(log)} ${judge(log, log.lines)}`).toBe(`${nameOf(log)} accepted`);
 });
 
-it("rejects nearly all mistakes in a file", { timeout: 240_000 }, () => {
+it("rejects nearly all mistakes in a file", () => {
   const tally: Record<string, { made: number; rejected: number }> = {};
   const others: string[] = [];
   for (const [at, log] of logs.entries()) {
@@ -103,7 +103,7 @@ it("explains an abort that is left out by the restart that aborts again", () => 
   expect(couldHaveBeen(dropped, lines.with(2, { fault: "heal" }))).toBe(false);
 });
 
-it("accepts a repaired mistake only where the log could have been", { timeout: 240_000 }, () => {
+it("accepts a repaired mistake only where the log could have been", () => {
   const tally: Record<string, { made: number; rejected: number }> = {};
   const unexplained: string[] = [];
   for (const log of logs)

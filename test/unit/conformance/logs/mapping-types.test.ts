@@ -60,13 +60,13 @@ function complaints(mappings: readonly string[]): readonly string[] {
   );
 }
 
-it("lets the compiler find what the model does not have", { timeout: 60_000 }, () => {
+it("lets the compiler find what the model does not have", () => {
   const [accepted, ...told] = complaints([fine, ...wrong.map(([, mapping]) => mapping)]);
   expect(accepted).toBe("");
   for (const [at, [what, , complaint]] of wrong.entries()) expect(told[at], what).toContain(complaint);
 });
 
-it("gets the same types from the command line, into a file", { timeout: 60_000 }, async () => {
+it("gets the same types from the command line, into a file", async () => {
   const files = new Map<string, string | Uint8Array>([["vote.spec", readFileSync("examples/vote/vote.spec", "utf8")]]);
   const host = createFakeHost(files);
   expect(await main(["types", "vote.spec", "--mapping", "--out", "vote.types.ts"], host)).toBe(0);

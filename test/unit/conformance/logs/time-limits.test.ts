@@ -62,7 +62,7 @@ const phasesOf = (runs: Awaited<ReturnType<typeof sweep>>) => [
   ...new Set(runs.map(({ result }) => result.stopped?.phase)),
 ];
 
-describe("a time limit", { timeout: 60_000 }, () => {
+describe("a time limit", () => {
   const timed = (text: string, log: string) => (limit: number) =>
     runConform(text, log, ["--max-time", String(limit)], ticking);
 
@@ -115,7 +115,7 @@ it("an event with too many unlogged arguments is undecided without any time limi
   ]);
 });
 
-it("an interrupt exits 130 in every phase, and keeps what was found", { timeout: 60_000 }, async () => {
+it("an interrupt exits 130 in every phase, and keeps what was found", async () => {
   const text = model("invariant NotOne: node.count ≠ 1\ninvariant Slow: ∀ a ∈ 1..5000: a + node.count > 0");
   const log = logWith("up", "up", "down", "up");
   const runs = await sweep((look) => runConform(text, log, ["--max-time", "9"], interruptedAt(look)));

@@ -43,7 +43,7 @@ function held(model: string, lines: readonly TraceLine[], asked: Asked = {}): Co
   return outcome.conformance;
 }
 
-describe("a run of Raft is accepted", { timeout: 120_000 }, () => {
+describe("a run of Raft is accepted", () => {
   const ways: readonly [string, Telling][] = [
     ["with everything, ordered by clocks", {}],
     ["with everything, and no order between nodes", { order: [] }],
@@ -119,14 +119,14 @@ describe("a run of two-phase commit is accepted", () => {
 });
 
 const bundled = ["examples/raft-names-only.jsonl", ...readdirSync(folder).map((name) => join(folder, name))];
-it.each(bundled.filter((_, at) => isSampled(at, 3)))("the bundled log %s is accepted", { timeout: 60_000 }, (name) => {
+it.each(bundled.filter((_, at) => isSampled(at, 3)))("the bundled log %s is accepted", (name) => {
   const model = name.includes("/raft") ? raft : twoPhase;
   expect(verdictOf(hold(model, readFileSync(name)))).toBe("accepted");
 });
 
 const events = (lines: readonly TraceLine[]): readonly EventLine[] => lines.filter(isEvent);
 
-describe("gaps", { timeout: 60_000 }, () => {
+describe("gaps", () => {
   const lines = tell(transaction(2), {});
   const [first] = events(lines).filter(({ action }) => action === "prepare");
 
@@ -151,7 +151,7 @@ describe("gaps", { timeout: 60_000 }, () => {
   });
 });
 
-describe("a rejection", { timeout: 60_000 }, () => {
+describe("a rejection", () => {
   const lines = logged("raft-calm.jsonl");
   const requests = events(lines).filter(({ action }) => action === "clientRequest");
   const [, request] = requests;
@@ -210,7 +210,7 @@ describe("a rejection", { timeout: 60_000 }, () => {
   });
 });
 
-describe("mappings", { timeout: 60_000 }, () => {
+describe("mappings", () => {
   const lines = tell(transaction(2), {});
   const renamed = lines.map((line): TraceLine => {
     if ("trace" in line) return { ...line, logged: { ...line.logged, variables: ["ballot", "prepared", "decision"] } };
@@ -290,7 +290,7 @@ invariant OneOn: ∀ p, q ∈ Node: p.on ∧ q.on → p = q
   expect(outcome.kind === "held" && outcome.conformance.path.broken?.place?.via?.item?.line).toBe(3);
 });
 
-describe("the advisor", { timeout: 60_000 }, () => {
+describe("the advisor", () => {
   it("has nothing to say where all is told, and names a variable where it is not", () => {
     const lines = logged("raft-calm.jsonl");
     expect(held(raft, tell(lines, {}), { advise: true }).advice).toMatchObject({ ambiguous: 0 });

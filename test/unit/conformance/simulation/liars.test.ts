@@ -65,7 +65,7 @@ it("refuses a liar of a kind that has no code", () => {
   expect(() => simulatorIn({ ...rumour(2), liars: { Sever: liar } })).toThrow("`liars` has Sever");
 });
 
-it("runs a liar for real", { timeout: 60_000 }, async () => {
+it("runs a liar for real", async () => {
   const running = await RunningSystem.start(rumour(2), file, {}, ["s2"]);
   onTestFinished(() => running.remove());
   await running.ask("ask reader");

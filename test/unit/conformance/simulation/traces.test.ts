@@ -18,7 +18,7 @@ function verdicts(protocol: Protocol, seeds: readonly number[]): readonly string
   });
 }
 
-it("the traces of runs with faults are behaviours of the model", { timeout: 30_000 }, () => {
+it("the traces of runs with faults are behaviours of the model", () => {
   expect(new Set(verdicts(register, isFull ? [1, 2, 3, 4, 5, 6] : [3, 5, 8]))).toEqual(new Set(["accepted"]));
 });
 
@@ -30,7 +30,7 @@ const forgetful = (code: Process): Process => ({
   },
 });
 
-it("the trace of a replica that does not store what it is told is none", { timeout: 30_000 }, () => {
+it("the trace of a replica that does not store what it is told is none", () => {
   expect(verdicts({ ...register, processes: { Replica: forgetful(replica) } }, [3, 4, 5, 6, 7])).toContain("rejected");
 });
 

@@ -28,7 +28,7 @@ const somePatterns = (dice: Dice): readonly Term[] => [
   ...dice.one<Term[]>([[["_"]], [["None"], ["Some", ["rest"]]], [["None"]]]),
 ];
 
-it("the first pattern that fits counts", { timeout: 60_000 }, async () => {
+it("the first pattern that fits counts", async () => {
   for (let run = 0; run < (isFull ? 120 : 6); run++) {
     const patterns = rolled(somePatterns, 1, run);
     const firsts = values.map((value) => patterns.findIndex((pattern) => fits(pattern, value)));

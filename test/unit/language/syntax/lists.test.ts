@@ -55,7 +55,7 @@ describe("random formulas with lists", () => {
         demandSame(print(again, { spelling }), printed, seed, text);
       }
     }
-  }, 1_200_000);
+  });
 
   it("mean the same when they are moved as a whole", () => {
     for (let seed = 0; seed < count; seed++) {
@@ -68,7 +68,7 @@ describe("random formulas with lists", () => {
       const moved = `${head}\n${by}${start}${text?.replaceAll("\n", `\n${by}`)}`;
       demandSame(withoutPlaces(formulaOf(moved)), withoutPlaces(meant), seed, moved);
     }
-  }, 600_000);
+  });
 
   it("mean the same or are reported when one line moves by one or two columns", () => {
     const seen = { same: 0, refused: 0, unread: 0 };
@@ -100,7 +100,7 @@ describe("random formulas with lists", () => {
     }
     expect(seen.refused).toBeGreaterThan(count / 10);
     expect(seen.unread).toBeLessThanOrEqual(count / 100);
-  }, 600_000);
+  });
 });
 
 /** The formula of `text`, whose lines stand below each other as they do here, or what is said about it. */

@@ -68,7 +68,7 @@ describe("random texts", () => {
       ),
       runs(60),
     );
-  }, 60_000);
+  });
 
   it("with half of a surrogate pair", () => {
     for (const half of ["\ud800", "\udc00", "a\ud83d", "\ude00b"]) {
@@ -113,7 +113,7 @@ describe("mutated examples", () => {
       }),
       runs(20),
     );
-  }, 60_000);
+  });
 
   it("by characters", () => {
     fc.assert(
@@ -124,7 +124,7 @@ describe("mutated examples", () => {
       }),
       runs(60),
     );
-  }, 60_000);
+  });
 
   it("with one token less say little: what follows from a mistake is not reported", () => {
     let reported = 0;

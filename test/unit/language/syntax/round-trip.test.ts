@@ -44,7 +44,7 @@ describe("random trees", () => {
       }),
       runs(100),
     );
-  }, 120_000);
+  });
 });
 
 describe("comments anywhere", () => {
@@ -83,5 +83,5 @@ describe("comments anywhere", () => {
       }),
       runs(60),
     );
-  }, 120_000);
+  });
 });

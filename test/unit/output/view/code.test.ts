@@ -33,7 +33,7 @@ async function mistaken(name: string, stalls = false): Promise<Protocol> {
   };
 }
 
-describe.runIf(isFull)("code", { timeout: 300_000 }, () => {
+describe.runIf(isFull)("code", () => {
   test.each(["raft", "paxos", "byzantine-generals", "lease-lock", "pbft", "two-phase-commit"])(
     "of %s beside its model",
     async (name) => {

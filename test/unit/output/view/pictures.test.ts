@@ -53,7 +53,7 @@ const stories = [
   "src/protocols/two-phase-commit/two-phase-commit.story",
 ];
 
-test.runIf(isFull).each(stories)("%s", { timeout: 300_000 }, async (story) => {
+test.runIf(isFull).each(stories)("%s", async (story) => {
   const files = new Map(specs);
   for (const [, path, text, command] of parts(story)) {
     if (path) files.set(path, text!);

@@ -20,9 +20,10 @@ export const pbft: Subject = {
     [liar("r3", ""), 1305, everyOrder],
   ],
   seeds: 100,
-  // Every action; a lying primary, and later views; a crash amidst a restart.
-  traced: [3, 5, 22],
+  // 2 is the longest trace, 3 takes every action, 5 has a Byzantine primary and later views, and 22 crashes during a restart.
+  traced: [2, 3, 5, 22],
   bounds: {
+    2: { MaxView: 2, Sequences: 28, Requests: 28 },
     3: { Sequences: 12, Requests: 12 },
     5: { MaxView: 4, Sequences: 12, Requests: 8 },
     22: { Sequences: 8, Requests: 8 },

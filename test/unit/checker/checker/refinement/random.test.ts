@@ -97,7 +97,7 @@ describe("random pairs of machines", () => {
     expect(broken).toBeLessThan((4 * runs) / 5);
   });
 
-  it("both evaluators find what the tables say", { timeout: 240_000 }, async () => {
+  it("both evaluators find what the tables say", async () => {
     for (const { seed, pair } of all) {
       const depth = breaksAt(pair);
       const expected = depth === undefined ? "holds" : `violates Upper at depth ${depth}`;
@@ -107,7 +107,7 @@ describe("random pairs of machines", () => {
     }
   });
 
-  it("two workers find it too", { timeout: 240_000 }, async () => {
+  it("two workers find it too", async () => {
     for (const { seed, pair } of all.slice(0, 8)) {
       const text = textOf(pair);
       const [one, two] = [await compiled(text), await compiled(text, bundle)];

@@ -95,7 +95,7 @@ model Door state open: Bool = True action swing { open := ¬open } fair weak swi
     expect(summary(checked)).toBe("Door: holds, Back: holds");
 });
 
-it("random models are judged alike on orbits and on all states", { timeout: 600_000 }, async () => {
+it("random models are judged alike on orbits and on all states", async () => {
   for (let run = 0; run < (isFull ? 200 : 6); run++) {
     const again = `npm run soundness -- --only crowds --seed 1 --run ${run}`;
     expect(await compareBehaviours(crowdModel(1, run), run % 10 === 9), again).toEqual([]);

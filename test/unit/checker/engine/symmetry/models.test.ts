@@ -21,7 +21,7 @@ const paths = ["models", "models/as-written", "models/from-tla"].flatMap((folder
 describe("the models of the package", () => {
   let reduced = 0;
   let counted = 0;
-  it.each(paths.filter((_, at) => isSampled(at, 6)))("%s", { timeout: 300_000 }, async (path) => {
+  it.each(paths.filter((_, at) => isSampled(at, 6)))("%s", async (path) => {
     for (const { name } of configurationsOf(path)) {
       const { differences, sorts, orbits } = await compareReduced(
         modelOf(path, { config: name }),
@@ -41,7 +41,7 @@ describe("the models of the package", () => {
 });
 
 describe.runIf(isFull)("a large model", () => {
-  it("has as many representatives as the interpreter's states have orbits", { timeout: 600_000 }, async () => {
+  it("has as many representatives as the interpreter's states have orbits", async () => {
     const model = modelOf("models/raft.spec");
     const { differences, states, orbits } = await compareReduced(model, 200_000);
     expect(differences).toEqual([]);

@@ -11,7 +11,7 @@ const full = process.env.LOCKSTEP_FULL !== undefined;
 const runs = full ? 100 : 24;
 const seed = 31;
 
-it("random models are judged alike with symmetry and without", { timeout: 600_000 }, async () => {
+it("random models are judged alike with symmetry and without", async () => {
   let reduced = 0;
   let counted = 0;
   let violated = 0;

@@ -39,7 +39,7 @@ describe("published modules", () => {
   });
 
   it("EWD840: that all are quiet again and again is not enough, and that they fall silent neither", async () => {
-    const text = textOf("../../test/examples/ewd840.spec");
+    const text = textOf("../../test/fixtures/models/ewd840.spec");
     const { verdict } = await check(text);
     const verdicts = Object.fromEntries(verdict.properties.map(({ name, verdict: found }) => [name, found]));
     expect(verdicts).toMatchObject({ Liveness: "holds", FalseLiveness: "violated", QuietNodesStop: "violated" });

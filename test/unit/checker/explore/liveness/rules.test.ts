@@ -94,16 +94,19 @@ describe("a broken rule is noticed", () => {
         {
           name: "mutant",
           setup: ({ onLoad }) => {
-            onLoad({ filter: /src\/(ir|explore\/liveness)\/[a-z/-]+\.ts$/ }, async ({ path: file }) => {
-              let contents = await readFile(file, "utf8");
-              for (const [which, from, to] of changes) {
-                if (path.basename(file) !== which) continue;
-                if (!contents.includes(from)) throw new Error(`${which} no longer says ${from}`);
-                contents = contents.replace(from, to);
-                changed.add(`${which} ${from}`);
-              }
-              return { contents, loader: "ts" };
-            });
+            onLoad(
+              { filter: /src\/(language\/ir|checker\/explore\/liveness)\/[a-z/-]+\.ts$/ },
+              async ({ path: file }) => {
+                let contents = await readFile(file, "utf8");
+                for (const [which, from, to] of changes) {
+                  if (path.basename(file) !== which) continue;
+                  if (!contents.includes(from)) throw new Error(`${which} no longer says ${from}`);
+                  contents = contents.replace(from, to);
+                  changed.add(`${which} ${from}`);
+                }
+                return { contents, loader: "ts" };
+              },
+            );
           },
         },
       ],

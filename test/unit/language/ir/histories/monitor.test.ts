@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from "vitest";
 import type * as ir from "../../../../../src/language/ir/index.ts";
+import { plantIn } from "../../../../plant-bug.ts";
 import { isFull, isSampled } from "../../../../sample.ts";
 import { compare } from "../../../checker/engine/differential.ts";
 import { compareReduced } from "../../../checker/engine/symmetry/comparison.ts";
-import { plantIn } from "../../../conformance/logs/variant.ts";
 import { Judges } from "./both-judges.ts";
 import { freeClients, modelFrom, subjects } from "./free-clients.ts";
 
@@ -85,7 +85,7 @@ const mistakes: readonly (readonly [what: string, file: string, replace: string,
 
 describe.runIf(isFull)("a random history shows it when", () => {
   it.each(mistakes)("%s", async (_what, file, replace, by) => {
-    const room = await plantIn<typeof ir>("ir", { file: `histories/${file}.ts`, replace, by });
+    const room = await plantIn<typeof ir>("language/ir", { file: `histories/${file}.ts`, replace, by });
     const all = subjects
       .filter(({ object }) => ["Register", "Counter", "Bank"].includes(object))
       .map((subject) => new Judges(subject, room));

@@ -1,29 +1,33 @@
 /**
- * A variant of a room of `src` with a mistake planted in it: the sources with one piece of text replaced, bundled and evaluated
- * in memory. The product contains no switch for mistakes.
+ * Builds a copy of a module of `src` with a planted bug: one piece of text is replaced, and the result is bundled and
+ * evaluated in memory. The product itself has no switches for bugs.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { runInThisContext } from "node:vm";
 import { build } from "esbuild";
 
-export interface Mistake {
+export interface PlantedBug {
   readonly what: string;
-  /** In the folder that is given. */
+  /** Relative to the module's folder. */
   readonly file: string;
-  /** Occurs exactly once in the file. */
+  /** Must occur exactly once in the file. */
   readonly replace: string;
   readonly by: string;
 }
 
-/** What `index.ts` in `place`, a folder of `src`, exports with the mistake in it. */
-export async function plantIn<Room>(place: string, { file, replace, by }: Omit<Mistake, "what">): Promise<Room> {
-  const folder = path.resolve(import.meta.dirname, "../../../../src", place);
+/** Returns what the files `entries` of the folder `src/<module>` export once the bug is planted. */
+export async function plantIn<Exports>(
+  module: string,
+  { file, replace, by }: Omit<PlantedBug, "what">,
+  entries: readonly string[] = ["index.ts"],
+): Promise<Exports> {
+  const folder = path.resolve(import.meta.dirname, "../src", module);
   const target = path.join(folder, file);
   const source = readFileSync(target, "utf8");
   if (source.split(replace).length !== 2) throw new Error(`${file} does not contain exactly once: ${replace}`);
   const built = await build({
-    entryPoints: [path.join(folder, "index.ts")],
+    stdin: { contents: entries.map((entry) => `export * from "./${entry}";`).join("\n"), resolveDir: folder },
     bundle: true,
     write: false,
     format: "iife",
@@ -40,5 +44,5 @@ export async function plantIn<Room>(place: string, { file, replace, by }: Omit<M
       },
     ],
   });
-  return runInThisContext(`(() => { ${built.outputFiles[0]?.text}; return variant; })()`) as Room;
+  return runInThisContext(`(() => { ${built.outputFiles[0]?.text}; return variant; })()`) as Exports;
 }
