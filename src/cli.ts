@@ -1,6 +1,6 @@
 /**
- * The program: arguments of the process in, its exit code out. Everything in between is `apps/cli/main.ts`. It is imported when
- * it runs, so that it is a file of its own in the bundle: whoever calls this one many times in a process loads that once.
+ * The entry point of the command line; the logic is in `apps/cli/main.ts`. That module is imported dynamically so that
+ * it becomes a separate chunk, which a process that runs this file many times loads only once.
  */
 const [{ mainOfProcess }, { createHost }] = await Promise.all([import("./apps/cli/main.ts"), import("./node/host.ts")]);
 

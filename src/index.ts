@@ -1,4 +1,4 @@
-/** `import { … } from "lockstep"`: what the package offers to programs and tests. */
+/** The public API of the package: `import { … } from "lockstep"`. */
 
 export { type CheckOptions, type CheckResult, check } from "./api/check.ts";
 export type { WithChecks } from "./api/code-checks.ts";

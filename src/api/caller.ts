@@ -1,13 +1,13 @@
-/** Who has called a function of the library: its models lie beside that file, and a failure shows that line. */
+/** Finds the caller of a library function. Models are resolved relative to its file, and errors point at its line. */
 import { fileURLToPath } from "node:url";
 
 export interface Caller {
-  /** The lines of the stack, from the caller on. */
+  /** The stack frames from the caller upwards. */
   readonly frames: string;
   readonly file?: string;
 }
 
-/** To be asked before anything is awaited: afterwards nobody knows. */
+/** Captures the caller of `called`. Must run before the first `await`, which discards the stack. */
 export function callerOf(called: (...given: never[]) => unknown): Caller {
   const place = { stack: "" };
   Error.captureStackTrace(place, called);
@@ -19,7 +19,7 @@ export function callerOf(called: (...given: never[]) => unknown): Caller {
   };
 }
 
-/** An error whose stack is the caller's, and not that of whoever found something out much later. */
+/** Creates an error with the caller's stack trace instead of that of the asynchronous code that found the problem. */
 export function errorAt({ frames }: Caller, message: string): Error {
   const error = new Error(message);
   error.stack = `Error: ${message}\n${frames}`;

@@ -1,4 +1,4 @@
-/** `check("lock.spec")`: what the command line does with a model, for programs and tests. */
+/** The `check` function: model checking from programs and tests. */
 
 import { positionAt } from "../base/source/index.ts";
 import { checkJob, type JobRequest, type JobResult, limitOf, stopped } from "../checker/checker/index.ts";
@@ -23,35 +23,42 @@ import { jobOf, type Mistake, type ModelText, paint, refusal, width } from "./mo
 import { type ModelTrace, traceData } from "./state-data.ts";
 import { worldUntil } from "./world.ts";
 
-/** As on the command line, where `--max-states` is `maxStates`. */
+/** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
 export interface CheckOptions extends ModelOptions {
-  /** These properties only; `deadlock` is one. */
+  /** The names of the properties to check (default: all). `deadlock` names the deadlock check. */
   readonly only?: readonly string[];
+  /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
-  /** The initial state has depth 1. */
+  /** Maximum search depth, where initial states have depth 1 (default: no limit). */
   readonly maxDepth?: number;
-  /** Seconds. */
+  /** Time limit in seconds (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxTime?: number;
-  /** Threads that search; all cores when absent. */
+  /** The number of search threads (default: one per CPU core). */
   readonly workers?: number;
-  /** Whether states that differ only in the names of members are one; where it is sound and nothing is counted when absent. */
+  /**
+   * Whether to merge states that differ only in the names of interchangeable members. By default, symmetry reduction is
+   * used where it is sound and the configuration does not expect a state count.
+   */
   readonly symmetry?: "off" | "auto";
-  /** Stops the search: then the promise rejects with its reason. */
+  /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** What became of one configuration of a model. The names are those of `check --json`. */
+/** The result of checking one configuration of a model. Field names match those of `check --json`. */
 export interface CheckResult {
   readonly model: string;
   readonly config: string;
-  /** `violated`: a property; `error`: the model itself does what it must not; `inconclusive`: a limit came first. */
+  /**
+   * The overall outcome. `violated`: a property is false. `error`: the model failed at run time, for example with an
+   * index out of range. `inconclusive`: a limit was reached first.
+   */
   readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive";
-  /** The one that is violated. */
+  /** The name of the violated property, if any. */
   readonly property?: string;
   readonly error?: Mistake;
-  /** What ended the search before everything was explored: `states`, `depth`, `time`, `memory`, … */
+  /** The limit that ended the search early, such as `states`, `depth`, `time` or `memory`. */
   readonly limit?: string;
-  /** The bounds for which the verdict holds: `Clients=2, crash ≤ 1`. */
+  /** The bounds within which the verdict holds, such as `Clients=2, crash ≤ 1`. */
   readonly within: string;
   readonly states: number;
   readonly transitions: number;
@@ -62,27 +69,34 @@ export interface CheckResult {
     readonly kind: string;
     readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
   }[];
-  /** The scenarios of the model. */
+  /** The results of the model's scenarios (`run` declarations). */
   readonly runs: readonly { readonly name: string; readonly passed: boolean; readonly message?: string }[];
-  /** What holds and says less than it seems to. */
+  /** Warnings, such as those about properties that hold vacuously. */
   readonly warnings: readonly Mistake[];
-  /** A shortest way to what is wrong. */
+  /** A shortest counterexample, if the verdict is a failure that has one. */
   readonly trace?: ModelTrace;
-  /** Everything that was to be decided, with its verdict. */
+  /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
-  /** What is wrong, as the command line shows it. Empty exactly when the command line would exit with 0. */
+  /**
+   * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
+   */
   readonly card: string;
 }
 
 const names = "model config set only maxStates maxDepth maxTime workers symmetry signal".split(" ");
 
 /**
- * Visits every state of a model, and says whether its properties hold. A violation is a result like others; mistakes in the
- * model reject, with the message of the command line and `diagnostics` as data.
+ * Explores every reachable state of a model and checks its properties.
  *
- * The model's file is looked for beside the file that calls this, then in the working folder.
+ * `model` is a path, a file URL or the model's text. A relative path is resolved against the calling file's folder,
+ * then against the working directory.
  *
- *     const { verdict, card } = await check("lock.spec", { set: { Clients: 3 } });
+ * A violation or an inconclusive search resolves normally, so inspect `verdict`. The promise rejects if the model or
+ * the options are invalid; the error has the command line's message and a `diagnostics` array.
+ *
+ * @example
+ * const { verdict, card } = await check("lock.spec", { set: { Clients: 3 } });
+ * if (verdict !== "holds") console.error(card);
  */
 export async function check(model: string | URL | ModelText, options: CheckOptions = {}): Promise<CheckResult> {
   const caller = callerOf(check);
@@ -159,7 +173,7 @@ function resultData(result: JobResult): CheckResult {
   };
 }
 
-/** Empty only when everything is as it should be: tests may compare nothing else. */
+/** Formats the failure report. It is empty only if every check holds, because tests may assert on nothing else. */
 function cardOf({ job, machine, verdict, runs, mismatch }: JobResult, checks: readonly Checked[]): string {
   const { findings } = verdict;
   const failed = runs.flatMap(({ failure }) => failure ?? []);

@@ -1,4 +1,4 @@
-/** What `lockstep` and `simulate` share: their limits, and the `checks` of their results and errors. */
+/** Shared by `lockstep` and `simulate`: time limits, warnings, and the `checks` on their results and errors. */
 
 import type { Stop } from "../conformance/lockstep/index.ts";
 import type { CodeWarning } from "../conformance/protocol/definition/index.ts";
@@ -8,8 +8,11 @@ import { type Caller, errorAt } from "./caller.ts";
 import { LimitedRunner } from "./internal/runner.ts";
 import { worldUntil } from "./world.ts";
 
+/** The `checks` property of the results and errors of `lockstep` and `simulate`. */
 export interface WithChecks {
-  /** What was asked, and the verdict of each item. It is not enumerable, so `toEqual` and `JSON.stringify` skip it. */
+  /**
+   * Every requested check, with its verdict. The property is not enumerable, so `toEqual` and `JSON.stringify` skip it.
+   */
   readonly checks: readonly CheckItem[];
 }
 
@@ -27,7 +30,7 @@ export function errorWhileLoading(caller: Caller, suite: string, file: string, s
   return withChecks(errorAt(caller, `? inconclusive: ${check.reason}`), [check]);
 }
 
-/** The runner of one call. Call its `end` afterwards. */
+/** Creates the runner for one library call. The caller must call its `end` afterwards. */
 export function libraryRunner(caller: Caller, signal: AbortSignal | undefined, maxTime: unknown): LimitedRunner {
   if (maxTime !== undefined && !(typeof maxTime === "number" && maxTime >= 0))
     throw errorAt(caller, printableLines(`\`maxTime\` is ${String(maxTime)}; expected a number of seconds, 0 or more`));

@@ -1,4 +1,4 @@
-/** `load("lock.spec")`: a model for those who write tools of their own: where it starts, how it goes on, and why not otherwise. */
+/** The `load` function: step through a model from a program, to build custom tools. */
 
 import { createMachine } from "../checker/interpreter/index.ts";
 import { explainEvent, type ModelEvent } from "../conformance/logs/index.ts";
@@ -8,17 +8,20 @@ import type { ModelOptions } from "./internal/jobs.ts";
 import { jobOf, type ModelText, width } from "./model-file.ts";
 import { type ModelState, type ModelStep, modelState, stateFrom, stepData } from "./state-data.ts";
 
-/** A model that can be walked through. Its states are plain data: they may be stored, compared and sent elsewhere. */
+/**
+ * A model that can be executed step by step. Its states are plain data, which can be stored, compared and serialized.
+ */
 export interface LoadedModel {
   readonly name: string;
   readonly config: string;
-  /** The initial states. */
+  /** Returns the initial states. */
   start(): readonly ModelState[];
-  /** Everything that can happen in a state. Steps that a bound of the model cuts are left out. */
+  /** Returns every step that is enabled in `state`, except those that would exceed a bound of the model. */
   steps(state: ModelState): readonly ModelStep[];
   /**
-   * The states that an event can lead to. When there are none, `why` has the reasons, a line each: the guard that is false with
-   * its values, or in what the nearest step differs. What the event does not tell may be anything.
+   * Matches an event against the model. `next` lists the states that the event can lead to from `state`; fields that
+   * the event omits match anything. If `next` is empty, `why` has one line per reason: a guard that is false, with its
+   * values, or how the closest step differs.
    */
   explain(
     state: ModelState,
@@ -26,19 +29,22 @@ export interface LoadedModel {
   ): { readonly next: readonly ModelState[]; readonly why: readonly string[] };
 }
 
+/** Options of {@link load}. */
 export interface LoadOptions extends ModelOptions {
-  /** Ends it: `load` rejects, and `start`, `steps` and `explain` throw, with its reason. */
+  /** Once aborted, `load` rejects and `start`, `steps` and `explain` throw, all with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 const names = ["model", "config", "set", "signal"];
 
 /**
- * Reads a model, so that a program can walk through its states. Rejects as `check` does when something is wrong with it.
+ * Loads a model so that a program can step through its states. Paths are resolved, and an invalid model rejects, as for
+ * {@link check}.
  *
- *     const lock = await load("lock.spec");
- *     const [start] = lock.start();
- *     for (const { node, action, next } of lock.steps(start)) console.log(node, action, next.messages);
+ * @example
+ * const lock = await load("lock.spec");
+ * const [start] = lock.start();
+ * for (const { node, action, next } of lock.steps(start)) console.log(node, action, next.messages);
  */
 export async function load(model: string | URL | ModelText, options: LoadOptions = {}): Promise<LoadedModel> {
   const { signal } = options;

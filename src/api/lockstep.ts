@@ -1,7 +1,4 @@
-/**
- * `lockstep("lock.spec", { Server: server })`: holds code against a model, in every state that the two can be in together. It
- * rejects with the card of the first step that the model can't do, at the line that has called it.
- */
+/** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
 import { problemWithReplayFormat } from "../conformance/lockstep/index.ts";
 import type { Loose, Model, Options, ProcessesOf, Protocol, Report } from "../conformance/protocol/definition/index.ts";
@@ -16,12 +13,19 @@ import { modelOf } from "./protocol-model.ts";
 const optionNames = ["config", "set", "values", "pairs", "partial", "replay", "replayFormat", "maxTime", "signal"];
 
 /**
- * Holds code against a model, in every state that the two can be in together. The code plays its processes, the model everything
- * else: the network, faults, and each kind of process that has no code. Rejects with the shortest way to what the model can't do.
+ * Checks that an implementation conforms to a model, by exploring every state that the two can reach together. The code
+ * implements its processes. The model supplies the network, the faults, and every process type that has no code.
  *
- * The model's file is looked for beside the file that calls this, in the folders above it, then in the working folder. Of a whole
- * protocol, `processes` and `options` replace what it says itself. The error has the way as `replay`, to be given as an option.
- * It also rejects if anything is undecided. The result and the error have the verdict of each item as `checks`.
+ * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
+ * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option. Both the
+ * result and the error list the verdict of each check in `checks`.
+ *
+ * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
+ * folders above it, then the working directory.
+ * @param processes The implementation of each process type. These override the protocol's own.
+ * @param options These override the protocol's own.
+ * @example
+ * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
 export function lockstep<Kinds = Loose>(
   of: string | URL | Model<Kinds> | Protocol<Kinds>,
@@ -47,7 +51,7 @@ async function compare(
   const path = modelOf(given, options, optionNames, caller);
   const protocol = { ...given, ...options, processes: { ...given.processes, ...processes } };
   const runner = libraryRunner(caller, signal, maxTime);
-  const morePairs = "there are more pairs; ask for more with `pairs`, or say `partial`";
+  const morePairs = "more product states remain; raise `pairs`, or set `partial` to accept an incomplete search";
   const compared = await compareFile({ protocol, path, files, replay, runner, morePairs }).finally(() => runner.end());
   if ("limit" in compared) throw errorWhileLoading(caller, "lockstep", path, compared);
   if ("problem" in compared) throw refuse(compared.problem);
@@ -55,7 +59,7 @@ async function compare(
   const { result, way } = compared;
   if (result.kind === "inconclusive") signal?.throwIfAborted();
   if (result.kind !== "holds") {
-    // Test runners show what can be enumerated, and the card says it better.
+    // `replay` is not enumerable: test runners would print it, and the message already shows the trace.
     const error = Object.defineProperty(refuse(comparisonText(result, paint, width)), "replay", { value: way });
     throw withChecks(error, result.checks);
   }

@@ -1,6 +1,6 @@
 /**
- * The model that a function of the library is given: its file is looked for beside the caller's, then in the working folder; or
- * it is a text. Mistakes in it are thrown, as text like that of the command line, and as data.
+ * Resolves and loads the model that a library function is given, as a file or as text. Errors in the model are thrown
+ * with the command line's message and as data.
  */
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,15 +13,15 @@ import { createPaint, diagnosticText, jsonDiagnostic, printableLines } from "../
 import { type Caller, errorAt } from "./caller.ts";
 import { jobsOf, type ModelOptions } from "./internal/jobs.ts";
 
-/** A model that lies in no file. `use` in it is relative to `file`, which messages call it by. */
+/** A model given as text. `file` names it in messages, and `use` paths are relative to it. */
 export interface ModelText {
   readonly file: string;
   readonly text: string;
 }
 
-/** Something wrong in a model, or a warning. Lines and columns count from 1. */
+/** An error or a warning about a model. Lines and columns start at 1. */
 export interface Mistake {
-  /** `npx lockstep explain RULE` says more. */
+  /** The rule id. `npx lockstep explain RULE` describes it. */
   readonly rule: string;
   readonly message: string;
   readonly file?: string;
@@ -32,7 +32,7 @@ export interface Mistake {
   readonly expected?: string;
   readonly found?: string;
   readonly hint?: string;
-  /** Where the replacement is known. */
+  /** An automatic fix, if one is known. */
   readonly fix?: {
     readonly title: string;
     readonly edits: readonly Readonly<
@@ -41,11 +41,11 @@ export interface Mistake {
   };
 }
 
-/** The width of texts that are messages of errors, and parts of results. */
+/** The line width of error messages and of text in results. */
 export const width = 100;
 export const paint = createPaint(false);
 
-/** The one configuration that is meant; throws what is wrong. */
+/** Loads the one configuration that the options select. Throws if the model or the options are invalid. */
 export function jobOf(
   of: string | URL | ModelText,
   options: ModelOptions & { readonly only?: readonly string[] },
@@ -56,13 +56,13 @@ export function jobOf(
   const strange = Object.keys(options).find((name) => !names.includes(name));
   if (strange !== undefined) {
     const near = closest(strange, names);
-    const hint = near === undefined ? `there are ${names.join(", ")}` : `did you mean \`${near}\`?`;
-    throw refusal(caller, [{ rule: "usage", message: `there is no option \`${strange}\``, hint }]);
+    const hint = near === undefined ? `the options are ${names.join(", ")}` : `did you mean \`${near}\`?`;
+    throw refusal(caller, [{ rule: "usage", message: `unknown option \`${strange}\``, hint }]);
   }
   const isText = typeof of === "object" && "text" in of;
   const path = isText ? of.file : pathOfModel(of, caller.file, disk);
   if (path === undefined) {
-    const message = `there is no model \`${of}\`, neither beside the file that asks for it nor in ${resolve(".")}`;
+    const message = `cannot find the model \`${of}\` next to the calling file or in ${resolve(".")}`;
     throw refusal(caller, [{ rule: "missing-file", message }]);
   }
   const found = jobsOf(path, { ...options, isSearched }, isText ? withText(of) : files);
@@ -70,7 +70,7 @@ export function jobOf(
   const [job, ...others] = found.jobs;
   if (others.length === 0) return job;
   const models = found.jobs.map(({ model }) => model.name);
-  const hint = `say which: \`model: "${models[0]}"\``;
+  const hint = `choose one, for example \`model: "${models[0]}"\``;
   throw refusal(caller, [{ rule: "usage", message: `\`${path}\` has several models: ${models.join(", ")}`, hint }]);
 }
 
@@ -80,7 +80,7 @@ export function refusal(caller: Caller, diagnostics: readonly Diagnostic[]): Err
   return Object.assign(errorAt(caller, printableLines(text)), { diagnostics: diagnostics.map(jsonDiagnostic) });
 }
 
-/** The folder of this package: the next one above that describes a package. */
+/** The root of this package: the closest folder at or above `folder` that has a package.json. */
 function folderOfPackage(folder: string): string {
   const above = dirname(folder);
   return above === folder || disk.kind(join(folder, "package.json")) === "file" ? folder : folderOfPackage(above);
@@ -88,7 +88,7 @@ function folderOfPackage(folder: string): string {
 
 export const files: Files = { ...disk, packageFolder: folderOfPackage(dirname(fileURLToPath(import.meta.url))) };
 
-/** The files of this computer, and this one. */
+/** The real file system, with one in-memory file added. */
 const withText = ({ file, text }: ModelText): Files => ({
   ...files,
   kind: (path) => (resolve(path) === resolve(file) ? "file" : files.kind(path)),

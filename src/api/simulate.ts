@@ -1,4 +1,4 @@
-/** `simulate(protocol)`: simulated runs as a test, which fails with what led to a broken rule. */
+/** The `simulate` function: seeded simulation of a protocol as a test. */
 import type { CodeWarning, Options, Protocol } from "../conformance/protocol/definition/index.ts";
 import { endPrograms, runSeeds } from "../conformance/simulation/index.ts";
 import { simulatedChecks, simulatedRunsText } from "../output/report/conform/index.ts";
@@ -9,32 +9,38 @@ import { prepareRuns } from "./internal/protocol-runs.ts";
 import { files, paint, refusal, width } from "./model-file.ts";
 import { modelOf } from "./protocol-model.ts";
 
+/** Options of {@link simulate}. */
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
-  /** How many runs: 100. */
+  /** The number of runs, one per seed (default 100). */
   readonly seeds?: number;
-  /** That of the first run: 1. */
+  /** The seed of the first run (default 1). Later runs use the following integers. */
   readonly seed?: number;
 }
 
-/** What was run, when every run has kept all rules. */
+/** Statistics of a simulation in which every run passed. */
 export interface SimulateResult {
   readonly runs: number;
-  /** Calls of the code. */
+  /** The total number of calls into the implementation. */
   readonly steps: number;
-  /** Of clients. */
+  /** The total number of client operations. */
   readonly operations: number;
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
-  /** Calls of clocks, random sources and timers. Absent if there were none. */
+  /** Calls that the code made to real clocks, random sources and timers. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
 
 const optionNames = ["config", "set", "signal", "seeds", "seed", "maxTime"];
 
 /**
- * Runs all nodes and clients of a protocol in virtual time, with the faults that its model has, a seed for each run. Rejects with
- * the first run that breaks a rule, as short as it can be. `set` replaces parameters that the protocol has for its `runs`.
- * It also rejects if anything is undecided. The result and the error have the verdict of each item as `checks`.
+ * Simulates a protocol: runs all its nodes and clients in virtual time, with the faults that its model declares, once
+ * per seed. `options.set` overrides the parameters in the protocol's `runs`.
+ *
+ * The promise rejects with the first failing run, shrunk as far as possible, or if anything remains undecided. Both the
+ * result and the error list the verdict of each check in `checks`.
+ *
+ * @example
+ * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
  */
 export async function simulate(
   protocol: Protocol,

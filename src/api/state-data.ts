@@ -1,6 +1,6 @@
 /**
- * States and steps of a model as plain data, and back. Values are written as in a log: `docs/traces.md` has the table. Nothing of
- * a state is left out, so that what was stored or changed by others can be gone on from.
+ * Converts a model's states and steps to plain data and back. Values are encoded as in logs (see `docs/traces.md`). The
+ * data is complete, so execution can resume from a state that a program has stored or edited.
  */
 
 import type { Json, MessageView, Variables } from "../base/log/index.ts";
@@ -10,21 +10,21 @@ import { Values } from "../conformance/lockstep/index.ts";
 import { Misread } from "../conformance/logs/index.ts";
 import type { Field, Model, Variable } from "../language/ir/index.ts";
 
-/** A state as plain data: numbers, names, lists and objects, as in a log. */
+/** A state of a model as plain data: numbers, strings, arrays and objects, encoded as in logs. */
 export interface ModelState {
-  /** Variables of the model itself, with what its faults have used up. */
+  /** The model's global variables, including the counters of its fault budgets. */
   readonly variables: Variables;
-  /** Variables of each process. */
+  /** The variables of each process, by process name. */
   readonly nodes: { readonly [name: string]: Variables };
-  /** Messages in flight, each as often as it is there; those of a queue in their order. */
+  /** The messages in flight, with one entry per copy. Messages in a queue appear in order. */
   readonly messages: readonly MessageView[];
 }
 
-/** One thing that can happen in a state, in the words of a log. */
+/** One step of a model, with the field names of a log event. */
 export interface ModelStep {
-  /** Whose step it is; nobody's when the network or time takes it. */
+  /** The process that takes the step. Absent for steps of the network or the clock. */
   readonly node?: string;
-  /** `timeout`, `on Vote`, `crash`, `loss`, `tick`. */
+  /** The name of the action, such as `timeout`, `on Vote`, `crash`, `loss` or `tick`. */
   readonly action: string;
   readonly args: Variables;
   readonly msg: {
@@ -33,19 +33,19 @@ export interface ModelStep {
     readonly duplicated?: MessageView;
     readonly sent: readonly MessageView[];
   };
-  /** The state that it leads to. */
+  /** The state after the step. */
   readonly next: ModelState;
 }
 
-/** How a model behaves, from an initial state on. */
+/** An execution of a model: an initial state and a sequence of steps. */
 export interface ModelTrace {
   readonly start: ModelState;
   readonly steps: readonly ModelStep[];
-  /** After the last step it is where it was after so many, and goes round for ever. */
+  /** For a lasso: the last step returns to the state reached after this many steps, and the loop repeats forever. */
   readonly loop?: number;
 }
 
-/** Members of interchangeable types are their names. */
+/** The default codec, which encodes members of interchangeable types as their names. */
 const values = new Values();
 
 export function modelState({ model }: Machine, state: State): ModelState {
@@ -85,13 +85,13 @@ export const traceData = (machine: Machine, { initial, steps, loop }: Trace): Mo
   ...(loop === undefined ? {} : { loop }),
 });
 
-/** The state that the data stands for; throws what is wrong with it. */
+/** Decodes a state from plain data. Throws if the data does not fit the model. */
 export function stateFrom(machine: Machine, data: ModelState): State {
   const { model } = machine;
   const read = (variable: Variable, name: string, owner?: string) => {
     const shown = owner === undefined ? name : `${owner}.${name}`;
     const told = owner === undefined ? data.variables : data.nodes[owner];
-    if (told?.[name] === undefined) throw new Error(`the state does not say what ${shown} is`);
+    if (told?.[name] === undefined) throw new Error(`the state has no value for ${shown}`);
     return about(shown, () => values.read(variable.type, told[name]));
   };
   const slots = new Map(
@@ -132,7 +132,10 @@ const messageData = ({ message, from, to, fields }: Envelope): MessageView => ({
   fields: values.writeFields(message.fields, fields) as MessageView["fields"],
 });
 
-/** The variables of a kind of process, or of the model itself, by names that are different: hidden ones may be called as others. */
+/**
+ * The variables of a process type, or the global ones, by unique name. A hidden variable may share its name with
+ * another, so `'` is appended as needed.
+ */
 function namesOf({ variables }: Model, kind: Variable["process"]): ReadonlyMap<string, Variable> {
   const named = new Map<string, Variable>();
   for (const variable of variables) {

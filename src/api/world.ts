@@ -1,4 +1,7 @@
-/** The world of a check that a program asks for: it shows nothing, and leaves signals to the program, which has an `AbortSignal`. */
+/**
+ * The checker's environment for library calls. It prints nothing and installs no signal handlers; the caller cancels
+ * with an `AbortSignal`.
+ */
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { scheduler } from "node:timers/promises";

@@ -1,4 +1,4 @@
-/** Holds the code of a protocol against its model as it lies in a file: for tests, which call a function, and for the command. */
+/** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import {
@@ -19,14 +19,14 @@ export interface ComparisonQuestion extends Pick<CodeAndModel, "runner" | "legac
   readonly protocol: Protocol;
   /** The path of the model. */
   readonly path: string;
-  /** What is said of the model beside the protocol. */
+  /** Model settings that override the protocol's own. */
   readonly choice?: ModelChoice;
   readonly files: Files;
-  /** What the code is called. */
+  /** The name of the implementation in reports. */
   readonly name?: string;
-  /** One way to take, and no other. */
+  /** A saved trace to replay instead of searching. */
   readonly replay?: readonly string[] | undefined;
-  /** What to say when the limit on pairs is reached. */
+  /** The hint to show when the limit on product states is reached. */
   readonly morePairs: string;
 }
 
@@ -35,12 +35,12 @@ export interface ComparedFile {
   readonly isComplete: boolean;
   /** Warnings about the deprecated forms in the model. */
   readonly deprecations: readonly Diagnostic[];
-  /** To a violation, to be replayed. */
+  /** The trace to a violation, in the format of `replay`. */
   readonly way?: readonly string[] | undefined;
   readonly scene?: PartingScene | undefined;
 }
 
-/** A function of the definition may fail before there is a step to show it in. Any other error is thrown again. */
+/** Describes an error that a function of the definition raised before the first step. Any other error is rethrown. */
 export function problemOfDefinition(error: unknown): { readonly problem: string } {
   if (!(error instanceof Complaint)) throw error;
   return { problem: [error.message, ...error.details.map((line) => line.replace(/\s+/g, " "))].join("; ") };
@@ -48,7 +48,7 @@ export function problemOfDefinition(error: unknown): { readonly problem: string 
 
 export async function compareFile(question: ComparisonQuestion): Promise<
   | { readonly diagnostics: readonly Diagnostic[] }
-  /** Why this code can't be held against this model, in one sentence. */
+  /** Why this code cannot be checked against this model, in one sentence. */
   | { readonly problem: string }
   /** A limit was reached before the search began. */
   | Stop

@@ -1,6 +1,6 @@
 /**
- * The protocol that a command is about: a folder or a file of the user whose default export is a `Protocol`, or the name of one
- * that comes with the package.
+ * Loads the protocol that a command names: a user's folder or file whose default export is a `Protocol`, or a bundled
+ * protocol.
  */
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
@@ -12,9 +12,9 @@ import { loadModule } from "../../node/user-module.ts";
 import { shortest } from "../../node/whereabouts.ts";
 
 export interface Definition {
-  /** That of its folder: `my-lock`. */
+  /** The name of its folder or file, such as `my-lock`. */
   readonly name: string;
-  /** Where it stands. */
+  /** The file that defines it. */
   readonly file: string;
   /** The path of its model. */
   readonly model: string;
@@ -36,12 +36,14 @@ export async function loadDefinition(
   const problem = value === undefined ? "it has no default export" : problemWithDefinition(value);
   if (problem !== undefined) {
     const hint = 'a protocol is `export default { model: "lock.spec", processes: { Server: server } }`';
-    return { diagnostic: { rule: "protocol", message: `\`${file}\` defines no protocol: ${problem}`, hint } };
+    return {
+      diagnostic: { rule: "protocol", message: `\`${file}\` does not define a valid protocol: ${problem}`, hint },
+    };
   }
   const protocol = value as Protocol;
   const model = pathOfProtocolModel(protocol, file, host);
   if (model === undefined) {
-    const message = `there is no model \`${fileOfModel(protocol.model)}\`, neither beside \`${file}\` nor above it`;
+    const message = `cannot find the model \`${fileOfModel(protocol.model)}\` next to \`${file}\` or in the folders above it`;
     return { diagnostic: { rule: "missing-file", message } };
   }
   const path = resolve(file);
@@ -56,12 +58,12 @@ export async function loadDefinition(
 
 type Found = { readonly file: string; readonly isOurs: boolean } | { readonly diagnostic: Diagnostic };
 
-/** A folder of the user comes before a protocol of the package that is called alike. */
+/** A user's folder takes precedence over a bundled protocol of the same name. */
 function findDefinition(host: Host, wanted: string): Found {
   const kind = host.kind(wanted);
   if (kind === "file") {
     if (endings.includes(extname(wanted).slice(1))) return { file: wanted, isOurs: false };
-    const message = `\`${wanted}\` is no program: a protocol is defined in TypeScript or JavaScript`;
+    const message = `\`${wanted}\` is not a TypeScript or JavaScript file, so it cannot define a protocol`;
     return { diagnostic: { rule: "protocol", message } };
   }
   const entry = endings.map((ending) => join(wanted, `index.${ending}`)).find((file) => host.kind(file) === "file");
@@ -70,16 +72,16 @@ function findDefinition(host: Host, wanted: string): Found {
   if (own !== undefined) return { file: shortest(own), isOurs: true };
   if (kind === "folder") {
     const message = `there is no \`index.ts\` or \`index.js\` in \`${wanted}\``;
-    return { diagnostic: { rule: "protocol", message, hint: "its default export is the protocol" } };
+    return { diagnostic: { rule: "protocol", message, hint: "add one whose default export is the protocol" } };
   }
   const names = ownProtocols();
   const near = closest(wanted, [...names, ...foldersBeside(host, wanted)]);
-  const others = names.length > 0 ? `, or one of the package's: ${names.join(", ")}` : "";
+  const others = names.length > 0 ? `, or a bundled protocol: ${names.join(", ")}` : "";
   const hint = near ? `did you mean \`${near}\`?` : `name the folder of a protocol${others}`;
-  return { diagnostic: { rule: "usage", message: `there is no protocol \`${wanted}\``, hint } };
+  return { diagnostic: { rule: "usage", message: `cannot find the protocol \`${wanted}\``, hint } };
 }
 
-/** As they would have been written. */
+/** The sibling folders of `wanted`, spelled with the same prefix and suffix. */
 const foldersBeside = (host: Host, wanted: string): readonly string[] => {
   const [, before = "", after = ""] = /^(.*?)[^/\\]*([/\\]*)$/.exec(wanted) ?? [];
   return host
@@ -88,7 +90,9 @@ const foldersBeside = (host: Host, wanted: string): readonly string[] => {
     .map((name) => `${before}${name}${after}`);
 };
 
-/** A CommonJS module is its own export; one that a compiler made has `default` in it. */
+/**
+ * The default export of a module. For CommonJS it is the exports object itself, or its `default` if it was transpiled.
+ */
 export function defaultOf(exports: Readonly<Record<string, unknown>>): unknown {
   const value = exports.default ?? ("processes" in exports ? exports : undefined);
   const isNested = typeof value === "object" && value !== null && "__esModule" in value && "default" in value;

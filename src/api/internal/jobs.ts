@@ -1,4 +1,4 @@
-/** The configurations of a model that somebody asks for: by options of a function, or by those of the command line. */
+/** Selects and loads the configurations of a model that function options or command-line flags ask for. */
 
 import { type Diagnostic, worthTelling } from "../../base/source/index.ts";
 import { type Job, selectJobs } from "../../checker/checker/index.ts";
@@ -8,26 +8,30 @@ import { namesIn } from "../../language/syntax/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";
 import { parseSettings, settingTexts } from "./settings.ts";
 
+/** Selects a model in a file, and its configuration. */
 export interface ModelOptions {
-  /** Which model of the file, where it has several. */
+  /** The name of the model, if the file contains several. */
   readonly model?: string;
-  /** One of the model's `check`s; `default`, or the first. */
+  /** The name of a `check` declaration of the model (default: `default`, or else the first). */
   readonly config?: string;
-  /** Other values for parameters of the model, `Clients: 3`, and budgets of its faults, `"crash.total": 2`. */
+  /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
   readonly set?: { readonly [parameter: string]: number | boolean | string };
 }
 
 export interface ModelChoice extends ModelOptions {
   readonly only?: readonly string[];
-  /** As on the command line, where `--set` and `--fault` say it; they win. */
+  /** The arguments of `--set` and `--fault`. They take precedence over `set`. */
   readonly settings?: readonly string[];
   readonly faults?: readonly string[];
   readonly largeSets?: boolean;
-  /** It is for a search, which looks for the violation that it expects alone. Code is held to all properties. */
+  /**
+   * Whether the model will be searched. A search checks only the property whose violation the configuration expects,
+   * whereas code is checked against all properties.
+   */
   readonly isSearched?: boolean;
 }
 
-/** The configurations that are meant, or what is wrong. */
+/** Returns the selected configurations, or diagnostics. */
 export function jobsOf(
   path: string,
   { model, config, set = {}, only = [], settings = [], faults = [], largeSets, isSearched }: ModelChoice,
@@ -47,7 +51,10 @@ export function jobsOf(
   };
 }
 
-/** The model with more room in everything that only bounds its exploration; as it is, where that is not possible. */
+/**
+ * Returns the model with larger values for the parameters that only bound its exploration, or the model unchanged if
+ * that fails.
+ */
 export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): Job["model"] {
   const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
   const bounding = unit ? boundingParameters(unit) : new Set<string>();

@@ -1,4 +1,4 @@
-/** What a command finds, as data, for those who want more than it prints: pictures, and answers to agents. */
+/** The results of a command as structured events, for diagrams and for MCP responses. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Job, JobResult } from "../../checker/checker/index.ts";
@@ -13,23 +13,26 @@ export interface ModelNews {
   readonly kind: "model";
   readonly result: JobResult;
   readonly checks: readonly Checked[];
-  /** How it was asked for, and the command that asks again. */
+  /** The request, and the command line that repeats it. */
   readonly asked: Parameters<typeof liveResult>[1];
 }
 
 export interface CodeNews extends ComparedFile {
   readonly kind: "code";
   readonly question: ComparisonQuestion;
-  /** The file that defines the protocol, unless other programs play some of it. */
+  /** The file that defines the protocol. Absent if external programs implement some of its processes. */
   readonly file?: string;
 }
 
 export type CommandNews =
   | { readonly kind: "diagnostics"; readonly diagnostics: readonly Diagnostic[]; readonly severity: Severity }
-  /** The last news of every checking command. */
+  /** The last event of every checking command. */
   | { readonly kind: "conclusion"; readonly conclusion: Conclusion }
   | ModelNews
-  /** After its members. `member` stands for them: the worst, or else the first with a counterexample. */
+  /**
+   * Follows the events of the family's members. `member` represents them: the worst, or else the first with a
+   * counterexample.
+   */
   | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelNews }
   | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
   | { readonly kind: "scenario"; readonly job: Job; readonly name: string }

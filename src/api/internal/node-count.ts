@@ -1,4 +1,4 @@
-/** `--nodes N` in the words of a model: the values of its parameters with which it has so many. */
+/** Translates `--nodes N` into values for the model's parameters. */
 
 import { type Diagnostic, mistakesOfSize, type RuleId } from "../../base/source/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
@@ -6,7 +6,7 @@ import { type Model, settingName } from "../../language/ir/index.ts";
 import { namesIn, type Unit } from "../../language/syntax/index.ts";
 import { parseSettings } from "./settings.ts";
 
-/** By kind of process: the parameters by which the model has so many of it. */
+/** For each process type, the parameters that determine how many instances it has. */
 export type Sizes = ReadonlyMap<string, readonly string[]>;
 
 interface Refusal {
@@ -14,11 +14,11 @@ interface Refusal {
 }
 
 export interface Resizable {
-  /** In any size. */
+  /** The model at its default size. */
   readonly usual: Model;
   readonly sizes: Sizes;
   readonly processes: Protocol["processes"];
-  /** As behind `--set`: these stay as they are. */
+  /** The arguments of `--set`, which are never overridden. */
   readonly given: readonly string[];
   lowered(settings: readonly string[]): Model | Refusal;
 }
@@ -29,7 +29,7 @@ interface Resized {
 }
 
 const ofSizes: readonly RuleId[] = ["assumption", ...mistakesOfSize];
-/** Each value costs a lowering, and nobody runs more nodes than this gives. */
+/** The largest parameter value to try. Each attempt lowers the model again. */
 const highestTried = 100;
 
 export function sizesIn(unit: Unit, { parameters }: Model): Sizes {
@@ -41,15 +41,15 @@ export function sizesIn(unit: Unit, { parameters }: Model): Sizes {
 }
 
 /**
- * The model with so many numbered nodes, each in all of its roles. `told`: the number as somebody has said it, who may have counted
- * single processes, too.
+ * Returns the model with `nodes` numbered nodes, each in all of its roles. `requested` is the number that the user
+ * gave, which may also count singleton processes.
  */
 export function resized(system: Resizable, nodes: number, told = nodes): Resized | Refusal {
   const { usual, sizes, given, lowered } = system;
   const kinds = numberedKinds(system);
   if (kinds.length === 0) {
     const known = usual.parameters.map(({ name }) => name).join(", ") || "none";
-    const message = `${usual.name} has no single parameter that says how many nodes there are`;
+    const message = `${usual.name} has no single parameter for the number of nodes`;
     return refusal(message, `\`--set NAME=${nodes}\`; its parameters are ${known}`);
   }
   const all = [...new Set(kinds.flatMap((kind) => sizes.get(kind)!))];
@@ -64,12 +64,12 @@ export function resized(system: Resizable, nodes: number, told = nodes): Resized
   };
   const plain = tried(nodes);
   if ("model" in plain && countIn(plain.model) === nodes) return plain;
-  // No number of nodes mends a misspelt name.
+  // A different number of nodes cannot fix an error such as a misspelt name.
   if ("diagnostics" in plain && !plain.diagnostics.some(({ rule }) => ofSizes.includes(rule))) return plain;
-  const impossible = (hint?: string) => refusal(`${usual.name} can't have ${told} node${told === 1 ? "" : "s"}`, hint);
-  if (free.length === 0) return impossible(`\`--set\` says otherwise: leave out ${all.join(", ")}`);
+  const impossible = (hint?: string) => refusal(`${usual.name} cannot have ${told} node${told === 1 ? "" : "s"}`, hint);
+  if (free.length === 0) return impossible(`this conflicts with \`--set\`; remove ${all.join(", ")} from it`);
 
-  // The parameter may be another number than that of the nodes, as in `r[0..3*F]`.
+  // The parameter may differ from the number of nodes, as in `r[0..3*F]`.
   const nearest: Resized[] = [];
   for (let value = 0; value <= Math.min(nodes + 1, highestTried); value++) {
     const found = tried(value);
@@ -80,10 +80,10 @@ export function resized(system: Resizable, nodes: number, told = nodes): Resized
   }
   if ("diagnostics" in plain) return impossible(plain.diagnostics[0]?.message);
   const others = nearest.slice(-2).map(({ settings, model }) => `${countIn(model) + told - nodes} with ${settings}`);
-  return impossible(`it has ${others.join(", and ")}`);
+  return impossible(`the closest sizes are ${others.join(", and ")}`);
 }
 
-/** The roles of the nodes that the model numbers; none where it numbers several sorts of them apart. */
+/** The roles of the model's numbered nodes. Empty if several groups of nodes are numbered independently. */
 function numberedKinds({ sizes, processes }: Resizable): readonly string[] {
   const parametersOf = (kind: string) => sizes.get(kind) ?? [];
   const sorts = Object.entries(processes)

@@ -1,4 +1,4 @@
-/** The object that somebody names: one of the package's files, or a file of their own. */
+/** Loads the sequential specification (`object`) for a history: a bundled one by name, or a user's file. */
 
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import type { Operation, Specification } from "../../conformance/histories/index.ts";
@@ -8,7 +8,7 @@ import { link, objectsIn } from "../../language/ir/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";
 import { pathOfModel } from "../../node/model-path.ts";
 
-/** The files of `spec/objects`. A log that several of them could be about is held against the first. */
+/** The files of `spec/objects`. If several match a history, the first is used. */
 export const objectFiles = [
   "register",
   "store",
@@ -30,7 +30,7 @@ export function loadObject(wanted: string, files: Files): Phase<Specification> {
   const path = own ? library.resolve(`lockstep/objects/${own}`, ".") : wanted;
   if (files.kind(path) !== "file") {
     const expected = `a .spec file, or one of ${objectFiles.join(", ")}`;
-    return { diagnostics: [{ rule: "usage", message: `there is no object \`${path}\``, expected }] };
+    return { diagnostics: [{ rule: "usage", message: `cannot find the object \`${path}\``, expected }] };
   }
   const linked = link(path, library);
   const diagnostics = [...library.diagnostics, ...linked.diagnostics];
@@ -38,11 +38,11 @@ export function loadObject(wanted: string, files: Files): Phase<Specification> {
   const objects = objectsIn(linked.value?.units ?? []);
   if (objects.length > 0)
     return specificationOf(own ? wanted : objects.map(({ node }) => node.name.text).join(" or "), objects);
-  const hint = "`object Stack { state … op … }` says what operations mean: docs/histories.md";
+  const hint = "declare the operations with `object Stack { state … op … }`; see docs/histories.md";
   return { diagnostics: [{ rule: "usage", message: `\`${path}\` declares no object`, hint }] };
 }
 
-/** Its file is looked for as that of the model is. `file`: where the protocol is defined. */
+/** Loads a protocol's object. Its file is resolved like the model's, relative to `file`, which defines the protocol. */
 export function objectOfProtocol(
   { protocol: { object }, file }: { readonly protocol: Protocol; readonly file?: string },
   files: Files,
@@ -56,7 +56,7 @@ export function objectOfProtocol(
   return typeof fresh === "string" ? { diagnostics: [{ rule: "usage", message: fresh }] } : loaded;
 }
 
-/** The package's object that has the operations of a log. */
+/** Returns the bundled object whose operations match those of a history. */
 export function guessObject(operations: readonly Operation[], files: Files): Phase<Specification> {
   const byValues = objectByValues(operations);
   if (byValues) return loadObject(byValues, files);

@@ -1,6 +1,6 @@
 /**
- * The models that a protocol is run with: in the configuration that its definition and the command line say, and the same with
- * more room in everything that only bounds an exploration.
+ * Prepares the models for running a protocol: the configuration that its definition and the command line select, and
+ * variants of it with larger exploration bounds.
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
@@ -19,15 +19,15 @@ export interface RunWishes {
   readonly config?: string;
   readonly set: readonly string[];
   readonly fault: readonly string[];
-  /** How many nodes, whatever parameter of the model that is. */
+  /** The number of nodes, whichever parameter of the model controls it. */
   readonly nodes?: number;
-  /** How many that makes with those that the model does not number, where somebody has counted these, too. */
+  /** The number of nodes including singleton processes, if the user counted those too. */
   readonly nodesInAll?: number | undefined;
-  /** Where the trace of a run is wanted. */
+  /** The file to write a run's trace to. */
   readonly traceOut?: string;
 }
 
-/** What runs the protocol, or why nothing can. */
+/** Returns a simulator for the protocol, or diagnostics that explain why it cannot be simulated. */
 export function prepareRuns(
   definition: Pick<Definition, "model" | "protocol"> & { readonly file?: string },
   wishes: RunWishes,
@@ -58,13 +58,13 @@ export function prepareRuns(
   if (unreachable !== undefined) return refuse(unreachable);
   if (simulator.isPlayed && workload)
     return refuse(
-      `${model.name} has shared memory or byzantine processes without \`liars\`, which only the model can play, and not with a \`workload\``,
-      "without it, the model plays the clients, too",
+      `${model.name} has shared memory, or Byzantine processes without \`liars\`; only the model can simulate those, which is not possible with a \`workload\``,
+      "remove `workload`, so that the model also drives the clients",
     );
   if (!simulator.isPlayed && !isTraced && !hasRules(definition.protocol))
     return refuse(
-      "these runs would show nothing: the definition has a `workload`, and no rule to keep",
-      "`object` says what clients see, `properties` what holds of all nodes, `goal` what they come to; without `workload`, the model follows the code",
+      "these runs would check nothing: the definition has a `workload` but no properties",
+      "add `object` (linearizability), `properties` (invariants) or `goal` (progress), or remove `workload` to check the code against the model",
     );
   return { simulator, model };
 }
@@ -76,11 +76,11 @@ export function protocolModels(
 ): (Models & { readonly sizes: Sizes }) | { readonly diagnostics: readonly Diagnostic[] } {
   const lowered = (more: readonly string[], given = set) => {
     const wanted = { config, set: { ...protocol.set, ...protocol.runs }, settings: [...given, ...more], faults: fault };
-    // No run packs the states of its model.
+    // Runs never pack model states, so sets may be large.
     const found = jobsOf(path, { ...wanted, largeSets: true }, files);
     return "diagnostics" in found ? found : found.jobs[0].model;
   };
-  // What is set may need the nodes that are still to come, as three traitors need more than four generals.
+  // A setting may be valid only after resizing: three traitors need more than four generals.
   const first = lowered([], nodes === undefined ? set : []);
   if ("diagnostics" in first) return first;
   const unit = link(path, createLibrary(files)).value?.units.find(({ name }) => name.text === first.name);
@@ -89,7 +89,7 @@ export function protocolModels(
   const wanted = nodes === undefined ? { settings: [], model: first } : resized(system, nodes, nodesInAll);
   if ("diagnostics" in wanted) return wanted;
   const { settings: size, model } = wanted;
-  // What the definition says of runs holds of them, and bounds nothing.
+  // Parameters that the definition sets in `runs` are exact values, not exploration bounds.
   const own = Object.keys(protocol.runs ?? {});
   const bounding = new Set([...(unit ? boundingParameters(unit) : [])].filter((name) => !own.includes(name)));
   return {
@@ -110,7 +110,7 @@ export function protocolModels(
         ({ name, shown }) => bounding.has(name) && Number.isSafeInteger(Number(shown)) && Number(shown) < least,
       );
       const found = lowered([...size, ...small.map(({ name }) => `${name}=${least}`)]);
-      // Where the model does not allow more, its own bounds are what there is.
+      // If the model rejects larger bounds, keep its own.
       return "diagnostics" in found ? model : found;
     },
   };

@@ -5,11 +5,14 @@ import { type Pausable, type Runner, type RunResult, restoreGlobals } from "../.
 import type { Host } from "../../node/host.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";
 
-/** How long work runs before events get a turn. Each slice starts a watchdog thread, so it should not be much shorter. */
+/**
+ * The length of a time slice, after which the event loop runs. Each slice starts a watchdog thread, so it should not be
+ * much shorter.
+ */
 const sliceSeconds = 0.05;
 
 export interface TimeLimit {
-  /** Seconds. */
+  /** The time limit in seconds. */
   readonly maxTime?: number | undefined;
 }
 
@@ -17,7 +20,7 @@ export class LimitedRunner implements Runner {
   private readonly watch: Watch;
   private readonly maxTime: number;
 
-  /** `seconds`: how much of the limit is used already. Call `end` afterwards. */
+  /** `seconds` is the part of the limit that is already used. The caller must call `end` afterwards. */
   constructor(world: World, { maxTime }: TimeLimit, seconds = 0) {
     this.watch = new Watch(world, { maxTime }, seconds);
     this.maxTime = maxTime ?? Number.POSITIVE_INFINITY;
@@ -61,7 +64,10 @@ export class LimitedRunner implements Runner {
   }
 }
 
-/** The runner of a command that began at `began` on the host's clock. It shows progress unless the command is to be silent. */
+/**
+ * Creates the runner for a command that started at `began` on the host's clock. It shows progress unless `--json` or
+ * `--quiet` is given.
+ */
 export function commandRunner(
   host: Host,
   title: string,

@@ -1,13 +1,12 @@
 /**
- * `--set N=5` and `--fault crash.total=1` become settings as if they stood in a configuration of the file. The text is
- * parsed inside a small file of its own, and then its places are moved onto the words of the command line, so that a
- * mistake is marked there.
+ * Parses `--set N=5` and `--fault crash.total=1` into the settings of a configuration. Each argument is parsed inside a
+ * small synthetic file, and its spans are then mapped back to the command line so that errors point there.
  */
 
 import { commandLinePath, type Diagnostic, type Phase, type Source, type Span } from "../../base/source/index.ts";
 import { type CheckDeclaration, parse, type Setting } from "../../language/syntax/index.ts";
 
-/** Values that a program gives, as they would stand behind `--set` and `--fault`. */
+/** Formats the `set` option of the library as arguments of `--set` and `--fault`. */
 export function settingTexts(values: Readonly<Record<string, number | boolean | string>>) {
   const texts = Object.entries(values).map(
     ([name, value]) => `${name}=${value === true ? "True" : value === false ? "False" : value}`,
@@ -16,7 +15,7 @@ export function settingTexts(values: Readonly<Record<string, number | boolean | 
   return { set: texts.filter((text) => !isFault(text)), fault: texts.filter(isFault) };
 }
 
-/** All settings of the command line, in order. */
+/** Parses all settings of the command line, in order. */
 export function parseSettings(set: readonly string[], fault: readonly string[]): Phase<readonly Setting[]> {
   const settings: Setting[] = [];
   const diagnostics: Diagnostic[] = [];
@@ -39,7 +38,7 @@ function parseSetting(flag: "--set" | "--fault", text: string): Phase<readonly S
   const whole: Span = { source: shown, start: flag.length + 1, end: shown.text.length };
   const example = flag === "--set" ? "--set Servers=5" : "--fault crash.total=1";
   const refuse = (message: string): Phase<readonly Setting[]> => ({
-    diagnostics: [{ rule: "usage", span: whole, message, hint: `write for example \`${example}\`` }],
+    diagnostics: [{ rule: "usage", span: whole, message, hint: `for example, \`${example}\`` }],
   });
   const shape = flag === "--set" ? /^\s*[\p{L}_][\p{L}\p{N}_.]*\s*[=:]/u : /^\s*[\p{L}_]\w*\s*\.\s*\w+\s*[=:]/u;
   if (!shape.test(text) || /[\r\n]|\/\//.test(text))
@@ -50,7 +49,8 @@ function parseSetting(flag: "--set" | "--fault", text: string): Phase<readonly S
   if (first) return { diagnostics: [{ ...first, rule: "usage" }] };
   const declarations = moved.value?.units[0]?.declarations ?? [];
   const check = declarations.find((item): item is CheckDeclaration => item.kind === "check");
-  if (!check || declarations.length !== 1 || check.settings.length === 0) return refuse(`\`${text}\` is no setting`);
+  if (!check || declarations.length !== 1 || check.settings.length === 0)
+    return refuse(`\`${text}\` is not a valid setting`);
   return { value: check.settings, diagnostics: [] };
 }
 

@@ -1,13 +1,14 @@
-/** What the steps of a call come to, as contracts ask: whom they tell what, what they write, and which timers they start. */
+/** Flattens the steps of a call into lists of messages, disk writes and timers, for use in contracts. */
 import type { Anything, Some } from "./process.ts";
 import type { Call } from "./protocol.ts";
 
+/** The side effects of one call of `step`, as flat lists. */
 export interface Effects {
-  /** Messages and answers: one for each receiver, in their order. */
+  /** The messages and client responses in order, with one entry per recipient. */
   readonly sent: readonly { readonly type: string; readonly to: string; readonly [field: string]: Anything }[];
-  /** For each write, what it replaces on the disk, and what it adds to lists there. */
+  /** One entry per disk write: the fields that it replaces, and the items that it appends to lists. */
   readonly written: readonly { readonly [field: string]: Anything }[];
-  /** `after` is null for one that is stopped. */
+  /** The timers that are set. `after` is `null` for a timer that is cancelled. */
   readonly timers: readonly {
     readonly type: string;
     readonly after: number | string | readonly [from: number, to: number] | null;
@@ -15,9 +16,18 @@ export interface Effects {
   }[];
 }
 
-/** Each rule of a contract asks, one after the other. */
+/** Caches the last result, because the rules of a contract ask about the same call in turn. */
 let last: { readonly steps: Call["steps"]; readonly effects: Effects } | undefined;
 
+/**
+ * Returns the messages, disk writes and timers of a call, for use in the rules of a `contract`.
+ *
+ * @example
+ * const contract = {
+ *   "answers every request": (call) =>
+ *     call.input?.type === "Request" && effectsOf(call).sent.length === 0 ? "no answer was sent" : undefined,
+ * };
+ */
 export function effectsOf({ steps }: Pick<Call, "steps">): Effects {
   if (last?.steps === steps) return last.effects;
   const effects: { [list in keyof Effects]: Anything[] } = { sent: [], written: [], timers: [] };

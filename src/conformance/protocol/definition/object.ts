@@ -1,4 +1,4 @@
-/** What clients can do with the `object` of a protocol: its operations, with arguments that are drawn by their types. */
+/** Derives client operations from a protocol's `object`, with random arguments of the declared types. */
 
 import type { Json } from "../../../base/log/index.ts";
 import { cardinality, type Field, type Type } from "../../../language/ir/index.ts";
@@ -7,7 +7,7 @@ import { isCalled } from "../../histories/objects/index.ts";
 import { type ArgumentSource, type ClientObject, objectKindOf } from "../runtime/index.ts";
 import type { Protocol } from "./protocol.ts";
 
-/** `specification` is not needed for the objects that clients know by name. */
+/** `specification` is not needed for the built-in objects, which clients know by name. */
 export function clientObjectOf({ object: wanted }: Protocol, specification?: Specification): ClientObject | undefined {
   const kind = objectKindOf(wanted);
   if (kind || !specification) return kind;
@@ -17,11 +17,12 @@ export function clientObjectOf({ object: wanted }: Protocol, specification?: Spe
   );
   return object.operations.map(({ name, parameters }) => ({
     name,
-    // A history knows who calls.
+    // The history records the caller, so it needs no argument.
     parameters: parameters
       .filter((parameter) => !isCalled("Client", parameter))
       .map(({ name, type }) => ({
-        // `kind` says which operation it is. A history gives `value` to the parameter that has no field.
+        // The field `kind` holds the operation's name. A history passes `value` to the parameter that has no field of
+        // its own.
         name: name === "kind" ? "value" : name,
         draw: (source) => drawn(type, { open, indexes, source }),
       })),
@@ -29,17 +30,17 @@ export function clientObjectOf({ object: wanted }: Protocol, specification?: Spe
 }
 
 interface Drawing {
-  /** Types without a definition. */
+  /** Types that are declared without a definition. */
   readonly open: ReadonlySet<Type>;
-  /** Those by which the object looks something up: they get few values, so that clients meet. */
+  /** The types that the object uses as keys. They get few distinct values, so that clients contend. */
   readonly indexes: readonly Type[];
   readonly source: ArgumentSource;
 }
 
-/** Of a larger range, small numbers are drawn. */
+/** For ranges larger than this, small numbers are drawn instead. */
 const mostIntegers = 1000;
 
-/** A value as a log writes it. */
+/** Draws a random value of `type`, encoded as in a log. */
 function drawn(type: Type, drawing: Drawing): Json {
   const { random, fresh, answered } = drawing.source;
   const below = (count: number) => Math.floor(random() * count);
@@ -77,7 +78,7 @@ function drawn(type: Type, drawing: Drawing): Json {
       return type.kind === "set" ? distinct(items) : items;
     }
     case "map": {
-      // It has every key: among so many draws, none is missing.
+      // A map needs every key. With this many draws, a missing one is very unlikely.
       const length = 30 * Math.min(mostIntegers, cardinality(type.key));
       const keys = Array.from({ length }, () => drawn(type.key, { ...drawing, indexes: [...drawing.open] }));
       return distinct(keys).map((key) => [key, inner(type.value)]);

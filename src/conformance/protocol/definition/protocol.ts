@@ -1,55 +1,96 @@
-/**
- * One definition of a protocol, the default export of its folder, which every use takes: lock-step with its model, simulated
- * runs, processes, and the traces of both. The model and the processes are needed; each of the others finds more.
- */
+/** The `Protocol` type and the types of its properties. */
 import type { Anything, Me, Options, Step } from "./process.ts";
 import type { Loose, Model, ProcessesOf } from "./typed-model.ts";
 
-/** One definition of a protocol: the default export of its folder, which every use takes. */
+/**
+ * The definition of a protocol, which is the default export of its folder. The same definition drives lock-step
+ * checking, simulation and real clusters. Only `model` and `processes` are required; most other properties enable
+ * additional checks.
+ *
+ * @example
+ * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
+ */
 export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
-  /** The file of the model, beside the definition or in a folder above it; or what `check types` has written of it. */
+  /**
+   * The model file, resolved against the definition's folder and the folders above it, or the typed model that
+   * `check types` generates.
+   */
   readonly model: string | URL | Model<Kinds>;
+  /** The implementation of each process type. */
   readonly processes: ProcessesOf<NoInfer<Kinds>>;
-  /** What byzantine nodes run in simulated runs and clusters. Their `start` and `restart` have a `seed`, to choose lies by. */
+  /**
+   * The implementations that Byzantine nodes run in simulations and clusters. Their `start` and `restart` inputs carry
+   * a `seed` for choosing how to misbehave.
+   */
   readonly liars?: ProcessesOf<NoInfer<Kinds>>;
-  /** Of messages between nodes that hold more than the model's, by type: the fields that the model sees. They arrive whole. */
+  /**
+   * For each message type that carries more data than in the model: a function that returns the fields that the model
+   * sees. The recipient still gets the whole message.
+   */
   readonly messages?: { readonly [type: string]: (fields: Anything) => object };
-  /** The fields of such a message when the model forges it in lock-step, with the help of those of a type that are in flight. */
+  /**
+   * Completes a message listed in `messages` when the model forges it in lock-step, and returns its fields. `overheard`
+   * returns the in-flight messages of a type.
+   */
   readonly forgery?: (message: Anything, overheard: (type: string) => readonly Anything[], liar: Me) => object;
-  /** Bounds lock-step by the states of the honest nodes that are up. A step to the `"edge"` is the last that the model follows. */
+  /**
+   * Bounds the lock-step search by the states of the running, non-Byzantine nodes. Return `true` to continue, `false`
+   * to cut the step, or `"edge"` to check the step but not its successors.
+   */
   readonly within?: (states: ReadonlyMap<string, Anything>, parameters: Me["parameters"]) => boolean | "edge";
-  /** Parameters of the model as simulated runs and clusters have them, which need not be small: `{ Servers: 3 }`. */
+  /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */
   readonly runs?: Options["set"];
   /**
-   * What every step owes, by rule: why this one does not keep it. Finds what no model misses: an answer that nobody gets, a
-   * timer that nobody starts, a needless write.
+   * Named postconditions, checked after every step. Each returns an error message, or `undefined` if it holds. They
+   * catch bugs that a model permits, such as a missing response, a timer that is never set, or a needless write.
    */
   readonly contract?: { readonly [rule: string]: (call: Call) => string | undefined };
-  /** What it comes to when nothing fails any more. Finds code that waits for ever. */
+  /** The progress that the protocol must make once faults stop. It catches code that waits forever. */
   readonly goal?: Goal;
-  /** What clients do in simulated runs and clusters. Finds what only long runs show. */
+  /** The behaviour of clients in simulations and clusters. It catches bugs that appear only in long runs. */
   readonly workload?: Workload;
-  /** What clients see of it, as `check history --object` has it: `kv`, `stack.spec`. Finds histories that are not linearizable. */
+  /**
+   * The sequential specification against which client histories are checked for linearizability, as for
+   * `check history --object`: a name such as `kv`, or a file such as `stack.spec`.
+   */
   readonly object?: string | URL;
-  /** Whether that is promised with these parameters of the model. If not, clients do the same, and simulated runs do not judge it. */
+  /**
+   * Whether the protocol promises linearizability for these model parameters (default: always). If not, clients still
+   * run, but simulation does not check their history.
+   */
   readonly linearizable?: (parameters: Me["parameters"]) => boolean;
-  /** Milliseconds, for timers whose `after` is a name. */
+  /** Named timer delays, as ranges in milliseconds. A timer refers to one by name in `after`. */
   readonly waits?: { readonly [name: string]: readonly [from: number, to: number] };
-  /** Of a protocol that assumes synchrony: after so many milliseconds, no fault of a simulated run holds anything up. */
+  /**
+   * For a protocol that assumes synchrony: the longest time, in milliseconds, for which a simulated fault may delay
+   * anything.
+   */
   readonly longestDelay?: number;
-  /** Where the model has `fault drift`: in simulated runs, timers of a slow clock take longer by at most this part, as 0.1. */
+  /**
+   * For a model with `fault drift`: the largest fraction by which a slow clock lengthens timers in simulation, such as
+   * 0.1.
+   */
   readonly clockDrift?: number;
-  /** What steps owe in time. Finds elections that begin too early, retries that come too often. One for each run: it may remember. */
+  /**
+   * Like `contract`, but with access to the simulated time. It catches bugs such as elections that start too early or
+   * retries that are too frequent. Called once per run, so the rules may keep state.
+   */
   readonly timing?: (now: () => number) => { readonly [rule: string]: (call: Call) => string | undefined };
-  /** What holds of all nodes together, and why not, in runs that are longer than the model's bounds. One for each run: it may remember. */
+  /**
+   * Named invariants over the states of all nodes, for simulations that exceed the model's bounds. Each returns an
+   * error message, or `undefined` if it holds. Called once per run, so the invariants may keep state.
+   */
   readonly properties?: (parameters: Me["parameters"]) => {
     readonly [name: string]: (states: ReadonlyMap<string, Anything>) => string | undefined;
   };
-  /** On the wire and on the disk; JSON without. */
+  /** The serialization of messages and disk records in a cluster (default: JSON). */
   readonly encoding?: { encode(value: unknown): Uint8Array; decode(bytes: Uint8Array): unknown };
 }
 
-/** One call of `step`, or of `recover`, which has no input, with what came of it. */
+/**
+ * One call of `step` or `recover`, with its result, as passed to the rules of a `contract`. A call of `recover` has no
+ * `input`.
+ */
 export interface Call {
   readonly me: Me;
   readonly before?: Anything;
@@ -58,42 +99,59 @@ export interface Call {
   readonly after: Anything;
 }
 
+/** A progress requirement: what the nodes must achieve during a fault-free phase. */
 export interface Goal {
   /**
-   * What clients ask for meanwhile, one after the other, each again and again until it is answered; of everybody in turn, unless it
-   * says whom: a node or a kind of process, `to`. With `once`, each of them is asked once, and nobody need answer.
+   * The requests that clients send during the fault-free phase, in order. Each is retried until it is answered, at
+   * every node in turn, or only at `to` (a node or a process type). With `once`, each recipient gets the request once
+   * and no answer is required.
    */
   readonly requests?: readonly { readonly type: string; readonly to?: string; readonly once?: boolean }[];
-  /** Whether a message is what the client waits for: `notLeader` may not be. Without this, all that is sent to no process is. */
+  /**
+   * Whether `message` answers `request`; a redirect such as `notLeader` might not. By default, any message to a client
+   * does.
+   */
   isAnswer?(message: Anything, request: Anything): boolean;
   /** Maximum number of steps in one fault-free run of the lock-step goal check (default 3,000). If it is reached, the goal is undecided. */
   readonly maxSteps?: number;
-  /** What the nodes still lack. `shared`: the memory that they share, if there is any. */
+  /**
+   * Describes what the nodes have not achieved yet, or returns `undefined` if the goal is reached. `shared` is the
+   * shared memory, if any.
+   */
   missing(states: ReadonlyMap<string, Anything>, shared?: Anything): string | undefined;
 }
 
 /**
- * How a client has one operation of the `object` done: it yields what it asks, and is given the answer, or nothing when none has
- * come in time. What it returns is the result; nothing: whether it has happened is unknown. Without an `object` there is one
- * operation, which is all that a client does. Who returns before it has asked anything passes the operation over.
+ * A generator that performs one client operation on the protocol's `object`. It yields requests, and each `yield`
+ * evaluates to the response, or to `undefined` after a timeout.
+ *
+ * The return value is the operation's result; `undefined` means that the outcome is unknown. Returning before the first
+ * request skips the operation. If the protocol has no `object`, each client runs the generator once.
+ *
+ * @example
+ * function* workload(operation, client) {
+ *   const response = yield { to: client.nodes.Server[0], request: { type: "Call", operation }, within: 500 };
+ *   return response?.result;
+ * }
  */
 export type Workload = (operation: Anything, client: Client) => Generator<Ask, unknown, Anything>;
 
+/** The client that runs a {@link Workload}. */
 export interface Client {
-  /** Another one after an operation whose result is unknown. */
+  /** The client's name. It changes after an operation whose outcome is unknown. */
   readonly name: string;
-  /** Counts its operations under this name, from 1. */
+  /** The sequence number of the current operation under this name, starting at 1. */
   readonly operation: number;
-  /** By kind. */
+  /** The names of all nodes, by process type. */
   readonly nodes: { readonly [kind: string]: readonly string[] };
-  /** From 0 to 1. */
+  /** Returns a random number in [0, 1), determined by the seed of a simulated run. */
   readonly random: () => number;
 }
 
-/** Without a request it only waits, or goes on listening. */
+/** What a {@link Workload} yields: a request and a timeout. Without `request`, the client only waits for a message. */
 export interface Ask {
   readonly to?: string;
   readonly request?: { readonly type: string };
-  /** Milliseconds. */
+  /** How long to wait for a response, in milliseconds. */
   readonly within: number;
 }

@@ -1,38 +1,42 @@
 /**
- * A `step` for long protocols: one function for each rule of the paper. Each is given a `Turn`, which gathers what the step does
- * in the order of the code, so that the rule reads as the paper has it and the `step` is still a pure function.
+ * The `rules` helper: builds a `step` function from one handler per input type. A handler records its effects on a
+ * `Turn`, so it reads like imperative pseudocode while `step` stays pure.
  */
 import type { DiskOf, InputOf, Kind, LaterOf, Me, Own, SendOf, Some, StateOf, Step, Untyped } from "./process.ts";
 
-/** By the type of its input, what the node does. An input without a rule changes nothing. */
+/** A handler for each input type. An input that has no handler is ignored. */
 export type Rules<K extends Kind = Untyped, O extends Own = object> = {
   readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<InputOf<K, O>, T>) => void;
 };
 
-/** What a step does, gathered in the order of the code. Its functions may be taken apart: `({ state, send }) => …`. */
+/**
+ * Records the effects of one handler, in program order. Its functions may be destructured, as in
+ * `({ state, send }) => …`, and throw if they are called after the handler has returned.
+ */
 export interface Turn<K extends Kind = Untyped, O extends Own = object> {
-  /** The memory, with the changes so far. */
+  /** The in-memory state, including the updates made so far. */
   readonly state: StateOf<K, O>;
   readonly me: Me<K>;
-  /** Replaces these fields of the memory. */
+  /** Replaces fields of the in-memory state. */
   readonly update: (changes: Partial<StateOf<K, O>>) => void;
-  /** Replaces these fields on the disk. What is written with no message in between is one write, whole or not at all. */
+  /** Replaces fields on the disk. Consecutive writes with no `send` between them form one atomic write. */
   readonly store: (fields: Partial<DiskOf<K, O>>) => void;
-  /** Both: in the memory and on the disk. */
+  /** Replaces fields both in memory and on the disk, like `update` followed by `store`. */
   readonly keep: (changes: Partial<DiskOf<K, O>>) => void;
-  /** Adds to lists on the disk. */
+  /** Appends items to lists on the disk. */
   readonly append: (items: NonNullable<Step<K, O>["append"]>) => void;
+  /** Sends messages to nodes or clients. */
   readonly send: (...messages: readonly SendOf<K, O>[]) => void;
-  /** Timers: inputs that come to the node itself. */
+  /** Sets or cancels timers. */
   readonly later: (...timers: readonly LaterOf<InputOf<K, O>>[]) => void;
-  /** Which action of the model this was, for logs. */
+  /** Names the model action that this step corresponds to, for logs. */
   readonly action: (name: K["actions"]) => void;
 }
 
-/** Those of the inputs that have this type, which one of several may share. */
+/** The members of the input union `I` whose `type` includes `T`. */
 type OfType<I, T> = I extends { readonly type: infer N } ? (T extends N ? I & { readonly type: T } : never) : never;
 
-/** What rules come to: the `step` of a `Process`. */
+/** The type of a `Process`'s `step` function. */
 type StepOf<K extends Kind, O extends Own> = (
   state: StateOf<K, O>,
   input: InputOf<K, O>,
@@ -40,8 +44,16 @@ type StepOf<K extends Kind, O extends Own> = (
 ) => Some<Step<K, O>> | undefined;
 
 /**
- * For long protocols: a `step` of one function for each rule of the paper, by the type of its input. Each is given a `Turn`, with a
- * function for each thing that a step does.
+ * Builds a `step` function from one handler per input type. Each handler receives a {@link Turn}, on which it records
+ * its effects. Handlers must be synchronous: the step throws if one is `async` or a generator.
+ *
+ * @example
+ * const step = rules({
+ *   Increment({ state, keep, send }, { from }) {
+ *     keep({ count: state.count + 1 });
+ *     send({ type: "Done", to: from });
+ *   },
+ * });
  */
 export function rules<K extends Kind = Untyped, O extends Own = object>(table: Rules<K, O>): StepOf<K, O> {
   const known = new Map<string, unknown>(Object.entries(table));
@@ -73,9 +85,9 @@ const isDeferred = (result: unknown): result is object =>
 
 const tagOf = (value: object): string => Object.prototype.toString.call(value);
 
-/** `deferred`: the rule itself, or its result. */
+/** `deferred` is the rule itself or its result. */
 function notSynchronous(rule: string, deferred: object): TypeError {
-  // The promise rejects as soon as the rule goes on with its turn, and this error already reports the cause.
+  // The promise rejects as soon as the rule uses its turn again. The error below already reports the cause.
   (deferred as Partial<PromiseLike<unknown>>).then?.(undefined, () => {});
   const what = /Generator/.test(tagOf(deferred)) ? "a generator" : "a promise";
   return new TypeError(
@@ -83,7 +95,7 @@ function notSynchronous(rule: string, deferred: object): TypeError {
   );
 }
 
-/** `state` is no getter: an object that has one of its own is slow to make. */
+/** `state` is a plain property because objects with their own getters are slow to create. */
 function turnOf<K extends Kind, O extends Own>(gathered: Gathered<K, O>, me: Me<K>): Turn<K, O> {
   const turn: Turn<K, O> & { state: StateOf<K, O> } = {
     state: gathered.state,
@@ -111,7 +123,7 @@ const lateUseCode = "LOCKSTEP_TURN_ENDED";
 export const isLateUse = (problem: unknown): problem is Error =>
   (problem as { code?: unknown } | null)?.code === lateUseCode;
 
-/** A step while it grows. */
+/** A step under construction. */
 interface Draft {
   store?: { readonly [field: string]: unknown };
   append?: { readonly [field: string]: readonly unknown[] };
@@ -119,14 +131,14 @@ interface Draft {
 }
 
 /**
- * Writes and messages keep their order. The memory, the timers and the actions belong to the turn as a whole: a crash takes them
- * all, so a timer between two writes does not make them two.
+ * Collects the effects of a turn. Writes and messages keep their order. The in-memory state, timers and actions apply
+ * to the turn as a whole, because a crash discards them all; so a timer set between two writes does not split them.
  */
 class Gathered<K extends Kind, O extends Own> {
   state: StateOf<K, O>;
   /** Whether the rule has returned. */
   isClosed = false;
-  /** Of a rule that has returned a promise. Later uses of its turn report this cause. */
+  /** Set if the rule returned a promise. Later uses of the turn throw this error. */
   refusal: TypeError | undefined;
   private readonly rule: string;
   private readonly timers: LaterOf<InputOf<K, O>>[] = [];
@@ -148,7 +160,7 @@ class Gathered<K extends Kind, O extends Own> {
   write({ store = {}, append = {} }: { readonly store?: object; readonly append?: object }): void {
     this.requireOpen();
     const last = this.drafts.at(-1)!;
-    // A step writes before it sends, and replaces fields before it adds to them.
+    // Within a step, writes precede sends and `store` precedes `append`. Any other order needs a new step.
     const isLate = last.send || Object.keys(store).some((field) => last.append && field in last.append);
     const draft = isLate ? this.another() : last;
     if (Object.keys(store).length > 0) draft.store = { ...draft.store, ...store };
