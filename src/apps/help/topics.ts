@@ -1,6 +1,6 @@
 /**
- * What `explain` knows, on the command line and over MCP: rules, the statistics of a verdict, keywords and built-in names,
- * the sections of the language reference, the pages of the documentation, and the skill.
+ * Looks up the topics of `explain`, for the command line and MCP: rules, the statistics of a verdict, keywords and
+ * built-in names, sections of the language reference, documentation pages, and the skill.
  */
 
 import { join } from "node:path";
@@ -12,18 +12,20 @@ import type { Host } from "../../node/host.ts";
 import { verdictWords } from "../../output/report/index.ts";
 import { languageWords, meaningsOf } from "../lsp/language/index.ts";
 
-/** A text with a name: a section of the language reference, a page, or the skill. */
+/** A named text: a section of the language reference, a documentation page, or the skill. */
 interface Page {
   readonly name: string;
   readonly text: () => string;
 }
 
-/** A word may be several of these at once: `overflow` is a rule and a keyword. */
+/** A topic can match in several ways: `overflow` is both a rule and a keyword. */
 export interface Explanation {
   readonly rule?: Rule & { readonly name: string };
-  /** As a word of the language: how it is written and what it does. */
+  /** Its syntax and meaning as a keyword, operator or built-in name. */
   readonly meanings: readonly { readonly usage: string; readonly doc: string }[];
-  /** The page or section of that name; otherwise, for a word of the language, the section that mentions it most. */
+  /**
+   * The page or section with that name. For a keyword or built-in name without one, the section that mentions it most.
+   */
   readonly page?: Page;
 }
 
@@ -74,12 +76,15 @@ export const topicNames = (host: Host): readonly string[] => [
 export const closestTopic = (topic: string, host: Host): string | undefined =>
   closest(topic, [...topicNames(host), ...languageWords()]);
 
-/** Undefined if nothing is called so. Case, a plural, the brackets of a rule and the `()` of a function are ignored. */
+/**
+ * Returns undefined for an unknown topic. Ignores case, plurals, the brackets around a rule id and the `()` after a
+ * function.
+ */
 export function explanationOf(topic: string, host: Host): Explanation | undefined {
   const plain = topic.trim().replace(/^\[(.+)\]$|^(.+)\(\)$/, "$1$2");
   const wanted = plain.toLowerCase();
   const word = languageWordFor(plain);
-  // `missed` for `P(missed)`, since a shell wants quotes around the brackets.
+  // Accept `missed` for `P(missed)`, since parentheses must be quoted in a shell.
   const isNamed = (name: string) => [wanted, `${wanted}s`, `p(${wanted})`].includes(name.toLowerCase());
   // The keyword `state` is not the statistic `states`.
   const name = word === plain ? Object.keys(entries).find((one) => one === plain) : Object.keys(entries).find(isNamed);

@@ -1,4 +1,4 @@
-/** What a tool answers, and how that is kept short enough for an agent's context. */
+/** The result of an MCP tool, and the truncation that keeps it small enough for an agent's context. */
 
 import { type Span, spanText } from "../../base/source/index.ts";
 import { type jsonFix, jsonRange } from "../../output/report/index.ts";
@@ -19,13 +19,13 @@ export interface ToolAnswer {
     | "inconclusive"
     | "failed";
   readonly next: string;
-  /** One for each thing that was checked, with the bounds `within` which its verdict is one. */
+  /** One entry per checked item. Its `within` field gives the bounds for which the verdict is valid. */
   readonly results?: readonly object[];
   /** The checks that are violated or undecided, with the reasons. */
   readonly checks?: readonly object[];
   readonly diagnostics?: readonly object[];
   readonly warnings?: readonly object[];
-  /** The lines that the command prints for people. */
+  /** The command's human-readable output. */
   readonly report?: readonly string[];
   readonly differences?: readonly { readonly field: string; readonly code: string; readonly model: string }[];
   readonly places?: readonly AnswerPlace[];
@@ -33,9 +33,9 @@ export interface ToolAnswer {
     readonly checked: string;
     readonly assumes?: string;
   })[];
-  /** The last lines that the user's code has printed. */
+  /** The last lines that the user's code printed. */
   readonly printed?: readonly string[];
-  /** Each entry is the arguments with which the tool `more` gives what is left out. */
+  /** Each entry is the arguments for the tool `more`, which returns the omitted items. */
   readonly omitted?: readonly Omission[];
 }
 
@@ -46,11 +46,11 @@ export interface Omission {
   readonly count: number;
 }
 
-/** Of an answer as JSON. */
+/** The maximum size of an answer as JSON. */
 export const mostAnswerBytes = 8000;
 const longestText = 500;
 
-/** How the room is shared when there is too little. */
+/** The relative share of each list when the answer must be truncated. */
 const shares = {
   results: 2,
   checks: 1,
@@ -71,13 +71,16 @@ export const answerPlace = ({ role, span }: { readonly role: string; readonly sp
   text: spanText(span),
 });
 
-/** A long line in pieces, so that none of it is cut off. */
+/** Splits text into lines, and long lines into pieces, so that `compacted` truncates none of them. */
 export const reportLines = (text: string): readonly string[] =>
   text.match(new RegExp(`.{1,${longestText}}`, "g")) ?? [];
 
 const bytesOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 
-/** Without empty lists, and with no text so long that its entry would never fit. An edit is whole, or not there. */
+/**
+ * Removes empty lists and truncates strings that could never fit. Edits are never truncated: an oversized one is
+ * dropped.
+ */
 export function compacted(answer: ToolAnswer): ToolAnswer {
   const shorten = (key: string, value: unknown) => {
     if (Array.isArray(value) && value.length === 0) return undefined;
@@ -89,7 +92,10 @@ export function compacted(answer: ToolAnswer): ToolAnswer {
   return JSON.parse(JSON.stringify({ ...answer, suggestions }, shorten)) as ToolAnswer;
 }
 
-/** Lists lose their ends until it fits; a verdict's report its middle, since it ends with the reason. `offset`: of a later page. */
+/**
+ * Truncates the lists until the answer fits. Lists lose their last items; the report of a verdict loses its middle,
+ * because it ends with the reason. `offset` is the index of the first item on a later page.
+ */
 export function withinBound(answer: ToolAnswer, id: number, offset = 0): ToolAnswer {
   const lists = listFields.flatMap((field) => {
     const items: readonly unknown[] = answer[field] ?? [];
@@ -102,7 +108,7 @@ export function withinBound(answer: ToolAnswer, id: number, offset = 0): ToolAns
       const hasGap = field === "report" && answer.verdict !== undefined && count > 0;
       const from = hasGap ? Math.ceil(kept / 4) : kept;
       const shown = items.toSpliced(from, count, ...(hasGap ? ["…"] : []));
-      // The first of each list goes last.
+      // Drop the first item of a list only as a last resort.
       const excess = kept > 1 ? bytesOf(shown) / shares[field] : (kept * bytesOf(shown)) / 1e6;
       return { list, shown, excess, omission: { answer: id, field, from: offset + from, count } };
     });
@@ -111,7 +117,7 @@ export function withinBound(answer: ToolAnswer, id: number, offset = 0): ToolAns
       ...answer,
       ...Object.fromEntries(parts.map(({ list, shown }) => [list.field, shown])),
       ...(omitted.length > 0 && {
-        next: `${answer.next} For what is left out, call \`more\` with an entry of \`omitted\`.`,
+        next: `${answer.next} To get the omitted items, call \`more\` with an entry of \`omitted\`.`,
         omitted,
       }),
     };

@@ -1,4 +1,7 @@
-/** In the process of one call: runs the command, makes an answer of what it finds, and then looks for edits to suggest. */
+/**
+ * Runs in the child process of a tool call: executes the command, builds the answer from its results, and then searches
+ * for edits to suggest.
+ */
 
 import type { CommandListener, CommandNews } from "../../api/internal/listener.ts";
 import type { Fix } from "../../base/source/index.ts";
@@ -46,13 +49,13 @@ export async function answerCall(
       },
     };
     await repair(watch).catch((error) => {
-      latest = { ...latest, next: `${latest.next} The search for edits broke off, by a bug in Lockstep: ${error}` };
+      latest = { ...latest, next: `${latest.next} The search for edits failed because of a bug in Lockstep: ${error}` };
     });
   }
   await send({ answer: latest, isFinal: true });
 }
 
-/** `wrong`: the first thing that is. */
+/** Runs the command. `failure` is the first event that reports a problem. */
 async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
   const written = { output: "", errors: "" };
   const parts: AnswerPart[] = [];
@@ -69,7 +72,7 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
         else written.errors += text;
       },
     },
-    // `--max-time` is for each configuration, `seconds` for all of them.
+    // `--max-time` limits each configuration; `seconds` limits the whole call.
     onInterrupt(handler) {
       const timer = setTimeout(handler, Math.max(0, deadline - host.now()));
       return () => clearTimeout(timer);
@@ -90,7 +93,7 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
   );
   const verdict = parts[0]?.verdict ?? verdicts[code] ?? "violated";
   const text = written.output + (verdict === "failed" ? written.errors : "");
-  // Without its padding, an underline would point at something else.
+  // Remove underlines, which would be misaligned once the padding is collapsed.
   const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
   const answer: ToolAnswer = { verdict, next: parts[0]?.next ?? nextAfter(verdict, lists), ...lists, report };
   return { answer, wrong };
@@ -112,37 +115,40 @@ function nextAfter(verdict: ToolAnswer["verdict"], { warnings = [], diagnostics 
   switch (verdict) {
     case "holds":
       return warnings.length > 0
-        ? "It holds, but may say less than it seems to: look into `warnings`."
-        : "Nothing to mend. This says nothing beyond `within` and the notes in `report`: pass those on with the verdict.";
+        ? "The properties hold, but possibly vacuously. Review `warnings`."
+        : "Nothing to fix. The verdict is valid only for the bounds in `within` and the notes in `report`; include them when you report it.";
     case "rejected":
       return diagnostics.some((one) => "fix" in one)
-        ? "Apply the edits of each `fix` in `diagnostics`, from the last to the first, mend those without one, and call again."
-        : "Mend what `diagnostics` says, and call again; `explain` says more about a rule.";
+        ? "Apply the edits of each `fix` in `diagnostics`, last to first, fix the remaining diagnostics by hand, and call again."
+        : "Fix the errors in `diagnostics` and call again. Use `explain` for details on a rule.";
     case "inconclusive":
-      return "A limit came first, so nothing is proved. Choose smaller sizes (`set`), raise the limit that `report` names (time: `seconds`), or `simulate`.";
+      return "A limit was reached, so nothing is proved. Use smaller parameters (`set`), raise the limit named in `report` (`seconds` for time), or use `simulate`.";
     case "unexpected":
-      return "A scenario fails, or a `check` does not end as it expects (`report`). Mend the model; change the expectation only if it is out of date.";
+      return "A scenario failed, or a `check` did not give its expected verdict (see `report`). Fix the model; change the expectation only if it is out of date.";
     case "failed":
-      return "This is a bug in Lockstep, and no verdict: tell the user.";
+      return "This is a bug in Lockstep, not a verdict. Tell the user.";
     default:
-      return "Mend what `report` shows, and call again.";
+      return "Fix the problem shown in `report` and call again.";
   }
 }
 
 function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }: RepairState): ToolAnswer {
   if (candidates === 0) return answer;
   if (suggestions.length === 0) {
-    const rest = tried < candidates ? `; more \`suggestSeconds\` would try up to ${candidates}` : "";
-    return { ...answer, next: `${answer.next} None of ${tried} small edits was enough${rest}.` };
+    const rest = tried < candidates ? `; a higher \`suggestSeconds\` would try up to ${candidates}` : "";
+    return { ...answer, next: `${answer.next} None of the ${tried} small edits tried fixed it${rest}.` };
   }
   return {
     ...answer,
-    next: `\`suggestions\` pass the check, but only you know what is meant: apply the edits of one that fits, and call again. Otherwise: ${answer.next}`,
+    next: `The \`suggestions\` pass the check, but may not match your intent. If one does, apply its edits and call again. Otherwise: ${answer.next}`,
     suggestions: suggestions.map(({ checked, assumes, ...fix }) => ({ ...jsonFix(byLines(fix)), checked, assumes })),
   };
 }
 
-/** Whole lines can be judged at a glance, and found by an agent that replaces text and counts no columns. */
+/**
+ * Widens a single edit to whole lines. These are easier to review, and to apply for an agent that replaces text instead
+ * of counting columns.
+ */
 function byLines(fix: Fix): Fix {
   const [edit, another] = fix.edits;
   if (!edit || another) return fix;

@@ -1,4 +1,7 @@
-/** One call of a tool, in a process of its own: files are read anew, and whatever the user's code does, the server goes on. */
+/**
+ * Runs each tool call in its own process, so that files are always reloaded and the user's code cannot crash the
+ * server.
+ */
 import { resolve } from "node:path";
 import { runApart } from "../../node/apart.ts";
 import type { Host } from "../../node/host.ts";
@@ -8,24 +11,27 @@ export interface ToolCall {
   readonly args: readonly string[];
   readonly seconds: number;
   readonly suggestSeconds: number;
-  /** `N=3`, as among `args`. */
+  /** The parameter and fault overrides in `args`, such as `N=3`. */
   readonly settings: readonly string[];
   readonly unsaved?: { readonly path: string; readonly text: string };
 }
 
-/** The verdict comes first, and again with each suggestion: a candidate that hangs takes nothing away. */
+/**
+ * A provisional answer. The verdict is sent first and again with each suggestion, so a candidate edit that hangs loses
+ * nothing.
+ */
 export interface AnswerDraft {
   readonly answer: ToolAnswer;
   readonly isFinal: boolean;
 }
 
-/** Seconds for starting, and for ending by itself when time is up. */
+/** Extra seconds for the process to start, and to exit on its own at the time limit. */
 const grace = 6;
 
-/** A search takes all cores: among many more, each would run out of time. */
+/** The maximum number of concurrent calls. Each search uses all CPU cores, so more would make them time out. */
 const mostAtOnce = 4;
 
-/** The time of a call begins when it has its turn. */
+/** Limits the number of concurrent calls. A call's time limit starts when it leaves the queue. */
 export class CallQueue {
   readonly #running = new Set<Promise<unknown>>();
   readonly #unanswered = new Set<Promise<unknown>>();
@@ -43,7 +49,7 @@ export class CallQueue {
   }
 }
 
-/** Keeps a promise in `pending` that resolves when `work` is over, however it ends. */
+/** Tracks `work` in `pending` until it settles. The tracked promise never rejects. */
 function whilePending<T>(pending: Set<Promise<unknown>>, work: Promise<T>): Promise<T> {
   const over: Promise<unknown> = Promise.allSettled([work]).then(() => pending.delete(over));
   pending.add(over);
@@ -84,10 +90,10 @@ async function answerApart(
 
 const unfinished: ToolAnswer = {
   verdict: "inconclusive",
-  next: "Time was up, and it had to be stopped from outside. Look for an endless loop in the code, or give more `seconds`.",
+  next: "The call timed out and was killed. Look for an infinite loop in the code, or raise `seconds`.",
 };
 
 const ended: ToolAnswer = {
   verdict: "failed",
-  next: "The process ended without a verdict: the code exits, throws outside of a step or waits for what never comes, or memory ran out. See `printed`, mend that, and call again.",
+  next: "The process ended without a verdict: the code exited, threw outside a step or awaited a promise that never settles, or memory ran out. See `printed`, fix the cause, and call again.",
 };

@@ -1,6 +1,7 @@
 /**
- * Copies of a user's protocol, in memory, with edits. Each branch of a copy says that it is executed: that shows where the code
- * went wrong, and ends a loop that an edit has made endless. Packages are loaded once, as they are.
+ * Loads in-memory copies of a user's protocol with edits applied. The copies are instrumented to report each branch
+ * they execute, which locates faults and stops infinite loops that an edit introduces. Packages are loaded once and not
+ * instrumented.
  */
 import { dirname, resolve } from "node:path";
 import { compileFunction } from "node:vm";
@@ -16,11 +17,11 @@ import { type BabelNode, instrument, type ScriptNode, scriptOf } from "./repair/
 
 const counter = "__branch";
 const given = ["exports", "require", "module", "__filename", "__dirname", counter];
-/** In one call of the code. */
+/** The maximum number of branches in one call of the code. */
 const mostBranches = 1_000_000;
 
 export class CoreCopies {
-  /** The files as they are, by the paths that answers call them by. */
+  /** The unedited files, keyed by the paths used in answers. */
   readonly scripts = new Map<string, ScriptNode>();
   onBranch: ((path: string, offset: number) => void) | undefined;
   readonly #unedited = new Map<string, ReturnType<typeof compileFunction>>();
@@ -33,7 +34,7 @@ export class CoreCopies {
     readonly host: Host,
   ) {}
 
-  /** Undefined when it does not compile, or throws. */
+  /** Returns undefined if the edited code does not compile or throws while loading. */
   load(edits: readonly SourceEdit[]): Protocol | undefined {
     this.#branches = 0;
     try {
@@ -51,7 +52,9 @@ export class CoreCopies {
     }
   }
 
-  /** A search that asks whether to go on is in no endless loop. */
+  /**
+   * Resets the branch count. Called when the search polls for cancellation, which shows that it is not stuck in a loop.
+   */
   refuel(): void {
     this.#branches = 0;
   }
@@ -76,7 +79,7 @@ export class CoreCopies {
         : this.loader(target);
     };
     const count = (offset: number) => {
-      if (++this.#branches > mostBranches) throw new Error("it does not end");
+      if (++this.#branches > mostBranches) throw new Error("infinite loop");
       this.onBranch?.(path, offset);
     };
     const own = edits.filter(({ span }) => span.source.path === path);

@@ -1,4 +1,6 @@
-/** Where a core parts from its model: the places in its text, and edits with which it no longer does. */
+/**
+ * Locates the source of a divergence between an implementation and its model, and searches for edits that remove it.
+ */
 import { resolve } from "node:path";
 import { compareFile } from "../../api/internal/comparison.ts";
 import type { CodeNews } from "../../api/internal/listener.ts";
@@ -29,7 +31,7 @@ interface ExaminedCore {
   repair(watch: RepairWatch): Promise<void>;
 }
 
-/** Undefined where the code is not the user's JavaScript or TypeScript. */
+/** Returns undefined unless the code is the user's own JavaScript or TypeScript. */
 export async function examineCore(wrong: CodeNews, host: Host): Promise<ExaminedCore | undefined> {
   const { file, scene, result } = wrong;
   if (!scene || file === undefined || isOwn(resolve(file))) return undefined;
@@ -42,7 +44,7 @@ export async function examineCore(wrong: CodeNews, host: Host): Promise<Examined
   for (const [at, call] of scene.calls.entries())
     for (const branch of branchesOf(call, copy, copies, nodes)) {
       if (branches.has(branch)) continue;
-      // What was executed last is nearest to the mistake.
+      // Rank the most recently executed branches first: they are closest to the bug.
       branches.set(branch, Math.min(at, 3) / 4 + Math.min(branches.size, 10) / 20);
       const { span } = childOf(branch, "test") ?? childOf(branch, "discriminant") ?? branch;
       if (branch.type !== "BlockStatement") places.push({ role: `code of ${call.role}`, span });
@@ -58,7 +60,7 @@ export async function examineCore(wrong: CodeNews, host: Host): Promise<Examined
   return { places, repair: (watch) => searchFixes(candidates(), trialOf(wrong, scene, copies, watch), watch) };
 }
 
-/** At the top of its file, and without code in it. */
+/** Whether `node` is a top-level variable whose initializer has no branches. */
 const isConstant = (node: ScriptNode): boolean =>
   node.type === "VariableDeclarator" &&
   /^(?:Program|Export)/.test(node.parent?.parent?.type ?? "") &&
@@ -66,7 +68,7 @@ const isConstant = (node: ScriptNode): boolean =>
 
 type CodeCall = PartingScene["calls"][number];
 
-/** Undefined if it throws. */
+/** Returns the result of a call as text, or undefined if it throws. */
 function resultOf({ code, name, given }: CodeCall, { processes }: Protocol): string | undefined {
   try {
     return dataText([Reflect.apply(processes[code]![name], processes[code], given)], name);
@@ -75,7 +77,7 @@ function resultOf({ code, name, given }: CodeCall, { processes }: Protocol): str
   }
 }
 
-/** Those that one call executes, the last first. */
+/** Returns the branches that a call executes, most recent first. */
 function branchesOf(call: CodeCall, copy: Protocol, copies: CoreCopies, nodes: readonly ScriptNode[]) {
   const executed = new Set<string>();
   copies.onBranch = (path, offset) => executed.add(`${offset} ${path}`);
@@ -99,18 +101,18 @@ function trialOf(
     return watch.secondsLeft() <= 0;
   });
   const compare = async (protocol: Protocol, replay?: readonly string[]) => {
-    // An edit may break the code in ways that no user would.
+    // An edit can break the code in arbitrary ways, so treat any exception as a rejection.
     const compared = await compareFile({ ...question, protocol, replay, runner }).catch(() => undefined);
     return compared && "result" in compared ? compared : undefined;
   };
   return async ({ edits }: CandidateFix): Promise<Validation> => {
     const copy = copies.load(edits);
     if (!copy) return undefined;
-    // Most edits change nothing on the way that went wrong, or make it throw.
+    // Quick filter: most edits either have no effect on the failing trace or make it throw.
     const after = resultsOf(copy);
     if (wrong.account?.kind === "model" && after.join() === before.join()) return undefined;
     if (after.some((result, at) => result === undefined && before[at] !== undefined)) return undefined;
-    // Contract, goal and bounds stay as they were, also where they share a function with the code.
+    // Keep the original contract, goal and bounds, even if they share an edited function with the code.
     const protocol = { ...question.protocol, processes: copy.processes };
     for (const known of ways) {
       const again = await compare(protocol, known);
@@ -121,18 +123,18 @@ function trialOf(
     const { kind, figures, model, account } = compared.result;
     if (compared.way && ways.length < 4) ways.push(compared.way);
     if (account) return figures.pairs > wrong.figures.pairs ? { progress: figures.pairs } : undefined;
-    // Code that does nothing does nothing wrong.
+    // Reject edits that pass only because the code takes fewer actions.
     const doesLess = figures.never.some((name) => !wrong.figures.never.includes(name) || scene.actions.includes(name));
     if (kind !== "holds" || doesLess) return undefined;
     if ((await compare({ ...copy, pairs: protocol.pairs }))?.result.kind !== "holds") return undefined;
     const never = figures.never.length > 0 && `never taken: ${figures.never.join(", ")}`;
     const extent = [
-      plural(figures.pairs, "pair"),
-      !compared.isComplete && "there are more",
+      plural(figures.pairs, "product state"),
+      !compared.isComplete && "not exhaustive",
       within(model, figures),
       never,
     ];
-    const checked = `the code does only what ${wrong.name} can (${extent.filter(Boolean).join("; ")})`;
+    const checked = `the code conforms to ${wrong.name} (${extent.filter(Boolean).join("; ")})`;
     return { checked, penalty: figures.never.length + 4 / Math.log2(2 + figures.steps) };
   };
 }

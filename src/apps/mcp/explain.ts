@@ -1,4 +1,4 @@
-/** The tool `explain`: what is known about a topic, with the whole text of its page or section. */
+/** The tool `explain`: returns the explanation of a topic, with the full text of its page or section. */
 import type { Host } from "../../node/host.ts";
 import { closestTopic, explanationOf, topicNames } from "../help/topics.ts";
 import { reportLines, type ToolAnswer } from "./answer.ts";
@@ -7,7 +7,7 @@ export function explainTopic(topic: string, host: Host): ToolAnswer {
   const found = explanationOf(topic, host);
   if (!found) {
     const near = closestTopic(topic, host);
-    const next = `There is no such topic. Call again with ${near ? `\`${near}\`, or ` : ""}one of \`report\`.`;
+    const next = `Unknown topic. Call again with ${near ? `\`${near}\`, or ` : ""}one of the topics in \`report\`.`;
     return { verdict: "rejected", next, report: topicNames(host) };
   }
   const { rule, meanings, page } = found;

@@ -1,4 +1,4 @@
-/** What a command has found, as the fields of an answer. */
+/** Converts the results of a command to the fields of a tool answer. */
 
 import type { CommandNews } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
@@ -10,26 +10,27 @@ import { allHold, checkItems, isProblem, jsonDiagnostic, plural, within } from "
 import { answerPlace, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 
-/** `next`: what to do if this is what went wrong. */
+/** `next` is the advice to give if this part is the first failure. */
 export type AnswerPart = Partial<ToolAnswer>;
 
 const adviceFor = {
   violated:
-    "Find the first step in `report` that the real system would not take, and mend its guard or statement (`places`). Keep the property.",
+    "Find the first step in `report` that the real system would not take, and fix its guard or statement (see `places`). Do not weaken the property.",
   unreached:
-    "No state is as the `reachable` says: look for a guard that is too strict (`places`), a missing statement, or a bound that is too low.",
+    "No state satisfies the `reachable`. Look for a guard that is too strict (see `places`), a missing statement, or a bound that is too low.",
   deadlock:
-    "`places` has what blocks each action. Mend that, or the step that should have enabled one; only if stopping there is meant, add `terminal when`.",
+    "`places` shows what blocks each action. Fix that, or the step that should have enabled an action. Add `terminal when` only if the system is meant to stop there.",
   liveness:
-    "If a step is enabled but never taken (`places`), add `fair weak` or `fair strong` for it; otherwise mend what blocks progress.",
-  impossible: "No fair behaviour is as the `possible` says: look for a guard that is too strict (`places`).",
-  error: "Guard what fails (`places`), or widen its type; `bound` cuts off what grows without end.",
+    "If a step is enabled but never taken (see `places`), add `fair weak` or `fair strong` for it. Otherwise fix what blocks progress.",
+  impossible: "No fair behaviour satisfies the `possible`. Look for a guard that is too strict (see `places`).",
+  error:
+    "Guard the failing expression (see `places`), or widen its type. Use `bound` to limit values that grow without bound.",
 };
 
 function adviceOn(finding: Finding, model: Model): string {
   const network = finding.kind === "error" && fullNetworkOf(finding.failure, model);
   if (!network) return adviceFor[finding.kind];
-  return `The network is full. Unless the messages pile up by mistake (\`report\`), ${fullNetworkHint(network)}.`;
+  return `The network is full. Unless a bug makes messages pile up (see \`report\`), ${fullNetworkHint(network)}.`;
 }
 
 const differencesOf = (account: PartingAccount | undefined) =>
@@ -55,7 +56,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         limit,
       } = verdict;
       const isFine = allHold(news.checks);
-      // The report sums up the members of a family.
+      // The report already summarizes the members of a family.
       if (isFine && job.member.length > 0) return {};
       const result = {
         name: job.name,
@@ -92,8 +93,8 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         differences: differencesOf(account),
         places: news.scene?.places.map(answerPlace),
         next: repairs
-          ? `If the model is right, ${repairs.code}. If the code is, ${repairs.model}.`
-          : account && (account.rows.length > 0 ? "Mend the code at the last step of `report`." : atStart),
+          ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
+          : account && (account.rows.length > 0 ? "Fix the code at the last step of `report`." : atStart),
       };
     }
     case "runs": {
@@ -117,7 +118,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         ],
         differences: differencesOf(failure?.account.kind === "walk" ? failure.account.walk : undefined),
         next: failure
-          ? `Mend the code at the last step of \`report\`, and repeat seed ${failure.seed}. \`lockstep\` may find a shorter way, and edits.`
+          ? `Fix the code at the last step of \`report\`, and rerun seed ${failure.seed}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
           : nothingFound,
       };
     }
@@ -149,13 +150,13 @@ export function answerPartOf(news: CommandNews): AnswerPart {
             : []),
           ...blocked.flatMap(({ item, source, refusals }) => [
             { role: "not explained", file, line: item.line },
-            ...refusals.map(({ span }) => answerPlace({ role: "forbids it", span })),
+            ...refusals.map(({ span }) => answerPlace({ role: "blocking condition", span })),
             ...(source ? [answerPlace({ role: "the model's action", span: source })] : []),
           ]),
         ],
         next:
           verdict === "violated" || verdict === "rejected"
-            ? "Mend the code that wrote this line of the log (`places`), or the model if the code is right. `report` says how they differ."
+            ? "Fix the code that wrote this log line (see `places`), or the model if the code is right. `report` shows how they differ."
             : undefined,
       };
     }
@@ -164,7 +165,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
       const places = result.partitions.flatMap(({ violation }) =>
         violation
           ? {
-              role: "fits into no order",
+              role: "cannot be linearized",
               file,
               line: violation.operation.lastLine ?? violation.operation.firstLine,
               text: violation.text,
@@ -183,7 +184,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         places,
         next:
           places.length > 0
-            ? "Make sure that `object` and `initial` are right; then find out how the system came to answer so (`places`)."
+            ? "Check that `object` and `initial` are correct, then investigate why the system gave this response (see `places`)."
             : undefined,
       };
     }
@@ -191,7 +192,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
 }
 
 const nothingFound =
-  "Nothing bad was found, which proves nothing. Try another `seed` or more `runs`, and call `check` or `lockstep` with small sizes.";
+  "No violation was found, which proves nothing. Try another `seed` or more `runs`, and call `check` or `lockstep` with small parameters.";
 
 const atStart =
-  'It goes wrong at the start: mend `recover`, or what `step` does with the input { type: "start" } (undefined ignores it).';
+  'The failure is at startup. Fix `recover`, or how `step` handles the input { type: "start" } (return undefined to ignore it).';

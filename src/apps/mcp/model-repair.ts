@@ -1,4 +1,6 @@
-/** Gives the repair of a model what it needs of the world: the model's file with another text, and the files that it uses. */
+/**
+ * Connects model repair to the host: compiles edited texts of the model's file, together with the files that it uses.
+ */
 import { resolve } from "node:path";
 import type { CommandNews } from "../../api/internal/listener.ts";
 import { parseSettings } from "../../api/internal/settings.ts";
@@ -10,7 +12,7 @@ import { createLibrary } from "../../node/files.ts";
 import type { Host } from "../../node/host.ts";
 import { type RepairWatch, repairModel, repairSlip, type Workshop } from "./repair/index.ts";
 
-/** Undefined where there is nothing to search for. */
+/** Returns the repair search for a failure, or undefined if none applies. */
 export function repairOfModel(
   wrong: CommandNews,
   given: readonly string[],

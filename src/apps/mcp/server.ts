@@ -1,4 +1,7 @@
-/** The server of the Model Context Protocol. It checks nothing itself, and remembers only the answers that it had to shorten. */
+/**
+ * The Model Context Protocol server. Checks run in child processes; the server keeps only the answers that it had to
+ * truncate.
+ */
 import { Server } from "@modelcontextprotocol/sdk/server/index.js";
 import { StdioServerTransport } from "@modelcontextprotocol/sdk/server/stdio.js";
 import {
@@ -17,14 +20,14 @@ import { CallQueue, type ToolCall } from "./call.ts";
 import { explainTopic } from "./explain.ts";
 import { type AgentTool, agentTool, commandTools } from "./tools.ts";
 
-const instructions = `Lockstep checks models of concurrent and distributed systems (.spec files), and holds code and logs against them. \
-Before writing a model, call \`explain\` with the topic "language". Every answer says in \`next\` what to do. \
-In edits, lines and columns count from 1, and the end is exclusive. Never weaken a property to make a check pass.`;
+const instructions = `Lockstep checks models of concurrent and distributed systems (.spec files), and checks code and logs against them. \
+Before writing a model, call \`explain\` with the topic "language". The \`next\` field of every answer says what to do next. \
+In edits, lines and columns start at 1 and the end is exclusive. Never weaken a property to make a check pass.`;
 
 const skill = {
   uri: "lockstep://skill",
   name: "SKILL.md",
-  description: "The language in two pages",
+  description: "A two-page summary of the modelling language",
   mimeType: "text/markdown",
 };
 
@@ -46,7 +49,8 @@ class Answers {
 
   readonly more = agentTool(
     {
-      description: "Gives what an answer has left out. Its arguments are an entry of that answer's `omitted`.",
+      description:
+        "Returns items that were omitted from an earlier answer. Pass an entry of that answer's `omitted` as the arguments.",
       input: z.strictObject({
         answer: z.int(),
         field: z.enum(listFields),
@@ -56,14 +60,13 @@ class Answers {
     },
     ({ answer, field, from, count }): ToolAnswer => {
       const items = this.#shortened.get(answer)?.[field]?.slice(from, from + count);
-      if (!items)
-        return { verdict: "rejected", next: "That is not kept any longer: repeat the call that it came from." };
-      return withinBound({ next: "Go on as the first answer says.", [field]: items }, answer, from);
+      if (!items) return { verdict: "rejected", next: "That answer has expired. Repeat the original call." };
+      return withinBound({ next: "Follow `next` in the original answer.", [field]: items }, answer, from);
     },
   );
 }
 
-/** Until the client closes the standard input, and has the answers to what it asked before. */
+/** Serves until the client closes stdin and all pending calls are answered. */
 export async function serveAgent(host: Host): Promise<ExitCode> {
   const server = new Server(
     { name: "lockstep", version: host.version },
@@ -77,9 +80,9 @@ export async function serveAgent(host: Host): Promise<ExitCode> {
     return { contents: [{ uri, mimeType: skill.mimeType, text: skillText(host) }] };
   });
   if (process.stdin.isTTY)
-    host.errors.write("Waiting for an MCP client on standard input: see docs/agents.md. Ctrl-D ends.\n");
+    host.errors.write("Waiting for an MCP client on stdin (see docs/agents.md). Press Ctrl-D to exit.\n");
   const closed = new Promise<void>((resolve) => {
-    // The SDK gets a turn to hand over the last request, and one to send the last answer.
+    // Give the SDK one tick to dispatch the last request, and one to send the last answer.
     process.stdin.once("end", () => setImmediate(() => calls.drained().then(() => setImmediate(resolve))));
     process.stdout.once("error", () => resolve());
     server.onclose = resolve;
@@ -95,7 +98,7 @@ function offerTools(server: Server, calls: CallQueue, host: Host): void {
   const explain = agentTool(
     {
       description:
-        'Explains "language" (all of it, in two pages), a part of it ("networks", "faults", "fairness"), a keyword, the rule of a diagnostic, a word of a verdict ("orbits"), or gives a page ("docs/your-code.md").',
+        'Explains a topic: "language" (a two-page summary), a section of the reference ("networks", "faults", "fairness"), a keyword, the rule id of a diagnostic, a statistic ("orbits"), or a documentation page ("docs/your-code.md").',
       input: z.strictObject({ topic: z.string().default("language") }),
     },
     ({ topic }) => explainTopic(topic, host),
@@ -113,14 +116,14 @@ function offerTools(server: Server, calls: CallQueue, host: Host): void {
 
   server.setRequestHandler(CallToolRequestSchema, async ({ params }, { signal, sendNotification }) => {
     const tool = tools.get(params.name);
-    if (!tool) throw invalidParams(`there is no such tool; there are ${[...tools.keys()].join(", ")}`);
+    if (!tool) throw invalidParams(`unknown tool; the tools are ${[...tools.keys()].join(", ")}`);
     const progressToken = params._meta?.progressToken;
     let progress = 0;
     let last = Number.NEGATIVE_INFINITY;
     const onProgress = (message: string) => {
       if (progressToken === undefined || host.now() - last < 1000) return;
       last = host.now();
-      // A client that has gone misses nothing.
+      // Ignore failures: the client has disconnected.
       sendNotification({
         method: "notifications/progress",
         params: { progressToken, progress: ++progress, message },
@@ -139,9 +142,12 @@ function offerTools(server: Server, calls: CallQueue, host: Host): void {
 
 const misuse = ({ issues }: z.ZodError): ToolAnswer => ({
   verdict: "rejected",
-  next: "Correct the arguments, and call again.",
+  next: "Correct the arguments and call again.",
   diagnostics: issues.map(({ path, message }) => ({ rule: "usage", message: [...path, message].join(": ") })),
 });
 
-/** `McpError` puts its code in front of the message, and so does the client that receives it. */
+/**
+ * Avoids `McpError`, which prefixes the message with its code. The client adds the same prefix, so it would appear
+ * twice.
+ */
 const invalidParams = (message: string): Error => Object.assign(new Error(message), { code: ErrorCode.InvalidParams });

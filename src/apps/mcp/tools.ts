@@ -1,4 +1,7 @@
-/** The tools that stand for commands: what an agent reads about each, its arguments, and the command line that they mean. */
+/**
+ * The MCP tools that wrap commands: their descriptions, their input schemas, and the command lines that they translate
+ * to.
+ */
 import { isAbsolute } from "node:path";
 import * as z from "zod/v4";
 import { settingTexts } from "../../api/internal/settings.ts";
@@ -7,9 +10,9 @@ import type { ToolCall } from "./call.ts";
 export interface AgentTool<Result> {
   readonly description: string;
   readonly input: z.ZodType;
-  /** It runs a program of the user, which may do anything. */
+  /** Whether the tool executes user code, which can have arbitrary side effects. */
   readonly runsCode?: boolean;
-  /** With what `input` has accepted. */
+  /** Called with arguments that `input` has validated. */
   use(given: unknown): Result;
 }
 
@@ -21,26 +24,26 @@ export const agentTool = <Input extends z.ZodType, Result>(
 const word = (about: string) => z.string().min(1).optional().describe(about);
 const count = (about: string) => z.int().min(1).optional().describe(about);
 
-/** Together below the minute that clients wait by default. */
+/** The two default time limits add up to less than one minute, the default timeout of MCP clients. */
 const seconds = z.number().positive().max(3600).default(25).describe("time limit for the verdict");
 const suggestSeconds = z
   .number()
   .min(0)
   .max(3600)
   .default(20)
-  .describe("time limit for finding checked edits; 0: none");
+  .describe("time limit for finding verified edits; 0 disables suggestions");
 const set = z
   .record(z.string(), z.union([z.number(), z.boolean(), z.string()]))
   .default({})
-  .describe('other parameters and fault budgets: {"N": 3, "crash.total": 1}');
-const config = word("a `check` of the model (default: `default`)");
+  .describe('overrides for parameters and fault budgets: {"N": 3, "crash.total": 1}');
+const config = word("name of a `check` configuration in the model (default: `default`)");
 const model = {
   path: word("the .spec file"),
-  text: z.string().optional().describe("the model's text, read in place of the file; nothing is written"),
+  text: z.string().optional().describe("model text to use instead of the file's content; nothing is written"),
 };
 const protocol = "the folder or file whose default export is { model, processes }";
 
-/** With `=`, so that no value is taken for a flag. */
+/** Formats options as `--name=value`, so that a value cannot be mistaken for a flag. */
 const flags = (values: Readonly<Record<string, unknown>>): readonly string[] =>
   Object.entries(values).flatMap(([name, value]) =>
     [value]
@@ -64,7 +67,7 @@ function callOf(command: readonly string[], options: object, operands: readonly 
 
 function callOfModel(options: object, given: Common & { readonly path?: string; readonly text?: string }): ToolCall {
   const { path = "model.spec", text } = given;
-  // A file may be called like a command.
+  // The `./` prefix keeps a file name from being parsed as a subcommand.
   const call = callOf([], options, [isAbsolute(path) ? path : `./${path}`], given);
   return text === undefined ? call : { ...call, unsaved: { path, text } };
 }
@@ -73,20 +76,20 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   check: agentTool(
     {
       description:
-        "Checks a model in every reachable state. Answers with the verdict and its bounds, mistakes with their fixes, or a counterexample with the places involved and suggested edits that were checked.",
+        "Checks every reachable state of a model. Returns the verdict and its bounds, errors with their fixes, or a counterexample with source locations and verified suggested edits.",
       input: z
         .strictObject({
           ...model,
           config,
           set,
-          only: z.array(z.string()).optional().describe("these properties only"),
-          all: z.boolean().optional().describe("every `check` of the file, compared with what it expects"),
-          fullStates: z.boolean().optional().describe("whole states in a counterexample, not only changes"),
-          maxStates: count("stop after so many states"),
+          only: z.array(z.string()).optional().describe("check only these properties"),
+          all: z.boolean().optional().describe("check every configuration in the file against its expected verdict"),
+          fullStates: z.boolean().optional().describe("show full states in a counterexample, not only the changes"),
+          maxStates: count("maximum number of states to explore"),
           seconds,
           suggestSeconds,
         })
-        .refine(({ path, text }) => (path ?? text) !== undefined, "give `path` or `text`"),
+        .refine(({ path, text }) => (path ?? text) !== undefined, "pass `path` or `text`"),
     },
     (given) =>
       callOfModel(
@@ -97,14 +100,14 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   simulate: agentTool(
     {
       description:
-        "Random runs, for what is too large to check: walks through a model (`path` or `text`), or a protocol's code in virtual time with faults (`protocol`). Finds bugs; proves nothing.",
+        "Random testing for systems too large to check exhaustively: random walks of a model (`path` or `text`), or a simulation of a protocol's code with faults (`protocol`). Can find bugs, but proves nothing.",
       runsCode: true,
       input: z
         .strictObject({
           ...model,
           protocol: word(protocol),
-          runs: count("how many (default: 10,000 walks, 100 seeds)"),
-          depth: count("most states of a walk (default: 100)"),
+          runs: count("number of runs (default: 10,000 walks or 100 seeds)"),
+          depth: count("maximum number of states per walk (default: 100)"),
           seed: z.int().min(0).optional().describe("the first seed"),
           config,
           set,
@@ -112,7 +115,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
         })
         .refine(
           (given) => ((given.path ?? given.text) === undefined) !== (given.protocol === undefined),
-          "give either `protocol`, or `path` or `text`",
+          "pass either `protocol`, or `path` or `text`",
         ),
     },
     ({ protocol, runs, depth, seed, ...given }) =>
@@ -123,15 +126,18 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   lockstep: agentTool(
     {
       description:
-        "Holds code against its model, in every state that they can be in together. Answers with the first step that the model can't take: the values that differ, the places in model and code, and suggested edits of the code that were checked. Runs the code, and edited copies of it.",
+        "Checks code against its model in every reachable product state. Returns the first step that the model does not allow, the values that differ, source locations in the model and the code, and verified suggested edits to the code. Executes the code and edited copies of it.",
       runsCode: true,
       input: z.strictObject({
-        protocol: z.string().min(1).describe(`${protocol}; with \`run\`, a .spec file will do`),
-        run: z.array(z.string()).optional().describe('programs that play processes: ["Server=python3 server.py"]'),
-        model: word("another .spec file than the protocol's own"),
+        protocol: z.string().min(1).describe(`${protocol}, or a .spec file if \`run\` is given`),
+        run: z
+          .array(z.string())
+          .optional()
+          .describe('external programs that implement processes: ["Server=python3 server.py"]'),
+        model: word("a .spec file to use instead of the protocol's own model"),
         config,
         set,
-        maxPairs: count("stop after so many pairs of states"),
+        maxPairs: count("maximum number of product states to explore"),
         seconds,
         suggestSeconds,
       }),
@@ -142,12 +148,12 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   conform: agentTool(
     {
       description:
-        "Holds the log of a run against a model. Answers with the first line that the model can't explain, and why.",
+        "Checks the log of a run against a model. Returns the first line that the model cannot explain, and why.",
       runsCode: true,
       input: z.strictObject({
         model: z.string().min(1).describe("the .spec file"),
-        log: z.string().min(1).describe("the file of JSON Lines (`explain` docs/traces.md)"),
-        map: word("a program that maps the log's names to the model's; it is run"),
+        log: z.string().min(1).describe("the log in JSON Lines format (`explain` docs/traces.md)"),
+        map: word("a module that maps the log's names to the model's; it is executed"),
         set,
         seconds,
       }),
@@ -157,12 +163,12 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   history: agentTool(
     {
       description:
-        "Decides whether what clients saw is linearizable. Answers with the operation that fits into no order.",
+        "Checks whether a history of client operations is linearizable. Returns the operation that cannot be linearized.",
       input: z.strictObject({
-        path: z.string().min(1).describe("JSON Lines, or a history of Jepsen"),
-        object: word("a .spec file with an `object`, or register, kv, queue, lock, counter (default: guessed)"),
-        initial: word("what it holds at first, as JSON"),
-        keyed: z.boolean().optional().describe("Jepsen's values are pairs of key and value"),
+        path: z.string().min(1).describe("the history, in JSON Lines or a Jepsen format"),
+        object: word("a .spec file with an `object`, or register, kv, queue, lock, counter (default: inferred)"),
+        initial: word("initial value of the object, as JSON"),
+        keyed: z.boolean().optional().describe("the values in a Jepsen history are key-value pairs"),
         seconds,
       }),
     },

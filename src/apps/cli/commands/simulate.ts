@@ -1,6 +1,6 @@
 /**
- * `simulate PROTOCOL`: runs of somebody's code in virtual time, each with the faults of its seed, until one breaks a rule. The
- * exit code is the verdict's.
+ * `simulate PROTOCOL`: runs the user's code in virtual time, with faults drawn from each run's seed, until a run
+ * violates a property. The exit code reflects the verdict.
  */
 
 import type { Definition } from "../../../api/internal/definition.ts";
@@ -37,19 +37,28 @@ const usualSeeds = 100;
 export const simulateCommand: Subcommand = {
   declare(command, call) {
     const offered = command
-      .description("runs the nodes and clients of a protocol in virtual time, with faults, a seed for each run")
-      .argument("<protocol>", "a folder whose `index.ts` or `index.js` defines it, or a model with --run")
-      .option("-r, --run <process=command>", "a program that plays this kind of process (repeatable)", collect, [])
-      .option("--seeds <n>", `how many runs (default: ${usualSeeds}, or as many as the time allows)`, atLeast(1, true))
-      .option("--seed <n>", "the seed of the first run; without `--seeds` it is the only one", atLeast(0, true))
-      .option("--max-time <seconds>", "stop after this time", atLeast(0, false))
-      .option("--trace-out <file>", "save the trace of the only run, for `conform`")
-      .option("--nodes <n>", "how many nodes, of the kind that the model numbers", atLeast(1, true))
-      .option("-c, --config <name>", "in this configuration of the model")
-      .option("-s, --set <parameter=value>", "give a parameter of the model another value (repeatable)", collect, [])
-      .option("-f, --fault <fault.setting=value>", "give a fault another budget (repeatable)", collect, [])
+      .description("Run a protocol's nodes and clients in a deterministic simulation with injected faults")
+      .argument("<protocol>", "folder whose `index.ts` or `index.js` defines the protocol, or a model file with --run")
+      .option(
+        "-r, --run <process=command>",
+        "run an external program as the implementation of this process type (repeatable)",
+        collect,
+        [],
+      )
+      .option(
+        "--seeds <n>",
+        `number of runs, one per seed (default: ${usualSeeds}, or as many as --max-time allows)`,
+        atLeast(1, true),
+      )
+      .option("--seed <n>", "seed of the first run; without --seeds, only this seed is run", atLeast(0, true))
+      .option("--max-time <seconds>", "time limit in seconds", atLeast(0, false))
+      .option("--trace-out <file>", "save the log of a single run, for `conform`")
+      .option("--nodes <n>", "number of nodes, for the process type whose count is a model parameter", atLeast(1, true))
+      .option("-c, --config <name>", "use this configuration of the model")
+      .option("-s, --set <parameter=value>", "override a model parameter (repeatable)", collect, [])
+      .option("-f, --fault <fault.setting=value>", "override a fault budget (repeatable)", collect, [])
       .option("--json", "print one JSON document instead of text")
-      .option("-q, --quiet", "print violations and mistakes only");
+      .option("-q, --quiet", "print only violations and errors");
     offerReports(offerPictures(offered)).action((protocol: string, request: SimulateRequest) =>
       call(withPictures(request, (context) => start(protocol, request, context))),
     );
@@ -65,7 +74,12 @@ async function start(wanted: string, request: SimulateRequest, context: CommandC
   const { host } = context;
   const began = host.now();
   if (request.traceOut !== undefined && !isOneRun(request))
-    return misused(request, context, "`--trace-out` saves the trace of one run", "say which one: `--seed 1`");
+    return misused(
+      request,
+      context,
+      "`--trace-out` requires a single run",
+      "select one with `--seed`, e.g. `--seed 1`",
+    );
   const definition = await loadCode(wanted, request, host);
   if ("limit" in definition) return concludeWhileLoading("simulate", wanted, definition, request, context);
   if ("diagnostic" in definition) return refuse(request, context, [definition.diagnostic], exitCodes.usage);
@@ -96,8 +110,8 @@ async function simulate(
     return misused(
       request,
       context,
-      "there is no trace: the model plays some of the processes, and has followed the others already",
-      "with a `workload`, clients are run as code is",
+      "there is no log to save: the model stands in for some processes, and the run is already checked against it",
+      "define a `workload` to run the clients as code",
     );
 
   const began = host.now();
@@ -116,7 +130,7 @@ async function simulate(
     seconds: (host.now() - began) / 1000,
     again: again(wanted, result.failure?.seed ?? 0, request, context),
   };
-  // A run that was stopped has no trace, and must not replace an earlier one.
+  // A run that was stopped has no log, and must not overwrite an earlier one.
   const failed =
     traceOut === undefined || lines.length === 0 ? undefined : saveText(`${lines.join("\n")}\n`, traceOut, host);
   if (failed) context.tell([failed]);

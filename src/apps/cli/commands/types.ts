@@ -1,4 +1,7 @@
-/** `types MODEL`: the names of a model as TypeScript types, so that code or a mapping which names what is not there does not compile. */
+/**
+ * `types MODEL`: generates TypeScript types from a model, so that code or a mapping that uses a name the model lacks
+ * does not compile.
+ */
 
 import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -20,11 +23,11 @@ interface TypesRequest {
 export const types: Subcommand = {
   declare(command, call) {
     command
-      .description("writes the names of a model as TypeScript types, for code that is held against it")
+      .description("Generate TypeScript types from a model, for the code that implements it")
       .argument("<model>", "the model, a .spec file")
-      .option("--mapping", "for a mapping of `conform` instead")
-      .option("-o, --out <file.ts>", "save them instead of printing them")
-      .option("-s, --set <parameter=value>", "give a parameter another value (repeatable)", collect, [])
+      .option("--mapping", "generate types for a `conform` mapping instead")
+      .option("-o, --out <file.ts>", "write to this file instead of stdout")
+      .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
       .action((model: string, request: TypesRequest) => call((context) => writeTypes(model, request, context)));
   },
 };
@@ -37,14 +40,14 @@ function writeTypes(path: string, request: TypesRequest, { host, say, copy, tell
   const settings = parseSettings(request.set, []);
   if (!settings.value) return refuse(settings.diagnostics, exitCodes.usage);
   if (host.kind(path) !== "file")
-    return refuse([{ rule: "missing-file", message: `there is no file \`${path}\`` }], exitCodes.usage);
+    return refuse([{ rule: "missing-file", message: `no such file: \`${path}\`` }], exitCodes.usage);
   const library = createLibrary(host);
   const linked = link(path, library);
   const [unit, another] = linked.value?.units.filter(({ kind }) => kind === "model") ?? [];
   const mistakes = [...library.diagnostics, ...linked.diagnostics];
   if (!linked.value || mistakes.length > 0) return refuse(mistakes, mistakesCode(mistakes));
   if (!unit || another) {
-    const message = `\`${path}\` has ${unit ? "several models" : "no model"}: types are those of one`;
+    const message = `\`${path}\` has ${unit ? "several models" : "no model"}; generating types requires exactly one`;
     return refuse([{ rule: "usage", message }], exitCodes.usage);
   }
   const standard = standardOf(configurations(unit));
@@ -60,6 +63,6 @@ function writeTypes(path: string, request: TypesRequest, { host, say, copy, tell
   }
   const failure = saveText(text, request.out, host);
   if (failure) return refuse([failure], exitCodes.usage);
-  say(`${request.out} written`);
+  say(`Wrote ${request.out}`);
   return exitCodes.holds;
 }

@@ -1,13 +1,13 @@
 /**
- * A variant in full: the text of its base after its edits, each changed declaration below what it replaces, which stands
- * there as a comment. The comments of both files come along. The result is a model that can be read by itself, and kept.
+ * Expands a variant to a standalone model: the text of its base with the edits applied. Each replaced declaration is
+ * kept as a comment above its replacement, and the comments of both files are preserved.
  */
 
 import type { Span } from "../../../base/source/index.ts";
 import type { Derivation, ModelPart, Passage } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 
-/** The text in place of `unit`, without its documentation; `derivation` says how it came about. */
+/** Returns the expanded text of `unit`, without its doc comment. `derivation` describes the edits to the base. */
 export function variantText(unit: Unit, { base, passages }: Derivation): string {
   const cites = unit.cites.map(({ span }) => `  ${textOf(span)}\n`).join("");
   return `model ${unit.name.text}  // ${base}, with changes\n${cites}\n${passagesText(passages)}\n`;
@@ -30,7 +30,10 @@ function passagesText(passages: readonly Passage[]): string {
     .join("\n");
 }
 
-/** `// Raft: durable votedFor: Option<Server> = None`, with its lines as they were, but without its documentation. */
+/**
+ * Formats a replaced declaration as a comment, keeping its line breaks but not its doc comment:
+ * `// Raft: durable votedFor: Option<Server> = None`.
+ */
 function formerText(part: ModelPart, model: string): string {
   const { source, start } = part.span;
   const indentation = start - (source.text.lastIndexOf("\n", start - 1) + 1);
@@ -40,7 +43,7 @@ function formerText(part: ModelPart, model: string): string {
   return `${above}// ${model}: ${dedented.join("\n// ")}`;
 }
 
-/** A process or a task with other parts in it. */
+/** Formats a process or task whose members were changed. */
 function openedText(part: ModelPart, within: readonly Passage[]): string {
   const { source, start, end } = part.span;
   const name = "kind" in part && part.kind === "process" ? (part.range?.span ?? part.alias.span) : undefined;
@@ -49,11 +52,11 @@ function openedText(part: ModelPart, within: readonly Passage[]): string {
   return `${textOf(head)}${behind(head)}\n${passagesText(within)}\n}`;
 }
 
-/** The lines of comments, and the empty ones, that stand directly above a part; `replace` may stand between. */
+/** Returns the comment lines and blank lines directly above a part, skipping the keyword `replace`. */
 function commentsAbove({ span: { source, start } }: ModelPart): string {
   const before = source.text.slice(0, start).replace(/replace\s+$/, "");
   return /(?:^|\n)((?:[ \t]*(?:\/\/[^\n]*)?\n)*)[ \t]*$/.exec(before)?.[1] ?? "";
 }
 
-/** A comment behind it on its last line. */
+/** Returns the trailing comment on the last line of a span. */
 const behind = ({ source, end }: Span): string => /^[ \t]*\/\/[^\n]*/.exec(source.text.slice(end))?.[0] ?? "";

@@ -1,4 +1,4 @@
-/** `view`: the page, in a browser or as files for any static host. */
+/** `view`: serves the web UI, or exports it as a static site. */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { jobsOf } from "../../../api/internal/jobs.ts";
@@ -21,18 +21,22 @@ interface ViewOptions {
   readonly open: boolean;
 }
 
-/** The same each time, where it is free: a browser keeps drafts and the theme by address. */
+/** A fixed default port, because browsers store drafts and the theme per origin. */
 const usualPort = 5625;
 
 export const view: Subcommand = {
   declare(command, call) {
     command
-      .description("opens a model in the browser: edit it, walk through counterexamples, explore its states")
-      .argument("[file]", "a model; without one, the examples")
-      .option("--config <name>", "the configuration to begin with")
-      .option("--port <n>", `on localhost (default: ${usualPort}, or any that is free)`, atLeast(0, true))
-      .option("--no-open", "print the address, and start no browser")
-      .option("--out <folder>", "write the page as files for any static host, and serve nothing")
+      .description("Open a model in the web UI to edit it, step through counterexamples and explore its states")
+      .argument("[file]", "model to open (default: the bundled examples)")
+      .option("--config <name>", "configuration to select initially")
+      .option(
+        "--port <n>",
+        `port on localhost (default: ${usualPort}, or any free port if that is in use)`,
+        atLeast(0, true),
+      )
+      .option("--no-open", "print the URL without opening a browser")
+      .option("--out <folder>", "export the web UI as a static site instead of serving it")
       .action((file: string | undefined, options: ViewOptions) => call((context) => show(file, options, context)));
   },
 };
@@ -50,29 +54,32 @@ async function show(file: string | undefined, options: ViewOptions, context: Com
   return mistakes.length > 0 ? mistakesCode(mistakes) : exitCodes.holds;
 }
 
-/** The page has the package's models under these names anyway. */
+/** Falls back to the bundled model of that path, which is also its name in the web UI. */
 function ownOrPackaged(path: string, host: Host): string {
   const packaged = join(host.packageFolder, path);
   return !host.kind(path) && host.kind(packaged) === "file" ? packaged : path;
 }
 
-/** By the ending of a file that is no model: the command that makes a page of it. */
+/** For files that are not models, by extension: the command that renders them as HTML. */
 const otherCommands = [
   [/\.itf\.json$/, "`check --replay`"],
   [/\.(?:jsonl?|ndjson|edn|log)$/, "`check conform` or `check history`"],
   [/\.[cm]?[jt]s$/, "`check compare`"],
 ] as const;
 
-/** Mistakes in the model are no reason: the page shows them. */
+/**
+ * Returns the errors that prevent opening `path`. Errors inside the model are not among them, because the web UI shows
+ * those.
+ */
 function refusals(path: string, config: string | undefined, host: Host): readonly Diagnostic[] {
   const { files, diagnostics } = expandPaths(host, [path]);
   if (diagnostics.length > 0) return diagnostics;
   if (host.kind(path) === "folder")
-    return [{ rule: "usage", message: `\`${path}\` is a folder`, hint: `name one model, such as \`${files[0]}\`` }];
+    return [{ rule: "usage", message: `\`${path}\` is a folder`, hint: `pass one model, such as \`${files[0]}\`` }];
   const other = otherCommands.find(([ending]) => ending.test(path))?.[1];
   if (other)
     return [
-      { rule: "usage", message: `\`${path}\` is no model`, hint: `give it to ${other}, with \`--html run.html\`` },
+      { rule: "usage", message: `\`${path}\` is not a model`, hint: `pass it to ${other} with \`--html run.html\`` },
     ];
   const read = readSource(host, path);
   if ("diagnostic" in read) return [read.diagnostic];
@@ -87,12 +94,12 @@ function writeSite(read: ReadSite, folder: string, { host, say }: CommandContext
   const isThere = (name: string) => host.kind(join(folder, name)) !== undefined;
   const taken = isThere("site.json") && isThere("isolation.js") ? undefined : [...files.keys()].find(isThere);
   if (taken)
-    return [{ rule: "usage", message: `\`${join(folder, taken)}\` would be overwritten`, hint: "name a new folder" }];
+    return [{ rule: "usage", message: `\`${join(folder, taken)}\` would be overwritten`, hint: "choose a new folder" }];
   for (const [name, text] of files) {
     const failure = saveText(text, join(folder, name), host);
     if (failure) return [failure];
   }
-  say(`The page is in ${folder}: put that folder on any static host.`);
+  say(`Wrote the site to ${folder}. You can publish that folder on any static host.`);
   return [];
 }
 
@@ -105,7 +112,11 @@ async function serveSite(
   const server = await serve(files, port ?? usualPort).catch(() => (port === undefined ? serve(files, 0) : undefined));
   if (!server)
     return [
-      { rule: "usage", message: `port ${port} is taken or not allowed`, hint: "without `--port`, a free one is found" },
+      {
+        rule: "usage",
+        message: `port ${port} is in use or not permitted`,
+        hint: "omit `--port` to pick a free port automatically",
+      },
     ];
   const watcher = watchSaves(() => publish());
   const publish = () => {
@@ -113,7 +124,7 @@ async function serveSite(
     server.announce();
   };
   publish();
-  say(`The page is at ${server.address} until you press Ctrl-C.`);
+  say(`Serving at ${server.address} (press Ctrl-C to stop)`);
   if (open && host.output.isTerminal) startBrowser(server.address, host);
   await new Promise<void>((resolve) => host.onInterrupt(resolve));
   watcher.close();
@@ -121,7 +132,7 @@ async function serveSite(
   return [];
 }
 
-/** Where there is none, the address has been said. */
+/** Opens the URL in a browser. A failure is ignored, because the URL has been printed. */
 function startBrowser(address: string, { environment }: Host): void {
   const usual = process.platform === "darwin" ? "open" : process.platform === "win32" ? "explorer" : "xdg-open";
   spawn(environment.BROWSER || usual, [address], { stdio: "ignore", detached: true })

@@ -1,6 +1,6 @@
 /**
- * The end of every checking command. The command passes its list of checks; the exit code, the report files, the JSON document and
- * the listener's verdict are derived from that list here. A command returns the code unchanged.
+ * The final step of every checking command. The command passes its list of checks, from which the exit code, the report
+ * files, the JSON document and the listener's verdict are derived. The command must return that exit code unchanged.
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";

@@ -1,4 +1,4 @@
-/** What every command works with: the host, how text is coloured, and where mistakes are told. */
+/** The context that every command receives: the host, colour settings, and output functions. */
 
 import type { CommandListener } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -16,24 +16,24 @@ import {
 } from "../../../output/report/index.ts";
 
 export interface CommandContext {
-  /** Its outputs let no text of others command a terminal. */
+  /** Its output streams escape terminal control sequences in untrusted text. */
   readonly host: Host;
   readonly paint: Paint;
   readonly width: number;
-  /** How much of a log has to be remembered for a picture. */
+  /** The number of log steps to keep for a diagram. */
   readonly shownMoves?: number;
   readonly listener?: CommandListener;
-  /** Writes lines to the standard output. */
+  /** Writes text and a newline to stdout. */
   print(text: string): void;
-  /** Writes one line, whatever names and values of others are in it. */
+  /** Writes exactly one line to stdout, escaping any control characters in it. */
   say(line: string): void;
-  /** Writes what is to be stored and read again, such as a formatted file: exactly, unless a terminal shows it. */
+  /** Writes file content, such as a formatted model, to stdout. It is escaped only if stdout is a terminal. */
   copy(text: string): void;
-  /** Writes diagnostics to the standard error. */
+  /** Writes diagnostics to stderr. */
   tell(diagnostics: readonly Diagnostic[], severity?: Severity): void;
 }
 
-/** More mistakes than this are not told in one run. */
+/** The maximum number of diagnostics to print at once. */
 const mostTold = 50;
 
 export function createContext(given: Host, listener?: CommandListener): CommandContext {

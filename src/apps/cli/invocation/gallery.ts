@@ -1,4 +1,4 @@
-/** The results of one command, kept to be drawn at its end. */
+/** Collects the results of a command, to render them as HTML or Mermaid when it ends. */
 
 import type { CommandNews } from "../../../api/internal/listener.ts";
 import type { Host } from "../../../node/host.ts";
@@ -43,7 +43,7 @@ function resultOf(news: CommandNews): LiveResult | ResultData | undefined {
 
 const ranks = { bad: 0, open: 1, good: 2 } as const;
 
-/** The page has no parser. */
+/** Computes the syntax highlighting in advance, because the standalone HTML report has no parser. */
 const coloursOf = (text: string): Coloured[] =>
   classify(text).flatMap(({ start, end, kind }): Coloured[] => {
     const colour = kind === "doc" ? "comment" : kind;
@@ -52,7 +52,7 @@ const coloursOf = (text: string): Coloured[] =>
 
 export class Gallery {
   readonly moves = shownMoves;
-  /** What is wrong comes first. */
+  /** Sorted with failures first. */
   readonly #results: LiveResult[] = [];
 
   get isEmpty(): boolean {
@@ -66,7 +66,7 @@ export class Gallery {
     this.#results.sort((a, b) => ranks[a.data.tone] - ranks[b.data.tone]);
   };
 
-  /** Of the first result. */
+  /** Returns the Mermaid diagram of the first result. */
   diagram(): string {
     const { data } = this.#results[0]!;
     return mermaid(data.runs.find(({ tone }) => tone === data.tone) ?? data.runs[0], data);

@@ -1,4 +1,4 @@
-/** The code that `lockstep` and `simulate` are asked about: a definition, programs given with `--run`, or both. */
+/** Loads the code that `compare` and `simulate` check: a protocol definition, programs given with `--run`, or both. */
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
@@ -15,7 +15,7 @@ import type { ReportRequest } from "./reports.ts";
 
 export interface CodeRequest {
   readonly model?: string;
-  /** `Server=python3 server.py`. */
+  /** The values of `--run`, such as `Server=python3 server.py`. */
   readonly run: readonly string[];
   /** Seconds. */
   readonly maxTime?: number;
@@ -23,7 +23,7 @@ export interface CodeRequest {
 
 type Loaded = Definition | { readonly diagnostic: Diagnostic };
 
-/** Ctrl-C needs no care here: as long as there is no handler, it ends the process. */
+/** Loads the code within `--max-time`. No interrupt handler is installed yet, so Ctrl-C kills the process. */
 export async function loadCode(wanted: string, request: CodeRequest, host: Host): Promise<Loaded | Stop> {
   const load = () => codeOf(wanted, request, host);
   if (request.maxTime === undefined || !host.withDeadline) return load();
@@ -53,18 +53,18 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
     const program = programIn(".", command);
     if (kind === undefined || !program)
       return usage(
-        `\`--run ${text}\` names no process and its program`,
-        'write for example `--run Server="python3 server.py"`',
+        `invalid value \`${text}\` for \`--run\`; expected PROCESS=COMMAND`,
+        'for example, `--run Server="python3 server.py"`',
       );
     programs[kind] = program;
   }
   if (wanted.endsWith(".spec")) {
     if (host.kind(wanted) !== "file")
-      return { diagnostic: { rule: "missing-file", message: `there is no file \`${wanted}\`` } };
+      return { diagnostic: { rule: "missing-file", message: `no such file: \`${wanted}\`` } };
     if (request.run.length === 0)
       return usage(
-        `there is no code to hold against \`${wanted}\``,
-        'name a program that plays a process: `--run Server="python3 server.py"`',
+        `no code to check against \`${wanted}\``,
+        'pass a program that implements a process: `--run Server="python3 server.py"`',
       );
     return {
       name: request.run.join(", "),

@@ -1,9 +1,9 @@
-/** The exit code of a user's mistakes, the same in every command. */
+/** Maps input errors to exit codes, in the same way for every command. */
 
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
 import { type ExitCode, exitCodes, worst } from "../../../output/report/index.ts";
 
-/** A mistake on the command line, or in a file that cannot be read, is not one in a file; a false assumption is neither. */
+/** Distinguishes usage errors (including unreadable files), false assumptions, and errors inside an input file. */
 export function mistakeCode(diagnostic: Diagnostic): ExitCode {
   if (diagnostic.span?.source.path === commandLinePath && diagnostic.rule !== "assumption") return exitCodes.usage;
   switch (diagnostic.rule) {
@@ -22,7 +22,7 @@ export function mistakeCode(diagnostic: Diagnostic): ExitCode {
   }
 }
 
-/** The code of several; at least that of a mistake in a file. */
+/** Returns the most severe exit code of the diagnostics, or the code for an input error if there are none. */
 export function mistakesCode(diagnostics: readonly Diagnostic[]): ExitCode {
   return diagnostics.length === 0 ? exitCodes.input : worst(diagnostics.map(mistakeCode));
 }

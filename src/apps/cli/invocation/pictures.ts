@@ -1,6 +1,7 @@
 /**
- * `--html FILE` and `--mermaid`: what every command that finds runs offers. It adds the options to its own, does its work
- * within `withPictures`, and hands each result to `context.listener`. The code that draws is loaded only when it is wanted.
+ * The options `--html FILE` and `--mermaid`, for every command that produces traces. A command adds the options, wraps
+ * its work in `withPictures`, and passes each result to `context.listener`. The rendering code is loaded only if one of
+ * the options is given.
  */
 import { type Command, Option } from "commander";
 import { saveText } from "../../../node/files.ts";
@@ -16,9 +17,9 @@ export interface PictureRequest {
 
 export const offerPictures = (command: Command): Command =>
   command
-    .option("--html <file>", "save the result as one page, with runs to walk through")
+    .option("--html <file>", "save the result as a standalone HTML page with interactive traces")
     .addOption(
-      new Option("--mermaid", "print the run as a sequence diagram, and the text to the standard error").conflicts([
+      new Option("--mermaid", "print the trace as a Mermaid sequence diagram; other output goes to stderr").conflicts([
         "json",
         "asRun",
         "dot",
@@ -46,7 +47,7 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     if (html === undefined) return code;
     const failure = saveText(pictures.page(host), html, host);
     if (failure) tell([failure]);
-    else if (!json && !quiet) print(`  ${paint.faint(`page saved in ${html}`)}`);
+    else if (!json && !quiet) print(`  ${paint.faint(`HTML report saved to ${html}`)}`);
     return failure ? worst([code, exitCodes.usage]) : code;
   };
 }

@@ -38,7 +38,7 @@ type FormatName = keyof typeof reportFormats;
 
 export const reportFormatNames = Object.keys(reportFormats) as readonly FormatName[];
 
-/** The options that `offerReports` adds (an output path per format), and `--json`. */
+/** The options that `addReportOptions` adds (an output path per format), and `--json`. */
 export interface ReportRequest extends Readonly<Partial<Record<FormatName, string>>> {
   readonly json?: boolean;
 }

@@ -1,4 +1,7 @@
-/** Automated repair: where a model or a core may be wrong, and small edits that were checked to make it right (decision 0036). */
+/**
+ * Automated repair: locates likely faults in a model or an implementation, and searches for small edits that make the
+ * check pass (decision 0036).
+ */
 export {
   type BabelNode,
   childOf,
