@@ -209,18 +209,18 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   #start(): number {
     const { states, failures } = this.#machine.initial((count) => this.#options.show?.(`${count} initial states`));
     this.#initial = states;
-    const known = new Set<string>();
+    const initialKeys = new Set<string>();
     this.#arrivals.startLevel(0);
     this.#explorer.startLevel(0);
     for (const failure of failures) this.#findings.fail(failure, 1, undefined);
     for (const [ordinal, state] of states.entries()) {
       const arrival = { parent: undefined, ordinal };
       const key = this.#machine.key(state);
-      this.#findings.check(state, undefined, !known.has(key), 1, arrival);
+      this.#findings.check(state, undefined, !initialKeys.has(key), 1, arrival);
       const inside = this.#machine.inside(state);
       if ("failure" in inside) this.#findings.fail(inside.failure, 1, arrival);
       if (!("failure" in inside) && inside.value) {
-        known.add(key);
+        initialKeys.add(key);
         const words = this.#engine.encode(state);
         if ("crowded" in words) this.#crowded ??= words.crowded;
         else this.#explorer.offer(words, ordinal);

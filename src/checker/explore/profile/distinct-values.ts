@@ -1,9 +1,9 @@
 /**
- * Counts the different values that some cells have had: rows of cells of one length in, how many different ones out. Rows
- * are interned cell by cell, as paths in a tree, so that the count is exact.
+ * Counts the distinct values of a fixed-length row of cells. Rows are interned cell by cell in a trie, so the count is
+ * exact.
  */
 
-/** Paths of a tree; a number and a cell fit a key without rounding up to 2²¹. */
+/** The maximum number of trie nodes. A node number below 2²¹ and a 32-bit cell fit exactly in a numeric key. */
 const mostPaths = 2 ** 20;
 
 export class DistinctValues {
@@ -11,7 +11,7 @@ export class DistinctValues {
   readonly #last = new Set<number>();
   #isFull = false;
 
-  /** Undefined: more than could be counted. */
+  /** The number of distinct rows, or undefined if there were too many to count. */
   get count(): number | undefined {
     return this.#isFull ? undefined : this.#last.size;
   }

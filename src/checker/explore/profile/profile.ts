@@ -1,6 +1,6 @@
 /**
- * Where the time of a search goes, and where its states come from: the compiled model visits the states of a search once
- * more, on one thread, with every action and property called and timed by itself. The figures but the times are exact.
+ * Profiles a search: where its time goes and where its states come from. The compiled model revisits the states on one
+ * thread, calling and timing each action and property separately. All statistics except the times are exact.
  */
 import { assembleProbe, type Crowded, type Layout, occupancyOf, openProbe, type Probe } from "../../engine/index.ts";
 import { NumberedRows } from "../search/numbered-rows.ts";
@@ -10,27 +10,27 @@ import { type Endable, Ended, inStretches, type Stretches, untilItEnds } from ".
 import { DistinctValues } from "./distinct-values.ts";
 
 export interface ActionProfile {
-  /** States in which it could be taken, or was cut by a bound. */
+  /** The number of states in which the action was enabled or was cut off by a bound. */
   readonly enabled: number;
-  /** Steps. */
+  /** The number of steps taken. */
   readonly fired: number;
-  /** Steps that led to a state that was not known. */
+  /** The number of steps that reached a new state. */
   readonly fresh: number;
-  /** Branches that bounds have cut. */
+  /** The number of branches that a bound cut off. */
   readonly cut: number;
   readonly seconds: number;
 }
 
 export interface PartProfile {
-  /** In a packed state, all members together. */
+  /** The size in a packed state, over all members. */
   readonly bits: number;
   readonly members: number;
-  /** Of any member; undefined when there were too many to count. */
+  /** The number of distinct values over all members, or undefined if there were too many to count. */
   readonly distinct: number | undefined;
 }
 
 export interface PropertyProfile {
-  /** In the model's list of properties. */
+  /** The index in the model's list of properties. */
   readonly position: number;
   readonly evaluations: number;
   readonly seconds: number;
@@ -39,34 +39,34 @@ export interface PropertyProfile {
 export interface Profile {
   readonly states: number;
   readonly transitions: number;
-  /** All by position in the model. */
+  /** Actions, variables and networks are in the model's order. */
   readonly actions: readonly ActionProfile[];
   readonly variables: readonly PartProfile[];
   readonly networks: readonly PartProfile[];
-  /** Those that are looked at. */
+  /** The properties that were checked. */
   readonly properties: readonly PropertyProfile[];
-  /** Looking up and keeping states, constraints among it. */
+  /** Seconds spent looking up and storing states, including constraint checks. */
   readonly storing: number;
   readonly wordCount: number;
-  /** What ended it before it had seen every state of the search. */
+  /** The limit that ended profiling before all states were visited, if any. */
   readonly limit?: Limit;
 }
 
 export interface ProfileOptions {
   readonly layout: Layout;
-  /** Positions of the properties that are looked at. */
+  /** The indices of the properties to check. */
   readonly properties: readonly number[];
   readonly stepProperties: readonly number[];
   readonly initial: readonly Uint32Array[];
-  /** States at this depth are looked at, not expanded. */
+  /** States at this depth are checked but not expanded. */
   readonly maxDepth?: number;
-  /** The search went no further. */
+  /** The number of states at which the original search stopped. */
   readonly maxStates?: number;
   readonly memoryBytes: number;
-  /** Steps are counted, and nothing is timed or looked at: reading a clock takes longer than a step. */
+  /** Only count steps, without timing or checking anything. Reading the clock takes longer than a step. */
   readonly stepsOnly?: boolean;
   readonly now: () => number;
-  /** Ends a stretch of the work from outside. */
+  /** Lets the host cancel a time slice. */
   readonly endable?: Endable;
 }
 
@@ -92,7 +92,7 @@ class Profiling {
   #action = 0;
   #transitions = 0;
   #storing = 0;
-  /** Spent inside `emit` during the call of an action. */
+  /** Milliseconds spent in `emit` during the current action call. */
   #inner = 0;
 
   constructor(options: ProfileOptions) {
@@ -161,7 +161,7 @@ class Profiling {
     return this.#profile(limit);
   }
 
-  /** The state with this number: its parts and its properties. */
+  /** Loads a state, counts the values of its variables and networks, and evaluates its properties. */
   #look(number: number): void {
     const { cells } = this.#probe;
     this.#probe.load(this.#known.row(number));
@@ -177,7 +177,7 @@ class Profiling {
   #evaluate(positions: readonly number[]): void {
     const now = this.#stopwatch;
     for (const position of positions) {
-      // Nobody looks for what has been reached.
+      // A `reachable` property is not evaluated again once it has been reached.
       if (this.#reached.has(position)) continue;
       const entry = this.#evaluated.get(position);
       const start = now();
@@ -249,7 +249,7 @@ class Profiling {
   }
 }
 
-/** A variable or a network, and the values that it has had. */
+/** A variable or network, with the values seen so far. */
 interface Counted {
   readonly part: ReturnType<typeof occupancyOf>["variables"][number];
   readonly values: DistinctValues;

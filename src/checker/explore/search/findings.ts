@@ -1,6 +1,7 @@
 /**
- * What has been found wrong so far: the first of each kind, property and place, which in a breadth-first search has the
- * shortest path. Paths are rebuilt at the end, for what is reported only.
+ * Collects the problems found by a search. It keeps the first finding of each kind, property and source location, which
+ * in a breadth-first search has the shortest trace. Traces are reconstructed at the end, and only for findings that are
+ * reported.
  */
 import { assert } from "../../../base/source/index.ts";
 import { behaviourOf, failureAt } from "./orbits.ts";
@@ -8,7 +9,7 @@ import type { Figures, Limit, Outcome, PropertyVerdict, Violation } from "./outc
 import type { Arrival, Predecessors } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";
 
-/** A finding's place among those of the same depth: properties as declared, then assertions, errors, deadlocks. */
+/** `rank` orders findings of equal depth: properties in declaration order, then assertions, errors and deadlocks. */
 interface Finding<Label, Failure> {
   readonly depth: number;
   readonly rank: number;
@@ -24,7 +25,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
   readonly #found = new Map<string, Finding<Label, Failure>>();
   readonly #wanted: ReadonlySet<number>;
   readonly #reached = new Set<number>();
-  /** Properties that nothing has decided yet. */
+  /** The properties that are still undecided. */
   readonly #open: Set<number>;
 
   constructor(machine: Searchable<State, Step, Label, Failure>, only: readonly string[] | undefined) {
@@ -34,19 +35,22 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     this.#open = new Set(this.#wanted);
   }
 
-  /** How often something wrong was entered, known or not. */
+  /** The number of findings submitted, including duplicates. */
   seen = 0;
 
   get any(): boolean {
     return this.#found.size > 0;
   }
 
-  /** Checks what is still undecided about a state, reached as `arrival` says, from `old` unless it is initial. */
+  /**
+   * Checks the undecided properties in a state. `arrival` says how it was reached, and `old` is its predecessor unless
+   * it is initial.
+   */
   check(state: State, old: State | undefined, isNew: boolean, depth: number, arrival: Arrival): void {
     for (const position of this.#open) {
       const { kind } = this.#machine.properties[position]!;
       const isOfSteps = kind === "step invariant" || kind === "refinement";
-      // A refinement also says how the model starts.
+      // A refinement also constrains the initial states.
       const isStart = kind === "refinement" && arrival.parent === undefined;
       if (isOfSteps ? old === undefined && !isStart : !isNew) continue;
       const answer = this.#machine.property(position, state, isOfSteps ? old : undefined);
@@ -62,12 +66,12 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     }
   }
 
-  /** Something has found out that a `reachable` is. */
+  /** Marks a `reachable` property as reached. */
   reach(position: number): void {
     if (this.#open.delete(position)) this.#reached.add(position);
   }
 
-  /** A failure in the state that `arrival` leads to, or in a step from it. */
+  /** Records a failure in the state that `arrival` leads to, or in a step from it. */
   fail(failure: Failure, depth: number, arrival: Arrival | undefined, label?: Label): void {
     const { kind, place } = this.#machine.classify(failure);
     const rank = this.#machine.properties.length + (kind === "assertion" ? 0 : 1);
@@ -78,7 +82,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     this.#enter("deadlock", { depth, rank: this.#machine.properties.length + 2, kind: "deadlock", arrival });
   }
 
-  /** Everything was explored: what was not reached never will be. */
+  /** Call after a complete search. Records each `reachable` property that was not reached. */
   finish(depth: number): void {
     for (const position of this.#open) {
       if (this.#machine.properties[position]!.kind !== "reachable") continue;
@@ -92,7 +96,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     if (!earlier || finding.depth < earlier.depth) this.#found.set(name, finding);
   }
 
-  /** What the search comes to; `limit` is what ended it before everything was explored. */
+  /** Returns the outcome of the search. `limit` is the limit that ended it early, if any. */
   outcome(
     history: Predecessors,
     statistics: Figures,
@@ -108,7 +112,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     return { kind: "holds", statistics, properties };
   }
 
-  /** The findings with their paths, the least first. */
+  /** Returns the findings with their traces, ordered by depth and rank. */
   violations(history: Predecessors, most: number): readonly Violation<State, Step, Label, Failure>[] {
     const sorted = [...this.#found.values()].sort((left, right) => left.depth - right.depth || left.rank - right.rank);
     return sorted.slice(0, most).map((finding) => this.#describe(finding, history));
@@ -118,7 +122,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     const { kind, depth, arrival, failure, label } = finding;
     const path = arrival && behaviourOf(this.#machine, history, arrival, this.#endOf(finding));
     if (kind === "error" || kind === "assertion") {
-      assert(failure !== undefined, "a failure is its own finding");
+      assert(failure !== undefined, "an error finding has a failure");
       if (!path || !this.#machine.representative) return { kind, depth, failure, label, path };
       const real = failureAt(this.#machine, failure, path.states.at(-1)!, path.states.at(-2));
       return { kind, depth, failure: real?.failure ?? failure, label: real?.label ?? label, path };
@@ -133,7 +137,10 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     return { kind, depth, property, path };
   }
 
-  /** Of steps between the same two orbits, which one was found: the one that violates, or that cannot be judged. */
+  /**
+   * With symmetry reduction, several steps may connect the same two orbits. Returns a predicate that selects the one
+   * that violates the property or fails to evaluate.
+   */
   #endOf({ property, failure, label }: Finding<Label, Failure>): ((step: Step, from: State) => boolean) | undefined {
     const machine = this.#machine;
     if (failure !== undefined && label === undefined)
@@ -147,7 +154,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
     };
   }
 
-  /** What became of every property; `complete` when nothing within the bounds is left to explore. */
+  /** Returns the verdict of each property. `complete` means that everything within the bounds was explored. */
   verdicts(complete: boolean): readonly PropertyVerdict[] {
     return this.#machine.properties.map(({ name, kind }, position): PropertyVerdict => {
       const verdictOf = (): PropertyVerdict["verdict"] => {

@@ -1,12 +1,12 @@
 /**
- * Cases that are images of each other, where the members of a model can be exchanged: if some fair behaviour is of one of
- * them, its image is of the other, so one of them is looked at and stands for all. The first of them, so that what is found
- * is what would have been found without this.
+ * Groups the cases of a formula that are equivalent under symmetry. If a fair behaviour satisfies one case, its
+ * permuted image satisfies the permuted case, so only one case per class needs to be searched. The first is chosen, so
+ * the result is the same as without this reduction.
  */
 import { caseKey, type Disjunct } from "./cases.ts";
 import { conjunction, disjunction, type Literal, literal, type Normal, release, until } from "./formula.ts";
 
-/** What an exchange of members does: where predicates, events and conditions of fairness go. */
+/** The permutations of atoms, events and fairness conditions that swapping two members induces. */
 export interface Exchange {
   readonly atoms: readonly number[];
   readonly events: readonly number[];
@@ -15,11 +15,11 @@ export interface Exchange {
 
 export interface Representative {
   readonly example: Disjunct;
-  /** One for each case that it stands for: where conditions of fairness go; undefined where they stay. */
+  /** For each case in the class, the permutation of the fairness conditions (undefined for the identity). */
   readonly images: readonly (readonly number[] | undefined)[];
 }
 
-/** One case of each kind, in the order of the cases. */
+/** Returns the first case of each symmetry class, in the original order. */
 export function representatives(cases: readonly Disjunct[], exchanges: readonly Exchange[]): readonly Representative[] {
   const waiting = new Map(cases.map((item) => [caseKey(item), item]));
   const found: Representative[] = [];

@@ -1,25 +1,28 @@
 /**
- * A formula as cases, one of which a behaviour has to be: a disjunction taken apart. In each case, what a loop alone decides
- * is set apart, and the automaton does not know it: what has to happen again and again (□◇ of something about now), and
- * pairs of which one is enough, that something recurs or that something lasts (□◇ a ∨ ◇□ b), as strong fairness says it.
+ * Splits a formula into cases (disjuncts) that are searched separately. Within a case, conditions that depend only on
+ * the loop of a lasso are kept out of the automaton: recurrences (□◇a, with a propositional) and Streett pairs (□◇a ∨
+ * ◇□b), which have the same form as strong fairness.
  */
 import { conjunction, disjunction, isOfNow, type Normal, no, release, until, yes } from "./formula.ts";
 
-/** `again` is true infinitely often, or `lasting`, which is about states only, for ever from some place on. */
+/**
+ * A Streett pair: either `again` holds infinitely often, or `lasting` eventually holds forever. `lasting` refers to
+ * states only.
+ */
 export interface Pair {
   readonly again: Normal;
   readonly lasting: Normal;
 }
 
 export interface Disjunct {
-  /** For the automaton. */
+  /** The part that is translated to an automaton. */
   readonly rest: Normal;
-  /** About now; each is true infinitely often. */
+  /** Propositional formulas that must each hold infinitely often. */
   readonly recurring: readonly Normal[];
   readonly pairs: readonly Pair[];
 }
 
-/** So many cases at most: beyond, disjunctions are left to the automaton. */
+/** The maximum number of cases. Further disjunctions are left to the automaton. */
 const mostCases = 64;
 
 export function casesOf(formula: Normal): readonly Disjunct[] {
@@ -56,12 +59,12 @@ function caseOf(formula: Normal): Disjunct {
     else if (found.again.kind === "false") lasting.push(found.lasting);
     else pairs.push(found);
   }
-  // ◇□ a and ◇□ b is ◇□ of both.
+  // ◇□a ∧ ◇□b = ◇□(a ∧ b).
   if (lasting.length > 0) rest.push(until(yes, release(no, conjunction(lasting))));
   return { rest: conjunction(rest), recurring, pairs };
 }
 
-/** □◇ a, ◇□ b, or one of them is enough; undefined for what a loop alone does not decide. */
+/** Matches □◇a, ◇□b or their disjunction. Returns undefined if the loop alone does not decide the formula. */
 function ofLoops(formula: Normal): Pair | undefined {
   const again: Normal[] = [];
   const lasting: Normal[] = [];
@@ -73,7 +76,7 @@ function ofLoops(formula: Normal): Pair | undefined {
     else return undefined;
   }
   const [first = no, second] = lasting;
-  // Where states are left out, steps can't be.
+  // The fairness check can remove states from a component, but not individual steps.
   if (second || (again.length > 0 && mentionsSteps(first))) return undefined;
   return { again: disjunction(again), lasting: first };
 }
@@ -83,21 +86,21 @@ function mentionsSteps(formula: Normal): boolean {
   return formula.kind === "literal" && formula.of === "taken";
 }
 
-/** b, of □◇ b. */
+/** Matches □◇b and returns b. */
 function recurrence(formula: Normal): Normal | undefined {
   if (formula.kind !== "release" || formula.left.kind !== "false") return undefined;
   const { right } = formula;
   return right.kind === "until" && right.left.kind === "true" && isOfNow(right.right) ? right.right : undefined;
 }
 
-/** b, of ◇□ b. */
+/** Matches ◇□b and returns b. */
 function persistence(formula: Normal): Normal | undefined {
   if (formula.kind !== "until" || formula.left.kind !== "true") return undefined;
   const { right } = formula;
   return right.kind === "release" && right.left.kind === "false" && isOfNow(right.right) ? right.right : undefined;
 }
 
-/** Equal for equal cases only. */
+/** A string that identifies a case uniquely. */
 export function caseKey({ rest, recurring, pairs }: Disjunct): string {
   const loops = pairs.map(({ again, lasting }) => `${again.key}/${lasting.key}`);
   return [rest.key, ...recurring.map(({ key }) => key).sort(), ...loops.sort()].join(" ");

@@ -1,16 +1,13 @@
-/**
- * Whether a formula is ever true: of a state and the step from it, anywhere in the graph. What speaks about more than that
- * is not answered here.
- */
+/** Tests whether a propositional formula holds anywhere in a graph, for some state and a step from it. */
 
 import type { StateGraph } from "../graph/graph.ts";
 import type { Formula } from "./formula.ts";
 
-/** Undefined where a formula is about what comes after, too. */
+/** Returns undefined if the formula contains a temporal operator. */
 export function isEverTrue(graph: StateGraph, formula: Formula): boolean | undefined {
   if (!isOfNow(formula)) return undefined;
   const none: ReadonlySet<number> = new Set();
-  // A pause is possible in every state.
+  // Every state can stutter.
   if (graph.valuations.some((_row, valuation) => isTrue(graph, valuation, none, formula))) return true;
   if (!mentionsSteps(formula)) return false;
   const events = graph.labels.map((label) => new Set(label.events));
@@ -47,7 +44,7 @@ function mentionsSteps(formula: Formula): boolean {
   return formula.kind === "taken";
 }
 
-/** The value of a formula about a state and a step that counts as these events. */
+/** Evaluates a propositional formula for a state's valuation and a step's events. */
 export function isTrue(graph: StateGraph, valuation: number, events: ReadonlySet<number>, formula: Formula): boolean {
   switch (formula.kind) {
     case "constant":

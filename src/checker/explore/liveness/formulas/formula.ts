@@ -1,10 +1,13 @@
 /**
- * Formulas of linear temporal logic, from the shape in which a model has them to a normal form: negations stand at literals
- * only, and `until` and `release` are all that is left of the temporal operators. Rewriting pulls out what is true of a
- * whole behaviour or of none of its suffixes (□◇, ◇□), because automata for what remains are far smaller.
+ * Converts linear temporal logic formulas to negation normal form, in which only literals are negated and `until` and
+ * `release` are the only temporal operators. Rewrite rules hoist suffix-invariant ("eternal") subformulas such as □◇p
+ * and ◇□p, because the automata for the remainder are much smaller.
  */
 
-/** The formulas of a model; `state` and `taken` number its predicates and its kinds of steps. */
+/**
+ * A formula as the model states it. `state` refers to an atom (a state predicate) and `taken` to an event (a kind of
+ * step).
+ */
 export type Formula =
   | { readonly kind: "constant"; readonly value: boolean }
   | { readonly kind: "state"; readonly atom: number }
@@ -21,7 +24,7 @@ export interface Literal {
   readonly key: string;
 }
 
-/** `key` is equal for equal formulas only. */
+/** A formula in normal form. `key` identifies it uniquely. */
 export type Normal =
   | { readonly kind: "true" | "false"; readonly key: string }
   | Literal
@@ -31,7 +34,7 @@ export type Normal =
 export const yes: Normal = { kind: "true", key: "1" };
 export const no: Normal = { kind: "false", key: "0" };
 
-/** The value of a predicate, or of whether a kind of step is taken, where it is the same everywhere. */
+/** Returns the value of an atom or event if it is constant across the graph, otherwise undefined. */
 export type Known = (of: Literal["of"], number: number) => boolean | undefined;
 
 const nothingKnown: Known = () => undefined;
@@ -68,7 +71,7 @@ export function normalForm(formula: Formula, negated: boolean, known: Known = no
   }
 }
 
-/** Whether it is true of all behaviours, as far as its form shows, given what is known of its predicates. */
+/** Whether simplification alone, given the constant atoms and events, shows that the formula is valid. */
 export const isTrueByForm = (formula: Formula, known: Known): boolean =>
   normalForm(formula, false, known).kind === "true";
 
@@ -100,7 +103,7 @@ function joined(kind: "and" | "or", operands: readonly Normal[], neutral: Normal
   return { kind, operands: list, key: `(${list.map(({ key }) => key).join(kind === "and" ? "&" : "|")})` };
 }
 
-/** True now if and only if true at any other time: built from □◇ and ◇□. */
+/** Whether the formula is suffix-invariant, that is, a Boolean combination of □◇ and ◇□ formulas. */
 export function isEternal(formula: Normal): boolean {
   switch (formula.kind) {
     case "true":
@@ -137,7 +140,7 @@ export function until(left: Normal, right: Normal): Normal {
     const inner = insideOfAll(right, "and");
     if (inner) return lasting(inner);
     if (right.kind === "until") return until(yes, right.right);
-    // ◇ (a R b): either a comes, or b lasts.
+    // ◇(a R b) = ◇(a ∧ b) ∨ ◇□b.
     if (right.kind === "release")
       return disjunction([until(yes, conjunction([right.left, right.right])), lasting(right.right)]);
     if (right.kind === "or" && !right.operands.every(isOfNow))
@@ -168,7 +171,10 @@ export function release(left: Normal, right: Normal): Normal {
   return { kind: "release", left, right, key: `(${left.key}R${right.key})` };
 }
 
-/** With "or", φ ∨ ψ of ◇φ ∨ ◇ψ; with "and", φ ∧ ψ of □φ ∧ □ψ. Undefined for anything else. */
+/**
+ * For "or", matches ◇φ ∨ ◇ψ and returns φ ∨ ψ. For "and", matches □φ ∧ □ψ and returns φ ∧ ψ. Otherwise returns
+ * undefined.
+ */
 function insideOfAll(formula: Normal, kind: "and" | "or"): Normal | undefined {
   const inner: Normal[] = [];
   const [wanted, neutral] = kind === "or" ? (["until", yes] as const) : (["release", no] as const);
@@ -179,10 +185,10 @@ function insideOfAll(formula: Normal, kind: "and" | "or"): Normal | undefined {
   return kind === "or" ? disjunction(inner) : conjunction(inner);
 }
 
-/** So many different eternal parts at most are taken out from deep inside: each may double the formula. */
+/** The maximum number of distinct nested eternal subformulas to hoist. Each can double the size of the formula. */
 const mostTakenOut = 4;
 
-/** □◇ φ. */
+/** Builds □◇φ in simplified form. */
 function again(operand: Normal): Normal {
   const late = atLast(operand);
   if (isEternal(late)) return late;
@@ -198,7 +204,7 @@ function again(operand: Normal): Normal {
   return { kind: "release", left: no, right, key: `(0R${right.key})` };
 }
 
-/** ◇□ φ. */
+/** Builds ◇□φ in simplified form. */
 function lasting(operand: Normal): Normal {
   const late = atLast(operand);
   if (isEternal(late)) return late;
@@ -215,8 +221,8 @@ function lasting(operand: Normal): Normal {
 }
 
 /**
- * What a formula comes to from some place on: ◇φ is true there for ever if φ recurs, and false for ever otherwise; □φ is
- * true for ever if φ lasts at last.
+ * Returns a formula that is equivalent from some point on. Eventually ◇φ has the same value as □◇φ, and □φ the same
+ * value as ◇□φ.
  */
 function atLast(formula: Normal): Normal {
   if (isOfNow(formula) || isEternal(formula)) return formula;
@@ -236,7 +242,10 @@ function atLast(formula: Normal): Normal {
   }
 }
 
-/** Decides first what is eternal inside of a formula, and says the rest for each answer: all operators are monotone. */
+/**
+ * Hoists a nested eternal subformula e by a case split: f(e) = (e ∧ f(true)) ∨ f(false). This is valid because all
+ * operators are monotone.
+ */
 function takenOut(formula: Normal, whole: (rest: Normal) => Normal): Normal | undefined {
   const eternal = new Map<string, Normal>();
   const visit = (part: Normal): void => {
@@ -268,7 +277,7 @@ function replaced(formula: Normal, key: string, value: Normal): Normal {
   }
 }
 
-/** About a state and the step from it, not about what comes after. */
+/** Whether the formula has no temporal operator, so that it refers only to a state and the step from it. */
 export function isOfNow(formula: Normal): boolean {
   switch (formula.kind) {
     case "true":
@@ -283,7 +292,7 @@ export function isOfNow(formula: Normal): boolean {
   }
 }
 
-/** The value of a formula about now. */
+/** Evaluates a propositional formula. */
 export function holdsNow(formula: Normal, truth: (literal: Literal) => boolean): boolean {
   switch (formula.kind) {
     case "literal":

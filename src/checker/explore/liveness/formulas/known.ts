@@ -1,4 +1,4 @@
-/** What is the same in the whole graph: formulas are smaller without it. */
+/** Finds the atoms and events that are constant across a graph, so that formulas can be simplified. */
 
 import type { StateGraph } from "../graph/graph.ts";
 import type { Known } from "./formula.ts";

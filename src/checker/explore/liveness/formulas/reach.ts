@@ -1,14 +1,14 @@
 /**
- * What can be reached: for each goal, the states from which some way through the graph leads to a state of it. The answer is
- * written down as two more predicates of each state, so that what decides formulas need not know about it: that a goal can
- * be reached, and that it might be, because a way on was cut by a bound and nobody knows where it would have led.
+ * Evaluates `canReach` goals by backward reachability. For each goal, two atoms are added to every state, so the LTL
+ * checker needs no special support: the goal *can* be reached, and it *might* be reached (which includes paths to a
+ * step that a bound cut off).
  */
 
 import { outside, StateGraph } from "../graph/graph.ts";
 import { isTrue } from "./ever.ts";
 import type { Formula } from "./formula.ts";
 
-/** A formula that may ask what can be reached; inside of goals it is about one state. */
+/** A formula that may contain `canReach`. A goal itself must be a state formula. */
 export type ReachFormula =
   | Exclude<Formula, { readonly kind: "not" | "always" | "eventually" | "and" | "or" | "until" }>
   | { readonly kind: "canReach"; readonly goal: number }
@@ -17,11 +17,11 @@ export type ReachFormula =
   | { readonly kind: "until"; readonly left: ReachFormula; readonly right: ReachFormula };
 
 export class Reach {
-  /** The graph, with the answers among its predicates. */
+  /** The graph, extended with the two atoms of each goal. */
   readonly graph: StateGraph;
   readonly #atomCount: number;
 
-  /** A goal may use those before it. `atomCount`: of the graph's predicates. */
+  /** A goal may refer to earlier goals. `atomCount` is the number of atoms in `graph`. */
   constructor(graph: StateGraph, goals: readonly ReachFormula[], atomCount: number) {
     this.#atomCount = atomCount;
     if (goals.length === 0) {
@@ -31,7 +31,7 @@ export class Reach {
     const words = Math.ceil((atomCount + 2 * goals.length) / 32);
     const widened = graph.valuations.map((row) => {
       const wide = new Uint32Array(words);
-      // Images for refinements lie behind the predicates: they would be taken for answers.
+      // Refinement images follow the atoms. Drop them, or they would be read as the new atoms.
       wide.set(row.subarray(0, Math.ceil(atomCount / 32)));
       return wide;
     });
@@ -46,7 +46,7 @@ export class Reach {
     this.graph = extended;
   }
 
-  /** Whether a state of the goal can be reached from here; undefined when a bound hides the answer. */
+  /** Whether the goal is reachable from `state`. Undefined if a bound makes the answer unknown. */
   canReach(state: number, goal: number): boolean | undefined {
     const { graph } = this;
     const valuation = graph.valuation[state] as number;
@@ -55,7 +55,10 @@ export class Reach {
     return graph.isTrue(valuation, might) ? undefined : false;
   }
 
-  /** The formula for `graph`; where nobody knows, it is as true as it can be with `doubt`, and as false without. */
+  /**
+   * Translates a formula for `graph`. Unknown answers are resolved in the formula's favour if `optimistic` is set, and
+   * against it otherwise.
+   */
   formula(formula: ReachFormula, doubt: boolean): Formula {
     switch (formula.kind) {
       case "canReach":
@@ -81,7 +84,7 @@ export class Reach {
   }
 }
 
-/** The first state, in the order of a breadth-first search, of which a formula about one state is true. */
+/** Returns the first state in breadth-first order that satisfies a state formula. */
 export function stateWhere(graph: StateGraph, formula: Formula): number | undefined {
   const good = goodStates(graph, formula).indexOf(1);
   return good < 0 ? undefined : good;
@@ -89,7 +92,7 @@ export function stateWhere(graph: StateGraph, formula: Formula): number | undefi
 
 const noEvents: ReadonlySet<number> = new Set();
 
-/** By state: 1 where the formula is true. */
+/** Returns, for each state, 1 if it satisfies the formula. */
 function goodStates(graph: StateGraph, formula: Formula): Uint8Array {
   const truths = graph.valuations.map((_row, valuation) => Number(isTrue(graph, valuation, noEvents, formula)));
   const good = new Uint8Array(graph.size + 1);
@@ -97,12 +100,12 @@ function goodStates(graph: StateGraph, formula: Formula): Uint8Array {
   return good;
 }
 
-/** The graph read backwards: from where the steps into a state come. */
+/** The reverse graph, in compressed sparse row form. */
 class Arrivals {
   readonly #graph: StateGraph;
   readonly #starts: Uint32Array;
   readonly #sources: Uint32Array;
-  /** States with a step that was cut. */
+  /** The states that have a cut-off step. */
   readonly #fringe: number[] = [];
 
   constructor(graph: StateGraph) {
@@ -135,7 +138,7 @@ class Arrivals {
     this.#sources = sources;
   }
 
-  /** By state: 1 where a way leads to one of `good`, or with `fringe` to where something was cut. */
+  /** Returns, for each state, 1 if it has a path to a state in `good` or, if `fringe` is set, to a cut-off step. */
   before(good: Uint8Array, fringe: boolean): Uint8Array {
     const found = good.slice();
     const waiting: number[] = [];
@@ -154,7 +157,7 @@ class Arrivals {
   }
 }
 
-/** The graph with one more predicate, `atom`, which is true where `column` is 1. */
+/** Returns the graph with an additional atom, which is true in the states where `column` is 1. */
 function withAtom(graph: StateGraph, atom: number, column: Uint8Array): StateGraph {
   const valuations: Uint32Array[] = [];
   const numbers = new Map<number, number>();

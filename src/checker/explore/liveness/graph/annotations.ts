@@ -1,19 +1,28 @@
 /**
- * What is known of a step in a graph of orbits, besides its label and the representative that it leads to: the renaming that has
- * made that of the successor (Emerson and Sistla, "Utilizing symmetry when model-checking under fairness assumptions", 1997), and
- * what the successor itself is to the models that are refined. Steps have numbers of annotations, of which there are far fewer.
+ * Step annotations for a symmetry-reduced graph. Besides its label and target representative, a step carries the
+ * permutation that maps the actual successor to that representative (Emerson and Sistla, "Utilizing symmetry when
+ * model-checking under fairness assumptions", 1997), and the actual successor's refinement images. Annotations are
+ * interned, because there are far fewer of them than steps. Each is a row of words:
+ *
+ *     | permutation: one word per member | image of refinement 0 | image of refinement 1 | ...
  */
 import { assert } from "../../../../base/source/index.ts";
 import { NumberedRows } from "../../search/numbered-rows.ts";
 
-/** By the number of a member, that of its image. */
+/** Maps each member's number to the number of its image. */
 export type Permutation = Uint32Array;
 
 export interface AnnotationShape {
-  /** Words of each; the first ones are for so many `members`, of which those of a type lie side by side. */
+  /**
+   * The number of words per annotation. The first `members` words are the permutation, with the members of each type
+   * adjacent.
+   */
   readonly width: number;
   readonly members: number;
-  /** By member: where the conditions of fairness go if it is exchanged with the next one. Undefined where it never is. */
+  /**
+   * For each member, the permutation of fairness conditions induced by swapping it with the next member. Undefined if
+   * the two are never swapped.
+   */
   readonly exchanges: readonly (readonly number[] | undefined)[];
 }
 
@@ -30,7 +39,7 @@ export class Annotations {
     this.#members = shape.members;
   }
 
-  /** Of those that lie behind each other. */
+  /** Interns consecutive annotations and returns their numbers. */
   numbersOf(words: Uint32Array): Uint32Array {
     const numbers = this.rows.numbersOf(words);
     while (this.#renames.length < this.rows.size)
@@ -46,12 +55,12 @@ export class Annotations {
     return this.#renames[annotation] as boolean;
   }
 
-  /** The words of the successor's images, for one refinement behind the other. */
+  /** Returns the successor's refinement images, concatenated. */
   images(annotation: number): Uint32Array {
     return this.rows.row(annotation).subarray(this.#members);
   }
 
-  /** By condition of fairness before the step: which one it is behind it. */
+  /** Maps each fairness condition before the step to the corresponding condition after it. */
   conditions(annotation: number): readonly number[] {
     let images = this.#conditions.get(annotation);
     if (!images) {
@@ -62,7 +71,7 @@ export class Annotations {
     return images;
   }
 
-  /** A renaming is those exchanges of neighbours that sort it, one after the other. */
+  /** Decomposes the permutation into adjacent swaps by insertion sort, and composes their effects. */
   #conditionsUnder(renaming: Permutation): readonly number[] {
     const order = [...renaming];
     let images: readonly number[] | undefined;
@@ -70,10 +79,10 @@ export class Annotations {
       for (let at = sorted - 1; at >= 0 && order[at]! > order[at + 1]!; at--) {
         [order[at], order[at + 1]] = [order[at + 1]!, order[at]!];
         const exchange = this.shape.exchanges[at];
-        assert(exchange, "members are renamed only where all that is said of one is said of each");
+        assert(exchange, "only fully symmetric members are permuted");
         images = images?.map((condition) => exchange[condition]!) ?? exchange;
       }
-    assert(images, "only what renames is asked about");
+    assert(images, "the permutation is not the identity");
     return images;
   }
 }

@@ -1,8 +1,8 @@
-/** A set of numbers below a bound, one bit for each. */
+/** A fixed-size bitset. */
 export class Bits {
   readonly #words: Uint32Array;
 
-  /** An empty one for so many numbers, or the one that has these `words`. */
+  /** Creates an empty set for `from` numbers, or wraps existing words. */
   constructor(from: number | Uint32Array) {
     this.#words = typeof from === "number" ? new Uint32Array(Math.ceil(from / 32)) : from;
   }
@@ -20,7 +20,7 @@ export class Bits {
     this.#words[at] = (this.#words[at] as number) | (1 << (number & 31));
   }
 
-  /** Adds it; whether it is new. */
+  /** Adds a number and returns whether it was absent. */
   enter(number: number): boolean {
     const at = number >>> 5;
     const before = this.#words[at] as number;
@@ -35,7 +35,7 @@ export class Bits {
     this.#words[at] = (this.#words[at] as number) & ~(1 << (number & 31));
   }
 
-  /** The next number from this one on; −1 where there is none. */
+  /** Returns the smallest member that is at least `from`, or −1. */
   next(from: number): number {
     const words = this.#words;
     let at = from >>> 5;
@@ -49,7 +49,7 @@ export class Bits {
     return at * 32 + 31 - Math.clz32(word & -word);
   }
 
-  /** The greatest number below this one, or of all; −1 where there is none. */
+  /** Returns the largest member below `number` (by default, the largest of all), or −1. */
   before(number = 32 * this.#words.length): number {
     if (number === 0) return -1;
     let at = (number - 1) >>> 5;
@@ -61,7 +61,7 @@ export class Bits {
     return at * 32 + 31 - Math.clz32(word);
   }
 
-  /** Calls `visit` with every number, ascending. */
+  /** Calls `visit` for each member in ascending order. */
   each(visit: (number: number) => void): void {
     for (let at = 0; at < this.#words.length; at++) {
       for (let word = this.#words[at] as number; word !== 0; word &= word - 1) {

@@ -1,39 +1,40 @@
 /**
- * The graph of something that can be searched state by state, as the interpreter offers it. Its size is known from a search
- * before. A state in which a predicate has no value ends the writing: that is a mistake of the model.
+ * Builds a state graph with the interpreter, one state at a time. The size is known from an earlier search.
+ * Construction stops at a state in which an atom fails to evaluate, which is a model error.
  */
 import { assert } from "../../../../base/source/index.ts";
 import type { Permutation } from "./annotations.ts";
 import { GraphDraft, type GraphSize, outside, type StateGraph, type StepLabel } from "./graph.ts";
 import type { Pause } from "./pause.ts";
 
-/** Steps with the numbers of their labels. */
+/** A transition system whose steps carry label numbers. */
 export interface Labelled<State> {
   initial(): readonly State[];
   expand(state: State): {
     readonly steps: readonly { readonly target: State; readonly label: number }[];
-    /** Labels of steps that a bound cut; outside the constraints also of those that end in a mistake. */
+    /** The labels of steps that a bound cut off. For a state outside the constraints, also those of steps that fail. */
     readonly cuts: readonly number[];
   };
   key(state: State): string;
-  /** The constraints: nobody goes on from a state outside. */
+  /** Whether the state satisfies the constraints. States that do not are not explored further. */
   inside(state: State): boolean;
-  /** Undefined when the predicate has no value. */
+  /** Evaluates an atom. Returns undefined if evaluation fails. */
   atom(position: number, state: State): boolean | undefined;
 }
 
 export interface BuiltGraph<State> {
   readonly graph: StateGraph;
   /**
-   * The number of a state; undefined for one that is not in the graph. Among orbits that of its representative; or, with a
-   * renaming, that of its image if this is a representative.
+   * Returns a state's number, or undefined if it is not in the graph. With symmetry reduction, returns the number of
+   * its representative or, if `renaming` is given, of its image under that permutation provided that the image is a
+   * representative.
    */
   readonly numberOf: (state: State, renaming?: Permutation) => number | undefined;
-  /** The last state of the graph has a predicate without a value. */
+  /** Whether an atom failed to evaluate in the last state of the graph. */
   readonly failed: boolean;
 }
 
-/** Undefined when the caller wanted it to stop. */
+/** Builds the graph. Returns undefined if stopped. */
 export async function buildGraph<State>(
   source: Labelled<State>,
   size: GraphSize,
@@ -57,7 +58,7 @@ export async function buildGraph<State>(
   for (let at = 0; at < waiting.length && !failed; at++) {
     if (at % 256 === 255 && (await stop())) return undefined;
     const state = waiting[at];
-    assert(state !== undefined, "a state waits at every position");
+    assert(state !== undefined, "the queue has no gaps");
     draft.startState();
     for (let atom = 0; atom < atomCount; atom++) {
       const value = source.atom(atom, state);

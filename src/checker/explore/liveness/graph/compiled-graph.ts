@@ -1,6 +1,6 @@
 /**
- * The graph of a compiled model: states are expanded in the order of their numbers, chunk by chunk, here or by workers, and what is
- * written is collected in that order. Only the states that are still to be expanded are kept as a whole.
+ * Builds the state graph of a compiled model. States are expanded in number order, in chunks, on this thread or by
+ * workers, and the results are merged in the same order. Full states are kept only until they have been expanded.
  */
 import { type Crowded, type GraphAssembly, pageBytes } from "../../../engine/index.ts";
 import type { StartWorkerFor } from "../../search/worker.ts";
@@ -15,9 +15,9 @@ import type { Pause } from "./pause.ts";
 export interface GraphEngine<State> {
   readonly assembly: GraphAssembly;
   encode(state: State): Uint32Array | Crowded;
-  /** Where they are collected, if the assembly writes any. */
+  /** The table that interns annotations, if the assembly produces any. */
   readonly annotations?: Annotations;
-  /** Who helps once so many states are expanded, and with which module. */
+  /** Parallelism: `workers` workers run the module from `assemble` once `from` states have been expanded. */
   readonly help?: {
     readonly from: number;
     readonly workers: number;
@@ -30,15 +30,15 @@ export type CompiledGraph<State> =
   | ({ readonly kind: "graph" } & BuiltGraph<State>)
   | Crowded
   | { readonly kind: "stopped" }
-  /** There are more states than was said. */
+  /** The model has more states than the given size. */
   | { readonly kind: "larger" }
-  /** A state can't stand for its orbit. */
+  /** Symmetry reduction is unsound here, because some state does not behave like the rest of its orbit. */
   | { readonly kind: "names matter" };
 
 const chunksBetweenPauses = 8;
-/** So that no worker waits for its next one. */
+/** The number of chunks queued per worker, so that no worker waits for input. */
 const chunksOfWorker = 4;
-/** Fewer states are expanded sooner than they are sent. */
+/** The minimum number of states to send to a worker. Fewer are faster to expand than to send. */
 const leastShared = 64;
 
 export async function writeCompiledGraph<State>(
@@ -67,13 +67,13 @@ class Writing<State> {
   readonly #draft: GraphDraft;
   readonly #seed: number;
   readonly #instance: GraphInstance;
-  /** States that have numbers and are not expanded, in order: those that workers have, then the others. */
+  /** Numbered states that are not yet expanded, in order: first the chunks sent to workers, then the local queue. */
   readonly #shared: { readonly chunk: Uint32Array; readonly expanded: Promise<Expanded | undefined> }[] = [];
   readonly #queue: Uint32Array[] = [];
   #queuedWords = 0;
-  /** Words of predicates that were written. */
+  /** The number of atom words written so far. */
   #atomWords = 0;
-  /** By worker, and by its number for an annotation: that of the graph. */
+  /** For each worker, maps its local annotation numbers to the graph's. */
   readonly #annotationNumbers: number[][] = [];
 
   constructor(engine: GraphEngine<State>, draft: GraphDraft, seed: number) {
@@ -142,7 +142,7 @@ class Writing<State> {
     return chunk;
   }
 
-  /** What a worker has written, with the graph's numbers in place of its own. */
+  /** Merges a worker's output, translating its local state and annotation numbers. */
   #adopt({ worker, pieces, rows, firstRow }: Expanded): void {
     if (firstRow === 0) this.#annotationNumbers[worker] = [];
     const ofRows = this.#annotationNumbers[worker]!;
@@ -187,7 +187,7 @@ class Writing<State> {
   }
 }
 
-/** Bytes that the graph and its writing take, to be compared with what there is. */
+/** Estimates the peak memory needed to build the graph, in bytes. */
 export function bytesOfWriting(
   { places, atomWords }: GraphAssembly,
   { states, steps }: GraphSize,

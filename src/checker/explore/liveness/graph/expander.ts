@@ -1,6 +1,6 @@
 /**
- * A worker's part in writing a graph. It expands a chunk of states as if there were no others, and numbers their successors from 1
- * in the order in which they come. Whoever enters those in that order gives the numbers that it would have given alone.
+ * The worker side of graph construction. A worker expands each chunk in isolation and numbers the successors from 1 in
+ * discovery order. When the main thread inserts them in that order, they get the same numbers as in a sequential build.
  */
 import type { GraphAssembly } from "../../../engine/index.ts";
 import { NumberedRows } from "../../search/numbered-rows.ts";
@@ -8,30 +8,33 @@ import { GraphInstance, type GraphPiece, Larger } from "./graph-instance.ts";
 
 export interface GraphTask {
   readonly kind: "graph";
-  /** With a table for the successors of one chunk. */
+  /** A module whose table is sized for the successors of one chunk. */
   readonly assembly: GraphAssembly;
   readonly seed: number;
-  /** Which of the workers it is. */
+  /** The worker's index. */
   readonly worker: number;
 }
 
 /**
- * A worker numbers annotations itself and tells each once: to look one up for each step would keep whoever collects them busier
- * than all workers.
+ * A worker's output for one chunk. Workers intern annotations locally and send each only once, because a lookup per
+ * step would make the main thread the bottleneck.
  */
 export interface Expanded {
   readonly worker: number;
-  /** With the worker's number for each annotation. */
+  /** The graph pieces, with worker-local annotation numbers. */
   readonly pieces: readonly GraphPiece[];
-  /** The annotations that have its numbers from `firstRow` on. */
+  /** The new annotations, whose local numbers start at `firstRow`. */
   readonly rows: Uint32Array;
   readonly firstRow: number;
 }
 
-/** With more words of annotations, a worker begins to number them anew. */
+/** A worker resets its annotation table when it exceeds this many words. */
 const mostWords = 2 ** 22;
 
-/** Undefined: something unusual has happened, and who has asked is to see for itself. */
+/**
+ * Returns a handler that expands one chunk per request. It returns undefined if anything exceptional happens, and the
+ * main thread then expands that chunk itself.
+ */
 export function beginExpanding({ assembly, seed, worker }: GraphTask): (chunk: Uint32Array) => Expanded | undefined {
   const width = assembly.places.annotations?.width ?? 1;
   let rows = new NumberedRows(width);

@@ -1,28 +1,34 @@
-/** An instance of the graph module: it gives states their numbers, expands them, and hands over what it has written, in pieces. */
+/**
+ * Wraps an instance of the graph WebAssembly module, which numbers states, expands them, and delivers its output in
+ * pieces.
+ */
 import { type GraphAssembly, type GraphExports, graphFrame, keyCount, randomKeys } from "../../../engine/index.ts";
 import type { Permutation } from "./annotations.ts";
 import type { RecordedPiece } from "./recording.ts";
 
-/** Where labels do not fit beside their targets, a step has two words; `starts` counts words. */
+/**
+ * A piece of output. If labels do not fit in the target's word, each step takes two words. `starts` is measured in
+ * words.
+ */
 export interface GraphPiece extends RecordedPiece {
-  /** Those that have got the next numbers. */
+  /** The newly numbered states, in order. */
   readonly states: Uint32Array;
-  /** One for each step. */
+  /** One annotation per step. */
   readonly annotations: Uint32Array;
 }
 
-/** There are more states than the module was made for: thrown through the generated code, whose table would fill up. */
+/** There are more states than the module was sized for. Thrown through the generated code before its table fills up. */
 export class Larger extends Error {}
 
 export class GraphInstance {
-  /** What has needed more room than it was laid out for. */
+  /** The id of a capacity that overflowed, if any. */
   crowded: number | undefined;
   readonly #assembly: GraphAssembly;
   readonly #exports: GraphExports;
   readonly #words: Uint32Array;
   readonly #take: (piece: GraphPiece) => void;
 
-  /** A piece is good until `take` returns. */
+  /** `take` receives each piece, which is valid only during the call. */
   constructor(assembly: GraphAssembly, seed: number, take: (piece: GraphPiece) => void) {
     const { places, search, wordCount } = assembly;
     this.#assembly = assembly;
@@ -40,12 +46,12 @@ export class GraphInstance {
     this.#reset();
   }
 
-  /** A predicate of the last state has no value. */
+  /** Whether an atom failed to evaluate in the last state. */
   get hasFailed(): boolean {
     return this.#exports.failed.value !== 0;
   }
 
-  /** A state can't stand for its orbit. */
+  /** Whether some state turned out not to behave like the rest of its orbit. */
   get namesMatter(): boolean {
     return Boolean(this.#exports.namesMatter?.());
   }
@@ -57,7 +63,10 @@ export class GraphInstance {
     this.#drain();
   }
 
-  /** What stands for a state in the graph, or its image under a renaming. Good until anything else is asked. */
+  /**
+   * Returns a state's representative or, if `renaming` is given, its image under that permutation. The result is valid
+   * until the next call on this instance.
+   */
   representative(state: Uint32Array, renaming?: Permutation): Uint32Array {
     const { output, annotations } = this.#assembly.places;
     this.#words.set(state, output / 4);
@@ -68,13 +77,16 @@ export class GraphInstance {
     return this.#words.subarray(output / 4, output / 4 + state.length);
   }
 
-  /** 0 where it has none. */
+  /** Returns a state's number, or 0 if it has none. */
   numberOf(state: Uint32Array): number {
     this.#words.set(state, this.#assembly.places.output / 4);
     return this.#exports.find(0);
   }
 
-  /** The numbers of as many states as a piece has at most; new ones are handed over. Good until anything else is asked. */
+  /**
+   * Inserts at most one piece's worth of states and returns their numbers. New states are delivered to `take`. The
+   * result is valid until the next call on this instance.
+   */
   enter(states: Uint32Array): Uint32Array {
     const { places, wordCount } = this.#assembly;
     this.#words.set(states, places.output / 4);
@@ -83,7 +95,7 @@ export class GraphInstance {
     return this.#words.subarray(places.steps / 4, places.steps / 4 + states.length / wordCount);
   }
 
-  /** Numbers are given anew, from 1. */
+  /** Clears the table, so that numbering restarts at 1. */
   forget(): void {
     const { from, to } = this.#assembly.places.known;
     this.#words.fill(0, from / 4, to / 4);

@@ -1,66 +1,75 @@
 /**
- * The graph of all states and steps, in typed arrays: 4 bytes for a step as long as its target and its label fit into 32
- * bits, 4 for a state, and the number of its valuation. States are numbered from 1 in the order of a breadth-first search;
- * number 0 stands for everything that nobody looked at: a step there is enabled but leads nowhere, because a bound cut it.
- * A state outside the constraints was looked at, so it is there, but all steps that change it lead to number 0.
+ * The state graph, in compressed sparse row form:
  *
- * A label says what a step counts for: conditions of fairness, and events that formulas mention. Steps with the same
- * label are not told apart here.
+ *     offsets    | 0 | start of state 1 | start of state 2 | ... | end |   uint32 per state
+ *     steps      | target << shift | label | ...                          uint32 per step
+ *     wide       | label | ...              uint16 per step, only if labels do not fit in `steps`
+ *     valuation  | 0 | index for state 1 | ...                             uint8, 16 or 32 per state
+ *     valuations   the distinct bit vectors of atom values
+ *
+ * States are numbered from 1 in breadth-first order. Number 0 (`outside`) stands for all unexplored states: a step to
+ * it is enabled, but a bound cut it off. A state that fails the constraints is in the graph, but every step that
+ * changes it leads to 0.
+ *
+ * A label lists the fairness conditions and events that a step counts as. The graph does not distinguish steps with the
+ * same label.
  */
 import { assert } from "../../../../base/source/index.ts";
 import { NumberedRows } from "../../search/numbered-rows.ts";
 import type { Annotations } from "./annotations.ts";
 
-/** A step of the graph, by the numbers of its target, its label and, among orbits, its annotation. */
+/** A step: the numbers of its target, its label and, with symmetry reduction, its annotation. */
 export interface GraphStep {
   readonly target: number;
   readonly label: number;
   readonly annotation?: number;
 }
 
-/** What steps of a label count for. */
+/** The fairness conditions and events that a step counts as. */
 export interface StepLabel {
-  /** Positions of conditions of fairness. */
+  /** Indices of fairness conditions. */
   readonly fair: readonly number[];
-  /** Positions of events. */
+  /** Indices of events. */
   readonly events: readonly number[];
 }
 
 export interface GraphSize {
-  /** At most so many, in the order in which they are found. */
+  /** An upper bound on the number of states. */
   readonly states: number;
-  /** Of states inside the constraints: at most so many. */
+  /** An upper bound on the number of steps from states that satisfy the constraints. */
   readonly steps: number;
-  /** Whether there may be more steps: outside the constraints, or where the size is a guess. */
+  /** Whether `steps` may be exceeded, because of states outside the constraints or because the size is an estimate. */
   readonly hasMore: boolean;
 }
 
-/** Bits that labels take beside a target; undefined when they do not fit. */
+/**
+ * Returns the number of bits that a label takes in a step word, or undefined if label and target do not fit in 32 bits.
+ */
 export function shiftFor(states: number, labels: number): number | undefined {
   const bits = labels <= 1 ? 0 : 32 - Math.clz32(labels - 1);
   return (states + 1) * 2 ** bits <= 2 ** 32 ? bits : undefined;
 }
 
-/** Of a step that leads outside. */
+/** The target of a step that a bound cut off. */
 export const outside = 0;
 
-/** States and steps without what is true of them. */
+/** The structure of a graph, without its valuations. */
 type Shape = Pick<StateGraph, "initial" | "size" | "labels" | "offsets" | "steps" | "shift" | "wide" | "orbits">;
 
 export class StateGraph {
   readonly initial: readonly number[];
   readonly size: number;
   readonly labels: readonly StepLabel[];
-  /** Where the steps of a state start; one more entry ends the last. */
+  /** The index of each state's first step. One extra entry marks the end of the last state. */
   readonly offsets: Uint32Array;
-  /** target << shift | label. */
+  /** One word per step: `target << shift | label`. */
   readonly steps: Uint32Array;
   readonly shift: number;
-  /** Labels by step, where they do not fit beside the target. */
+  /** The label of each step, if labels do not fit in `steps`. */
   readonly wide: Uint16Array | undefined;
-  /** Where states stand for their orbits: by step, the number of its annotation. */
+  /** With symmetry reduction: the annotation number of each step, and the annotations. */
   readonly orbits?: { readonly ofStep: Uint32Array; readonly annotations: Annotations };
-  /** By state: which of `valuations` its predicates have. */
+  /** For each state, its index in `valuations`. */
   readonly valuation: Uint8Array | Uint16Array | Uint32Array;
   readonly valuations: readonly Uint32Array[];
 
@@ -92,13 +101,13 @@ export class StateGraph {
     return { target: this.target(step), label: this.label(step), annotation: this.orbits?.ofStep[step] };
   }
 
-  /** Whether a step from this state changes something: it may lead to another state of the same orbit. */
+  /** Whether a step is non-stuttering. A self-loop counts if it leads to a different state of the same orbit. */
   changes(state: number, step: number): boolean {
     const { orbits } = this;
     return this.target(step) !== state || (orbits?.annotations.renames(orbits.ofStep[step] as number) ?? false);
   }
 
-  /** By condition of fairness before a step, which one it is behind it; undefined where all stay what they are. */
+  /** Maps each fairness condition before a step to the corresponding condition after it. Undefined for the identity. */
   conditionsAfter(step: number): readonly number[] | undefined {
     if (!this.orbits) return undefined;
     const { annotations, ofStep } = this.orbits;
@@ -106,7 +115,7 @@ export class StateGraph {
     return annotations.renames(annotation) ? annotations.conditions(annotation) : undefined;
   }
 
-  /** Whether a predicate holds in states with this valuation. */
+  /** Whether an atom holds in the states that have this valuation. */
   isTrue(valuation: number, atom: number): boolean {
     return ((this.valuations[valuation]?.[atom >>> 5] ?? 0) & (1 << (atom & 31))) !== 0;
   }
@@ -117,7 +126,7 @@ export class StateGraph {
   }
 }
 
-/** A graph that is being written, state by state. */
+/** A graph under construction, written state by state. */
 export class GraphDraft {
   readonly initial: number[] = [];
   readonly labels: readonly StepLabel[];
@@ -127,7 +136,7 @@ export class GraphDraft {
   wide: Uint16Array | undefined;
   orbits: StateGraph["orbits"];
   readonly atomWords: number;
-  /** `atomWords` words for each state: bits by predicate. */
+  /** The atom bits, `atomWords` words per state. */
   readonly atoms: Uint32Array;
   size = 0;
   stepCount = 0;
@@ -151,17 +160,17 @@ export class GraphDraft {
     this.atoms = new Uint32Array(this.atomWords * (states + 1));
   }
 
-  /** The steps that follow are those of the next state. */
+  /** Starts the next state. Subsequent steps belong to it. */
   startState(): void {
     this.size += 1;
-    assert(this.size < this.offsets.length - 1, "there are more states than were found before");
+    assert(this.size < this.offsets.length - 1, "the graph has no more states than the earlier search found");
     this.offsets[this.size] = this.stepCount;
   }
 
-  /** There have to be so many steps. */
+  /** Ensures capacity for `count` steps. */
   makeRoom(count: number): void {
     if (count <= this.steps.length) return;
-    assert(this.#hasMore, "there are more steps than were found before");
+    assert(this.#hasMore, "the graph has no more steps than the earlier search found");
     const length = Math.max(count, 2 * this.steps.length);
     const { steps, wide, orbits } = this;
     this.steps = new Uint32Array(length);
@@ -195,12 +204,12 @@ export class GraphDraft {
   }
 }
 
-/** `atoms`: by state, words of bits by predicate. */
+/** Builds a graph from its structure and `atomWords` words of atom bits per state. */
 export function stateGraphOf(shape: Shape, atoms: Uint32Array, atomWords: number): StateGraph {
   return new StateGraph(shape, numbered(atoms, atomWords, shape.size));
 }
 
-/** Numbers for the different rows of bits. */
+/** Interns the rows of atom bits, using the narrowest index type that fits. */
 function numbered(
   atoms: Uint32Array,
   words: number,

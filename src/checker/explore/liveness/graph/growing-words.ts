@@ -1,11 +1,11 @@
 /**
- * A row of words that becomes long: in the end it is one array, and it is never copied once it is large, because it then lies
- * in a memory of WebAssembly, which grows where it is and which other threads can read.
+ * A growable array of 32-bit words. Once it is large it moves to a shared WebAssembly memory, which grows in place
+ * without copying and can be read by other threads.
  */
 const pageBytes = 65536;
 const wordsInPage = pageBytes / 4;
 const mostPages = 65536;
-/** Up to so many words, an ordinary array is cheaper. */
+/** Up to this many words, an ordinary typed array is cheaper. */
 const small = 1 << 18;
 
 export class GrowingWords {
@@ -15,22 +15,22 @@ export class GrowingWords {
   #pages = 0;
   readonly #reserve: (pages: number) => boolean;
 
-  /** `reserve` says whether so many more pages may be taken. */
+  /** `reserve` takes pages from the memory budget, and returns false if they are not available. */
   constructor(reserve: (pages: number) => boolean) {
     this.#reserve = reserve;
   }
 
-  /** What there is so far. */
+  /** A view of the current contents. */
   get words(): Uint32Array {
     return this.#words.subarray(0, this.length);
   }
 
-  /** Pages that were reserved. */
+  /** The number of pages reserved so far. */
   get pages(): number {
     return this.#pages;
   }
 
-  /** Makes room for so many more words, and returns where they can be put; undefined where there is no memory for them. */
+  /** Appends `count` words and returns a view to fill in, or undefined if memory is exhausted. */
   append(count: number): Uint32Array | undefined {
     const end = this.length + count;
     if (end > this.#words.length && !this.#grow(end)) return undefined;
@@ -47,7 +47,7 @@ export class GrowingWords {
       return true;
     }
     const wanted = Math.ceil(words / wordsInPage);
-    // Some more, so that this is seldom; only what is written to is really taken.
+    // Over-allocate so that growth is rare. Only pages that are written use physical memory.
     const pages = Math.min(mostPages, Math.max(wanted, Math.ceil(this.#pages * 1.1), (2 * small) / wordsInPage));
     if (pages < wanted || !this.#reserve(pages - this.#pages)) return false;
     const before = this.#words;

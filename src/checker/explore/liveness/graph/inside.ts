@@ -1,6 +1,6 @@
 /**
- * The graph without states that only their neighbours lead to: where a predicate is false, everything is outside. The others get
- * new numbers, because whoever looks for behaviours relies on it that every state of a graph is reached.
+ * Returns the subgraph of the states in which `atom` is true. Steps to other states become cut-off steps. The remaining
+ * states are renumbered, because the liveness search assumes that every state of a graph is reachable.
  */
 import { GraphDraft, StateGraph } from "./graph.ts";
 

@@ -1,2 +1,5 @@
-/** Work that takes long lets its caller have a word: it is called now and then, and the work ends when it says so. */
+/**
+ * A callback that long computations await periodically. It lets the caller run, and resolves to true to stop the
+ * computation.
+ */
 export type Pause = () => Promise<boolean>;

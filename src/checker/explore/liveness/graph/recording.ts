@@ -1,22 +1,22 @@
 /**
- * The graph of all states and steps, put together from the pieces that a search writes down while it visits the states. Where
- * there is no memory for it, it is given up, and the search goes on without.
+ * Assembles a state graph from the pieces that a search records as it visits states. If memory runs out, the recording
+ * is abandoned and the search continues without it.
  */
 import { type StateGraph, type StepLabel, stateGraphOf } from "./graph.ts";
 import { GrowingWords } from "./growing-words.ts";
 
-/** Of a search that writes steps down. */
+/** The format in which a search records its graph. */
 export interface RecordingShape {
   readonly labels: readonly StepLabel[];
-  /** target << shift | label. */
+  /** A step is `target << shift | label`. */
   readonly shift: number;
-  /** Words of predicates, and then images, of each state. */
+  /** The number of words per state: atom bits, then refinement images. */
   readonly atomWords: number;
 }
 
 export interface RecordedPiece {
   readonly steps: Uint32Array;
-  /** By state, behind how many of `steps` its own start. */
+  /** For each state, the index in `steps` of its first step. */
   readonly starts: Uint32Array;
   readonly atoms: Uint32Array;
 }
@@ -31,12 +31,12 @@ export class Recording {
     this.#release = release;
     const words = () => new GrowingWords(reserve);
     this.#columns = { steps: words(), offsets: words(), atoms: words() };
-    // State 0 is outside: it has no steps, and nothing is true of it.
+    // State 0 is `outside`: it has no steps, and all its atoms are false.
     this.#columns.offsets.append(1);
     this.#columns.atoms.append(shape.atomWords);
   }
 
-  /** `states`: how many have numbers so far. */
+  /** Appends a piece. `states` is the number of states numbered so far. */
   take(piece: RecordedPiece, states: number): void {
     this.append([piece], states, ({ steps, starts, atoms }, before) => {
       steps.set(piece.steps);
@@ -45,7 +45,7 @@ export class Recording {
     });
   }
 
-  /** Has `write` fill as much room as these pieces take, whose steps come behind so many others. */
+  /** Allocates space for `pieces` and calls `write` to fill it. `before` is the number of steps already recorded. */
   append(pieces: readonly RecordedPiece[], states: number, write: (room: RecordedPiece, before: number) => void): void {
     const columns = this.#columns;
     if (!columns) return;
@@ -58,7 +58,10 @@ export class Recording {
     else write({ steps, starts, atoms }, before);
   }
 
-  /** When everything was visited; `initial` are numbers of states. Undefined when it was given up. */
+  /**
+   * Completes the graph after all states were visited. `initial` holds state numbers. Returns undefined if the
+   * recording was abandoned.
+   */
   finish(initial: readonly number[]): StateGraph | undefined {
     const columns = this.#columns;
     if (!columns) return undefined;

@@ -1,4 +1,4 @@
-/** A graph as it goes to other threads: plain data, whose large arrays all of them read in the same memory. */
+/** Converts a graph to plain data that can be sent to other threads. Its large arrays are in shared memory. */
 import { Annotations } from "./annotations.ts";
 import { StateGraph } from "./graph.ts";
 

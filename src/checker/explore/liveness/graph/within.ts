@@ -1,4 +1,6 @@
-/** The graph with the steps from some of its states only: enough where behaviours stay on them. */
+/**
+ * Returns the graph with only the steps that start in `states`, which is enough for behaviours that stay within them.
+ */
 import type { Bits } from "./bits.ts";
 import { StateGraph } from "./graph.ts";
 
