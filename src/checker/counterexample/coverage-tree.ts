@@ -1,7 +1,8 @@
 /**
- * What of a model can be covered: its actions, statements and expressions as a tree of points, each a piece of the source.
- * What was generated for one piece several times (for every kind of process, say) is one point. Code that nobody has
- * written, such as what faults and clocks do, is left out; only whether such an action ever happened is counted.
+ * Builds the tree of coverage points of a model: its actions, statements and expressions, each with a source span. IR
+ * nodes generated more than once from the same source (for example, once per process type) share one point. Generated
+ * code, such as the bodies of fault and clock actions, is excluded; for those actions, only whether they were taken is
+ * counted.
  */
 
 import { type Span, unreachable } from "../../base/source/index.ts";
@@ -21,22 +22,25 @@ import {
 export interface Point {
   readonly kind: "action" | "define" | "statement" | "expression";
   readonly span: Span;
-  /** Of actions and defines. */
+  /** Present for actions and defines. */
   readonly name?: string;
-  /** How what is inside depends on it: all must hold one after the other, one must, or what else there is only matters where the first or the last holds. */
+  /**
+   * How the evaluation of the children depends on each other. `all` and `any` short-circuit like `and` and `or`. With
+   * `first decides` or `last decides`, the other children matter only if that child is true.
+   */
   readonly shape: "all" | "any" | "first decides" | "last decides" | "not" | "code" | "list" | "other";
-  /** It has a truth value that is worth a remark when it is never true. */
+  /** Whether it is a Boolean that should be reported if it is never true. */
   readonly isCondition: boolean;
-  /** Its value is fixed in this configuration: what it rules out is no gap. */
+  /** Whether its value is fixed in this configuration. Code that it disables is not a gap. */
   readonly isConstant: boolean;
-  /** It is part of a property: what stands behind a `not` there is meant to be never true. */
+  /** Whether it is part of a property, where an expression under a `not` is supposed to be never true. */
   readonly isClaim: boolean;
   readonly children: readonly Point[];
-  /** The nodes that it stands for. */
+  /** The IR nodes that the point stands for. */
   readonly subjects: readonly (Expr | Stmt | Action)[];
 }
 
-/** Actions with a body that somebody has written. */
+/** The kinds of actions whose body is user-written. */
 const written = new Set<Action["kind"]>(["action", "step", "handler"]);
 
 export function pointsOf(model: Model): readonly Point[] {
@@ -75,7 +79,7 @@ class Survey {
     return { ...point("action", span, "code", own), name, subjects: [action] };
   }
 
-  /** A guard as what must hold one after the other: that is how it is looked at. */
+  /** Splits a guard into its conjuncts, in evaluation order. */
   #guard(guard: Expr | undefined): readonly Point[] {
     if (!guard) return [];
     if (guard.kind === "logic" && guard.operator === "and") return guard.operands.flatMap((part) => this.#guard(part));
@@ -135,7 +139,7 @@ class Survey {
   #expression(expr: Expr, isClaim: boolean): readonly Point[] {
     if (expr.kind === "apply") this.#define(expr.define, isClaim);
     const children = evaluatedParts(expr).flatMap((part) => this.#expression(part, isClaim));
-    // Types and ranges are gone through without being evaluated, and what is checked is so by the way.
+    // Types and ranges are iterated without being evaluated, and range checks are implicit, so none of them is a point.
     if (expr.kind === "checked" || expr.kind === "domain" || expr.kind === "range") return children;
     const isConstant = expr.kind === "literal" && expr.type.kind === "bool";
     const made = {
@@ -172,7 +176,10 @@ interface Match<Body> {
   readonly span: Span;
 }
 
-/** The body of each arm, once: nested patterns have become matches in matches, which all have the span of the whole. */
+/**
+ * Returns the body of each source-level arm once. Nested patterns are lowered to nested matches that all have the span
+ * of the outer one.
+ */
 function writtenArms<Body>(
   { arms, span }: Match<Body>,
   asMatch: (body: Body) => Match<Body> | undefined,
@@ -187,12 +194,12 @@ function writtenArms<Body>(
 function evaluatedParts(expr: Expr): readonly Expr[] {
   if (expr.kind === "match")
     return [expr.subject, ...writtenArms(expr, (body) => (body.kind === "match" ? body : undefined))];
-  // `x in {a, b}` compares with the items: there is no set.
+  // `x in {a, b}` compares `x` with each item, and never builds the set.
   const isMembership = expr.kind === "setOperation" && (expr.operator === "in" || expr.operator === "notin");
   return isMembership && expr.right.kind === "set" ? [expr.left, ...expr.right.items] : partsOf(expr);
 }
 
-/** Which operands are looked at: "other" where all are, always. */
+/** Which operands each operator evaluates. "other" means that it always evaluates all of them. */
 const shapeOfLogic: Readonly<Record<LogicOperator, Point["shape"]>> = {
   and: "all",
   or: "any",
@@ -233,7 +240,7 @@ function point(kind: Point["kind"], span: Span, shape: Point["shape"], children:
   };
 }
 
-/** Statements that are executed together: it has no count of its own. */
+/** A block of statements. It has no count of its own. */
 function list(statements: readonly Point[]): Point {
   const [first] = statements;
   const last = statements.at(-1) ?? first;
@@ -249,7 +256,7 @@ export function compareSpans(left: Span, right: Span): number {
   return left.start - right.start || left.end - right.end;
 }
 
-/** Points of one kind and piece of the source become one, in the order in which they first come. */
+/** Merges points that have the same kind and span, keeping the order of first occurrence. */
 function merge(points: readonly Point[]): readonly Point[] {
   const found = new Map<string, Point>();
   const sources = new Map<Span["source"], number>();

@@ -1,7 +1,7 @@
 /**
- * What of a model was evaluated and what was ever true: an observer that counts while the interpreter explores, and what
- * the counts say about the points of the model. Only what comes first is told: not the body behind a guard that is never
- * true, not the parts of what was never evaluated.
+ * Computes the coverage of a model. An observer counts evaluations while the interpreter explores, and the counts are
+ * turned into gaps. Only root causes are reported: not the body behind a guard that is never true, nor the parts of an
+ * expression that is never evaluated.
  */
 
 import { cover, type Span } from "../../base/source/index.ts";
@@ -12,25 +12,25 @@ import { compareSpans, type Point, pointsOf, sameSpan } from "./coverage-tree.ts
 export interface Gap {
   readonly kind: "never taken" | "never evaluated" | "never executed" | "never true";
   readonly span: Span;
-  /** The action's or define's; of a condition: the action that is never taken because of it. */
+  /** The name of the action or define. For a condition, the action that is never taken because of it. */
   readonly name?: string;
 }
 
-/** A point of the source with its counts. */
+/** A coverage point with its counts. */
 export interface CoveredPoint {
   readonly kind: Point["kind"];
   readonly name?: string;
   readonly span: Span;
   /** How often it was evaluated, executed or taken. */
   readonly count: number;
-  /** Of conditions: how often it was true. */
+  /** For a condition, how often it was true. */
   readonly truths?: number;
 }
 
 export interface Coverage {
-  /** States that were expanded. */
+  /** The number of states that were expanded. */
   readonly states: number;
-  /** There are more states. */
+  /** Whether some reachable states were not expanded. */
   readonly isPartial: boolean;
   readonly points: readonly CoveredPoint[];
   readonly gaps: readonly Gap[];
@@ -45,7 +45,7 @@ type Subject = Expr | Stmt | Action;
 
 export class CoverageCounter implements Observer {
   readonly #counts = new Map<Subject, Count>();
-  /** Nothing more counts. */
+  /** Set this to stop counting. */
   isOver = false;
 
   evaluated(expression: Expr, value: unknown): void {
@@ -73,7 +73,7 @@ export class CoverageCounter implements Observer {
   }
 
   countsOf({ subjects, children }: Point): Count {
-    // A list of statements, a handler of a round, a procedure: as often as what is in it.
+    // A block, a round handler or a procedure has no node of its own, so it takes the highest count of its children.
     if (subjects.length === 0) {
       const inner = children.map((child) => this.countsOf(child).evaluated);
       return { evaluated: Math.max(0, ...inner), truths: 0 };
@@ -88,7 +88,7 @@ export class CoverageCounter implements Observer {
   }
 }
 
-/** What `counter` has seen of `model` in `states` states. */
+/** Computes the coverage of `model` from the counts that `counter` collected in `states` states. */
 export function coverageOf(model: Model, counter: CoverageCounter, states: number, isPartial: boolean): Coverage {
   const roots = pointsOf(model);
   const points: CoveredPoint[] = [];
@@ -107,7 +107,7 @@ export function coverageOf(model: Model, counter: CoverageCounter, states: numbe
 const isRepeated = (gap: Gap, before: Gap | undefined): boolean =>
   before !== undefined && before.kind === gap.kind && sameSpan(before.span, gap.span);
 
-/** `isDenied`: the point stands behind a `not` of a property. */
+/** Finds the gaps in a point. `isNegated` is true if the point is under a `not` in a property. */
 function gapsIn(point: Point, counter: CoverageCounter, isDenied: boolean): readonly Gap[] {
   const { shape, span, name, kind } = point;
   const { evaluated, truths } = counter.countsOf(point);
@@ -129,7 +129,8 @@ function gapsIn(point: Point, counter: CoverageCounter, isDenied: boolean): read
     return culprit ? gapsIn(culprit, counter, isDeniedInside) : [{ kind: "never true", span }];
   }
   if (shape === "all" && isDenied) {
-    // That not all of them hold is claimed. But where one is never true by itself, the others were not even looked at.
+    // The property expects the conjunction to be false. But if one conjunct alone is never true, the later ones were
+    // never evaluated, which is a gap.
     const stop = children.findIndex((child) => isNeverTrue(child, counter));
     const looked = stop < 0 ? children : children.slice(0, stop);
     const culprit = stop < children.length - 1 ? children[stop] : undefined;
@@ -148,14 +149,14 @@ function gapsIn(point: Point, counter: CoverageCounter, isDenied: boolean): read
   const last = children.at(-1);
   if (shape === "last decides" && last && isNeverTrue(last, counter)) return gapsIn(last, counter, isDeniedInside);
   if (shape === "code" && kind !== "statement") {
-    // What comes behind a condition that is never true does not matter.
+    // Ignore everything after a condition that is never true.
     const stop = children.findIndex((child) => child.isCondition && isNeverTrue(child, counter));
     if (stop >= 0) return children.slice(0, stop + 1).flatMap((child) => gapsIn(child, counter, false));
   }
   return inside();
 }
 
-/** Whether a constant of this configuration says which parts are looked at. */
+/** Whether a constant of this configuration determines which children are evaluated. */
 function isDecided({ shape, children }: Point): boolean {
   if (shape === "all" || shape === "any") return children.some((child) => child.isConstant);
   const decides = shape === "first decides" ? children[0] : shape === "last decides" ? children.at(-1) : undefined;
@@ -167,7 +168,7 @@ function isNeverTrue(point: Point, counter: CoverageCounter): boolean {
   return point.isCondition && evaluated > 0 && truths === 0;
 }
 
-/** Statements in a row that were never executed are one gap. */
+/** Merges consecutive unexecuted statements into one gap. */
 function joined(gaps: readonly Gap[]): readonly Gap[] {
   const found: Gap[] = [];
   for (const gap of gaps) {

@@ -1,6 +1,6 @@
 /**
- * Which statements the steps of a trace have executed. No state remembers that: each step is taken once more, in a copy of the
- * model that writes it down.
+ * Finds which statements each step of a trace executed. States do not record that, so each step is replayed in an
+ * instrumented copy of the model.
  */
 
 import {
@@ -16,7 +16,7 @@ import { createMachine, equal, List, type State, type Value } from "../interpret
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { sameEnvelope, sameLabel } from "./match.ts";
 
-/** The expressions whose values are wanted in front of a statement; undefined where it is of no interest. */
+/** Returns the expressions to evaluate just before a statement, or undefined to ignore the statement. */
 type Probe = (statement: Stmt) => readonly Expr[] | undefined;
 
 interface Executed {
@@ -24,7 +24,7 @@ interface Executed {
   readonly values: readonly Value[];
 }
 
-/** By step. Nothing for a step in which one of the expressions has no value. */
+/** Returns the executed statements of each step. The list is empty for a step in which a probed expression fails. */
 export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (readonly Executed[])[] {
   const sites: Stmt[] = [];
   const note: Probe = (statement) => {
@@ -34,7 +34,7 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
     );
   };
   const { variables, networks } = model;
-  // In a round each process has its own, or the order of processes would show.
+  // In a round, each process needs its own log; a shared one would make the step depend on the order of processes.
   const logs = [undefined, ...model.processes].map(
     (process, at): Variable => ({ ...variables[0]!, id: -1 - at, process }),
   );
@@ -82,7 +82,10 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
 
 const ownersOf = ({ process }: Variable) => process?.members ?? [undefined];
 
-/** The same statements, which append their notes to `log`. The interpreter needs no types for that. */
+/**
+ * Instruments statements so that they append their probed values to `log`. The added nodes have no real types, which
+ * the interpreter does not need.
+ */
 function recording(body: readonly Stmt[], note: Probe, log: Variable): readonly Stmt[] {
   const untyped = { type: never, span: log.span };
   const root = { variable: log, owner: log.process && { kind: "self" as const, ...untyped } };
@@ -104,7 +107,7 @@ function recording(body: readonly Stmt[], note: Probe, log: Variable): readonly 
       case "match":
         return { ...statement, arms: statement.arms.map((arm) => ({ ...arm, body: noted(arm.body) })) };
       case "for":
-        // Nothing but the log tells one order from another.
+        // Only the log depends on the iteration order, so disable the order check.
         return { ...statement, body: noted(statement.body), unordered: false };
       case "pick":
         return { ...statement, body: noted(statement.body) };

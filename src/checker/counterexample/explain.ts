@@ -1,7 +1,7 @@
 /**
- * Why a formula fails in a state: the way down to the sub-expression at fault (the values of a quantifier that refute it,
- * the conjunct that is false, the implication whose condition holds and whose conclusion does not), and the values that
- * make it so. What comes out is a list of facts, each a true statement about the state.
+ * Explains why a formula is false in a state. It descends to the subexpression at fault (the witness of a quantifier,
+ * the false conjunct, the implication with a true premise and a false conclusion) and collects the values involved. The
+ * result is a list of facts, each a true statement about the state.
  */
 
 import { type Span, spanText, unreachable } from "../../base/source/index.ts";
@@ -25,15 +25,18 @@ import { type Show, shower } from "./text/show.ts";
 export interface Reason {
   /** True statements that together make the formula false: `r1.vote = Committed`. */
   readonly facts: readonly string[];
-  /** What quantifiers and definitions bound on the way: `p = r1`. */
+  /** The variables bound during the descent: `p = r1`. */
   readonly bindings: readonly string[];
-  /** The sub-expression at fault. */
+  /** The subexpression at fault. */
   readonly span: Span;
-  /** Values of what the facts read, where the facts do not say them: `decided[p1] = Some(v1)`. */
+  /** The values that the facts read, unless the facts already state them: `decided[p1] = Some(v1)`. */
   readonly values: readonly string[];
 }
 
-/** Why `formula` is false in `state` (for a step formula: in the step `old` → `state`), where names stand for what `scope` says. */
+/**
+ * Explains why `formula` is false in `state`, or for a step formula, in the step from `old` to `state`. `scope` binds
+ * its free variables.
+ */
 export function explain(
   machine: Machine,
   formula: Expr,
@@ -44,7 +47,7 @@ export function explain(
   return explainValue(machine, formula, false, state, old, scope);
 }
 
-/** Why `formula` has the value `truth`. */
+/** Explains why `formula` has the value `truth`. */
 export function explainValue(
   machine: Machine,
   formula: Expr,
@@ -55,7 +58,7 @@ export function explainValue(
 ): Reason | undefined {
   const evaluator = new Descent(machine, state, old);
   const all = evaluator.blame(formula, truth, scope);
-  // `1 ≠ 2` needs no state to be true, and says nothing.
+  // Prefer facts about the state. A constant one, such as `1 ≠ 2`, explains nothing.
   const telling = all.filter((fact) => fact.expression === undefined || !isStateless(fact.expression));
   const facts = telling.length > 0 ? telling : all;
   const first = facts[0];
@@ -68,7 +71,7 @@ export function explainValue(
   };
 }
 
-/** The parts of a false formula that `explain` makes its facts of, and the sets that their names come from. */
+/** Returns the subexpressions that `explain` would build its facts from, and the domains of their bound variables. */
 export function culprits(machine: Machine, formula: Expr, state: State, old?: State): readonly Closure[] {
   const descent = new Descent(machine, state, old);
   const facts = descent.blame(formula, false, { bindings: new Map() });
@@ -79,9 +82,9 @@ export function culprits(machine: Machine, formula: Expr, state: State, old?: St
 interface Fact {
   readonly text: string;
   readonly span: Span;
-  /** Absent when the text says the value already. */
+  /** Absent if the text already states the value. */
   readonly expression?: Expr;
-  /** What it says the value of. */
+  /** The expression whose value the text states. */
   readonly subject?: Expr;
   readonly truth: boolean;
   readonly scope: Frame;
@@ -89,7 +92,7 @@ interface Fact {
 
 const mostFacts = 6;
 const mostValues = 8;
-/** What is true where the operator says something false, if there is a sign for it. */
+/** The symbol for the negation of each operator, if there is one. */
 const opposite: Readonly<Record<ComparisonOperator | SetOperator, string | undefined>> = {
   "=": "≠",
   "!=": "=",
@@ -106,7 +109,7 @@ const opposite: Readonly<Record<ComparisonOperator | SetOperator, string | undef
 };
 
 class Descent {
-  /** Of the quantifiers on the way. */
+  /** The domains of the quantifiers passed during the descent. */
   readonly domains: Closure[] = [];
   private readonly bound = new Map<string, { readonly value: Value; readonly type: Type }>();
   private readonly show: Show;
@@ -119,7 +122,7 @@ class Descent {
     this.show = shower(machine);
   }
 
-  /** Facts that show why `expression` is `truth` here. */
+  /** Returns facts that show why `expression` has the value `truth`. */
   blame(expression: Expr, truth: boolean, scope: Frame): readonly Fact[] {
     const leaf = (): readonly Fact[] => [this.fact(expression, truth, scope)];
     if (isSugar(expression)) return leaf();
@@ -167,7 +170,7 @@ class Descent {
       }
       case "and":
       case "or": {
-        // One operand decides: a false conjunct, a true disjunct. Otherwise all of them are needed.
+        // A false conjunct or a true disjunct decides alone. Otherwise all operands are needed.
         if ((operator === "or") !== truth)
           return this.together(...operands.map((operand) => [operand, truth] as const), scope);
         const culprit = operands.find((operand) => this.is(operand, truth, scope));
@@ -202,11 +205,11 @@ class Descent {
     const text = `${phrase(expression.subject, scope, this.machine)} = ${this.show(subject, type)}`;
     const fact: Fact = { text, span: expression.span, subject: expression.subject, truth: true, scope };
     if (arm.body.kind === "literal") return [fact];
-    // What nested patterns find out about parts of the subject is said with the whole.
+    // Drop facts from nested patterns, because the fact about the whole subject includes them.
     return [...this.blame(arm.body, truth, { ...scope, bindings }).filter(({ span }) => span !== fact.span), fact];
   }
 
-  /** The facts of several expressions that are all needed; undefined when they are too many to be read. */
+  /** Combines the facts of several expressions. Undefined if there are too many to be readable. */
   private together(...items: [...(readonly [Expr, boolean])[], Frame]): readonly Fact[] | undefined {
     const scope = items.at(-1) as Frame;
     const facts: Fact[] = [];
@@ -217,7 +220,7 @@ class Descent {
     return facts;
   }
 
-  /** The first values of `binders`, in the order of their types, for which `body` is `truth`. */
+  /** Finds the first values of `binders`, in the order of their types, for which `body` has the value `truth`. */
   private witness(binders: readonly Binder[], body: Expr, truth: boolean, scope: Frame): Frame | undefined {
     const [binder, ...rest] = binders;
     if (!binder) return this.is(body, truth, scope) ? scope : undefined;
@@ -251,14 +254,14 @@ class Descent {
     return this.machine.value(expression, this.state, this.old, scope.bindings, scope.self);
   }
 
-  /** The statement that `expression` is `truth`, as one would write it. */
+  /** Builds the fact that `expression` has the value `truth`, in source syntax. */
   private fact(expression: Expr, truth: boolean, scope: Frame): Fact {
     let text = phrase(expression, scope, this.machine);
     if (!truth) text = this.denied(expression, scope) ?? (simple(expression) ? `¬${text}` : `¬(${text})`);
     return { text, span: expression.span, expression, truth, scope };
   }
 
-  /** `a ≠ b` for a false `a = b`. */
+  /** Negates a comparison by changing its operator: a false `a = b` becomes `a ≠ b`. */
   private denied(expression: Expr, scope: Frame): string | undefined {
     if (expression.kind !== "compare" && expression.kind !== "setOperation") return undefined;
     const operator = opposite[expression.operator];
@@ -272,13 +275,13 @@ class Descent {
     )
       return undefined;
     const between = spanText({ source, start: left.span.end, end: right.span.start });
-    // Parentheses around an operand belong to neither span.
+    // Parentheses around an operand are outside both spans, so restore them.
     const opening = "(".repeat((between.match(/\(/g) ?? []).length);
     const closing = ")".repeat((between.match(/\)/g) ?? []).length);
     return `${closing === "" ? "" : "("}${phrase(left, scope, this.machine)}${closing} ${operator} ${opening}${phrase(right, scope, this.machine)}${opening === "" ? "" : ")"}`;
   }
 
-  /** `text = value` for what the facts read and do not say themselves. */
+  /** Returns `text = value` for each value that the facts read but do not state. */
   values(facts: readonly Fact[]): readonly string[] {
     const lines = new Map<string, string>();
     const add = (expression: Expr, scope: Frame) => {
@@ -288,7 +291,7 @@ class Descent {
       const shown = this.show(value, expression.type);
       if (shown !== text) lines.set(text, shown);
     };
-    // Names that a comprehension or a pattern binds have no one value.
+    // Variables bound by a comprehension or a pattern have no single value.
     const inner = new Set<number>();
     const collect = (expression: Expr, truth: boolean | undefined, scope: Frame): void => {
       if (expression.kind === "quantifier") return;
@@ -301,7 +304,8 @@ class Descent {
           (expression.operator === "=" && truth === true) || (expression.operator === "!=" && truth === false);
         if (equal && (isStateless(expression.left) || isStateless(expression.right))) return;
       }
-      // Nodes that a built-in such as `partitioned(p, q)` is made of have its text, which is not what they mean.
+      // The nodes that a built-in such as `partitioned(p, q)` is lowered to share its source text, so showing their
+      // values would mislead.
       if (desugared(expression)) return;
       if (readable(expression) && expression.type.kind !== "bool" && !mentions(expression, inner)) {
         add(expression, scope);
@@ -316,11 +320,14 @@ class Descent {
   }
 }
 
-/** `correct(p)` is made of `¬` and a part that has the same text, and means the opposite. */
+/**
+ * Whether the expression is a lowered built-in. For example, `correct(p)` is lowered to `¬` of a node that has the same
+ * source text and the opposite meaning.
+ */
 const isSugar = (expression: Expr): boolean =>
   ["not", "logic", "if"].includes(expression.kind) && partsOf(expression).every(({ span }) => span === expression.span);
 
-/** Whether a fact needs parentheses between others. */
+/** Whether a fact needs parentheses in a conjunction. */
 const loose = ({ expression, truth }: Fact) =>
   truth &&
   (expression?.kind === "quantifier" ||

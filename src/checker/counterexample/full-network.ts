@@ -1,4 +1,4 @@
-/** What a report says about a message that was sent to a full network: which network, what it holds, and the ways out. */
+/** Describes a send to a full network, for reports: which network, its contents, and how to fix the model. */
 
 import { positionAt } from "../../base/source/index.ts";
 import type { Model, Network } from "../../language/ir/index.ts";
@@ -7,27 +7,27 @@ import { arrow } from "./text/label.ts";
 import { shower } from "./text/show.ts";
 
 export interface FullNetwork {
-  /** As it would be declared: `network fifo capacity 2 each carries Ask`. */
+  /** The network's declaration in source syntax: `network fifo capacity 2 each carries Ask`. */
   readonly declaration: string;
-  /** Of the declaration; absent if the model has none and uses the default network. */
+  /** The line of the declaration. Absent if the model uses the default network. */
   readonly line?: number;
   readonly capacity: number;
   /** The message that did not fit. */
   readonly refused: string;
-  /** The messages that use up the capacity: with `each`, only those that share it with the refused one. */
+  /** The messages that use up the capacity. With `each`, only those that share it with the refused message. */
   readonly inFlight: readonly string[];
-  /** The declaration with the choice of an `overflow` clause. */
+  /** The declaration with the possible `overflow` clauses added. */
   readonly remedy: string;
   readonly choices: Readonly<Record<"block" | "drop" | "bound", string>>;
 }
 
 const choices: FullNetwork["choices"] = {
-  block: "the sender waits until there is room",
+  block: "the sender waits until there is space",
   drop: "the message is lost",
   bound: "the search does not follow this step",
 };
 
-/** Undefined for every other failure. */
+/** Returns undefined unless the failure is a network overflow. */
 export function fullNetworkOf({ overflow }: Failure, model: Model): FullNetwork | undefined {
   if (!overflow) return undefined;
   const { network, refused, held } = overflow;
@@ -53,6 +53,6 @@ function carriesClause({ id }: Network, { networks, messages }: Model): string {
   return networks.length > 1 ? ` carries ${names.join(", ")}` : "";
 }
 
-/** The advice in one line, for JSON and MCP. */
+/** The hint as a single line, for JSON and MCP. */
 export const fullNetworkHint = ({ remedy, choices: { block, drop, bound } }: FullNetwork): string =>
-  `raise the capacity, or say what a full network does: \`${remedy}\` (block: ${block}; drop: ${drop}; bound: ${bound})`;
+  `raise the capacity, or declare what happens when the network is full: \`${remedy}\` (block: ${block}; drop: ${drop}; bound: ${bound})`;

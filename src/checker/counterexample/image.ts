@@ -1,6 +1,6 @@
 /**
- * A step that breaks a refinement, as the abstract model sees it: the abstract state before and after, and the abstract
- * action that comes nearest, with the guard that is in its way.
+ * Explains a step that violates a refinement in terms of the abstract model: the abstract states before and after, and
+ * the closest abstract action with the guard that blocks it.
  */
 
 import type { Span } from "../../base/source/index.ts";
@@ -16,22 +16,22 @@ import { shower } from "./text/show.ts";
 export interface ImageAccount {
   /** The name of the abstract model. */
   readonly model: string;
-  /** Absent when it is the start that is wrong. */
+  /** Absent if the violation is in the initial state. */
   readonly before?: Snapshot;
   readonly after: Snapshot;
   readonly changes: readonly string[];
   readonly nearest?: {
-    /** `r1.commit`. */
+    /** For example, `r1.commit`. */
     readonly action: string;
-    /** What is in its way. */
+    /** The condition that blocks the action. */
     readonly refusal?: { readonly reason: string; readonly span: Span; readonly values: readonly string[] };
-    /** What it would do instead; empty when it would lead to the same state. */
+    /** The changes that the action would make. Empty if it would lead to the same state. */
     readonly instead: readonly string[];
     readonly span: Span;
   };
 }
 
-/** Of the last step of `trace`, which the refinement does not allow. */
+/** Explains the last step of `trace`, which violates the refinement. */
 export function imageOf(refinement: Property, trace: Trace, concrete: Machine): ImageAccount | undefined {
   const image = concrete.image(refinement);
   const { machine } = image;

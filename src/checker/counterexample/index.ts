@@ -1,4 +1,4 @@
-/** Traces: behaviours of a model, and everything that is made of one. */
+/** Traces and counterexamples: building, explaining, minimizing, saving and replaying them. */
 export {
   AbstractMachine,
   asTemporal,

@@ -1,4 +1,4 @@
-/** Which steps of a state a scenario's line or a saved label means. */
+/** Matches the steps of a state against a line of a scenario or a saved label. */
 
 import type { RunTarget } from "../../language/ir/index.ts";
 import {
@@ -11,7 +11,7 @@ import {
   type Value,
 } from "../interpreter/index.ts";
 
-/** Whether `label` is what `target` asks for in `state`: every part that is given must match. */
+/** Whether `label` matches `target` in `state`. Every part that the target specifies must match. */
 export function matches(machine: Machine, target: RunTarget, label: Label, state: State): boolean {
   if (!target.actions.includes(label.action)) return false;
   if (target.forged !== label.forged) return false;
@@ -38,7 +38,7 @@ export const matchesEnvelope = (
   state: State,
 ): boolean => envelope !== undefined && distance(machine, wanted, envelope, state) === 0;
 
-/** In how many parts that are given a message differs from the one that is wanted. */
+/** Counts the specified parts (sender, receiver and fields) in which a message differs from the wanted one. */
 export function distance(machine: Machine, wanted: WantedEnvelope, envelope: Envelope, state: State): number {
   const ends = [
     wanted.from !== undefined && machine.value(wanted.from, state) !== envelope.from,
@@ -50,7 +50,7 @@ export function distance(machine: Machine, wanted: WantedEnvelope, envelope: Env
   return [...ends, ...fields].filter(Boolean).length;
 }
 
-/** The wanted picks occur among the label's, in this order. */
+/** Whether the wanted picks are a subsequence of the label's picks. */
 function inOrder(
   wanted: readonly { readonly name: string; readonly value: Value | undefined }[],
   picks: readonly Named[],
@@ -66,7 +66,7 @@ function inOrder(
 export const sameValue = (first: Value | undefined, second: Value | undefined): boolean =>
   first !== undefined && second !== undefined && is(first, second);
 
-/** Whether two labels of one model name the same step, in whatever states. */
+/** Whether two labels of the same model denote the same step, regardless of the state. */
 export function sameLabel(first: Label, second: Label): boolean {
   return (
     first.action === second.action &&

@@ -1,7 +1,8 @@
 /**
- * Makes a long counterexample shorter: what a random walk did beside the point is left out. Steps are dropped in ever smaller
- * groups as long as the rest still ends badly (delta debugging: Zeller and Hildebrandt, TSE 2002), then shorter ways between
- * its states are looked for nearby. Everything that comes out is a behaviour; that it is shortest is not promised.
+ * Shortens a counterexample by removing the irrelevant steps of a random walk. It drops groups of steps of decreasing
+ * size as long as the violation remains (delta debugging: Zeller and Hildebrandt, TSE 2002), then searches for
+ * shortcuts between nearby states of the trace. The result is always a valid behaviour, but not necessarily a shortest
+ * one.
  */
 import type { Expansion, Label, Machine, State, Step } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
@@ -10,9 +11,9 @@ import type { Finding } from "./verdict.ts";
 
 export type Traced = Finding & { readonly trace: Trace };
 
-/** How many states may be expanded for one trace. */
+/** The maximum number of states to expand for one trace. */
 const defaultBudget = 20_000;
-/** Of a search between two states of the trace. */
+/** The limits of the search for a shortcut between two states of the trace. */
 const nearby = { depth: 5, states: 400 };
 
 export function minimise(finding: Traced, machine: Machine, budget = defaultBudget): Traced {
@@ -65,7 +66,10 @@ class Shortening {
     }
   }
 
-  /** Takes the steps with these labels, without those that are not possible there, up to where it ends badly. */
+  /**
+   * Replays these labels, skipping those that are not enabled, and stops at the first violation. Undefined if there is
+   * none.
+   */
   #follow(labels: readonly Label[]): Traced | undefined {
     const { initial, model } = this.#best.trace;
     const steps: Step[] = [];
@@ -83,7 +87,7 @@ class Shortening {
     return undefined;
   }
 
-  /** Replaces stretches of the trace by shorter ways between their ends. */
+  /** Replaces segments of the trace with shorter paths between their endpoints. */
   #takeShortcuts(): void {
     const { initial, model } = this.#best.trace;
     for (let from = 0; from < this.#steps.length && this.#left > 0; from++) {
@@ -102,7 +106,7 @@ class Shortening {
     }
   }
 
-  /** A way to a state nearby that `goal` accepts, and what it says about it. */
+  /** Searches breadth-first for a nearby state that `goal` accepts. Returns the path and the result of `goal`. */
   #wayTo(
     start: State,
     goal: (key: string, depth: number) => number | undefined,
@@ -139,7 +143,7 @@ class Shortening {
     return expansion;
   }
 
-  /** States outside the model's constraints are not gone through. */
+  /** Whether a state satisfies the model's constraints. A trace may not pass through other states. */
   #isInside(state: State): boolean {
     return this.#machine.model.constraints.every((constraint) => {
       const result = this.#machine.evaluate(constraint, state);
@@ -147,7 +151,7 @@ class Shortening {
     });
   }
 
-  /** The finding with this trace, when it ends badly in the same way. */
+  /** Returns the finding with this trace, if the trace ends in the same violation. */
   #judge(trace: Trace): Traced | undefined {
     const finding = this.#finding;
     const state = trace.steps.at(-1)?.target ?? trace.initial;

@@ -1,4 +1,4 @@
-/** Which parts of a formula read the state, so that their values say something to people. */
+/** Finds the parts of a formula that read the state, whose values are worth showing to the user. */
 
 import { spanText } from "../../base/source/index.ts";
 import {
@@ -14,7 +14,7 @@ import {
 import type { Machine, State, Value } from "../interpreter/index.ts";
 import { type Frame, phrase } from "./text/expressions.ts";
 
-/** An expression with what its names stand for: it can be evaluated in any state. */
+/** An expression with bindings for its free variables, so that it can be evaluated in any state. */
 export interface Closure {
   readonly expression: Expr;
   readonly scope: Frame;
@@ -22,7 +22,10 @@ export interface Closure {
 
 const most = { reads: 16, visits: 5000 };
 
-/** What these formulas read, by its text: `b1.value`. Quantifiers range over what their domains have in `state`. */
+/**
+ * Returns the state reads of these formulas, keyed by text such as `b1.value`. Quantifiers are expanded over their
+ * domains in `state`.
+ */
 export function stateReads(
   formulas: readonly Closure[],
   machine: Machine,
@@ -30,7 +33,7 @@ export function stateReads(
   old?: State,
 ): ReadonlyMap<string, Closure> {
   const found = new Map<string, Closure>();
-  // Names that a comprehension or a pattern binds have no one value.
+  // Variables bound by a comprehension or a pattern have no single value.
   const open = new Set<number>();
   let visits = 0;
   const isEnough = () => found.size >= most.reads || ++visits > most.visits;
@@ -68,7 +71,7 @@ export function stateReads(
   return found;
 }
 
-/** What names stand for in the body of a define; undefined where an argument has no value. */
+/** Binds the parameters of a define for a call. Undefined if an argument cannot be evaluated. */
 export function frameOfCall(
   call: Expr & { kind: "apply" },
   evaluate: (part: Expr) => Value | undefined,
@@ -84,7 +87,10 @@ export function frameOfCall(
   return { bindings, self: typeof self === "string" ? self : undefined };
 }
 
-/** `sent Vote`, `partitioned(p, q)`: it reads the state, and the parts that do so have no text of their own. */
+/**
+ * Whether this is a built-in such as `sent Vote` or `partitioned(p, q)`, which reads the state through nodes that have
+ * no source text of their own.
+ */
 const isBuiltIn = (expression: Expr): boolean =>
   expression.kind === "sent" ||
   expression.kind === "enabled" ||
@@ -97,7 +103,7 @@ export function boundBy(expression: Expr): readonly Local[] {
   return "binders" in expression ? expression.binders.map(({ local }) => local) : [];
 }
 
-/** Whether the value says something that the text does not: a read of the state, not a constant. */
+/** Whether the value is worth showing: the expression reads the state and is not a constant. */
 export const readable = (expression: Expr): boolean =>
   [
     "read",
@@ -115,7 +121,7 @@ export const readable = (expression: Expr): boolean =>
   !isStateless(expression) &&
   !isTooLargeToBuild(expression);
 
-/** Whether a read of the environment stands where its variable is not written. */
+/** Whether this is a read of a hidden variable whose name does not appear in the source text. */
 export const desugared = (expression: Expr) =>
   expression.kind === "read" &&
   expression.variable.role !== "field" &&

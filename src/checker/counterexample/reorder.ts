@@ -1,6 +1,6 @@
 /**
- * Makes a trace easier to follow: neighbouring steps of different processes change places while the trace stays a behaviour
- * with the same last state, so that what one process does stands together. No minimum is promised.
+ * Makes a trace easier to follow by grouping the steps of each process. Adjacent steps of different processes are
+ * swapped as long as the trace remains a behaviour with the same final state. The result is not necessarily optimal.
  */
 import type { Machine, State, Step } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
@@ -8,23 +8,23 @@ import { sameLabel } from "./match.ts";
 import { switches } from "./story.ts";
 import { actor } from "./text/label.ts";
 
-/** How many states may be expanded for one trace. */
+/** The maximum number of states to expand for one trace. */
 const budget = 3000;
 
-/** The last `fixed` steps keep their place: a step invariant is about the last one. */
+/** Reorders a trace. The last `fixed` steps are not moved, because a step invariant is violated by the last step. */
 export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
   if (trace.loop !== undefined || trace.steps.length < 3) return trace;
   let steps = [...trace.steps];
   let left = budget;
 
-  // States outside the model's constraints are not expanded by the search, so a trace does not go through them either.
+  // The search does not expand states outside the model's constraints, so a trace must not pass through them either.
   const inside = (state: State) =>
     machine.model.constraints.every((constraint) => {
       const result = machine.evaluate(constraint, state);
       return "value" in result && result.value;
     });
 
-  /** `later` directly before `earlier`, if both are steps then and lead to the same state. */
+  /** Returns the two steps in swapped order, if both are still enabled and lead to the same state. */
   const swapped = (before: State, earlier: Step, later: Step): readonly [Step, Step] | undefined => {
     const goal = machine.key(later.target);
     left -= 2;
@@ -37,7 +37,10 @@ export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
     return undefined;
   };
 
-  /** Moves the step at `from` to `to` by swaps with its neighbours, if all of them are possible. */
+  /**
+   * Moves the step at `from` to `to` by adjacent swaps, if all of them are possible and the number of process switches
+   * goes down.
+   */
   const moved = (from: number, to: number): Step[] | undefined => {
     const attempt = [...steps];
     const direction = to < from ? -1 : 1;
@@ -60,7 +63,7 @@ export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
       if (actor(steps[place + 1]!.label) === process) continue;
       const next = steps.findIndex((step, index) => index > place + 1 && index < end && actor(step.label) === process);
       if (next < 0) continue;
-      // The next step of the same process comes up to this one, or this one goes down to it.
+      // Move the process's next step up to this one, or else this one down to it.
       steps = moved(next, place + 1) ?? moved(place, next - 1) ?? steps;
     }
     return steps !== before;

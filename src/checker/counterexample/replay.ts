@@ -1,7 +1,7 @@
 /**
- * Reads a saved trace back and asks the model of today: is each step still one of its steps, and is the last state still
- * bad in the same way? Saved values are decoded by the model's types; variables that the model did not have then, or no
- * longer has, are not compared.
+ * Replays a saved trace against the current model, checking that each step is still possible and that the trace still
+ * ends in the same violation. Saved values are decoded with the model's types. Variables that were added or removed
+ * since are not compared.
  */
 
 import type { Json } from "../../base/log/index.ts";
@@ -26,12 +26,12 @@ import { sameValue } from "./match.ts";
 import type { Finding } from "./verdict.ts";
 
 type Replay =
-  /** Still a behaviour, still bad. */
+  /** The trace is still a counterexample. */
   | { readonly kind: "confirmed"; readonly finding: Finding }
-  /** Still a behaviour up to `trace`'s end, where `reason` says what is different. */
+  /** The trace is out of date. `trace` is the part that is still a behaviour, and `reason` says what changed. */
   | { readonly kind: "stale"; readonly reason: string; readonly trace?: Trace };
 
-/** States that are looked at to find out what can be reached. */
+/** The maximum number of states to explore for a reachability query. */
 const mostStatesOfReplay = 100_000;
 
 export function replay(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
@@ -41,7 +41,7 @@ export function replay(document: ItfDocument, origin: TraceOrigin, machine: Mach
     const first = machine.initialStates().states[0];
     return {
       kind: "stale",
-      reason: `the saved initial state is none of the model's${first ? `: ${saved[0]?.(first)}` : ""}`,
+      reason: `the saved initial state is not an initial state of the model${first ? `: ${saved[0]?.(first)}` : ""}`,
     };
   }
   let trace: Trace = { model: machine.model, initial, steps: [] };
@@ -55,7 +55,7 @@ export function replay(document: ItfDocument, origin: TraceOrigin, machine: Mach
   return judge(machine, trace, origin, document);
 }
 
-/** Says in words how a state differs from the saved one; undefined when it does not. */
+/** Describes how a state differs from the saved one, or returns undefined if it matches. */
 type Comparison = (state: State) => string | undefined;
 
 function decodeState(machine: Machine, saved: { readonly [name: string]: Json }): Comparison {
@@ -76,12 +76,12 @@ function decodeState(machine: Machine, saved: { readonly [name: string]: Json })
       const actual = state.get(variable, owner);
       if (sameValue(value, actual)) continue;
       const name = owner === undefined ? variable.name : `${owner}.${variable.name}`;
-      return `${name} is ${machine.show(actual)}, the trace says ${value === undefined ? "something of another type" : machine.show(value)}`;
+      return `${name} is ${machine.show(actual)}, but the trace has ${value === undefined ? "a value of another type" : machine.show(value)}`;
     }
     for (const network of model.networks) {
       const json = saved[networkName(model, network)];
       if (json !== undefined && canonical(json) !== canonical(encodeNetwork(network, state)))
-        return "other messages are in flight";
+        return "the in-flight messages differ";
     }
     return undefined;
   };
@@ -94,7 +94,7 @@ function mapEntries(json: Json | undefined): [string, Json][] {
     : [];
 }
 
-/** JSON with everything unordered in order, so that equal contents give equal text. */
+/** Serializes JSON with keys, sets and maps sorted, so that equal values give equal text. */
 function canonical(json: Json): string {
   if (Array.isArray(json)) return `[${json.map(canonical).join(",")}]`;
   if (typeof json === "number") return `{"#bigint":"${json}"}`;
@@ -128,24 +128,24 @@ function nextStep(
   const found = meant.find((step) => comparison?.(step.target) === undefined);
   if (found) return found;
   const what = `step ${number} (${typeof action === "string" ? action : "unnamed"})`;
-  if (meant[0]) return `${what} leads elsewhere: after it ${comparison?.(meant[0].target)}`;
+  if (meant[0]) return `${what} leads to a different state: ${comparison?.(meant[0].target)}`;
   if (named.length > 0) return `${what} is possible, but not with these choices: ${wanted}`;
   const blocked = machine
     .blocked(state, 500)
     .find((item) => actionName({ ...emptyLabel, action: item.action }) === action);
-  return `${what} is not possible any more${blocked ? `: ${blocked.reason}` : ""}`;
+  return `${what} is no longer possible${blocked ? `: ${blocked.reason}` : ""}`;
 }
 
 const emptyLabel: Omit<Label, "action"> = { parameters: [], picks: [], forged: false };
 
-/** Whether the end of `trace` is bad in the way that the document says. */
+/** Checks that `trace` ends in the violation that the document records. */
 function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: ItfDocument): Replay {
   const stale = (reason: string): Replay => ({ kind: "stale", reason, trace });
   const state = trace.steps.at(-1)?.target ?? trace.initial;
   if (origin.kind === "deadlock") {
     return machine.expand(state).deadlocked
       ? { kind: "confirmed", finding: { kind: "deadlock", trace } }
-      : stale("its last state is no deadlock any more");
+      : stale("its last state is no longer a deadlock");
   }
   if (origin.kind === "error" || origin.kind === "assertion") {
     const found = sameFailure(machine.expand(state), origin, document);
@@ -153,7 +153,7 @@ function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: It
     const failure = origin.kind === "error" ? timelockIn(machine, state, mostStatesOfReplay) : undefined;
     return typeof failure === "object"
       ? { kind: "confirmed", finding: { kind: "error", failure, trace } }
-      : stale("no step from its last state fails any more");
+      : stale("the step from its last state no longer fails");
   }
   const lasting = machine.model.behaviours.properties.find((item) => item.name === origin.property);
   if (lasting?.kind === "invariant") {
@@ -164,7 +164,8 @@ function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: It
   }
   if (lasting) {
     const { loop } = document;
-    if (typeof loop === "number" && loop > trace.steps.length) return stale("it has no state to which it returns");
+    if (typeof loop === "number" && loop > trace.steps.length)
+      return stale("its loop returns to a state that is not in the trace");
     const lasso: Trace = typeof loop === "number" ? { ...trace, loop } : trace;
     const problem = problemWith(lasso, lasting, machine, reachingBySearch(machine, mostStatesOfReplay));
     return problem === undefined
@@ -172,7 +173,7 @@ function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: It
       : { kind: "stale", reason: problem, trace: lasso };
   }
   const property = machine.model.properties.find((item) => item.name === origin.property);
-  if (!property) return stale(`the model has no property ${origin.property ?? ""} any more`);
+  if (!property) return stale(`the model no longer has a property ${origin.property ?? ""}`);
   if (property.kind === "refinement" && typeof document.loop === "number") {
     const lasso: Trace = { ...trace, loop: document.loop };
     const problems = conditionsOf(property).map((condition) => ({
@@ -180,15 +181,21 @@ function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: It
       problem: problemWithFairness(lasso, property, condition, machine),
     }));
     const owed = problems.find(({ problem }) => problem === undefined);
-    if (!owed) return { kind: "stale", reason: problems[0]?.problem ?? "nothing is fair there any more", trace: lasso };
+    if (!owed)
+      return {
+        kind: "stale",
+        reason: problems[0]?.problem ?? "the abstract model no longer has fairness conditions",
+        trace: lasso,
+      };
     const { condition } = owed;
     const about = { property: asTemporal(property), owed: { refinement: property, condition } };
     return { kind: "confirmed", finding: { kind: "liveness", ...about, trace: lasso } };
   }
-  // A refinement says how the model starts, too; a step that changes nothing is fine for step invariants.
+  // A trace without steps checks a refinement's initial state. For a step invariant it is treated as a stuttering step.
   const old = stateBeforeLast(trace) ?? (property.kind === "refinement" ? undefined : state);
   const result = machine.property(property, state, old);
-  if ("failure" in result) return stale(`${property.name} has no value in its last state: ${result.failure.message}`);
+  if ("failure" in result)
+    return stale(`${property.name} cannot be evaluated in its last state: ${result.failure.message}`);
   return result.value
     ? stale(`${property.name} holds in its last state`)
     : { kind: "confirmed", finding: { kind: "violated", property, trace } };

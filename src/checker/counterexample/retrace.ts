@@ -1,6 +1,7 @@
 /**
- * Tries the steps of a counterexample on a model with other parameters: the same actions and choices, wherever they lead there.
- * The old trace is only a suggestion. What comes out are steps of the new machine, judged by its own properties and fairness.
+ * Replays the actions and choices of a counterexample on a model with different parameters, wherever they lead there.
+ * The old trace is only a guide: the result consists of steps of the new machine, and is checked against that machine's
+ * properties and fairness.
  */
 import type { Label, Machine, Named, State, Step } from "../interpreter/index.ts";
 import { problemWith } from "./behaviours/lasso.ts";
@@ -8,10 +9,10 @@ import { lastState, stateAt, stateBeforeLast, type Trace } from "./behaviours/tr
 import { sameValue } from "./match.ts";
 import type { Finding } from "./verdict.ts";
 
-/** How often a loop is gone through in the hope that it closes. */
+/** The maximum number of times to repeat a loop while waiting for it to close. */
 const mostLaps = 3;
 
-/** `initial`: one of the machine's initial states. */
+/** Replays a trace from `initial`, an initial state of `machine`. Returns the violation that it shows there, if any. */
 export function retraceOn({ steps, loop }: Trace, initial: State, machine: Machine): Finding | undefined {
   const { model } = machine;
   let trace = extendedTrace({ model, initial, steps: [] }, steps.slice(0, loop), machine);
@@ -27,7 +28,10 @@ export function retraceOn({ steps, loop }: Trace, initial: State, machine: Machi
   return undefined;
 }
 
-/** Undefined where a step can't be taken, or the constraints are left. */
+/**
+ * Extends `trace` with steps like the suggested ones. Undefined if one of them is not enabled, or a state violates the
+ * constraints.
+ */
 export function extendedTrace(trace: Trace, suggested: readonly Step[], machine: Machine): Trace | undefined {
   const { actions, constraints } = machine.model;
   const isInside = (state: State) =>
@@ -45,7 +49,7 @@ export function extendedTrace(trace: Trace, suggested: readonly Step[], machine:
   return isInside(state) ? { ...trace, steps } : undefined;
 }
 
-/** What a message carries is a choice only where it is forged. */
+/** Whether two labels make the same choices. The fields of a message count as a choice only if it is forged. */
 function isLike(one: Label, other: Label): boolean {
   const same = (these: readonly Named[], those: readonly Named[]) =>
     these.every(({ value }, at) => sameValue(value, those[at]?.value));
@@ -68,7 +72,7 @@ function brokenInvariant(trace: Trace, machine: Machine): Finding | undefined {
 }
 
 function brokenProperty(lasso: Trace, machine: Machine): Finding | undefined {
-  // Nobody knows here what can be reached, so nothing is violated that depends on it.
+  // Reachability is unknown here, so a property that depends on it is never reported as violated.
   const property = machine.model.behaviours.properties.find(
     (one) => one.kind !== "possible" && problemWith(lasso, one, machine, () => undefined) === undefined,
   );

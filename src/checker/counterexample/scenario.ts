@@ -1,7 +1,7 @@
 /**
- * Runs a scenario (`run NAME { … }`): a set of candidate states is followed from the initial states, each line keeps the
- * targets of the steps that it means, and every `expect` must hold in each candidate. A failure says which line, what was
- * possible instead, and what blocks the wanted step.
+ * Runs a scenario (`run NAME { … }`). It tracks a set of candidate states, starting with the initial states. Each line
+ * replaces them with the targets of the matching steps, and each `expect` must hold in every candidate. A failure
+ * reports the line, what blocks the step, and which steps were enabled instead.
  */
 
 import { type Diagnostic, positionAt, spanText } from "../../base/source/index.ts";
@@ -16,13 +16,13 @@ import { shower } from "./text/show.ts";
 
 export interface RunResult {
   readonly run: Run;
-  /** Why it fails; absent when it passes. */
+  /** Why the scenario fails. Absent if it passes. */
   readonly failure?: Diagnostic;
-  /** One way through it, as far as it goes: to a state in which it fails, if it does. */
+  /** One trace that follows the scenario to its end, or to a state in which it fails. */
   readonly trace?: Trace;
 }
 
-/** More candidates than this are no scenario: it has to say more about its steps. */
+/** A scenario with more candidate states than this is rejected as too vague. */
 const mostCandidates = 20_000;
 
 export function runScenario(machine: Machine, run: Run): RunResult {
@@ -41,7 +41,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
   const initial = machine.initialStates();
   const error = initial.failures[0];
   if (error)
-    return fail({ span: error.span, message: `run ${run.name}: a model error in the initial state: ${error.message}` });
+    return fail({ span: error.span, message: `run ${run.name}: model error in the initial state: ${error.message}` });
   let candidates = distinct(machine, initial.states);
   for (const step of run.steps) {
     if (step.kind === "expect") {
@@ -62,7 +62,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
         return fail(
           {
             span: step.span,
-            message: `run ${run.name}: ${text(step.target)} is enabled here, and was expected not to be`,
+            message: `run ${run.name}: ${text(step.target)} is enabled here, but was expected to be disabled`,
           },
           state,
         );
@@ -77,7 +77,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
       return fail({
         span: step.span,
         message: `run ${run.name}: more than ${mostCandidates} states are possible after this step`,
-        hint: "name the members, parameters and picks that are meant",
+        hint: "specify the members, parameters and picks of the steps",
       });
     }
   }
@@ -101,7 +101,10 @@ function expectation(
   const { condition } = step;
   const result = machine.evaluate(condition, state);
   if ("failure" in result)
-    return { span: step.span, message: `run ${run.name}: this expectation has no value: ${result.failure.message}` };
+    return {
+      span: step.span,
+      message: `run ${run.name}: this expectation cannot be evaluated: ${result.failure.message}`,
+    };
   if (result.value) return undefined;
   const reason = explain(machine, condition, state);
   const values = reason?.values.length ? reason.values.join(", ") : undefined;
@@ -113,7 +116,7 @@ function expectation(
   };
 }
 
-/** What could have happened instead, and why the wanted step could not. */
+/** Builds the diagnostic for a step that is not enabled: why not, and which steps are. */
 function impossible(
   machine: Machine,
   run: Run,
@@ -143,7 +146,7 @@ function impossible(
   };
 }
 
-/** What is in the way of the wanted step: of a message, that it is not there, and which one comes nearest. */
+/** Explains why the wanted step is not enabled: its message is not in flight, or a guard blocks it. */
 function obstacle(machine: Machine, target: RunTarget, state: State): string | undefined {
   const { envelope: wanted } = target;
   const to = wanted?.to && machine.value(wanted.to, state);
@@ -160,12 +163,12 @@ function obstacle(machine: Machine, target: RunTarget, state: State): string | u
     );
   if (!blocked) return undefined;
   const { source, start } = blocked.span;
-  // A variant's guard may stand in the file of its base.
+  // The guard of a variant may be in the file of its base model.
   const where = source.path === machine.model.path ? "line " : `${source.path}:`;
   return `${blocked.reason} (${where}${positionAt(source, start).line})`;
 }
 
-/** Undefined when such a message is in flight. */
+/** Reports that the wanted message is not in flight, and names the closest one. Undefined if it is in flight. */
 function absence(
   machine: Machine,
   wanted: NonNullable<RunTarget["envelope"]>,
@@ -182,5 +185,5 @@ function absence(
   if (least === 0) return undefined;
   const nearest = inFlight[distances.indexOf(least)];
   if (!nearest) return `no ${message.name}${to === undefined ? "" : ` to ${machine.show(to)}`} is in flight`;
-  return `no such message is in flight; the nearest is ${messageText(nearest, shower(machine))} from ${nearest.from} to ${nearest.to}`;
+  return `no such message is in flight; the closest is ${messageText(nearest, shower(machine))} from ${nearest.from} to ${nearest.to}`;
 }

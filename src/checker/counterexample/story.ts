@@ -1,6 +1,6 @@
 /**
- * A trace as rows for people: who, what, what changed, which messages; and states as lists of values. The layout on a
- * terminal or in a page is report's business.
+ * Formats a trace as rows (process, action, changes and messages), and states as lists of values. Layout for the
+ * terminal or the web UI is left to the reports.
  */
 
 import type { Variable } from "../../language/ir/index.ts";
@@ -21,27 +21,27 @@ import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from
 import { shower } from "./text/show.ts";
 
 export interface Row {
-  /** The step's number from 1; 0 for the initial state. */
+  /** The 1-based number of the step, or 0 for the initial state. */
   readonly number: number;
   readonly process: string;
   readonly action: string;
   readonly changes: readonly string[];
   readonly messages: readonly Dispatch[];
-  /** What clients ask for and are told in it. */
+  /** The client invocations and responses in this step. */
   readonly history?: readonly string[];
   /** The state after the step. */
   readonly state: Snapshot;
 }
 
-/** A whole state: values by owner, and what is in flight. */
+/** A whole state: its values grouped by owner, and the in-flight messages. */
 export interface Snapshot {
-  /** `owner` is empty for variables of the model itself. */
+  /** `owner` is empty for global variables. */
   readonly groups: readonly { readonly owner: string; readonly values: readonly string[] }[];
   readonly inFlight: readonly string[];
 }
 
 export interface Story {
-  /** Row 0, the choices of the initial state, is there only when there were any. */
+  /** Row 0 shows the choices made in the initial state, and is present only if there were any. */
   readonly rows: readonly Row[];
   readonly final: Snapshot;
   readonly loop?: number;
@@ -77,7 +77,7 @@ export function tell(trace: Trace, machine: Machine): Story {
   return { rows, final: snapshot(stateAt(trace, trace.steps.length), machine), loop: trace.loop };
 }
 
-/** The row of a step that failed in the middle: it changed nothing. */
+/** The row of a step that failed partway, and so changed nothing. */
 export function failedRow(number: number, label: Label, state: State, machine: Machine): Row {
   const show = shower(machine);
   return {
@@ -90,7 +90,7 @@ export function failedRow(number: number, label: Label, state: State, machine: M
   };
 }
 
-/** What was chosen at the start: variables declared with `in S`, and who is byzantine. */
+/** Lists the choices made in the initial state: variables declared with `in S`, and the Byzantine nodes. */
 function initialChoices(trace: Trace, machine: Machine): readonly string[] {
   const lines: string[] = [];
   for (const variable of trace.model.variables) {
@@ -108,14 +108,17 @@ export const snapshot = (state: State, machine: Machine): Snapshot => ({
   inFlight: inFlightTexts(state, machine),
 });
 
-/** `vote = Working`, and its two parts; `down` has only a name. */
+/** A formatted variable, such as `vote = Working`, with its name and value. A flag such as `down` has only a name. */
 interface ShownValue {
   readonly text: string;
   readonly name: string;
   readonly value?: string;
 }
 
-/** The model's own first, then each process; hidden bookkeeping only where it says something. */
+/**
+ * Groups a state's values: global variables first, then each process. Hidden variables appear only if they have an
+ * unusual value.
+ */
 export function valuesByOwner(
   state: State,
   machine: Machine,
@@ -136,7 +139,7 @@ export function valuesByOwner(
 const flag = (name: string): ShownValue => ({ text: name, name });
 const named = (name: string, sign: string, value: string): ShownValue => ({ text: name + sign + value, name, value });
 
-/** Undefined for hidden variables in their ordinary position. */
+/** Formats a variable. Undefined for a hidden variable that has its usual value. */
 function shownValue(variable: Variable, value: Value, machine: Machine): ShownValue | undefined {
   const members = (name: string, set: Value) =>
     ImmutableSet.isSet(set) && set.isEmpty() ? undefined : named(name, ": ", machine.show(set));
@@ -146,9 +149,9 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
     case "monitor":
       return undefined;
     case "pending":
-      // Of a process, or of all clients where they are none.
-      if (typeof value === "boolean") return value ? flag("waits for an answer") : undefined;
-      return members("not answered", ImmutableSet((value as MapValue).entries.filter((isOpen) => isOpen).keys()));
+      // A Boolean if the client is a process; otherwise a map over all clients.
+      if (typeof value === "boolean") return value ? flag("awaiting response") : undefined;
+      return members("awaiting response", ImmutableSet((value as MapValue).entries.filter((isOpen) => isOpen).keys()));
     case "up":
       return value === true ? undefined : flag("down");
     case "paused":
@@ -169,7 +172,7 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
   }
 }
 
-/** Messages in flight; the receivers of the same message share an arrow. */
+/** Formats the in-flight messages. Receivers of the same message share one arrow. */
 export function inFlightTexts(state: State, machine: Machine): readonly string[] {
   const show = shower(machine);
   const groups = new Map<string, { envelope: Envelope; count: number; receivers: string[] }>();
@@ -187,7 +190,7 @@ export function inFlightTexts(state: State, machine: Machine): readonly string[]
   });
 }
 
-/** How often the steps go from one process to another: what reordering makes small. */
+/** Counts how often consecutive steps belong to different processes. Reordering tries to minimize this. */
 export function switches(steps: readonly Step[]): number {
   let count = 0;
   for (let index = 1; index < steps.length; index++) {

@@ -34,7 +34,7 @@ export function simulatedRunsWords(runs: SimulatedRuns) {
   const figures = [
     ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
     `${plural(result.steps, "step")} of the code`,
-    ...(result.operations > 0 ? ['plural(result.operations, "client operation")'] : []),
+    ...(result.operations > 0 ? [plural(result.operations, "client operation")] : []),
     duration(seconds),
   ].join(" · ");
   const isFollowed = isPlayed && !failure && open === undefined;
