@@ -1,17 +1,17 @@
 /**
- * Calls and what they call: the name by which a call is known, whether a list of names means it, and the body that it runs
- * if that is among the files. A function that does by another of the same meaning what its name says is no end of the
- * search: its body is looked into (`persist(server)` that calls `turn.persist(record)`).
+ * Resolves calls: the callee's name, whether it matches a list of configured names, and its body if that is in the
+ * analysed files. A matching function that delegates to another matching function (`persist(server)` calling
+ * `turn.persist(record)`) is treated as a wrapper, and its body is analysed instead.
  */
 import { type CallExpression, Node, SyntaxKind } from "ts-morph";
 import { isNamed } from "./names.ts";
 
-/** Whatever has a body that can run. */
+/** A function, method or closure with a body. */
 export type Runnable = Node & { getBody(): Node | undefined };
 
 export interface Callee {
   readonly name: string;
-  /** Texts that stand for the object: `turn`, `Turn`; the last word of a longer one. */
+  /** Names for the receiver: its text (`turn`), the last segment of that text, and its class (`Turn`). */
   readonly receivers: readonly string[];
   readonly receiver?: Node;
   readonly declaration?: Runnable;
@@ -32,7 +32,7 @@ export function calleeOf(call: CallExpression): Callee | undefined {
   return { name: target.getName(), receivers, receiver, declaration };
 }
 
-/** Without parentheses, `!`, `as` and `satisfies` around it. */
+/** Strips parentheses, `!`, `as` and `satisfies`. */
 export function unwrap(node: Node): Node {
   return Node.isParenthesizedExpression(node) ||
     Node.isNonNullExpression(node) ||
@@ -42,7 +42,7 @@ export function unwrap(node: Node): Node {
     : node;
 }
 
-/** The function that a name means, through imports and constants. */
+/** Resolves a name to a function, following imports and constants. */
 export function declarationOf(name: Node): Runnable | undefined {
   const symbol = name.getSymbol();
   const meant = symbol?.isAlias() ? symbol.getAliasedSymbol() : symbol;
@@ -65,12 +65,15 @@ function asRunnable(node: Node): Runnable | undefined {
 
 export const isClosure = (node: Node): boolean => Node.isArrowFunction(node) || Node.isFunctionExpression(node);
 
-/** Functions with a body, closures among them; constructors are none: what they assign is no change. */
+/**
+ * Whether the node is a function with a body, including closures. Constructors are excluded, because their assignments
+ * do not change existing state.
+ */
 export const isFunction = (node: Node): node is Runnable =>
   ((Node.isFunctionDeclaration(node) || Node.isMethodDeclaration(node)) && node.getBody() !== undefined) ||
   isClosure(node);
 
-/** How a function is called in reports. */
+/** Returns a function's name for reports. */
 export function nameOf(runnable: Node): string {
   if (Node.isFunctionDeclaration(runnable) || Node.isMethodDeclaration(runnable))
     return runnable.getName() ?? "a function";
@@ -80,7 +83,7 @@ export function nameOf(runnable: Node): string {
     : "a function";
 }
 
-/** Decides which calls are meant by a list of names; what only passes on is not. */
+/** Matches calls against a list of names, excluding wrappers that only delegate. */
 export class CallMatcher {
   private readonly passesOn = new Map<Node, boolean>();
   private readonly patterns: readonly string[];
@@ -89,17 +92,17 @@ export class CallMatcher {
     this.patterns = patterns;
   }
 
-  /** Whether this call does it, itself and at last. */
+  /** Whether the callee matches and performs the operation itself. */
   isDoneBy(callee: Callee): boolean {
     if (!isNamed(this.patterns, callee.name, callee.receivers)) return false;
     return callee.declaration === undefined || !this.isPassedOn(callee.declaration);
   }
 
-  /** Whether the function's own body calls another one of these names. */
+  /** Whether the function's body calls another matching function. */
   private isPassedOn(declaration: Runnable): boolean {
     const known = this.passesOn.get(declaration);
     if (known !== undefined) return known;
-    this.passesOn.set(declaration, false); // a function that calls itself
+    this.passesOn.set(declaration, false); // guards against recursion
     const found = declaration.getDescendantsOfKind(SyntaxKind.CallExpression).some((call) => {
       const callee = calleeOf(call);
       return callee !== undefined && isNamed(this.patterns, callee.name, callee.receivers);

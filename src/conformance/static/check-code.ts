@@ -1,6 +1,6 @@
 /**
- * Static conformance: code and a model in, everything out that can be said without running either. Each action of the model
- * has its trace point and the reverse; durable variables are written before the messages that depend on them are sent.
+ * Statically checks source code against a model, without running either. Every model action must have a trace point and
+ * vice versa, and durable variables must be persisted before the messages that depend on them are sent.
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
@@ -11,7 +11,7 @@ import type { Vocabulary } from "./names.ts";
 import { codedActions, compareActions, findTracePoints, namesOf } from "./trace-points.ts";
 
 export interface CodeReport {
-  /** What is wrong with the code; what is wrong with the input is in `mistakes`, and then nothing was checked. */
+  /** Problems found in the code. If the input itself is invalid, `errors` is non-empty and nothing was checked. */
   readonly findings: readonly Diagnostic[];
   readonly mistakes: readonly Diagnostic[];
   readonly actions: number;

@@ -1,13 +1,13 @@
 /**
- * Code as it is checked: its files parsed by ts-morph, in memory, and the way from its nodes to places that diagnostics can
- * show. Types are resolved as far as the given files go; what comes from packages stays unknown, and needs not be there.
+ * Parses the code to check into an in-memory ts-morph project, and maps its nodes to source spans. Types are resolved
+ * only within the given files; types from packages stay unknown, and the packages need not be installed.
  */
 import { type Node, Project, ts } from "ts-morph";
 import { assert, type Source, type Span } from "../../base/source/index.ts";
 
 export interface CodeFile {
   readonly source: Source;
-  /** Other files are there to be understood only: what the checked ones import. */
+  /** False for files that are loaded only because a checked file imports them. */
   readonly isChecked: boolean;
 }
 
@@ -41,7 +41,7 @@ export function readCode(files: readonly CodeFile[]): Codebase {
   }
   const fileOf = (node: Node): CodeFile => {
     const file = sources.get(node.getSourceFile().getFilePath());
-    assert(file, "nodes are of files that were given");
+    assert(file, "every node belongs to a loaded file");
     return file;
   };
   return {
@@ -52,7 +52,7 @@ export function readCode(files: readonly CodeFile[]): Codebase {
   };
 }
 
-/** Relative paths, also those that begin with `..`, as absolute ones of the file system in memory. */
+/** Maps a path to an absolute path in the in-memory file system, allowing for leading `..` segments. */
 function inMemory(path: string): string {
   const start = "/0/1/2/3/4/5/6/7/8/9";
   const parts = path.startsWith("/") ? [] : start.split("/").slice(1);
@@ -62,7 +62,7 @@ function inMemory(path: string): string {
   return `/${parts.join("/")}`;
 }
 
-/** Mistakes of the grammar: such a file can't be judged. */
+/** Returns the syntax errors in the checked files. A file with syntax errors cannot be analysed. */
 export function syntaxMistakes(code: Codebase): readonly { readonly span: Span; readonly message: string }[] {
   return code.project.getSourceFiles().flatMap((file) => {
     const known = code.sources.get(file.getFilePath());

@@ -1,11 +1,11 @@
 /**
- * Durable variables are written before the messages that depend on them are sent. Every function is followed from its
- * start, with nothing changed, along all its paths and through the functions that it calls; and a function that nobody
- * calls must not end with a change that is not durable.
+ * Checks that durable variables are persisted before the messages that depend on them are sent, and that no entry point
+ * returns with an unpersisted change. Every function is analysed from a clean state, along all its paths and through
+ * the functions that it calls.
  *
- * The analysis is careful rather than clever: conditions are not evaluated (beyond comparisons of a variable with what it
- * was, and local switches), every message depends on every change before it. What it reports is a path, to be judged; a
- * change that needs no writing says so in the code: `// not durable: why`.
+ * The analysis is conservative. It does not evaluate conditions, except for local boolean flags and comparisons of a
+ * variable with its previous value, and it assumes that every message depends on every earlier change. Each finding is
+ * a path for the user to review; a change that need not be persisted can be annotated with `// not durable: reason`.
  */
 import { type CallExpression, Node, SyntaxKind } from "ts-morph";
 import type { Diagnostic, Span } from "../../base/source/index.ts";
@@ -19,24 +19,24 @@ import { StatementWalker } from "./walk-statements.ts";
 
 export interface Durability {
   readonly diagnostics: readonly Diagnostic[];
-  /** Durable variables of the model that the code changes somewhere. */
+  /** The model's durable variables that the code changes somewhere. */
   readonly changed: readonly string[];
-  /** Those that it never changes under the name that is looked for: nothing was checked about them. */
+  /** The durable variables that the code never changes under the expected name, and that were therefore not checked. */
   readonly unseen: readonly string[];
-  /** Calls, each counted once. */
+  /** The number of distinct call sites. */
   readonly sends: number;
   readonly persists: number;
-  /** Changes that the code says need not be durable. */
+  /** Changes annotated with `// not durable`. */
   readonly excuses: readonly { readonly span: Span; readonly reason: string }[];
 }
 
-/** Steps of a path that are shown. */
+/** The maximum number of path steps to show. */
 const mostSteps = 12;
 
 export function checkDurability(code: Codebase, model: Model, names: Vocabulary): Durability {
   const durable = durableNames(model, names);
   const effects = new SideEffects(names, durable, ownedNames(model, names));
-  /** By place, and by cause: the first path on which that change is not durable there. */
+  /** For each call site and each change, the first path on which that change is still unpersisted there. */
   const sent = new Map<Node, Causes>();
   const left = new Map<Node, Causes>();
   const forgotten = new Set<Node>();
@@ -44,7 +44,7 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
   const seen = { sends: new Set<Node>(), persists: new Set<Node>(), changed: new Set<string>() };
   const keep = (found: Map<Node, Causes>, at: Node, paths: PathStates) => {
     const known = found.get(at) ?? new Map<string, PathState>();
-    // Where several changes come together, one path tells of all of them.
+    // Prefer paths with more changes, so that one path can report all of them.
     const longest = [...paths.values()].sort((one, other) => other.changed.size - one.changed.size);
     for (const path of longest) for (const cause of path.changed.keys()) known.set(cause, known.get(cause) ?? path);
     found.set(at, known);
@@ -71,13 +71,13 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
     .flatMap((file) => file.getDescendants().filter(isFunction));
   const called = calledFunctions(code);
   for (const file of code.project.getSourceFiles()) if (code.isChecked(file)) count(file);
-  // Those that nobody calls come first: their paths tell the whole story.
+  // Analyse entry points first, because their paths give the most context.
   const isEntry = (runnable: Runnable) => !called.has(runnable);
   for (const runnable of [...functions.filter(isEntry), ...functions.filter((item) => !isEntry(item))]) {
     const reached = walker.enter(runnable, pathStatesOf([start]));
     if (isEntry(runnable)) keep(left, runnable, reached);
   }
-  /** A change that was told of at a message is not told of again at the end. */
+  /** A change that is reported at a send is not reported again at the function's end. */
   const told = new Set([...sent.values()].flatMap((causes) => [...causes.keys()]));
   const changed = [...durable].filter(([name]) => seen.changed.has(name)).map(([, modelName]) => modelName);
   return {
@@ -101,8 +101,8 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
     return {
       rule: "unawaited-persist",
       span: code.spanOf(call),
-      message: "nobody waits until this is durable",
-      hint: "await it before anything is sent",
+      message: "this write to durable storage is not awaited",
+      hint: "await it before sending anything",
     };
   }
 
@@ -129,9 +129,9 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
       span: code.spanOf(rule === "sent-before-durable" ? at : (first?.node ?? at)),
       message:
         rule === "sent-before-durable"
-          ? `${messageName(at)} may leave before ${are}`
-          : `\`${nameOf(at)}\` may end before ${are}`,
-      hint: "make it durable first, or say why it need not be: `// not durable: …` where it changes",
+          ? `${messageName(at)} may be sent before ${are}`
+          : `\`${nameOf(at)}\` may return before ${are}`,
+      hint: "persist the change first, or annotate it with `// not durable: REASON` if that is unnecessary",
       related: waypoints.slice(-mostSteps).map(({ node, text }) => ({ span: code.spanOf(node), message: text })),
     };
   }
@@ -171,7 +171,7 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
 
 type Causes = Map<string, PathState>;
 
-/** As few paths as tell of every cause, each with those that it is the one to tell of. */
+/** Returns the distinct paths, each restricted to the changes that it was chosen to report. */
 function pathsOf(causes: ReadonlyMap<string, PathState>): readonly PathState[] {
   return [...new Set(causes.values())].map((path) => ({
     ...path,
@@ -179,7 +179,7 @@ function pathsOf(causes: ReadonlyMap<string, PathState>): readonly PathState[] {
   }));
 }
 
-/** The code's names of the model's durable variables. */
+/** Maps the code's name for each durable variable to the model's name. */
 function durableNames(model: Model, names: Vocabulary): ReadonlyMap<string, string> {
   const durable = model.variables.filter(({ storage, role }) => storage === "durable" && role === "field");
   return new Map(durable.map(({ name }) => [names.variables.get(name) ?? name, name]));
@@ -195,7 +195,10 @@ function ownedNames(model: Model, names: Vocabulary): ReadonlyMap<string, Readon
   );
 }
 
-/** Functions that some code of the project calls; the others are called from outside: by a runtime, for an event. */
+/**
+ * Returns the functions that are called within the project. The others are entry points, such as event handlers called
+ * by a runtime.
+ */
 function calledFunctions(code: Codebase): ReadonlySet<Node> {
   const called = new Set<Node>();
   for (const file of code.project.getSourceFiles())
@@ -203,7 +206,8 @@ function calledFunctions(code: Codebase): ReadonlySet<Node> {
       if (Node.isCallExpression(node)) {
         const declaration = calleeOf(node)?.declaration;
         if (declaration) called.add(declaration);
-        // A closure is followed where it stands; a function that is handed over by name may be somebody's handler.
+        // A closure is analysed where it appears. A function passed by name may be a handler, so it counts as called
+        // only in an iteration.
         for (const argument of node.getArguments()) {
           const given = isFunction(argument) ? argument : isIteration(node) ? declarationOf(argument) : undefined;
           if (given) called.add(given);
@@ -220,7 +224,7 @@ const isIteration = (call: CallExpression): boolean => iterations.has(calleeOf(c
 const listed = (texts: readonly string[]): string =>
   texts.length < 2 ? (texts[0] ?? "") : `${texts.slice(0, -1).join(", ")} and ${texts.at(-1)}`;
 
-/** `// not durable: presumed abort` behind the statement or on the lines above it. */
+/** Returns the reason in a `// not durable: presumed abort` comment after the statement or on the lines above it. */
 function reasonAt(node: Node): string | undefined {
   const statement = node.getFirstAncestor((item) => Node.isStatement(item) && !Node.isBlock(item)) ?? node;
   const comments = [...statement.getLeadingCommentRanges(), ...statement.getTrailingCommentRanges()];
@@ -231,7 +235,7 @@ function reasonAt(node: Node): string | undefined {
   return undefined;
 }
 
-/** `send({ type: "Vote" })` by the name of what it sends, where that is written there. */
+/** Names the message in a call such as `send({ type: "Vote" })`, if the call spells it out. */
 function messageName(call: Node): string {
   const literal = call
     .getDescendantsOfKind(SyntaxKind.PropertyAssignment)
@@ -239,5 +243,5 @@ function messageName(call: Node): string {
     ?.getInitializer();
   if (literal && Node.isStringLiteral(literal)) return `\`${literal.getLiteralText()}\``;
   const callee = Node.isCallExpression(call) ? calleeOf(call) : undefined;
-  return `what \`${callee?.name ?? "this"}\` sends`;
+  return `the message passed to \`${callee?.name ?? "this call"}\``;
 }

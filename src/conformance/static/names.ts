@@ -1,18 +1,18 @@
 /**
- * By which names code does what the checks look for: passes a trace point, changes its state, makes it durable, sends. A
- * name is that of a function or method (`persist`), or of a method of one class or object (`log.persist`).
+ * The function names by which the analysis recognizes trace points, state updates, persistence and sends. A name is a
+ * function or method (`persist`), or a method of a specific class or object (`log.persist`).
  */
 export interface Vocabulary {
   readonly trace: readonly string[];
-  /** Functions that change the state: durable variables are the fields of the object that they are given. */
+  /** Functions that update the state. The fields of their argument are the variables that change. */
   readonly update: readonly string[];
-  /** When such a function returns (or what it returns is awaited), what was changed before is durable. */
+  /** Functions that make earlier changes durable by the time they return, or their promise is awaited. */
   readonly persist: readonly string[];
-  /** Functions that put back what is on the disk: what they change is durable already. */
+  /** Functions that load state from disk. Their changes are already durable. */
   readonly restore: readonly string[];
-  /** Functions that let others know: messages to nodes, and answers to clients. */
+  /** Functions that send messages to nodes or replies to clients. */
   readonly send: readonly string[];
-  /** What the code calls a durable variable of the model, where that is not its name there. */
+  /** The code's name for each durable model variable whose name differs. */
   readonly variables: ReadonlyMap<string, string>;
   /** Actions of the model that need no trace point. */
   readonly untraced: readonly string[];
@@ -28,7 +28,7 @@ export const usualNames: Vocabulary = {
   untraced: [],
 };
 
-/** Whether a call of `method` on `receivers` (the object's text, its class) is meant by one of `patterns`. */
+/** Whether a call of `method` matches one of `patterns`. `receivers` holds the receiver's text and class name. */
 export function isNamed(patterns: readonly string[], method: string, receivers: readonly string[]): boolean {
   return patterns.some((pattern) => {
     const dot = pattern.lastIndexOf(".");

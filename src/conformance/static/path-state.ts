@@ -1,35 +1,37 @@
 /**
- * What is known at one point of a path through the code: which durable variables have changed and are not yet on the log,
- * where they changed, which local switches have which value, and how the path came here. Paths on which the same is known
- * are followed once, the first of them for all.
+ * The abstract state at one point on a code path: the durable variables that have changed but are not yet persisted,
+ * where they changed, the values of local boolean flags, and the path taken. Paths with equal abstract states are
+ * merged, keeping the first.
  */
 import type { Node } from "ts-morph";
 
-/** Something worth telling of a path: a function that is entered, a condition that holds or does not. */
+/** A step of a path to show in a report, such as entering a function or taking a branch. */
 export interface Waypoint {
   readonly node: Node;
   readonly text: string;
 }
 
-/** One cause: a variable that changed at one place, which something may hide that changed it again. */
+/**
+ * A change to a variable at one source location. Each is tracked separately, so that a later change does not hide it.
+ */
 interface Change {
   readonly name: string;
   readonly node: Node;
-  /** So many steps of the path came before. */
+  /** The number of path steps before the change. */
   readonly at: number;
 }
 
 export interface PathState {
-  /** Changes since the variable was last made durable, by name and place. */
+  /** The unpersisted changes, keyed by variable name and source location. */
   readonly changed: ReadonlyMap<string, Change>;
-  /** Local variables that were set to `true` or `false`, by the place of their declaration. */
+  /** Local variables that were set to `true` or `false`, keyed by the location of their declaration. */
   readonly switches: ReadonlyMap<string, boolean>;
   readonly steps: readonly Waypoint[];
 }
 
 export const start: PathState = { changed: new Map(), switches: new Map(), steps: [] };
 
-/** Paths that differ in what is known. */
+/** A set of paths with distinct abstract states, keyed by `pathKey`. */
 export type PathStates = ReadonlyMap<string, PathState>;
 
 export const noPaths: PathStates = new Map();
@@ -55,7 +57,7 @@ export const mergePaths = (...all: readonly PathStates[]): PathStates =>
 export const each = (paths: PathStates, change: (path: PathState) => PathState): PathStates =>
   pathStatesOf([...paths.values()].map((path) => change(path)));
 
-/** How a statement can end. */
+/** The paths that leave a statement, by kind of exit. */
 export interface Ends {
   readonly normal: PathStates;
   readonly returned: PathStates;
@@ -77,7 +79,7 @@ export const mergeEnds = (...all: readonly Ends[]): Ends => ({
   continued: mergePaths(...all.map((item) => item.continued)),
 });
 
-/** Of one variable, so many changes are told apart; older ones are forgotten, or paths would be without number. */
+/** The maximum number of changes tracked per variable. Older ones are dropped to bound the number of paths. */
 const mostOfOne = 4;
 
 export function withChange(path: PathState, name: string, node: Node): PathState {

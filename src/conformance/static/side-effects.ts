@@ -1,6 +1,6 @@
 /**
- * What single expressions do that matters for durability: they change durable variables, compare them with what they were,
- * make them durable, or send. Everything is read off the code's text and the types of the files that were given.
+ * Classifies the effects of single expressions for the durability analysis: changing durable variables, comparing them
+ * with previous values, persisting them, or sending. It relies only on syntax and on the types in the given files.
  */
 import {
   type CallExpression,
@@ -16,9 +16,9 @@ export class SideEffects {
   private readonly updating: CallMatcher;
   private readonly persisting: CallMatcher;
   private readonly sending: CallMatcher;
-  /** The code's names of the model's durable variables, with the model's. */
+  /** Maps the code's name for each durable variable to the model's name. */
   private readonly durable: ReadonlyMap<string, string>;
-  /** By process of the model, in small letters: its durable variables, as the code calls them. */
+  /** For each model process (lower-cased), the code's names for its durable variables. */
   private readonly owned: ReadonlyMap<string, ReadonlySet<string>>;
 
   constructor(
@@ -39,13 +39,19 @@ export class SideEffects {
     return this.updating.isDoneBy(callee) ? "update" : undefined;
   }
 
-  /** `owner`: the class that they belong to. One that is called like a process has the variables of that process. */
+  /**
+   * Filters names to durable variables. If `owner`, their class, is named after a process, only that process's
+   * variables count.
+   */
   private named(names: Iterable<string>, owner?: string): readonly string[] {
     const own = this.owned.get(owner?.toLowerCase() ?? "");
     return [...names].filter((name) => this.durable.has(name) && (own?.has(name) ?? true));
   }
 
-  /** `update({ votedFor: candidate })`: the fields of the object, written out or known by its type. */
+  /**
+   * Returns the variables changed by a call such as `update({ votedFor: candidate })`, from the argument's literal
+   * fields or its type.
+   */
   updatedBy(call: CallExpression): readonly string[] {
     const target = unwrap(call.getExpression());
     const owner = Node.isPropertyAccessExpression(target) ? classOf(target) : undefined;
@@ -53,8 +59,8 @@ export class SideEffects {
   }
 
   /**
-   * What a call that persists makes durable: everything, unless it names durable variables and nothing else.
-   * `persist({ votedFor })` leaves a new term in memory.
+   * Returns the variables that a persist call makes durable: all, unless its arguments name only durable variables. For
+   * example, `persist({ votedFor })` leaves a new term unpersisted.
    */
   persistedBy(call: CallExpression): readonly string[] | "all" {
     const written = call.getArguments().map(unwrap).filter(Node.isObjectLiteralExpression);
@@ -65,7 +71,10 @@ export class SideEffects {
       : "all";
   }
 
-  /** `state.votedFor = …`, `this.currentTerm++`, `server["log"] = …`, `delete …`. */
+  /**
+   * Returns the variables changed through an assignment target, as in `state.votedFor = …`, `this.currentTerm++`,
+   * `server["log"] = …` or `delete …`.
+   */
   assigned(target: Node): readonly string[] {
     const node = unwrap(target);
     if (Node.isPropertyAccessExpression(node)) return isNew(node) ? [] : this.named([node.getName()], classOf(node));
@@ -80,14 +89,14 @@ export class SideEffects {
     return [];
   }
 
-  /** `this.log.push(entry);`: methods that change what they are called on, where nobody looks at their result. */
+  /** Returns the variables changed by a mutating method whose result is unused, as in `this.log.push(entry);`. */
   mutatedBy(call: CallExpression): readonly string[] {
     const target = unwrap(call.getExpression());
     if (!Node.isPropertyAccessExpression(target) || !mutators.has(target.getName())) return [];
     return Node.isExpressionStatement(call.getParentOrThrow()) ? this.assigned(target.getExpression()) : [];
   }
 
-  /** `{ ...state, votedFor: candidate }`: the state that follows. */
+  /** Returns the variables changed by an immutable update such as `{ ...state, votedFor: candidate }`. */
   replacedBy(object: Node): readonly string[] {
     if (!Node.isObjectLiteralExpression(object)) return [];
     const [first] = object.getProperties();
@@ -96,7 +105,7 @@ export class SideEffects {
     return this.named(fieldsOf(object));
   }
 
-  /** Variables that are what they were when this condition has this value: `log === before.log`. */
+  /** Returns the variables known to be unchanged when the condition has this value, as with `log === before.log`. */
   unchangedWhen(condition: Node, holds: boolean): readonly string[] {
     const node = unwrap(condition);
     if (Node.isPrefixUnaryExpression(node) && node.getOperatorToken() === SyntaxKind.ExclamationToken)
@@ -122,13 +131,13 @@ const mutators: ReadonlySet<string> = new Set(
   "push pop shift unshift splice sort reverse fill copyWithin set add delete clear append insert remove".split(" "),
 );
 
-/** `...state` in front: what the other fields are changes of. */
+/** Whether a leading spread such as `...state` copies an existing object. */
 function isCopied(expression: Node): boolean {
   const node = unwrap(expression);
   return Node.isIdentifier(node) || Node.isPropertyAccessExpression(node);
 }
 
-/** The class whose member this is; undefined when that can't be read off. */
+/** Returns the class that declares the member, or undefined if it cannot be determined. */
 function classOf(access: PropertyAccessExpression): string | undefined {
   const declared = access.getNameNode().getSymbol()?.getDeclarations()[0];
   const isThis = access.getExpression().getKind() === SyntaxKind.ThisKeyword;
@@ -139,8 +148,9 @@ function classOf(access: PropertyAccessExpression): string | undefined {
 }
 
 /**
- * `const server = new Server(); server.votedFor = …`: as in a constructor, there was no state before. Only until somebody
- * else can know the object: nothing is called on it, and it is handed to nobody.
+ * Whether the access initializes a new object, as in `const server = new Server(); server.votedFor = …`. As in a
+ * constructor, this is not a change. It applies only until the object escapes through a method call or by being passed
+ * elsewhere.
  */
 function isNew(access: PropertyAccessExpression): boolean {
   const object = unwrap(access.getExpression());
@@ -150,7 +160,7 @@ function isNew(access: PropertyAccessExpression): boolean {
   const statement = declared.getVariableStatement();
   const block = statement?.getParent();
   const isFresh = value !== undefined && Node.isNewExpression(unwrap(value));
-  // In the same block, and so neither in a loop nor in a closure behind it.
+  // It must be in the same block, and thus not in a later loop or closure.
   const isBeside = access.getFirstAncestor(Node.isStatement)?.getParent() === block;
   if (!isFresh || !isBeside || statement?.getDeclarationKind() !== VariableDeclarationKind.Const) return false;
   const earlier = block?.getDescendantsOfKind(SyntaxKind.Identifier).filter((name) => {
@@ -173,7 +183,7 @@ function lastName(node: Node): string | undefined {
   return Node.isPropertyAccessExpression(inner) ? inner.getName() : undefined;
 }
 
-/** Names of the fields that an object certainly has; of one that is not written out, those of its type that are not optional. */
+/** Returns the fields that an object certainly has: those of a literal, or else the non-optional fields of its type. */
 function fieldsOf(node: Node): readonly string[] {
   const object = unwrap(node);
   if (Node.isObjectLiteralExpression(object))
@@ -199,7 +209,7 @@ function fieldsOf(node: Node): readonly string[] {
     .map((property) => property.getName());
 }
 
-/** A variable outside all functions is state. */
+/** Module-level variables count as state. */
 function isModuleVariable(name: Node): boolean {
   const declared = name.getSymbol()?.getDeclarations()[0];
   if (!declared || !Node.isVariableDeclaration(declared)) return false;

@@ -1,6 +1,6 @@
 /**
- * What the logged result of an operation says. A result is taken only where its meaning is clear: it has the shape that the operation
- * returns, or it is a reply that wraps such a value, or it reports success or refusal in common words.
+ * Interprets the logged result of an operation. A result is accepted only if its meaning is clear: it has the shape
+ * that the operation returns, it is a reply that wraps such a value, or it reports success or refusal in common words.
  */
 import { showType, type Type, type TypedOperation } from "../../../language/ir/index.ts";
 import { type Datum, type Fields, isFields, isList, sameDatum, shown } from "../datum.ts";
@@ -21,21 +21,21 @@ import { hasShape, type WrittenValues } from "./written-values.ts";
 export interface ResultContext extends Conventions {
   readonly open: ReadonlySet<Type>;
   readonly written: WrittenValues;
-  /** From `namesReportingSuccess`. */
+  /** The result of `namesReportingSuccess`. */
   readonly reportingSuccess: ReadonlySet<string>;
 }
 
-/** `answer` is absent where the operation returns nothing, or the log gives nothing. */
+/** `answer` is undefined if the operation returns nothing or the log has no result. */
 export type ResultMeaning = { readonly answer?: Datum } | Problem;
 
-/** A result that is a record, taken apart. */
+/** The parts of a result that is a record. */
 interface Reply {
   /** Its `kind`, `type` or `status`. */
   readonly tag?: string;
   /** The values of the boolean fields that report success. */
   readonly flags: readonly boolean[];
   readonly isAbsent: boolean;
-  /** The fields that are left. */
+  /** The remaining fields. */
   readonly payload: readonly (readonly [name: string, value: Datum])[];
 }
 
@@ -67,7 +67,10 @@ export function repeatsArgument({ call }: Operation, result: Datum): boolean {
   return [call.value, call.key].some((argument) => argument !== undefined && sameDatum(argument, result));
 }
 
-/** The operations that sometimes complete with `true` or a word such as `"OK"`. Their `null` may be a refusal, as in Redis. */
+/**
+ * Returns the names of operations that sometimes complete with `true` or a word such as `"OK"`. For them, `null` may be
+ * a refusal, as in Redis.
+ */
 export function namesReportingSuccess(operations: readonly Operation[]): ReadonlySet<string> {
   const reportsSuccess = (logged: Operation): boolean => {
     const { result } = logged;
@@ -78,7 +81,7 @@ export function namesReportingSuccess(operations: readonly Operation[]): Readonl
   return new Set(operations.filter(reportsSuccess).map(({ call }) => call.name));
 }
 
-/** `isAttempt`: the operation changes the object if it can, and returns whether it did. */
+/** `isAttempt` is true for a conditional update that returns whether it succeeded. */
 export function meaningOfResult(
   logged: Operation,
   operation: TypedOperation,
@@ -93,13 +96,13 @@ export function meaningOfResult(
   const unclear = (what: string, hint: string): Problem => ({
     problem: `\`${name}\` completes with ${shown(result)}, ${what}`,
     hint: isFields(result)
-      ? `\`--result-field NAME\` takes one field, \`--ignore-field NAME\` drops one, and ${hint}`
+      ? `\`--result-field NAME\` selects one field, \`--ignore-field NAME\` drops one, and ${hint}`
       : hint,
     isInResult: true,
   });
   if (!type) {
     if (isAcknowledgement(logged, result, context)) return {};
-    const hint = `\`--ignore-result ${name}\` takes every result for success. Log an operation that did not happen as \`fail\``;
+    const hint = `\`--ignore-result ${name}\` treats every result as success. Log an operation that did not take effect as \`fail\``;
     return unclear("but it returns nothing", hint);
   }
   if (isAttempt) {
@@ -107,15 +110,15 @@ export function meaningOfResult(
     if (answer !== undefined) return { answer };
     return unclear(
       "which does not say whether it succeeded",
-      `\`--ignore-result ${name}\` takes every result for success`,
+      `\`--ignore-result ${name}\` treats every result as success`,
     );
   }
   const answer = returnedValue(logged, result, type, context);
   if (answer !== undefined) return { answer };
   if (isOpen(type, context))
     return unclear(
-      "which is unlike the values that were written",
-      "`--initial VALUE` gives the first value, and `--object` another object",
+      "which does not resemble the values that were written",
+      "`--initial VALUE` sets the initial value, and `--object` chooses another object",
     );
   const nil = result === null ? "`--ignore-nil-reads` ignores such reads, and " : "";
   return unclear(`but it returns ${showType(type)}`, `${nil}\`--object\` chooses another object`);
@@ -123,7 +126,8 @@ export function meaningOfResult(
 
 function isAcknowledgement(logged: Operation, result: Datum, context: ResultContext): boolean {
   if (result === null || result === true || repeatsArgument(logged, result)) return true;
-  // Another value in a completion of Jepsen's replaces the argument, and a value that was written may be the previous one.
+  // In a Jepsen completion, a different value replaces the argument. In any format, a value that was written could be
+  // the previous value.
   if (typeof result === "string")
     return meansSuccess(result) || !(logged.isJepsen || meansTrouble(result) || context.written.has(result));
   if (!isFields(result)) return false;
@@ -149,7 +153,7 @@ function successOf(logged: Operation, result: Datum, context: ResultContext): bo
   else if (votes.length === 0 && (meansSuccess(tag) || Object.keys(result).length === 0)) votes.push(true);
   const [vote] = votes;
   if (votes.some((other) => other !== vote)) return undefined;
-  // A refusal may come with the current value. Anything that comes with a success could contradict it.
+  // A refusal may include the current value, but extra data in a success could contradict it.
   const others = payload.filter((field) => !isFlag(field));
   if (others.some(([name]) => meansTrouble(name))) return undefined;
   return vote && others.some(([, value]) => !repeatsArgument(logged, value)) ? undefined : vote;
@@ -180,6 +184,6 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
   if (flags.includes(false) || meansTrouble(tag) || payload.some(([name]) => meansTrouble(name))) return undefined;
   const [field, another] = payload;
   if (field && !another && (isTagged || isValueField(field[0])) && fits(field[1])) return field[1];
-  // What is left without the `kind`: the only field, or a record.
+  // Fall back to the result without its `kind`: the only other field, or a record.
   return isTagged && logged.result !== undefined && fits(logged.result) ? logged.result : undefined;
 }

@@ -1,4 +1,6 @@
-/** Values of a log as values of an object's types. Nothing comes of one that is not of its type. */
+/**
+ * Converts logged values to values of an object's types. Conversions return undefined for a value of the wrong type.
+ */
 import {
   bagValue,
   ImmutableMap,
@@ -22,16 +24,16 @@ const whole = <Item>(items: readonly (Item | undefined)[]): Item[] | undefined =
   items.includes(undefined) ? undefined : (items as Item[]);
 
 export class LoggedValues {
-  /** What has been met of each open type, by its name. */
+  /** The values seen so far for each open type, by type name. */
   readonly members = new Map<string, Set<string>>();
 
-  /** `hasTexts`: a string in place of a sequence is its characters, and not its only item. */
+  /** If `hasTexts` is set, a string given for a sequence is its characters rather than its only item. */
   constructor(
     readonly open: ReadonlySet<Type>,
     readonly hasTexts: boolean,
   ) {}
 
-  /** As primitives have it. Of types without limits only. */
+  /** Converts to the representation that primitives use. For unbounded types only. */
   plain(type: Type, json: Datum): Datum | undefined {
     if (this.open.has(type)) return json;
     if (type.kind === "int" && typeof json === "bigint") return json;
@@ -40,7 +42,7 @@ export class LoggedValues {
     return this.value(type, json) === undefined ? undefined : json;
   }
 
-  /** As the interpreter has it. */
+  /** Converts to the interpreter's representation. */
   value(type: Type, json: Datum): Value | undefined {
     switch (type.kind) {
       case "bool":
@@ -99,14 +101,17 @@ export class LoggedValues {
     return this.hasTexts && typeof json === "string" ? [...json] : [json];
   }
 
-  /** By name, or in a list. */
+  /** Reads fields by name from a record, or by position from a list. */
   private fields(fields: readonly Field[], json: Datum): Value[] | undefined {
     const given = isFields(json) ? fields.map(({ name }) => json[name] ?? null) : json;
     if (!isList(given) || given.length !== fields.length) return undefined;
     return whole(fields.map(({ type }, at) => this.value(type, given[at]!)));
   }
 
-  /** Pairs, or fields, with `null` for keys that are left out; anything else is the value of every key. */
+  /**
+   * Reads a map from pairs or from a record, with `null` for omitted keys. Any other value becomes the value of every
+   * key.
+   */
   private map(type: Extract<Type, { kind: "map" }>, json: Datum): Value | undefined {
     const keyOf = (name: string): Datum => (type.key.kind === "int" ? Number(name) : name);
     const pairs = isFields(json)

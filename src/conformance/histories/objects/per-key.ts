@@ -1,6 +1,6 @@
 /**
- * An object that is one map, of which every operation touches the entry of its first argument alone, is an object for each key.
- * Linearizability is local (Herlihy and Wing, theorem 1), so each can be checked by itself.
+ * Splits an object into one object per key, if it is a single map and every operation accesses only the entry of its
+ * first argument. Linearizability is local (Herlihy and Wing, theorem 1), so each key can be checked separately.
  */
 import { type Expression, nodesIn, type ObjectDeclaration } from "../../../language/syntax/index.ts";
 
@@ -8,7 +8,7 @@ const isName = (node: Expression, name: string): boolean => node.kind === "name"
 const timesIn = (part: unknown, name: string): number =>
   nodesIn(part).filter((node) => isName(node as Expression, name)).length;
 
-/** The object of one key; nothing where keys have to do with each other. */
+/** Returns the object for a single key, or undefined if the keys are not independent. */
 export function objectOfOneKey(object: ObjectDeclaration): ObjectDeclaration | undefined {
   const [field, another] = object.fields;
   if (!field?.initial || another || field.type.kind !== "namedType" || field.type.name.text !== "Map") return undefined;

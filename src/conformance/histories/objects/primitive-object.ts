@@ -1,4 +1,4 @@
-/** An object of one value, for a log whose operations are all primitives. */
+/** A fast implementation of a single-field object, used if every logged operation reduces to a primitive. */
 import type { Type, TypedObject } from "../../../language/ir/index.ts";
 import { type Datum, isList, shown } from "../datum.ts";
 import type { Operation } from "../operation.ts";
@@ -10,7 +10,7 @@ import { effectOfPrimitive, type Primitive, type PrimitiveEffect } from "./primi
 import { impossibleAnswer, isUnlimited, Specializer } from "./specialize.ts";
 import { narrowValues } from "./unique-values.ts";
 
-/** Nothing where the interpreter is needed, if only to say what is wrong with a value. */
+/** Returns undefined if the interpreter is needed, even if only to report an invalid value. */
 export function primitiveObject(
   { fields, operations }: TypedObject,
   calls: ReadonlyMap<Operation, LoggedCall>,
@@ -53,7 +53,9 @@ export function primitiveObject(
   };
 }
 
-/** It would make a list of a text, and then equal sequences could look different. */
+/**
+ * Whether the update would turn a string into a list, after which equal sequences could have different representations.
+ */
 const isAboutItems = ({ update }: Primitive): boolean =>
   update.kind === "tail" || (update.kind === "append" && isList(update.value) && update.value.length > 0);
 

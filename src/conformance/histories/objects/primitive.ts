@@ -1,13 +1,15 @@
 /**
- * What most operations come to once their arguments and their answer are known: a few conditions on one value, and one simple
- * change of it. The search takes these without the interpreter, and knows shortcuts for them. Values are those of the log: an
- * option is `null` or its value, a sequence a list or a text that is not empty.
+ * Primitives are what most operations reduce to once their arguments and result are known: a few preconditions on one
+ * value, and one simple update. The search applies them without the interpreter and has pruning rules for them.
+ *
+ * Values use the log's representation: an option is `null` or its value, and a sequence is a list or a non-empty
+ * string.
  */
 import { addIntegers, canonical, type Datum, type Integer, isInteger, isList, sameDatum } from "../datum.ts";
 import type { Effect, QueueStep } from "../sequential-object.ts";
 
 export interface Need {
-  /** `head`: its first item is the value. */
+  /** `head` requires the state's first item to equal the value. */
   readonly kind: "is" | "isNot" | "head";
   readonly value: Datum;
 }
@@ -22,20 +24,20 @@ export interface Primitive {
   readonly update: Update;
 }
 
-/** The value of its first need of this kind. */
+/** Returns the value of the first precondition of this kind. */
 export const needed = ({ needs }: Primitive, wanted: Need["kind"]): Datum | undefined =>
   needs.find(({ kind }) => kind === wanted)?.value;
 
 export const itemsIn = (state: Datum): readonly Datum[] =>
   isList(state) ? state : typeof state === "string" ? [...state] : [];
 
-/** The same text for the same needs. */
+/** A key that is equal for equal preconditions. */
 export const needsText = (needs: readonly Need[]): string =>
   needs.map(({ kind, value }) => `${kind} ${canonical(value)}`).join();
 
 export type PrimitiveEffect = Effect & Primitive;
 
-/** A long history has one effect for each operation, so all of them share their functions. */
+/** A long history has an effect per operation, so all effects share their methods instead of allocating closures. */
 export function effectOfPrimitive(primitive: Primitive, text: string, refusal: Effect["refusal"]): PrimitiveEffect {
   const { needs, update } = primitive;
   return {

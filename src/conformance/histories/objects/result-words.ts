@@ -14,15 +14,15 @@ const isPlainSuccess =
 /** Maelstrom's replies are `write_ok`, `cas_ok` and so on. */
 export const meansSuccess = (word: string): boolean => isPlainSuccess(word) || /^:?(?!not)[a-z]+[_-]ok$/.test(word);
 
-/** There is no value. */
+/** Words that mean there is no value. */
 export const meansAbsence = among("empty missing absent none notfound keynotfound keydoesnotexist");
 
-/** The operation ran, and its condition did not hold. */
+/** Words that mean the operation ran but its condition did not hold. */
 export const meansRefusal =
   among(`mismatch conflict refused rejected denied busy held taken notswapped notapplied notacquired notheld
   notholder notowner preconditionfailed casfailed comparefailed`);
 
-/** The operation may not have run at all. */
+/** Words that mean any failure, including one in which the operation may not have run. */
 export const meansTrouble = (word: string): boolean =>
   meansRefusal(word) ||
   /fail|error|exception|time[d ]?out|abort|unavailable|unknown|invalid|^(?:err|not|no$|false$|nack|retry|full|lost|dropped)/.test(
@@ -38,7 +38,7 @@ export const isPresenceFlag = among("found exists existed present");
 /** A field that holds the value itself. */
 export const isValueField = among("value val result data item element items elements values count total token");
 
-/** A field that says something about the reply, and nothing about the object's value. */
+/** A field that describes the reply rather than the object's value. */
 export const isMetadata =
   among(`revision rev modrevision createrevision version etag index term epoch ts time timestamp latency duration
   elapsed node server leader msgid inreplyto requestid`);

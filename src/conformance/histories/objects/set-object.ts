@@ -12,7 +12,7 @@ import type { LoggedValues } from "./logged-values.ts";
 
 const maxShown = 6;
 
-/** Nothing for any other object, and where the interpreter is needed to say what is wrong with a value. */
+/** Returns undefined for any other object, or if the interpreter is needed to report an invalid value. */
 export function setObject(
   { fields }: TypedObject,
   calls: ReadonlyMap<Operation, LoggedCall>,
@@ -65,7 +65,7 @@ class Elements {
     return BigInt(`0b${digits.join("")}`);
   }
 
-  /** The elements that the history mentions last, and how many others there are. */
+  /** Formats a set as the elements that appear latest in the history, plus a count of the others. */
   text(mask: bigint): string {
     const digits = mask.toString(2);
     const last: string[] = [];

@@ -1,6 +1,7 @@
 /**
- * Symbolic execution of an operation on an object with one field: arguments are known, the field is not. Where one path is left
- * that gives the answer, and it is simple enough, the operation is a primitive. Whatever is not understood here gives none.
+ * Reduces an operation on a single-field object to a primitive by symbolic execution, with concrete arguments and a
+ * symbolic field. This succeeds if exactly one sufficiently simple path yields the logged result. Any unsupported
+ * construct makes it fail.
  */
 import {
   type Expr,
@@ -14,9 +15,12 @@ import {
 import { addIntegers, type Datum, isInteger, sameDatum } from "../datum.ts";
 import type { Need, Primitive, Update } from "./primitive.ts";
 
-/** A value in terms of what the field held before: as an update of it, its first item, its items or none, or a question about it. */
+/**
+ * A symbolic value in terms of the field's previous value: an update of it, its first item, its items (empty for
+ * `None`), or a test on it.
+ */
 type Term = (Update | { readonly kind: "head" | "items" } | { readonly kind: "test"; readonly need: Need }) & {
-  /** It stands in a `Some`. */
+  /** The value is wrapped in `Some`. */
   readonly isSome?: boolean;
 };
 
@@ -31,7 +35,7 @@ const keep = { kind: "keep" } as const;
 const noItems: readonly Datum[] = [];
 const notEmpty: Need = { kind: "isNot", value: noItems };
 const ofField = { head: { kind: "head" }, tail: { kind: "tail" } } as const;
-/** An answer that the operation never gives. */
+/** An unsatisfiable primitive, for a result that the operation never returns. */
 export const impossibleAnswer: Primitive = {
   needs: [
     { kind: "is", value: null },
@@ -40,10 +44,13 @@ export const impossibleAnswer: Primitive = {
   update: keep,
 };
 
-/** No log has so many items. */
+/** A capacity that no log reaches. */
 const endless = 1e9;
 
-/** Whether its values are written in one way only, and no log leaves it. `open`: the types that have any value. */
+/**
+ * Whether the type's values have a single representation and no log can exceed its bounds. `open` holds the types that
+ * accept any value.
+ */
 export function isUnlimited(type: Type, open: ReadonlySet<Type>): boolean {
   if (type.kind === "option") return type.item.kind !== "option" && isUnlimited(type.item, open);
   if (type.kind === "seq") return type.max >= endless && open.has(type.item);
@@ -75,7 +82,7 @@ export class Specializer {
     for (const path of paths) {
       const update = path.terms.get(this.field)!;
       if (!isUpdate(update)) return undefined;
-      // What nobody was told of, and changes nothing, may as well not have happened.
+      // A pending operation that changes nothing is equivalent to one that never happened.
       if (!isAnswered && update.kind === "keep") continue;
       const fits = result && answer !== undefined ? equality(path.terms.get(result)!, known(answer)) : known(true);
       if (!fits) return undefined;

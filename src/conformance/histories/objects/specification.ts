@@ -1,6 +1,7 @@
 /**
- * From the objects of a file and the operations of a log to what the search needs. The object is taken key by key where it allows
- * that, and as primitives where all operations are; otherwise the interpreter runs it.
+ * Builds the sequential object for the search from the objects in a `.spec` file and the logged operations. The object
+ * is split by key where possible and reduced to primitives if all operations allow it; otherwise the interpreter runs
+ * it.
  */
 
 import { assert, type Phase } from "../../../base/source/index.ts";
@@ -26,7 +27,7 @@ interface Lowered {
   readonly open: ReadonlySet<Type>;
 }
 
-/** Of several objects, a log is about the first that has most of its operations. */
+/** If the file has several objects, a log is checked against the first that supports the most of its operations. */
 export function specificationOf(name: string, objects: readonly DeclaredObject[]): Phase<Specification> {
   const phases = objects.map((declared) => lowered(declared));
   const diagnostics = phases.flatMap((phase) => phase.diagnostics);
@@ -51,14 +52,14 @@ export function specificationOf(name: string, objects: readonly DeclaredObject[]
   return { value, diagnostics };
 }
 
-/** Before a log is read, open types have two members, as in every theory. */
+/** Lowers an object to the IR. Until a log has been read, open types have two members, as in any theory. */
 function lowered(declared: DeclaredObject, members?: LoggedValues["members"]): Phase<Lowered> {
   const types = new Map<string, Type>();
   const filled: (readonly [string[], string])[] = [];
   for (const node of declared.unit.declarations) {
     if (node.kind !== "type" || node.definition) continue;
     const name = node.name.text;
-    // Under names that no text can say, so that a value of the log hides no field or parameter.
+    // Use placeholder names that are not valid identifiers, so that a logged value cannot shadow a field or parameter.
     const own = Array.from({ length: members?.get(name)?.size ?? 2 }, (_, at) => `${name} ${at}`);
     types.set(name, { kind: "symmetric", name, members: own, ordered: false });
     filled.push([own, name]);
@@ -89,7 +90,7 @@ function objectFor(
   const problems = new Map<Operation, Problem>();
   const ambiguities = new Map<Operation, Problem>();
   const withValueAsClient = new Set<Operation>();
-  // Calls that are alike are worked out once.
+  // Deduplicate equal calls so that each is processed once.
   const alike = new Map<string, LoggedCall>();
   for (const operation of operations) {
     const reading = loggedCall(operation, context);
@@ -106,15 +107,15 @@ function objectFor(
   }
   const values = new LoggedValues(open, hasTexts(object, [...alike.values()], initial));
   const interpreted = () => {
-    // Once to meet the values of the log, and once more with types that have them.
+    // Build it twice: first to collect the logged values, then with types that contain them.
     interpretedObject(object, calls, values, initial);
     const sized = lowered(declared, values.members).value;
-    assert(sized, "an object has its types, however many values there are");
+    assert(sized, "an object lowers for any number of values");
     return interpretedObject(sized.object, calls, new LoggedValues(sized.open, values.hasTexts), initial);
   };
   const behaviour =
     primitiveObject(object, calls, values, initial) ?? setObject(object, calls, values, initial) ?? interpreted();
-  if (typeof behaviour === "string") return `${object.name} can't begin like this: ${behaviour}`;
+  if (typeof behaviour === "string") return `invalid initial value for ${object.name}: ${behaviour}`;
   return {
     ...behaviour,
     isOnePerKey: !takesKey,
@@ -126,7 +127,7 @@ function objectFor(
 
 const missingKey: Problem = {
   problem: "this operation has no key, though others have one",
-  hint: "`--ignore-field key` takes all operations for those of one object",
+  hint: "`--ignore-field key` treats all operations as acting on one object",
 };
 
 /** The values that a result of an open type could come from. */

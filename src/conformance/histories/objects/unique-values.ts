@@ -1,15 +1,18 @@
 /**
- * Where each value is written by one operation only, as careful tests do, it is known which write each read saw. So a read
- * whose write has been placed must come before anything else is written; a write that nobody answered, and somebody read, must
- * have happened before that read was over; and one that nobody read may as well not have happened. What is said of values
- * that nobody read holds however often they are written.
+ * Pruning for registers in which each value is written by only one operation, so that the write that each read saw is
+ * known:
+ * - Once a write is linearized, its reads must come before the next write.
+ * - A pending write whose value was read must take effect before that read completes.
+ * - A pending write whose value was never read can be omitted.
+ *
+ * The rules for values that are never read hold no matter how often they are written.
  */
 import { canonical, type Datum } from "../datum.ts";
 import type { Operation } from "../operation.ts";
 import type { Effect, Narrowing } from "../sequential-object.ts";
 import { needed, needsText, type Primitive } from "./primitive.ts";
 
-/** Nothing where a state is made of the one before, or looked into. */
+/** Returns undefined if any operation derives the state from the previous one or inspects part of it. */
 export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initial: Datum): Narrowing | undefined {
   for (const primitive of happened.values())
     if (!["keep", "set"].includes(primitive.update.kind) || needed(primitive, "head") !== undefined) return undefined;
@@ -23,7 +26,7 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
   };
   const writers = new Map<string, Operation | "several">();
   const readers = new Map<string, Operation[]>();
-  /** Values that some operation did not find. */
+  /** Values that some operation requires the state to differ from. */
   const missed = new Set<string>();
   for (const [operation, { needs }] of happened) {
     const written = writtenBy(operation);
@@ -53,7 +56,7 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
     deadline(operation) {
       const written = writtenBy(operation) ?? "";
       if (writers.get(written) !== operation) return Number.POSITIVE_INFINITY;
-      // Between two events, so that no two moments are the same.
+      // Subtract 0.5 so that the deadline does not coincide with an event.
       return (
         (readers.get(written) ?? []).reduce((first, { end }) => Math.min(first, end), Number.POSITIVE_INFINITY) - 0.5
       );
@@ -63,10 +66,10 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
   };
 }
 
-/** Stands for every value that nobody looks for: they are all the same to whoever finds them. */
+/** Represents every value that no operation tests for, since such values are indistinguishable. */
 const unseen: Datum = { "#unseen": true };
 
-/** The same effect, but for the value that it leaves. */
+/** Returns the same effect, except that it writes `unseen`. */
 const leaving = ({ needs }: Primitive, plain: Effect): Effect => ({
   ...plain,
   identity: () => `${needsText(needs)} unseen`,

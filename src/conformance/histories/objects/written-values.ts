@@ -1,4 +1,7 @@
-/** What the values of a history look like, to tell a wrong value, which is a violation, from a result of an unexpected shape. */
+/**
+ * Summarizes the values in a history, to distinguish a wrong value (a violation) from a result of an unexpected shape
+ * (an input error).
+ */
 import type { Type } from "../../../language/ir/index.ts";
 import { canonical, type Datum, isFields, isInteger, isList, wordOf } from "../datum.ts";
 
@@ -21,7 +24,7 @@ export class WrittenValues {
     return this.summary(canonical).has(canonical(value));
   }
 
-  /** Lists are alike, and so are records with the same fields. */
+  /** Whether a value of the same shape was written. All lists have one shape, as do records with the same fields. */
   hasShapeOf(value: Datum): boolean {
     return this.summary(shapeOf).has(shapeOf(value));
   }
@@ -48,7 +51,10 @@ export function* partsIn(value: Datum): Generator<Datum> {
   if (typeof value === "object" && value !== null) for (const part of Object.values(value)) yield* partsIn(part);
 }
 
-/** Whether a value is written as values of this type are. Ranges and capacities do not count: leaving them is a violation. */
+/**
+ * Whether a value has the shape of this type. Ranges and capacities are not checked, because exceeding them is a
+ * violation.
+ */
 export function hasShape(type: Type, value: Datum, open: ReadonlySet<Type>, isOutermost = true): boolean {
   const fits = (inner: Type, part: Datum | undefined) => hasShape(inner, part ?? null, open, false);
   const fitsFields = (fields: readonly { readonly name: string; readonly type: Type }[], given: Datum) =>
