@@ -1,11 +1,14 @@
-/** What can be done at a place: quick fixes, and "check", "run scenario" and "stop", as lenses and for editors without them. */
+/**
+ * Code actions and code lenses: quick fixes, and the commands "check", "run scenario" and "stop". The commands are also
+ * offered as code actions, for editors without lenses.
+ */
 import { type CodeAction, CodeActionKind, Command, type Range, type ServerCapabilities } from "vscode-languageserver";
 import { type Checks, lensTitle } from "./checks.ts";
 import type { Lens } from "./language/index.ts";
 import { answering, type EditorSession, failRequest } from "./session.ts";
 import { type OpenFile, rangeIn } from "./workspace.ts";
 
-/** `run` takes a file's URI, and the title of a lens in it; without one, it checks the file. */
+/** `run` takes a file's URI and the title of a lens in it. Without a title, it checks the whole file. */
 const commands = { run: "lockstep.run", stop: "lockstep.stop" };
 
 const shareLine = (a: Range, b: Range): boolean => a.start.line <= b.end.line && b.start.line <= a.end.line;
@@ -28,7 +31,10 @@ export function offerActions(session: EditorSession, checks: Checks): ServerCapa
       return { title: fix.title, kind: CodeActionKind.QuickFix, isPreferred: true, diagnostics, edit };
     });
 
-  /** Without lenses, a model is checked from any of its lines. With them, that would put a light bulb on each. */
+  /**
+   * Returns the lenses to offer as code actions. If the client has no code lenses, a model can be checked from any of
+   * its lines; otherwise that would only put a light bulb on every line.
+   */
   function lensesAt(file: OpenFile, range: Range): readonly Lens[] {
     const lenses = file.spec.lenses();
     const here = lenses.filter((lens) => shareLine(range, rangeIn(file.text, lens)));
@@ -54,14 +60,14 @@ export function offerActions(session: EditorSession, checks: Checks): ServerCapa
       ...(only ? [] : lensesAt(file, range).map((lens) => command(file, lens, lensTitle(lens)))),
     ]),
   );
-  // It is answered when the check starts: editors give up on a request after some seconds.
+  // Respond as soon as the check starts, because editors time out requests after a few seconds.
   connection.onExecuteCommand((asked) => {
     if (asked.command === commands.stop) return checks.stop();
-    if (asked.command !== commands.run) failRequest(`there is no command ${asked.command}`);
+    if (asked.command !== commands.run) failRequest(`unknown command ${asked.command}`);
     const [uri, title] = asked.arguments ?? [];
     const file = workspace.fileAt(String(uri)) ?? failRequest(`${uri} is not open`);
     const lens = file.spec.lenses().find((one) => lensTitle(one) === title);
-    if (title && !lens) failRequest(`cannot ${title}: it is no longer in the text`);
+    if (title && !lens) failRequest(`cannot ${title}: it is no longer in the file`);
     return checks.start(file, lens);
   });
   return {

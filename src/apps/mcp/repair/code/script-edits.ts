@@ -1,4 +1,7 @@
-/** Small edits of a core, in the branches that it executed on its way to the step that the model can't take. */
+/**
+ * Generates candidate edits of an implementation, in the branches that it executed on the trace to the step that the
+ * model does not allow.
+ */
 
 import { before, behind, closest, spanText } from "../../../../base/source/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
@@ -10,13 +13,13 @@ type Edits = Generator<CandidateFix>;
 
 export interface ScriptClues {
   readonly model: Model;
-  /** The words of the account, and of the model's lines that it names. */
+  /** The words in the explanation of the divergence and in the model lines that it refers to. */
   readonly words: ReadonlySet<string>;
-  /** Executed branches, with what is added to the cost of their edits. */
+  /** The executed branches, each with the extra cost of editing it. */
   readonly branches: ReadonlyMap<ScriptNode, number>;
 }
 
-/** Any one of a group is mistaken for another, the likelier the nearer they stand. */
+/** Groups of tokens that are easily confused. The closer two are within a group, the more likely the mix-up. */
 const confusions = [
   "!== === < <= >= >",
   "!= ==",
@@ -35,11 +38,11 @@ const isFunction = ({ type }: ScriptNode): boolean => /Function|Method/.test(typ
 const isPath = (node: ScriptNode): boolean =>
   /^(?:Identifier|(?:Optional)?MemberExpression)$/.test(node.type) &&
   !/^(?:key|id|params|property|callee|object|label)$/.test(node.key);
-/** Of a parameter, without its type; empty for a pattern. */
+/** The name of a parameter without its type annotation; empty for a destructuring pattern. */
 const nameOf = (node: ScriptNode): string => textOf(node).split(/[^\w$]/)[0]!;
 const lastWord = (text: string): string => text.split(".").at(-1)!;
 
-/** Without the branches inside of it, which may not have been executed, and without what it declares. */
+/** Returns `node` and its descendants, except nested branches (which may not have been executed) and declared names. */
 const ownNodes = (node: ScriptNode): readonly ScriptNode[] => [
   node,
   ...node.children.filter((child) => !isBranch(child) && !/^(?:key|id|params)$/.test(child.key)).flatMap(ownNodes),
@@ -51,10 +54,10 @@ export function* editsOfScripts(clues: ScriptClues): Edits {
 }
 
 class BranchEdits {
-  /** The nodes of the outermost function around it, and of its file. */
+  /** The nodes of the outermost enclosing function, and of the whole file. */
   readonly #near: readonly ScriptNode[];
   readonly #file: readonly ScriptNode[];
-  /** Names and their fields that may be in scope. */
+  /** Variables and field accesses that may be in scope. */
   readonly #terms: readonly string[];
   readonly #fields: readonly string[];
 
@@ -72,7 +75,7 @@ class BranchEdits {
     const contents = model.messages
       .flatMap(({ fields }) => fields.map(({ name }) => name))
       .filter((name) => words.has(name));
-    // The first parameter of `step` and `recover` has the fields of the process, the second those of a message.
+    // The first parameter of `step` and `recover` has the process's fields; the second has a message's fields.
     const given = home.children
       .filter(({ key }) => key === "params")
       .flatMap((node, at) =>
@@ -87,7 +90,7 @@ class BranchEdits {
   #texts = (nodes: readonly ScriptNode[], isWanted: (node: ScriptNode) => boolean): readonly string[] =>
     [...new Set(nodes.filter(isWanted).map(textOf))].filter((text) => text.length < longest);
 
-  /** What the account speaks of is likelier. */
+  /** Text that shares a word with the explanation is cheaper. */
   #cost = (text: string): number => (text.split(/\W+/).some((word) => this.clues.words.has(word)) ? 0 : 1);
 
   *all(): Edits {
@@ -233,7 +236,7 @@ class BranchEdits {
     return ["null", "true", "false", ...this.#terms];
   }
 
-  /** Whole steps that change one field, for an input that the code ignores. */
+  /** Generates whole handlers that change one field, for an input that the code ignores. */
   *#ofIgnored(): Edits {
     const { branch, clues } = this;
     const [state, input] = branch.parent?.parent?.children.filter(({ key }) => key === "params").map(nameOf) ?? [];
@@ -248,7 +251,7 @@ class BranchEdits {
         }
   }
 
-  /** Those that the model would have sent, as answers. */
+  /** Returns replies with the message types that the model would have sent. */
   #messages(): readonly string[] {
     const { model, words } = this.clues;
     const termFor = (name: string) => this.#terms.find((term) => lastWord(term) === name) ?? name;

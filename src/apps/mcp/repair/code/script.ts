@@ -1,10 +1,13 @@
-/** A file of JavaScript or TypeScript as repairs see it: Babel's tree without its types, copied before Babel transforms it. */
+/**
+ * The syntax tree of a JavaScript or TypeScript file for repair: a copy of Babel's AST without type annotations, taken
+ * before Babel transforms it.
+ */
 import type { Source, Span } from "../../../../base/source/index.ts";
 
 export interface ScriptNode {
-  /** Babel's: `IfStatement`. */
+  /** Babel's node type, such as `IfStatement`. */
   readonly type: string;
-  /** Which part of its parent it is: `test`. */
+  /** The property of the parent that holds this node, such as `test`. */
   readonly key: string;
   readonly span: Span;
   readonly operator?: string;
@@ -35,11 +38,11 @@ export const descendants = (node: ScriptNode): readonly ScriptNode[] => [node, .
 export const childOf = (node: ScriptNode, key: string): ScriptNode | undefined =>
   node.children.find((child) => child.key === key);
 
-/** What is either executed or not: a statement, an arm of `?:`, the value of an arrow function. */
+/** Whether a node is a unit of conditional execution: a statement, an arm of `?:`, or the body of an arrow function. */
 export const isBranch = ({ type, key }: Pick<ScriptNode, "type" | "key">): boolean =>
   /^(?:body|consequent|alternate)$/.test(key) && !/^(?:Import|Export|Class|Static|TS(?!As|Sat|NonNull))/.test(type);
 
-/** Makes each branch call `counter` with its offset first. */
+/** Instruments the AST so that each branch first calls `counter` with its source offset. */
 export function instrument(raw: BabelNode, counter: string): void {
   const call = ({ start }: BabelNode) => ({
     type: "CallExpression",

@@ -1,6 +1,6 @@
 /**
- * A model's text as repairs see it: which parts are the protocol and may be edited, and which say what it should do and may not.
- * Those are properties with all that they use, assertions, histories, ghosts, bounds, faults and checks.
+ * Splits a model into the protocol, which repair may edit, and the specification, which it may not. The specification
+ * consists of the properties and everything they use, assertions, histories, ghosts, bounds, faults and checks.
  */
 
 import { encloses, type Source, type Span, spanText } from "../../../../base/source/index.ts";
@@ -24,9 +24,12 @@ export interface CodePart {
   readonly guard?: Expression;
   readonly bound?: Expression;
   readonly body?: Block;
-  /** Its guard or value, and those of its statements. What it chooses from is input: less of that would hide a bug. */
+  /**
+   * The editable expressions: its guard or value, and those in its statements. The domains of choices are excluded,
+   * because narrowing the inputs would hide a bug.
+   */
   readonly expressions: readonly Expression[];
-  /** Added to the cost of its edits: 0 for the step that went wrong. */
+  /** The extra cost of editing this part; 0 for the failing step. */
   readonly remoteness: number;
 }
 
@@ -43,7 +46,7 @@ const symbols = {
   exists: "∃",
 };
 
-/** With fields, which are how a property names what belongs to a process. */
+/** Returns the names in `part`, including field names, through which properties refer to a process's variables. */
 export const wordsIn = (part: unknown): readonly string[] => [
   ...namesIn(part),
   ...expressionsIn(part).flatMap((node) => (node.kind === "field" && node.field ? [node.field.text] : [])),
@@ -53,15 +56,18 @@ export const expressionsIn = (part: unknown) => nodesIn(part) as unknown as read
 
 export class Anatomy {
   readonly source: Source;
-  /** Those inside of processes too. */
+  /** Includes the declarations inside processes. */
   readonly declarations: readonly (Declaration & { readonly process?: string })[];
   readonly parts: readonly CodePart[];
-  /** The names that what is claimed depends on. */
+  /** The names that the specification depends on. */
   readonly claimed: ReadonlySet<string>;
   readonly #ghosts: ReadonlySet<string>;
   readonly #types = new Map<string, Type>();
 
-  /** `still`: variables that keep their first value while nothing is wrong. If no code reads one, it is a ghost in all but name. */
+  /**
+   * `still` lists the variables that keep their initial value in all correct states. If no code reads such a variable,
+   * it is treated as a ghost.
+   */
   constructor(
     readonly unit: Unit,
     readonly model: Model,
@@ -92,14 +98,16 @@ export class Anatomy {
     this.#noteTypes([model.actions, model.variables], new Set());
   }
 
-  /** Other files have other users, who are not checked here. */
+  /**
+   * Whether `span` is inside this model. Other files are not edited, because their other users are not checked here.
+   */
   isOwn = (span: Span): boolean => encloses(this.unit.span, span);
 
   isGhost = (name: string): boolean => this.#ghosts.has(name);
 
   typeOf = ({ span }: Expression): Type | undefined => this.#types.get(`${span.start} ${span.end}`);
 
-  /** Whether it only observes. */
+  /** Whether a statement belongs to the specification, i.e. it only observes the protocol. */
   isClaim(node: Statement): boolean {
     if ("place" in node) return wordsIn(node.place).some(this.isGhost);
     const inner = innerBlocks(node).flatMap(({ statements }) => statements);
@@ -107,7 +115,7 @@ export class Anatomy {
     return ["assert", "invoke", "respond"].includes(node.kind);
   }
 
-  /** `block` and those inside of it that may be edited. */
+  /** Returns `block` and its nested blocks that may be edited. */
   blocksIn(block: Block | undefined): readonly Block[] {
     const inner = block?.statements.filter((node) => !this.isClaim(node)).flatMap(innerBlocks) ?? [];
     return block ? [block, ...inner.flatMap((one) => this.blocksIn(one))] : [];
@@ -116,7 +124,7 @@ export class Anatomy {
   statementsIn = (block: Block | undefined): readonly Statement[] =>
     this.blocksIn(block).flatMap(({ statements }) => statements.filter((node) => !this.isClaim(node)));
 
-  /** ASCII in the spelling of the file. */
+  /** Converts ASCII operators to Unicode if the model uses Unicode. */
   spelt(text: string): string {
     if (!/[∧∨¬∀∃≠≤≥◇□]/.test(spanText(this.unit.span))) return text;
     const words = /\b(?:and|or|notin|forall|exists)\b|\bnot |[!<>]=(?!>)/g;
@@ -148,7 +156,7 @@ export class Anatomy {
     seen.add(node);
     const { span, type, ...inner } = node as { readonly span?: Span; readonly type?: Type };
     for (const part of Object.values(inner)) this.#noteTypes(part, seen);
-    // After its parts: the `self` that a field implies has the same place.
+    // Record the parent last: the implicit `self` of a field access has the same span.
     if (span && type && this.isOwn(span)) this.#types.set(`${span.start} ${span.end}`, type);
   }
 }
@@ -156,6 +164,6 @@ export class Anatomy {
 function innerBlocks(node: Statement): readonly Block[] {
   const { then, otherwise, body } = node as { readonly [name in "then" | "otherwise" | "body"]?: Block };
   const arms = node.kind === "match" ? node.arms.map((arm) => arm.body) : [];
-  // Expressions have parts of these names too.
+  // Expressions also have properties with these names.
   return [then, otherwise, body, ...arms].filter((block): block is Block => block?.statements !== undefined);
 }

@@ -1,4 +1,4 @@
-/** Small edits of a model's guards and statements: the usual operators of mutation testing, and their inverses. */
+/** Generates candidate edits of a model's guards and statements: the usual mutation operators and their inverses. */
 import { before, behind, cover, encloses, type Span, spanText, wordsOfText } from "../../../../base/source/index.ts";
 import type { Block, Expression, Statement } from "../../../../language/syntax/index.ts";
 import { breakBefore, exchange, pastComment, removal, signBetween } from "../search/layout.ts";
@@ -9,7 +9,7 @@ import { constantsOf, operandText, PartVocabulary, type Phrase } from "./vocabul
 
 type Edits = Generator<CandidateFix>;
 
-/** What each is mistaken for, the likeliest first. */
+/** The replacements to try for each token, most likely first. */
 const confusions: Readonly<Record<string, string>> = {
   "<": "<= > = >=",
   "<=": "< = >= >",
@@ -44,7 +44,7 @@ const confusions: Readonly<Record<string, string>> = {
 const confused = (word: string): readonly string[] =>
   Object.hasOwn(confusions, word) ? confusions[word]!.split(" ") : [];
 
-/** `doesTooMuch`: something bad happens, rather than something good not. */
+/** `isSafety` is true if the model does something bad, and false if it fails to do something good. */
 export function* editsOfCode(anatomy: Anatomy, doesTooMuch: boolean): Edits {
   for (const part of anatomy.parts)
     for (const edit of new PartEdits(part, anatomy, doesTooMuch).all())
@@ -64,7 +64,7 @@ class PartEdits {
     readonly doesTooMuch: boolean,
   ) {
     this.#words = new PartVocabulary(part, anatomy);
-    // Code tends to test what it sets, and to set what it tests.
+    // Code tends to test the variables that it sets, and to set those that it tests.
     const changed = anatomy
       .statementsIn(part.body)
       .flatMap((node) => ("place" in node ? wordsIn(node.place).slice(0, 1) : []));
@@ -162,7 +162,7 @@ class PartEdits {
       const stronger = cost + (this.doesTooMuch ? 2 : 3.2);
       if (isChain || operandText(node) === text) yield this.#edit(behind(node.span), `${gap}and ${other}`, stronger);
       else yield this.#edit(node.span, `(${text}) and ${other}`, stronger);
-      // What fails in a guard has to be ruled out before it.
+      // If evaluating the guard fails, the new condition must come first.
       if (this.#failsIn(node.span)) yield this.#edit(node.span, `${other} and ${operandText(node)}`, stronger - 0.5);
       if (!this.doesTooMuch) yield this.#edit(node.span, `${operandText(node)} or ${other}`, Math.max(0, cost) + 2.5);
     }
@@ -176,7 +176,7 @@ class PartEdits {
       start: span.source.text.lastIndexOf(word, place.start - 1),
     });
     const behindGuard = before(bound ? wordBefore("bound", bound.span) : body.span);
-    // A guard leaves the message where it is; `if` takes it and ignores it.
+    // A false guard leaves the message in flight; `if` consumes and ignores it.
     const ignoring = (condition: string) => `{ if ${condition} ${spanText(body.span)} }`;
     if (guard) {
       yield* this.#ofCondition(guard);
@@ -189,7 +189,7 @@ class PartEdits {
       if (!guard) yield edit(behindGuard, `when ${condition} `, cost + (this.doesTooMuch ? 1.8 : 3));
       if (kind === "handler" && body.statements.length > 0) yield edit(body.span, ignoring(condition), cost + 2.4);
     }
-    const assumes = "it grows without end: what lies beyond the bound is not checked";
+    const assumes = "the value grows without bound; states beyond the bound are not checked";
     for (const limit of this.#failsIn(span) ? this.#words.limits() : [])
       yield bound ? edit(bound.span, limit, 1, assumes) : edit(behindGuard, `bound ${limit} `, 2.4, assumes);
   }
@@ -228,7 +228,7 @@ class PartEdits {
       const next = statements[at + 1];
       if (next && !this.anatomy.isClaim(node) && !this.anatomy.isClaim(next)) yield exchange(node.span, next.span, 2);
     }
-    // One statement under a condition, or several that belong together.
+    // Wrap one statement, or a run of up to three, in a condition.
     const isPlain = (node: Statement) =>
       ("place" in node || "message" in node || node.kind === "call") && !this.anatomy.isClaim(node);
     for (const [at, node] of statements.entries())
@@ -243,7 +243,7 @@ class PartEdits {
     // `else if` has no braces of its own.
     if (!spanText(span).startsWith("{")) return;
     for (const [text, cost] of missing) {
-      // To overwrite a wrong value would only cover it up.
+      // Overwriting a wrong value would only mask the bug.
       const repeats = (node: Statement) =>
         spanText(node.span) === text || (node.kind === "assign" && text.startsWith(`${spanText(node.place.span)} `));
       if (statements.some(repeats)) continue;

@@ -1,4 +1,7 @@
-/** Edits of a model's declarations: what survives a crash, first values, sizes, and what is assumed of scheduler and network. */
+/**
+ * Generates candidate edits of a model's declarations: durability, initial values, sizes, and assumptions about
+ * fairness and the network.
+ */
 
 import { before, behind, encloses, spanText, wordsOfText } from "../../../../base/source/index.ts";
 import type { Finding } from "../../../../checker/counterexample/index.ts";
@@ -20,7 +23,7 @@ type Edits = Generator<CandidateFix>;
 
 const keyword = ({ span }: Declaration, word: string) => signBetween(before(span), word);
 
-/** Behind the last declaration that is no check and no scenario. */
+/** Inserts a declaration after the last one that is not a check or a scenario. */
 export function newDeclaration({ unit, isOwn }: Anatomy, text: string, cost: number, assumes: string): CandidateFix {
   const last = unit.declarations.findLast(({ kind, span }) => kind !== "check" && kind !== "run" && isOwn(span));
   return candidateFix(pastComment((unit.variant ? unit : (last ?? unit)).span), `\n${text}`, cost, assumes);
@@ -34,14 +37,14 @@ export function* editsOfDeclarations(anatomy: Anatomy, finding: Finding | undefi
     if (node.kind === "network") yield* ofNetwork(node, rule === "overflow" || rule === "capacity");
     if (node.kind === "param" && isTunable(node.name.text, anatomy)) {
       const { value } = node;
-      const assumes = `${node.name.text} is the protocol's to choose`;
+      const assumes = `the protocol is free to choose ${node.name.text}`;
       if (value.kind === "boolean") yield candidateFix(value.span, value.value ? "False" : "True", 1.5, assumes);
       else for (const by of [1, -1, 2]) yield shifted(value, by, by === 1 ? 1.3 : 2.5, assumes);
     }
     if ((rule === "range" || rule === "capacity") && ["field", "type", "message"].includes(node.kind))
       for (const { high, size } of nodesIn(node))
         for (const by of high || size ? [1, 2, 4] : [])
-          yield shifted((high ?? size) as Expression, by, 2 + by / 4, "the larger values are meant");
+          yield shifted((high ?? size) as Expression, by, 2 + by / 4, "the larger values are intended");
     if (node.kind === "action" && hasTimers && !node.urgent)
       yield candidateFix(keyword(node, "action"), "urgent action", 2.5, `${node.name.text} happens without delay`);
     if (node.kind === "task")
@@ -58,7 +61,10 @@ function shifted(node: Expression, by: number, cost: number, assumes?: string): 
   return candidateFix(behind(node.span), by < 0 ? ` - ${-by}` : ` + ${by}`, cost, assumes);
 }
 
-/** Only code reads it: it is no size of what is checked, and no part of a claim. */
+/**
+ * Whether only the protocol's code uses a parameter, so that it affects neither the size of the model nor the
+ * specification.
+ */
 function isTunable(name: string, { claimed, declarations, parts }: Anatomy): boolean {
   const sizes = declarations.flatMap((node) => {
     if (node.kind === "process" || node.kind === "param")
@@ -89,19 +95,24 @@ function* ofNetwork(node: NetworkDeclaration, isFull: boolean): Edits {
   if (!isFull || !node.capacity) return;
   for (const by of [1, 2, 4, 8]) yield shifted(node.capacity, by, 0.5 + by / 10);
   const place = behind(node.each ? signBetween(node.capacity.span, "each") : node.capacity.span);
-  yield candidateFix(place, " overflow bound", 3, "messages pile up without end: a fuller network is not checked");
+  yield candidateFix(
+    place,
+    " overflow bound",
+    3,
+    "messages accumulate without bound; states with more messages in flight are not checked",
+  );
 }
 
 const fairness = {
-  weak: "what stays enabled happens at last",
-  strong: "what is enabled again and again happens at last",
+  weak: "an action that stays enabled is eventually taken",
+  strong: "an action that is enabled infinitely often is eventually taken",
 };
 
-/** The least that is enough comes first. Against a deadlock, only the end of a fault helps. */
+/** Generates fairness assumptions, weakest first. For a deadlock, only recovery from a fault can help. */
 function* ofFairness(anatomy: Anatomy, isLiveness: boolean): Edits {
   const { actions } = anatomy.model;
   const ends = new Set(actions.filter(endsFault).map(({ kind }) => kind));
-  for (const end of ends) yield newDeclaration(anatomy, `fair weak ${end}`, 0.6, "such a fault ends at last");
+  for (const end of ends) yield newDeclaration(anatomy, `fair weak ${end}`, 0.6, "such a fault eventually ends");
   if (!isLiveness) return;
   const written = actions.filter(isWritten);
   const owners = new Set(written.map(({ process, name }) => process?.name ?? name));

@@ -1,6 +1,7 @@
 /**
- * Against vacuous repairs. The easiest way to keep an invariant is to do nothing: so what the wrong model gets done while nothing
- * is wrong, a variable that changes or a phase that is entered, is claimed `reachable` of the repaired one.
+ * Guards against vacuous repairs. The easiest way to satisfy an invariant is to do nothing. So each thing that the
+ * original model achieves in its correct states, such as changing a variable or entering a phase, becomes a `reachable`
+ * property that the repaired model must satisfy.
  */
 
 import { spanText } from "../../../../base/source/index.ts";
@@ -10,7 +11,7 @@ import { type StateSample, shownValues } from "./sample.ts";
 
 export interface Achievements {
   readonly formulas: readonly string[];
-  /** Flags and counters that never change. */
+  /** Booleans and integers that never change. */
   readonly still: readonly string[];
 }
 
@@ -33,7 +34,8 @@ function claimsAbout({ type, initial }: Variable, values: readonly string[]): re
   const cases = [...new Set(values.map((value) => value.split("(")[0]))];
   if (type.kind === "variant" || type.kind === "option") return cases.map((name) => `is ${name}`);
   if (type.kind === "bool") return ["= True", "= False"];
-  // It has to mean the same outside of its process: a number, a parameter, nothing, or a map to one of those.
+  // The initial value must have the same meaning outside its process: a number, a parameter, an empty collection, or a
+  // map to one of those.
   const first = spanText(initial.value.span);
   const isClosed = /^(?:\{ ?\w+: )?(?:\d+|[A-Z]\w*|\{\}|\[\])(?: for \w+ \S+ [A-Z\d][\w.]* ?\})?$/.test(first);
   return initial.mode === "value" && isClosed ? [`!= ${first}`] : [];

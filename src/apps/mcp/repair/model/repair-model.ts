@@ -1,4 +1,4 @@
-/** From a verdict that finds fault with a model to edits with which it holds. */
+/** Searches for edits that make a failing model pass. */
 import type { JobResult } from "../../../../checker/checker/index.ts";
 import type { Unit } from "../../../../language/syntax/index.ts";
 import { searchFixes } from "../search/search.ts";
@@ -11,7 +11,7 @@ import { sampleOf } from "./sample.ts";
 import { suspectsOf } from "./suspects.ts";
 import { ModelTrial, type Workshop } from "./trial.ts";
 
-/** `unit`: the model's tree, linked. */
+/** `unit` is the model's linked syntax tree. */
 export async function repairModel(wrong: JobResult, unit: Unit, workshop: Workshop): Promise<void> {
   const { machine, verdict } = wrong;
   const [finding] = verdict.findings;

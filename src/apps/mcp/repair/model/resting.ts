@@ -1,6 +1,7 @@
 /**
- * A deadlock that is none: the model has come to its end, and lacks `terminal when`. Saying so would hide a real one, so it is
- * offered only where nothing is in flight, nobody is down, and no phase or flag has a value that is otherwise passed through.
+ * Suggests a `terminal when` for a deadlock that is really normal termination. Since that could hide a real deadlock,
+ * it is suggested only if no message is in flight, no process is down, and no phase or flag has a value that is
+ * transient elsewhere.
  */
 import type { Machine, State } from "../../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../../language/ir/index.ts";
@@ -43,15 +44,15 @@ export function* terminalCondition(anatomy: Anatomy, sample: StateSample, machin
           : type.kind === "option" && `${place} != None`;
     if (claim) conditions.push(process && !process.single ? `(forall member in ${process.name}: ${claim})` : claim);
   }
-  // Who comes back to where it began is meant to go on: a flag that stops it is a lock that nobody released. A counter may be
-  // a budget or a semaphore, so edits of the code come first.
+  // A process that returns to its initial phase is meant to continue, so a flag that stops it is probably an unreleased
+  // lock. A counter may be either a budget or a semaphore, so edits of the code rank first.
   if (goesRound && !isCounted) return;
   const text = anatomy.spelt(`terminal when ${conditions.join(" and ")}`);
   if (conditions.length > 0)
     yield newDeclaration(anatomy, text, goesRound ? 3.5 : 1.5, "the system is meant to stop there");
 }
 
-/** Those that some step of the protocol changes. */
+/** Returns the values of `variable` that some step of the protocol changes. */
 function valuesLeft(variable: Variable, sample: StateSample, machine: Machine): ReadonlySet<string> {
   const left = new Set<string>();
   for (const { state, steps } of sample) {

@@ -1,4 +1,4 @@
-/** Some states of a model in which nothing is wrong yet: what it does there, a repair should leave as it is. */
+/** A sample of a model's correct states. A repair should preserve the model's behaviour in them. */
 import type { Expansion, Machine, State } from "../../../../checker/interpreter/index.ts";
 import type { Property, Variable } from "../../../../language/ir/index.ts";
 
@@ -11,7 +11,7 @@ function isTrueIn(state: State, property: Property, machine: Machine): boolean {
   return "value" in result && result.value;
 }
 
-/** Breadth first, from `seeds` and the initial states. */
+/** Samples states breadth-first from `seeds` and the initial states. */
 export function sampleOf(machine: Machine, seeds: readonly State[] = []): StateSample {
   const invariants = machine.model.properties.filter(({ kind }) => kind === "invariant");
   const queue = [...seeds, ...machine.initialStates().states.slice(0, most.states)];
@@ -31,11 +31,11 @@ export function sampleOf(machine: Machine, seeds: readonly State[] = []): StateS
   return sample;
 }
 
-/** One for each member. */
+/** Returns the formatted value of a variable for each member of its process. */
 export const shownValues = (variable: Variable, state: State, machine: Machine): readonly string[] =>
   (variable.process?.members ?? [undefined]).map((owner) => machine.show(state.get(variable, owner)));
 
-/** The names of those that change something, or fail in trying. */
+/** Returns the names of the actions that change the state or fail in some sampled state. */
 export function effectiveActions(sample: StateSample, machine: Machine): ReadonlySet<string> {
   const attempts = sample.flatMap(({ state, steps, failures }) => [
     ...steps.filter(({ target }) => machine.key(target) !== machine.key(state)),
@@ -44,7 +44,10 @@ export function effectiveActions(sample: StateSample, machine: Machine): Readonl
   return new Set(attempts.map(({ label }) => label.action.name));
 }
 
-/** Texts of its steps that mean the same in another model with these variables. */
+/**
+ * Returns the sampled states and steps as strings that can be compared with those of another model with the same
+ * variables.
+ */
 export function stepTextsOf(sample: StateSample, machine: Machine): ReadonlySet<string> {
   return new Set(
     sample.flatMap(({ state, steps }) => {
@@ -54,7 +57,7 @@ export function stepTextsOf(sample: StateSample, machine: Machine): ReadonlySet<
   );
 }
 
-/** 0 for the same, 1 for nothing in common. */
+/** 0 for equal sets, 1 for disjoint sets. */
 export function jaccardDistance(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
   const shared = [...one].filter((item) => other.has(item)).length;
   return 1 - shared / Math.max(1, one.size + other.size - shared);

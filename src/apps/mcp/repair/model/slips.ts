@@ -1,4 +1,7 @@
-/** For a mistake whose diagnostic knows no fix: one token more, less or other near its place, so that the file has fewer mistakes. */
+/**
+ * Repairs a compile error whose diagnostic has no fix, by inserting, deleting or replacing one token near it so that
+ * the file has fewer errors.
+ */
 import {
   applyEdits,
   before,
@@ -19,7 +22,8 @@ export async function repairSlip(mistake: Diagnostic, span: Span, workshop: Work
   const known = workshop.select(text).diagnostics.map(({ message }) => message);
   async function validate({ edits }: CandidateFix): Promise<Validation> {
     const { value: [job] = [], diagnostics } = workshop.select(applyEdits(text, edits));
-    // It may have hidden others: those that know their fix, or stand on later lines and are no matter of syntax.
+    // The error may have masked others. Ignore new errors that have a fix or are on later lines, unless they are syntax
+    // errors.
     const open = diagnostics.filter(({ fix, rule, message, span: place = span }) => {
       const isLater = positionAt(place.source, place.start).line > positionAt(span.source, span.end).line;
       return known.includes(message) || rule === "syntax" || rule === "unbalanced" || !(fix || isLater);
@@ -28,12 +32,12 @@ export async function repairSlip(mistake: Diagnostic, span: Span, workshop: Work
     const result = job && (await checkCandidate(job, workshop));
     if (result && verdictKind(result.verdict) === "holds")
       return { checked: holdsText(result), penalty: result.warnings.length * 3 };
-    return { checked: "this mistake is gone; the model does not hold yet", penalty: 2 + diagnostics.length };
+    return { checked: "this error is fixed, but the model does not hold yet", penalty: 2 + diagnostics.length };
   }
   await searchFixes(candidatesFor(mistake, span), validate, workshop);
 }
 
-/** Where `pattern` matches in `span`. */
+/** Returns the spans of the matches of `pattern` in `span`. */
 const matches = (span: Span, pattern: RegExp): readonly Span[] =>
   [...spanText(span).matchAll(pattern)].map(({ index, 0: found }) => ({
     ...span,
@@ -49,7 +53,7 @@ function* candidatesFor({ rule, message, expected = "" }: Diagnostic, span: Span
     const wanted = [...expected.matchAll(/`([^` ]+)`/g)].map(([, token = ""]) => token);
     const rest = { ...span, end: lineStarts(source)[positionAt(source, span.start).line] ?? file.end };
     const previous = behind({ ...span, end: source.text.slice(0, span.start).trimEnd().length });
-    // A bracket is likelier to end late than early.
+    // Try later positions for a missing closing bracket first.
     const places =
       rule === "syntax"
         ? [previous]
@@ -87,6 +91,6 @@ function* candidatesFor({ rule, message, expected = "" }: Diagnostic, span: Span
     for (const place of matches(file, /\bas \S+\[.*?\]/g)) yield candidateFix(behind(place), " ordered", 1);
   } else if (rule === "unhandled-message") {
     for (const place of matches(file, /\bprocess .*?\{/g))
-      yield candidateFix(behind(place), `\n  on ${message.split(" ")[0]} { }`, 1, "the message is to be ignored");
+      yield candidateFix(behind(place), `\n  on ${message.split(" ")[0]} { }`, 1, "the message should be ignored");
   }
 }

@@ -1,4 +1,4 @@
-/** Fault localisation: the guards and statements that a finding has to do with, the nearest to it first. */
+/** Fault localization: lists the guards and statements involved in a finding, closest first. */
 
 import type { Span } from "../../../../base/source/index.ts";
 import type { JobResult } from "../../../../checker/checker/index.ts";
@@ -14,7 +14,7 @@ import { type Action, blocksOf } from "../../../../language/ir/index.ts";
 
 export interface Suspect {
   readonly span: Span;
-  /** `guard of step 3`. */
+  /** A description such as `guard of step 3`. */
   readonly role: string;
 }
 
@@ -57,11 +57,11 @@ function* ofFinding(finding: Finding, machine: Machine): Generator<Suspect> {
   }
   if (finding.kind === "deadlock" || finding.kind === "liveness")
     for (const { action, span } of machine.blocked(lastState(trace), mostBlocked))
-      if (isWritten(action)) yield { span, role: `${blockingRole} ${action.name} in the end` };
+      if (isWritten(action)) yield { span, role: `${blockingRole} ${action.name} in the last state` };
   for (const [at, { label }] of [...trace.steps.entries()].reverse()) yield* ofStep(label, at, trace, machine);
 }
 
-/** The step is taken again, with all that it may pick, to see which statements it executes. */
+/** Re-executes a step, with all its nondeterministic choices, to find the statements that it executes. */
 function* ofStep(label: Label, at: number, trace: Trace, machine: Machine): Generator<Suspect> {
   const { action, self, envelope } = label;
   const [state, step] = [stateAt(trace, at), `step ${at + 1}`];

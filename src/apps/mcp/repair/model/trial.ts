@@ -1,4 +1,4 @@
-/** Whether an edited model is right. What is cheap comes first: its types, the counterexamples so far, its scenarios. */
+/** Validates an edited model. The cheap checks come first: types, the known counterexamples, and scenarios. */
 
 import { applyEdits, type Phase, type SourceEdit } from "../../../../base/source/index.ts";
 import {
@@ -30,17 +30,23 @@ import { isWritten } from "./suspects.ts";
 
 export interface Workshop extends RepairWatch {
   readonly world: World;
-  /** With `text` in the model's file: the configuration that was asked for, with all properties or `only` these; or `all` of them. */
+  /**
+   * Compiles `text` as the model's file. Returns the requested configuration, with all its properties or `only` some,
+   * or with `all` every configuration.
+   */
   select(text: string, choice?: { readonly only?: readonly string[]; readonly all?: boolean }): Phase<readonly Job[]>;
 }
 
-/** Trying more would take longer than a search. */
+/** Replaying more counterexamples would take longer than a search. */
 const mostCounterexamples = 12;
-/** Other configurations are searched this far. */
+/** The state limit for checking the file's other configurations. */
 const mostStatesElsewhere = 100_000;
 const unexpected = "not as expected";
 
-/** Undefined without an answer. One candidate may have far more states than the rest, and does not get all the time. */
+/**
+ * Checks a candidate, or returns undefined if a limit prevents that. It gets at most half the remaining time, since one
+ * candidate may have far more states than the others.
+ */
 export async function checkCandidate(job: Job, workshop: Workshop, isOther = false): Promise<JobResult | undefined> {
   if (limitsOfJobs([job]).length > 0) return undefined;
   const limits = {
@@ -65,7 +71,7 @@ export class ModelTrial {
   readonly #stepTexts: ReadonlySet<string>;
   readonly #mayIdle: boolean;
   readonly #effective: readonly string[];
-  /** Whether other configurations miss their expectations without any edit. */
+  /** For each other configuration, whether it already misses its expectation before any edit. */
   readonly #missed = new Map<string, boolean>();
 
   constructor(
@@ -96,7 +102,7 @@ export class ModelTrial {
     const { verdict, machine, warnings, mismatch } = result;
     this.#keep(result);
     if (verdictKind(verdict) !== "holds") return this.#progressOf(result);
-    // A model that does less, or runs into a bound sooner, has not been repaired.
+    // A model that does less, or reaches a bound sooner, has not been repaired.
     const wasStuck = this.wrong.verdict.findings[0]?.kind === "liveness";
     if (warnings.some(({ rule }) => (rule === "held-up" ? wasStuck : /^(?:never|unused|empty)-/.test(rule))))
       return undefined;
@@ -110,7 +116,7 @@ export class ModelTrial {
     const notes = [
       holdsText(result),
       ...(job.configuration.checks ? [`only ${job.configuration.checks.join(", ")}`] : []),
-      ...(mismatch ? ["the file expects other counts"] : []),
+      ...(mismatch ? ["the file expects different counts"] : []),
       ...warnings.map(({ rule }) => `warning: ${rule}`),
       ...result.runs.flatMap(({ run, failure }) => (failure ? `scenario ${run.name} fails` : [])),
       ...(violationsOf(job.configuration) ? ["the file still expects the violation"] : []),
@@ -141,7 +147,7 @@ export class ModelTrial {
     if (!finding || !("trace" in finding) || !finding.trace) return;
     const { trace, kind } = finding;
     const start = machine.initialStates().states.map(machine.key).indexOf(machine.key(trace.initial));
-    // The first one stays first: most candidates change nothing about it.
+    // Keep the original counterexample first, because it refutes most candidates.
     this.#known = this.#known.toSpliced(1, 0, { trace, start, kind }).slice(0, mostCounterexamples);
   }
 
@@ -161,12 +167,12 @@ export class ModelTrial {
         : !this.#mayIdle && idles([{ ...end, state }], machine);
       return end.failures.length > 0 || (kind === "deadlock" && isStuck);
     });
-    // Where a violation is expected, scenarios show it.
+    // If the configuration expects a violation, its scenarios demonstrate that violation and may fail after a repair.
     const keepsRuns = withRuns && !violationsOf(configuration);
     return recurs || failures.length > 0 || (keepsRuns && model.runs.some((run) => runScenario(machine, run).failure));
   }
 
-  /** What there is to say of the file's other configurations; undefined if the edit breaks one. */
+  /** Checks the file's other configurations and returns notes about them, or undefined if the edit breaks one. */
   async #elsewhere(text: string): Promise<readonly string[] | undefined> {
     const { workshop, wrong, anatomy } = this;
     const jobs = workshop.select(text, { all: true }).value;
@@ -184,10 +190,10 @@ export class ModelTrial {
         const before = workshop.select(anatomy.source.text, { all: true }).value?.find((one) => one.name === job.name);
         this.#missed.set(job.name, (await misses(before)) === true);
       }
-      // Where the file expects the violation that is being repaired, it may do so more than once.
+      // Several configurations may expect the violation that is being repaired.
       const isRepairedToo = violationsOf(job.configuration) && violationsOf(wrong.job.configuration);
       if (isMissed && !this.#missed.get(job.name) && !isRepairedToo) return undefined;
-      const word = isMissed === undefined ? "not decided" : isMissed ? unexpected : "as expected";
+      const word = isMissed === undefined ? "undecided" : isMissed ? unexpected : "as expected";
       names[word] = [...(names[word] ?? []), name];
     }
     return jobs && Object.entries(names).map(([word, checks]) => `${word}: ${checks.join(", ")}`);
@@ -197,7 +203,7 @@ export class ModelTrial {
 const isTerminal = (state: State, machine: Machine): boolean =>
   machine.model.terminal.some((condition) => machine.value(condition, state) === true);
 
-/** Whether somewhere all that it can do changes nothing: a deadlock in disguise. */
+/** Whether some non-terminal state has only steps that change nothing, which is a hidden deadlock. */
 const idles = (sample: StateSample, machine: Machine): boolean =>
   sample.some(({ state, steps, cut }) => {
     const own = steps.filter(({ label: { action } }) => isWritten(action) || action.fair || action.kind === "tick");

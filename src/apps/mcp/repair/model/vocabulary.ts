@@ -1,6 +1,7 @@
 /**
- * What may be missing in a part of a model: terms, conditions and statements, as text. They are made of what is in scope there,
- * or taken from elsewhere in the model: what one action forgets, another one often says.
+ * Generates the terms, conditions and statements that may be missing from a part of a model, as text. They are built
+ * from the names in scope or copied from elsewhere in the model, since code that one action lacks often appears in
+ * another.
  */
 
 import { encloses, spanText, wordsOfText } from "../../../../base/source/index.ts";
@@ -14,13 +15,13 @@ interface Term {
   readonly isVariable?: boolean;
 }
 
-/** A text, and how far-fetched it is. */
+/** A code fragment and its cost; a higher cost means less likely. */
 export type Phrase = readonly [text: string, cost: number];
 
 const longest = 90;
 const integer: Type = { kind: "int", low: 0, high: 0 };
 
-/** In parentheses where it could take in what follows it. */
+/** Returns the text of an expression, parenthesized if it could otherwise absorb what follows it. */
 export const operandText = (node: Expression): string =>
   ["quantifier", "if", "junction"].includes(node.kind) || (node.kind === "binary" && /^i[fm]/.test(node.operator))
     ? `(${spanText(node.span)})`
@@ -37,7 +38,7 @@ export function constantsOf(type: Type): readonly string[] {
 
 export class PartVocabulary {
   readonly terms: readonly Term[];
-  /** Of the same process. */
+  /** The parts of the same process. */
   readonly #siblings: readonly CodePart[];
   readonly #words: ReadonlySet<string>;
 
@@ -52,11 +53,11 @@ export class PartVocabulary {
 
   like = (type: Type): readonly Term[] => this.terms.filter((term) => compatible(type, term.type));
 
-  /** What the part or a property speaks of is nearer than what neither does. */
+  /** Terms that occur in this part or in a property are cheaper. */
   costOf = ({ text }: Term): number =>
     spanText(this.part.span).includes(text) ? 0 : this.anatomy.claimed.has(text) ? 0.2 : 0.4;
 
-  /** Those that properties and code speak of. */
+  /** Returns the integer literals in the properties and the code. */
   numbers(): ReadonlySet<number> {
     const { declarations, parts } = this.anatomy;
     const nodes = [
@@ -95,7 +96,7 @@ export class PartVocabulary {
     }
   }
 
-  /** Whether its names can mean anything here. Only a sieve: the type checker has the last word. */
+  /** Whether the names in `node` may be in scope here. This is only a prefilter; the type checker decides. */
   #isInScope(node: Pick<Expression, "span">): boolean {
     const text = spanText(node.span);
     const isKnown = (name: string) =>
@@ -130,7 +131,7 @@ export class PartVocabulary {
         for (const is of ["running", "expired"]) yield [`${is}(${node.name.text})`, 0.3];
       if (node.kind !== "define") continue;
       const name = node.name.text;
-      // One that nobody uses was written for something.
+      // An unused define was probably meant to be used, so prefer it.
       const cost = anatomy.source.text.split(name).length > 2 ? 1 : -0.5;
       const calls = node.parameters ? this.terms.map(({ text }) => `${name}(${text})`) : [name];
       if (!node.parameters || (node.parameters.length === 1 && cost < 0))
@@ -144,7 +145,7 @@ export class PartVocabulary {
         }
   }
 
-  /** What keeps its statements within their types. */
+  /** Returns conditions that keep the part's assignments within the ranges of their types. */
   limits(): readonly string[] {
     return this.anatomy.statementsIn(this.part.body).flatMap((node) => {
       if (!("place" in node)) return [];
@@ -159,7 +160,7 @@ export class PartVocabulary {
     });
   }
 
-  /** By the parameter that the variable's type has it from, if there is one. */
+  /** Formats a size as the parameter that the variable's type takes it from, or else as a number. */
   #sizeText(place: string, size: number): string {
     const { declarations, model } = this.anatomy;
     const field = declarations.find((node) => node.kind === "field" && node.name.text === place.split("[")[0]);

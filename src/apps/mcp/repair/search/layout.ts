@@ -1,19 +1,19 @@
-/** Edits of statements, in a model or in code, that leave the text laid out as its author would. */
+/** Helpers for editing statements, in a model or in code, while preserving the text's formatting. */
 import { type Span, spanText } from "../../../../base/source/index.ts";
 import { type CandidateFix, candidateFix } from "./search.ts";
 
-/** A line break and the indentation, where `span` begins its line. */
+/** Returns the line break and indentation before `span`, if it starts its line. */
 export function breakBefore({ source: { text }, start }: Span): string | undefined {
   return /\r?\n[ \t]*$/.exec(text.slice(Math.max(0, text.lastIndexOf("\n", start - 1) - 1), start))?.[0];
 }
 
-/** Right behind `span`, and behind its comment if one ends the line. */
+/** Returns the empty span just after `span` and its trailing comment, if any. */
 export function pastComment({ source, end }: Span): Span {
   const start = end + (/^[ \t]*\/\/.*/.exec(source.text.slice(end))?.[0].length ?? 0);
   return { source, start, end: start };
 }
 
-/** With its separator, and with its line if nothing else stands there. */
+/** Removes `span` and its separator, and also its line if nothing else is on it. */
 export function removal(span: Span, cost: number): CandidateFix {
   const [separator = "", lineEnd] = /^[,;]?[ \t]*(?=(\r?\n)?)/.exec(span.source.text.slice(span.end)) ?? [];
   const start = span.start - (lineEnd ? (breakBefore(span)?.length ?? 0) : 0);
@@ -25,7 +25,7 @@ export function exchange(first: Span, second: Span, cost: number): CandidateFix 
   return candidateFix({ ...first, end: second.end }, spanText(second) + between + spanText(first), cost);
 }
 
-/** The place of the operator `sign` between its operands. */
+/** Returns the span of the operator `symbol` that follows `left`. */
 export function signBetween(left: Span, sign: string): Span {
   const start = left.source.text.indexOf(sign, left.end);
   return { source: left.source, start, end: start + sign.length };

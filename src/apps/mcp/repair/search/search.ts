@@ -1,19 +1,22 @@
-/** Generate and validate: candidates are tried, the likeliest first, until enough have passed or time is up. */
+/** Generate-and-validate search: tries candidates, most likely first, until enough have passed or time runs out. */
 import { type Fix, replace, type Span, spanText } from "../../../../base/source/index.ts";
 
 export interface CandidateFix extends Fix {
-  /** How unlikely it is to be what was meant: 1 for another operator in the step that went wrong. */
+  /** How unlikely the edit is to be the intended fix. Changing an operator in the failing step costs 1. */
   readonly cost: number;
-  /** What has to be true of the real system, where the edit changes an assumption and not the protocol. */
+  /** What must be true of the real system, if the edit changes an assumption rather than the protocol. */
   readonly assumes?: string;
 }
 
 export interface Suggestion extends CandidateFix {
-  /** What was checked with it, and within which bounds. */
+  /** What was checked with the edit applied, and within which bounds. */
   readonly checked: string;
 }
 
-/** `progress`: the mistake at hand is gone, and another one shows after so many states. */
+/**
+ * The result of validating a candidate: it passes, makes progress, or is rejected (undefined). `progress` means that
+ * the original bug is gone and another one appears after that many states.
+ */
 export type Validation =
   | { readonly checked: string; readonly penalty: number }
   | { readonly progress: number }
@@ -21,12 +24,12 @@ export type Validation =
 
 export interface RepairWatch {
   secondsLeft(): number;
-  /** Called at first, and after each candidate. */
+  /** Called once at the start and after each candidate. */
   tell(state: RepairState): Promise<void>;
 }
 
 export interface RepairState {
-  /** The best first. */
+  /** Sorted best first. */
   readonly suggestions: readonly Suggestion[];
   readonly tried: number;
   readonly candidates: number;
@@ -39,9 +42,15 @@ export const candidateFix = (span: Span, text: string, cost: number, assumes?: s
 });
 
 const mostSuggestions = 3;
-/** The first that passes need not be the best: so many more are tried, unless they can't be better. */
+/**
+ * The first candidate that passes may not be the best, so up to this many more are tried while they could still be
+ * better.
+ */
 const afterFirst = 120;
-/** For a text with two mistakes: the candidates that came farthest are paired with the likeliest others. */
+/**
+ * To fix two bugs at once, the `first` candidates with the most progress are combined with the `second` most likely
+ * ones.
+ */
 const paired = { first: 3, second: 150 };
 
 export async function searchFixes(
