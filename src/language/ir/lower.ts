@@ -1,6 +1,6 @@
 /**
- * From a unit of a program and settings to the typed model: declare all names, then give every expression its type and
- * every piece of code its action. The passes are listed in `lowerUnit`, in the order in which they depend on each other.
+ * Lowers a unit of a program, with parameter settings, to the typed model. It first declares all names, then
+ * type-checks expressions and turns code into actions. `lowerUnit` runs the passes in dependency order.
  */
 
 import { closest, type Diagnostic, didYouMean, type Phase, spanText, wordsOfText } from "../../base/source/index.ts";
@@ -37,16 +37,19 @@ import { Collection } from "./properties/temporal.ts";
 import { lowerQuery } from "./query.ts";
 
 interface Options {
-  /** Sets of any size are fine, because nothing will pack the states (the interpreter does not). */
+  /** Allows sets of any size. For callers that never pack states, such as the interpreter. */
   readonly largeSets?: boolean;
-  /** The model is what another one refines, and these are that one's types. */
+  /** Set when lowering the abstract model of a refinement: the types that it takes from the refining model. */
   readonly given?: Given;
-  /** Whether a property will be looked at. In the others, `linearizable` may have lost its monitor, and be false. */
+  /**
+   * Whether a property will be checked. In unchecked properties, `linearizable` may have no monitor and evaluate to
+   * false.
+   */
   readonly looksAt?: (property: string) => boolean;
   readonly listener?: LoweringListener;
 }
 
-/** The typed model of `unit` under `settings`. With any diagnostic there is no value: a model is whole or not at all. */
+/** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
 export function lower(program: Program, unit: Unit, settings: readonly Setting[], options: Options = {}): Phase<Model> {
   const whole = lowerUnit(program, unit, settings, options, []);
   const unread = whole.value ? unreadHistories(whole.value, options.looksAt ?? (() => true)) : [];
@@ -82,7 +85,7 @@ function lowerUnit(
   const actions = lowerActions(context, unit, declared, environment, order);
   const claims: Claims = { properties: [], temporal: new Collection(context), fairness: [] };
   const exceptions: Exception[] = [];
-  // What another model refines is asked for its steps and for what is fair, not for its own claims.
+  // The abstract model of a refinement contributes only its steps and fairness, not its properties.
   if (given) claims.fairness.push(...lowerFairnessOf(context, unit, declared.names));
   else {
     lowerClaims(context, program, unit, declared, claims, exceptions, (abstract, own, types) => {
@@ -131,11 +134,11 @@ function lowerUnit(
     : { value: model, diagnostics: [] };
 }
 
-/** Rules that say that something is not there. */
+/** Matches the rules that report something as missing. */
 const ofAbsence =
   /^(?:unknown-|missing-|unhandled-|abstract-type|not-callable|match-cases|network-carries|constant-expected)/;
 
-/** What is said: nothing about the lack of what may stand in a part that the parser had to leave out. */
+/** The diagnostics to report. Omits errors about missing names that may be declared in text that the parser skipped. */
 function tellable({ diagnostics }: Context, { unread }: Program): readonly Diagnostic[] {
   if (unread.size === 0) return diagnostics;
   return diagnostics.filter(({ rule, span, message }) => {
@@ -145,8 +148,9 @@ function tellable({ diagnostics }: Context, { unread }: Program): readonly Diagn
 }
 
 /**
- * Scenarios are written for the file's own parameters. Under other settings one may not fit (it names a member or a fault
- * that is not there): then it is left out, unless it is wrong under its own parameters too.
+ * Lowers the scenarios, which are written for the model's default parameters. Under other settings a scenario may be
+ * invalid, for example by naming a member or fault that does not exist. It is then skipped, and its errors are reported
+ * only if it is also invalid under the defaults.
  */
 function lowerRuns(
   context: Context,
@@ -169,7 +173,7 @@ function lowerRuns(
   });
 }
 
-// ------------------------------------------------------------------------------------------------------------ actions
+// Actions
 
 function lowerActions(
   context: Context,
@@ -209,7 +213,7 @@ function lowerActions(
   return names.actions;
 }
 
-/** A message that nobody has a handler for would lie in the network for ever: surely a mistake. */
+/** Reports messages that their receiver has no handler for, since they would stay in the network forever. */
 function checkReceivers(
   context: Context,
   actions: readonly Action[],
@@ -245,9 +249,9 @@ function byzantine({ names }: Declared, environment: Environment): Model["byzant
   return variable && plan ? { variable, forges: plan.messages } : undefined;
 }
 
-// ------------------------------------------------------------------------------------------------------------- checks
+// Validation
 
-/** Mistakes in defines and procedures that nothing uses are mistakes all the same. */
+/** Type-checks unused definitions and procedures, so that their errors are reported too. */
 function elaborateUnused(context: Context, { names }: Declared): void {
   const tables = [names.defines, ...names.processDefines.values()];
   for (const table of tables)
@@ -258,7 +262,7 @@ function elaborateUnused(context: Context, { names }: Declared): void {
 }
 
 function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayChange: Adjustable): void {
-  // `deadlock` can be listed among the properties that a configuration checks.
+  // `deadlock` may be listed among the properties of a check.
   const known = new Set([
     "deadlock",
     ...[...claims.properties, ...claims.temporal.properties].map((claim) => claim.name),
@@ -276,7 +280,7 @@ function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayCh
     for (const name of named) {
       if (known.has(name.text)) continue;
       const near = closest(name.text, known);
-      context.report("unknown-name", name.span, `there is no property \`${name.text}\``, didYouMean(near, name.span));
+      context.report("unknown-name", name.span, `unknown property \`${name.text}\``, didYouMean(near, name.span));
     }
     applySettings(context, mayChange, node.settings);
     checkFamilyNames(context, unit, node, mayChange);

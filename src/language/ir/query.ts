@@ -1,4 +1,7 @@
-/** An expression that comes when the model is finished, and is about one path: it may say what a scenario may. */
+/**
+ * Lowers an ad hoc expression against a finished model. It is evaluated on a single trace, so it may use everything
+ * that a scenario may, including member names.
+ */
 import type { Phase } from "../../base/source/index.ts";
 import type { Expression } from "../syntax/tree.ts";
 import { expression } from "./expressions/expected.ts";
@@ -14,7 +17,7 @@ export function lowerQuery(context: Context, names: Names, node: Expression): Ph
   for (const entry of names.histories.values()) {
     if (!entry || entry.monitor || !asks(value, entry.history)) continue;
     context.report("usage", node.span, `this check does not track whether \`${entry.history.name}\` is linearizable`, {
-      hint: "check a property that asks for it",
+      hint: "also check a property that uses `linearizable` on this history",
     });
   }
   const diagnostics = [...context.diagnostics];

@@ -158,7 +158,7 @@ export function parse(source: Source): Phase<File> {
   const torn = diagnostics.some(({ rule }) => rule === "unbalanced");
   const names = tokens.tokens.filter(({ image }) => /^[\p{L}_]/u.test(image));
   const guessed = () => names.map((token) => ({ text: token.image, span: tokenSpan(source, token) }));
-  const unread = torn ? guessed() : errors.length === 0 ? undefined : [...grammar.skipped];
-  const optional = { ...(unread && { unread }), ...(deprecations.length > 0 && { deprecations }) };
+  const skippedNames = torn ? guessed() : errors.length === 0 ? undefined : [...grammar.skipped];
+  const optional = { ...(skippedNames && { skippedNames }), ...(deprecations.length > 0 && { deprecations }) };
   return { value: { ...file, units, comments: tokens.comments, ...optional }, diagnostics };
 }

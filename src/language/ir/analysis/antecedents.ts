@@ -1,7 +1,7 @@
 /**
- * What the implications of a formula are about: from `∀ p: A(p) ∧ B → C(p)` to `∃ p: A(p) ∧ B`, a formula of its own, which
- * has to be true somewhere, or the implication says nothing. What stands before an implication stands before what is made
- * of it too, so that nothing is evaluated where it has no value.
+ * Extracts the antecedents of a formula's implications, for vacuity checking. For `∀ p: A(p) ∧ B → C(p)` it builds
+ * `∃ p: A(p) ∧ B`, which must be true in some state or the implication is vacuous. Conditions that guard an implication
+ * also guard the extracted formula, so nothing is evaluated where it is undefined.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { canFail } from "../model/failing.ts";
@@ -10,24 +10,29 @@ import type { Connective, Expr, MatchArm } from "../model/model.ts";
 import { bool } from "../model/types.ts";
 
 export interface ImpliedBy {
-  /** Of what stands left of the implication. */
+  /** The span of the implication's left side. */
   readonly span: Span;
   readonly formula: Expr;
-  /** Conditions over parameters alone that it stands behind: with one of them false, it is not meant. */
+  /**
+   * The enclosing conditions that depend only on parameters. If one is false, the implication is intentionally unused.
+   */
   readonly fixed: readonly Expr[];
 }
 
 interface Found extends ImpliedBy {
-  /** It depends on the state, not on the parameters of the model alone. */
+  /** Whether it depends on the state, and not only on parameters. */
   readonly varies: boolean;
 }
 
-/** Of each implication in a formula that claims something. */
+/** The state-dependent antecedents of all implications in a property's formula. */
 export function antecedentsOf(formula: Expr): readonly ImpliedBy[] {
   return found(formula, true).filter(({ varies }) => varies);
 }
 
-/** `isClaimed`: where the whole formula holds, this part does, whatever names around it stand for. */
+/**
+ * `isClaimed` means that `expr` holds, for all values of the enclosing bound variables, whenever the whole formula
+ * holds.
+ */
 function found(expr: Expr, isClaimed: boolean): readonly Found[] {
   const rebuilt = (part: Expr, reads: boolean, build: (formula: Expr) => Expr): readonly Found[] =>
     found(part, isClaimed && !(expr.kind === "quantifier" && expr.quantifier === "exists")).map((item) => ({
@@ -84,7 +89,7 @@ function found(expr: Expr, isClaimed: boolean): readonly Found[] {
     case "not":
       return [];
     default:
-      // What is no truth made of truths claims nothing with its parts.
+      // Other expressions are not logical connectives, so their operands assert nothing.
       expr satisfies Exclude<Expr, Connective>;
       return [];
   }
@@ -105,9 +110,10 @@ function inLogic(expr: Extract<Expr, { kind: "logic" }>, isClaimed: boolean): re
     case "or":
       return operands.flatMap((operand, at) => {
         const inside = found(operand, isClaimed);
-        // Most parts imply nothing, and nobody asks what stands before them.
+        // Most operands contain no implication, so skip building their guards.
         if (inside.length === 0) return [];
-        // Where a conjunction holds, so does each part before, and needs no mention unless it keeps the formula from failing.
+        // In an asserted conjunction the earlier operands are known to hold. They are needed only to guard against an
+        // evaluation error.
         if (isClaimed && operator === "and" && !inside.some(({ formula }) => canFail(formula))) return inside;
         const before = operands.slice(0, at).map((item) => (operator === "or" ? negation(item) : item));
         const own: readonly Found[] = inside.map((item) => ({

@@ -1,7 +1,8 @@
 /**
- * Coverage marks against vacuity: what has to be seen at least once while all states are visited, or part of the model says
- * nothing: each action taken, a forged message received, each `pick` with several ways on, what each implication is about.
- * Whoever visits the states has a byte for each mark, 0 until it is seen; here is which byte is whose.
+ * Assigns the coverage marks used to detect vacuity. A mark is something that must happen at least once in an
+ * exhaustive search: each action is taken, a forged message is received, each `pick` has several choices, and each
+ * antecedent is true. The search keeps one byte per mark, which is 0 until it is covered; this file assigns the byte
+ * indices.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { readsState } from "../model/mentions.ts";
@@ -11,27 +12,27 @@ import { antecedentsOf, type ImpliedBy } from "./antecedents.ts";
 
 export type Pick = Extract<Stmt, { kind: "pick" }>;
 
-/** A property's implications at one place of the source. */
+/** The mark for a property's implications at one source location. */
 export interface ImplicationMark {
   readonly mark: number;
-  /** In the model's list of properties. */
+  /** The index in the model's properties. */
   readonly property: number;
-  /** Of what stands left of the implication. */
+  /** The span of the implication's left side. */
   readonly span: Span;
-  /** It was seen when one of them was true. */
+  /** The mark is covered when any of these formulas is true. */
   readonly formulas: readonly Expr[];
-  /** Of each of them: conditions over parameters that it stands behind. */
+  /** For each formula, the enclosing conditions that depend only on parameters. */
   readonly fixed: readonly (readonly Expr[])[];
 }
 
 export interface CoverageMarks {
-  /** How many there are. */
+  /** The total number of marks. */
   readonly count: number;
-  /** Taken, or cut by a bound. */
+  /** Covered when the action is taken or cut off by a bound. */
   readonly actions: ReadonlyMap<Action, number>;
-  /** A forged message was received. */
+  /** Covered when a forged message is received. */
   readonly forged: number;
-  /** Reached with a way on, and with several. */
+  /** Covered when the `pick` is reached with at least one choice (`reached`) and with more than one (`several`). */
   readonly picks: ReadonlyMap<Pick, { readonly reached: number; readonly several: number }>;
   readonly implications: readonly ImplicationMark[];
 }
@@ -72,12 +73,12 @@ function survey(model: Model): CoverageMarks {
   return { count, actions, forged, picks, implications };
 }
 
-/** Every `pick` whose ways on depend on the state. */
+/** All `pick` statements whose choices may depend on the state. */
 function picksOf({ actions }: Model): readonly Pick[] {
   const found = new Set<Pick>();
   const visited = new Set<readonly Stmt[]>();
   const visit = (block: readonly Stmt[]): void => {
-    // Procedures are called from many places.
+    // A procedure's body may be reached from many call sites.
     if (visited.has(block)) return;
     visited.add(block);
     for (const statement of block) {
@@ -98,7 +99,7 @@ function depends({ binders, where }: Pick): boolean {
   return parts.some((part) => readsState(part) || mentionsOthers(part, own));
 }
 
-/** Whether it mentions a name from outside: what that stands for may come from the state. */
+/** Whether `expr` uses a local that is not in `own`, whose value may come from the state. */
 function mentionsOthers(expr: Expr, own: ReadonlySet<number>): boolean {
   if (expr.kind === "local") return !own.has(expr.local.id);
   const bound = "binders" in expr ? new Set([...own, ...expr.binders.map(({ local }) => local.id)]) : own;

@@ -1,8 +1,10 @@
 /**
- * Which members have to keep their names while behaviours are decided on orbits (docs/decisions/0028). A formula is a conjunction
- * of clauses, each about some members: `∀ p: ◇ p.done` has a clause for each. Where renaming leaves the formula what it is, each
- * clause is the image of one about the first members, and is true of all behaviours if that one is. So the first members are
- * followed, clauses about others are dropped, and nothing that is left can tell the others apart.
+ * Determines which members must be tracked (keep their identity) when temporal properties are checked on orbits. See
+ * docs/decisions/0028.
+ * A formula is a conjunction of clauses that each refer to some members: `∀ p: ◇ p.done` has one clause per member. If
+ * the formula is invariant under renaming, every clause is the image of a clause about the first few members, and holds
+ * for all behaviours if that clause does. So the first members are tracked and the clauses about the others are
+ * dropped, which leaves those others indistinguishable.
  */
 import type { Formula, TemporalProperty } from "../model/behaviours.ts";
 import type { Model } from "../model/model.ts";
@@ -10,23 +12,26 @@ import { exchangeOf, interchangeable } from "./exchanges.ts";
 import { type NameOf, type Renamable, type RenamableParts, renamableParts, transpositions } from "./renamable.ts";
 import type { Sort } from "./symmetry.ts";
 
-/** A formula, and whether it is asked of all behaviours. Otherwise it is asked of some, and its negation has the clauses. */
+/**
+ * A formula, and whether it must hold for all behaviours or only for some. In the second case, the clauses are those of
+ * its negation.
+ */
 type Question = readonly [formula: Formula, ofAll: boolean];
 
-/** The members that a clause is about, sorted. */
+/** The sorted members that a clause refers to. */
 type Clause = readonly string[];
 
-/** A formula with more is taken for one clause. */
+/** A formula with more clauses is treated as a single clause. */
 const mostClauses = 2 ** 16;
 
 export class Followed {
-  /** Those of which two members or more may still be renamed, with how many are followed. */
+  /** The sorts that still have at least two renamable members, each with its number of tracked members. */
   readonly sorts: readonly Sort[];
   readonly parts: RenamableParts;
   readonly #goals: readonly Formula[];
   readonly #renamed: ReadonlySet<string>;
 
-  /** `sorts`: which nothing in the steps of the model tells apart. `isCut`: whether bounds cut some of them. */
+  /** `sorts` are the sorts that the model's steps never distinguish. `isCut` is whether a bound cuts off any steps. */
   constructor(model: Model, sorts: readonly Sort[], isCut: boolean) {
     const { behaviours } = model;
     this.parts = renamableParts(behaviours);
@@ -56,12 +61,12 @@ export class Followed {
     this.#renamed = new Set(this.sorts.flatMap(({ members, followed }) => members.slice(followed)));
   }
 
-  /** Whether all of them keep their names. */
+  /** Whether all of `members` keep their identity. */
   has(members: readonly string[]): boolean {
     return !members.some((member) => this.#renamed.has(member));
   }
 
-  /** The property without what it says of the others. */
+  /** The property without its clauses about untracked members. */
   narrowed(property: TemporalProperty): TemporalProperty {
     const { formula, kind, antecedents } = property;
     return {
@@ -74,7 +79,9 @@ export class Followed {
     };
   }
 
-  /** These conditions of fairness, and all their images: what is so of a member that is followed is so of each. */
+  /**
+   * The given fairness conditions and all their images, since what holds for a tracked member holds for every member.
+   */
   withImages(conditions: readonly number[]): readonly number[] {
     const images = this.sorts.flatMap(({ members }) => this.exchangesAlong(members));
     const all = new Set(conditions);
@@ -82,7 +89,10 @@ export class Followed {
     return [...all];
   }
 
-  /** For each member but the last: where the conditions of fairness go if it is exchanged with the next one, if it can be. */
+  /**
+   * For each pair of adjacent members, the permutation of the fairness conditions that swapping them causes, or
+   * undefined if they cannot be swapped.
+   */
   exchangesAlong(members: readonly string[]): readonly (readonly number[] | undefined)[] {
     return transpositions(members).map((nameOf) => this.parts.fairness.images(nameOf));
   }
@@ -110,8 +120,9 @@ export class Followed {
   }
 
   /**
-   * Where steps are cut, a beginning refutes a formula if nothing that follows can make it true. That may be so of no clause alone,
-   * if those about different members share a predicate which one needs to be true and another false.
+   * Whether clauses may contradict each other. When steps are cut off, a finite prefix refutes a formula if no
+   * continuation can satisfy it. That can be true of the conjunction but of no single clause, if clauses about
+   * different members need the same predicate to be both true and false.
    */
   #mayContradict(formula: Formula, clauses: readonly Clause[]): boolean {
     const literals = literalsOf(formula, true);
@@ -130,7 +141,10 @@ export class Followed {
     return clauseOf(operandsOf(formula).flatMap((operand) => this.#membersIn(operand)));
   }
 
-  /** Whether the same is fair, owed and asked after a renaming. */
+  /**
+   * Whether a renaming preserves the model's fairness conditions, those of the models that it refines, and the checked
+   * formulas.
+   */
   #changesNothing(nameOf: NameOf, questions: readonly Question[], owed: readonly Renamable[]): boolean {
     const exchange = exchangeOf(this.parts, nameOf);
     if (!exchange || !owed.every((conditions) => conditions.images(nameOf))) return false;
@@ -146,7 +160,7 @@ export class Followed {
   }
 }
 
-/** Whether time can stand still is asked without naming anybody. */
+/** The formulas to check. The timelock check is not included, because it refers to no member. */
 const questionsOf = ({ behaviours }: Model): readonly Question[] =>
   behaviours.properties.flatMap(({ formula, kind, antecedents }): readonly Question[] => [
     [formula, kind !== "possible"],
@@ -169,7 +183,7 @@ function operandsOf(formula: Formula): readonly Formula[] {
   return formula.kind === "until" ? [formula.left, formula.right] : [];
 }
 
-/** Each with whether it helps the formula by being true. */
+/** The literals of a formula, each with its polarity. */
 function literalsOf(formula: Formula, isTrue: boolean): readonly (readonly [Formula, boolean])[] {
   if (formula.kind === "state" || formula.kind === "taken" || formula.kind === "canReach") return [[formula, isTrue]];
   return operandsOf(formula).flatMap((operand) => literalsOf(operand, isTrue !== (formula.kind === "not")));

@@ -1,14 +1,14 @@
 /**
- * Rows that provably commute: the iterations of a loop, or the processes of a round. A row is told from all others by its
- * names (what the loop binds; `self` of a round). Each place that is written must be of one of two kinds:
- *
- * - *own*: all rows reach it with their names at the same positions of its path (`p.votes`, `next[p]`, `sent[p][v]`), so no
- *   row ever touches what another one does;
- * - *updated*: all rows do the same to it, something whose order does not count (insert, remove, count in one direction,
- *   store one constant), and nothing reads it.
- *
- * So what a row does depends on nothing that the others do. How rows end early has to be of one kind: where one row blocks
- * and another one fails, the first decides. Conservative: what is not recognised is compared when it runs.
+ * Proves statically that the iterations of a loop commute. A synchronous round is treated as a loop over its processes.
+ * An iteration is identified by its keys: the loop variables, or `self` in a round. Every location that is written must
+ * be one of:
+ * - *owned*: every access has the keys at the same positions in its path (`p.votes`, `next[p]`, `sent[p][v]`), so
+ *   different iterations never touch the same location;
+ * - *accumulated*: every iteration applies the same commutative update (insert, remove, count in one direction, store
+ *   one constant), and nothing reads it.
+ * No iteration then depends on another. All early exits must also be of one kind, because if one iteration blocks and
+ * another fails, the outcome depends on which runs first.
+ * The analysis is conservative. Loops that it cannot prove are compared in different orders at run time.
  */
 import { canFail } from "../model/failing.ts";
 import type { Expr, Local, Model, PathStep, Place, RoundHandler, StateRead, Stmt, Variable } from "../model/model.ts";
@@ -18,19 +18,19 @@ import { cardinality } from "../model/type-facts.ts";
 import { constantText, isConstant } from "../model/type-values.ts";
 import type { Type } from "../model/types.ts";
 
-/** Which of the row's names a name stands for here: those of locals by id. */
+/** Maps the locals in scope (by id) and `self` to the index of the iteration key that they hold. */
 type Names = ReadonlyMap<number | "self", number>;
 
 interface Access {
   readonly root: Variable;
-  /** The owner, if there is one, and then the path: expressions, and names of fields. */
+  /** The owner, if any, followed by the path of index expressions and field names. */
   readonly steps: readonly (Expr | string)[];
 }
 
 interface Writing {
-  /** At which steps the row's names stand; undefined where one is missing. */
+  /** The positions of the iteration keys in the path. Undefined if a key is missing. */
   readonly positions?: string;
-  /** What is done to the place, where the order of doing it does not count. */
+  /** The kind of update, if it is commutative. */
   readonly update?: string;
 }
 
@@ -40,32 +40,32 @@ interface Reading {
 }
 
 export type Loop = Extract<Stmt, { kind: "for" }>;
-/** Whether the order of a loop's rows is known not to count. */
+/** Whether a loop is proved to be order-independent. */
 type IsProved = (loop: Loop) => boolean;
 
-/** `isProved`: of the loops in its body. */
+/** Whether the iterations of a loop provably commute. `isProved` answers the same question for nested loops. */
 export function iterationsCommute({ binders, body }: Loop, model: Model, isProved: IsProved): boolean {
   const rows = new Rows(binders.length, model, isProved);
-  // What is not a set may hold something twice: then names do not tell its rows apart.
+  // A sequence or bag may contain duplicates, so its loop variables do not identify an iteration.
   const distinct = binders.every(({ domain }) => domain.type.kind === "set");
   const names = new Map(distinct ? binders.map(({ local }, at) => [local.id, at] as const) : []);
   return rows.run(body, names) && rows.commute();
 }
 
-/** Whether the processes of a round do not notice each other. */
+/** Whether the processes of a round provably commute. */
 export function roundCommutes(rounds: readonly RoundHandler[], model: Model, isProved: IsProved): boolean {
   const rows = new Rows(1, model, isProved);
   return rounds.every(({ body }) => rows.run(body, new Map([["self", 0]]), true)) && rows.commute();
 }
 
-/** What all rows do, gathered statement by statement. */
+/** Collects the reads, writes and early exits of an iteration, statement by statement. */
 class Rows {
   readonly #nameCount: number;
   readonly #model: Model;
   readonly #isProved: IsProved;
   readonly #written = new Map<Variable, Writing[]>();
   readonly #readings: Reading[] = [];
-  /** Ways to end a row early. */
+  /** The ways in which an iteration can exit early. */
   readonly #endings = new Set<"failed" | "blocked" | "cut">();
 
   constructor(nameCount: number, model: Model, isProved: IsProved) {
@@ -74,7 +74,10 @@ class Rows {
     this.#isProved = isProved;
   }
 
-  /** Notes what statements do; false for what is not recognised. `leaves`: leaving them does not end what all rows are in. */
+  /**
+   * Records the effects of `statements`. Returns false for an unsupported statement. `leaves` means that an early
+   * return ends only these statements, not the whole loop.
+   */
   run(statements: readonly Stmt[], names: Names, leaves = false): boolean {
     return statements.every((statement) => this.#runOne(statement, names, leaves));
   }
@@ -98,7 +101,7 @@ class Rows {
       case "pick": {
         read(...statement.binders.map(({ domain }) => domain), ...(statement.where ? [statement.where] : []));
         if (statement.kind === "pick" && !alwaysFinds(statement)) this.#endings.add("blocked");
-        // Where the inner loop's order counts, the row fails.
+        // An order-dependent inner loop makes the iteration fail.
         if (statement.kind === "for" && !this.#isProved(statement)) this.#endings.add("failed");
         return this.run(statement.body, names, leaves);
       }
@@ -134,12 +137,12 @@ class Rows {
     if (known) known.push(writing);
     else this.#written.set(access.root, [writing]);
     const steps = access.steps.filter((step) => typeof step !== "string");
-    // What an update reads of its place goes the same way as what it writes.
+    // An update's read of its own target is covered by the write, so it is not recorded.
     for (const expr of [...steps, ...(update ? update.operands : [value])]) this.#readings.push({ expr, names });
     if (canFail(value) || leadsAstray(place)) this.#endings.add("failed");
   }
 
-  /** Bags and sets do not know what came first; a queue has to belong to the row. */
+  /** Unordered networks do not record the order of sends. A FIFO channel must be owned by the iteration. */
   #send({ message, from, to }: Extract<Stmt, { kind: "send" }>, names: Names): boolean {
     const network = this.#model.networks[message.network];
     if (!network || network.overflow === "drop") return false;
@@ -171,7 +174,10 @@ class Rows {
     );
   }
 
-  /** Whether nothing is read that another row writes; networks and other actions are not looked into. */
+  /**
+   * Whether `expr` reads nothing that another iteration writes. Reads of the network or of other actions' guards are
+   * assumed to conflict.
+   */
   #readsApart(expr: Expr, names: Names, own: ReadonlyMap<Variable, string | undefined>, past: boolean): boolean {
     const apart = (part: Expr, inner = names) => this.#readsApart(part, inner, own, past);
     switch (expr.kind) {
@@ -180,7 +186,7 @@ class Rows {
       case "urgent":
         return false;
       case "old":
-        // Names keep their values in the state before the step.
+        // Locals have the same values inside `old`.
         return this.#readsApart(expr.operand, names, own, true);
       case "apply": {
         const { define, self } = expr;
@@ -212,7 +218,7 @@ class Rows {
 const nameOf = (expr: Expr | undefined, names: Names): number | undefined =>
   expr?.kind === "local" ? names.get(expr.local.id) : expr?.kind === "self" ? names.get("self") : undefined;
 
-/** The names where parameters stand for what they are given. */
+/** The key bindings inside a call, where each parameter holds its argument. */
 function passed(parameters: readonly Local[], values: readonly Expr[], names: Names): Map<number | "self", number> {
   const inner = new Map(names);
   for (const [at, { id }] of parameters.entries()) {
@@ -228,7 +234,7 @@ function accessTo({ root, path }: Place): Access {
   return { root: root.variable, steps: root.owner ? [root.owner, ...steps] : steps };
 }
 
-/** Whether there may be no such place: an index beyond a sequence's end, a key that the map does not have. */
+/** Whether the location may not exist: an index past the end of a sequence, or a key outside a map's domain. */
 function leadsAstray({ root, path }: Place): boolean {
   let type: Type | undefined = root.variable.type;
   for (const step of path) {
@@ -241,7 +247,7 @@ function leadsAstray({ root, path }: Place): boolean {
   return false;
 }
 
-/** What a chain of indices and fields reads, if it starts at a place. */
+/** The location read by a chain of indices and fields, if it starts at a variable. */
 function accessOf(expr: Expr): Access | undefined {
   if (expr.kind === "read") return { root: expr.variable, steps: expr.owner ? [expr.owner] : [] };
   if (expr.kind !== "index" && expr.kind !== "field") return undefined;
@@ -258,7 +264,10 @@ function isSamePlace(left: Access, right: Access | undefined): boolean {
   );
 }
 
-/** Changes of a place that come to the same in any order, also to whether one of them does not fit. */
+/**
+ * Recognizes a commutative update: one whose result, including any range or capacity error, does not depend on the
+ * order.
+ */
 function updateOf(
   place: Access,
   value: Expr,

@@ -1,19 +1,28 @@
-/** What a renaming of members does to the predicates, events and conditions of fairness of a model, which are known by position. */
+/**
+ * Computes how a renaming of members permutes a model's predicates, events and fairness conditions, which are
+ * identified by index.
+ */
 import type { Behaviours, StepPattern } from "../model/behaviours.ts";
 import type { Expr } from "../model/model.ts";
 import { constantText, isConstant } from "../model/type-values.ts";
 
-/** A renaming. */
+/** A renaming of members. */
 export type NameOf = (member: string) => string;
 
-/** Items that speak of members: each is a text with holes, its form, and the members in them. */
+/**
+ * A list of items that refer to members. Each item is stored as a form (its text with placeholders) and the members
+ * that fill the placeholders.
+ */
 export class Renamable {
-  /** By item. */
+  /** The members that each item refers to. */
   readonly members: readonly (readonly string[])[];
   readonly #forms: readonly number[];
   readonly #positions = new Map<string, number>();
 
-  /** By item: a text that is equal for equal items only, with the names that it is given. */
+  /**
+   * `texts` has one function per item, which renders it under a renaming. Two items must have the same text only if
+   * they are equal.
+   */
   constructor(texts: readonly ((nameOf: NameOf) => string)[]) {
     const forms = new Map<string, number>();
     const copies = new Map<string, number>();
@@ -22,7 +31,7 @@ export class Renamable {
     this.#forms = texts.map((text, at) => {
       const own = members[at]!;
       const holes = text((member) => `#${own.includes(member) ? own.indexOf(member) : own.push(member) - 1}`);
-      // What is said twice has two forms, so that no two items have one image.
+      // Duplicate items get distinct forms, so that no two items have the same image.
       const whole = `${holes} ${own}`;
       copies.set(whole, (copies.get(whole) ?? 0) + 1);
       const name = `${holes} ${copies.get(whole)}`;
@@ -33,7 +42,7 @@ export class Renamable {
     });
   }
 
-  /** Where each item goes; undefined when an image is not among the items. */
+  /** The index of each item's image. Undefined if some image is not in the list. */
   images(nameOf: NameOf): readonly number[] | undefined {
     const images = this.members.map((own, at) => this.#positions.get(`${this.#forms[at]} ${own.map(nameOf)}`));
     return images.every((image) => image !== undefined) ? images : undefined;
@@ -48,11 +57,11 @@ export const renamableParts = ({ atoms, events, fairness }: Behaviours): Renamab
   fairness: new Renamable(fairness.map((one) => (nameOf) => `${one.strength} ${patternsText(one.patterns, nameOf)}`)),
 });
 
-/** The exchanges of neighbours, which all renamings of these members are made of. */
+/** The swaps of adjacent members, which generate all permutations of `members`. */
 export const transpositions = (members: readonly string[]): readonly NameOf[] =>
   members.slice(1).map((one, at) => (name) => (name === one ? members[at]! : name === members[at] ? one : name));
 
-/** Whether it is a predicate that a quantifier was written out for: its arguments are renamed with it. */
+/** Whether `atom` is an instance of an expanded quantifier, so that a renaming applies to its arguments. */
 export function isInstance(atom: Expr): atom is Extract<Expr, { kind: "apply" }> {
   return atom.kind === "apply" && [...atom.arguments, ...(atom.self ? [atom.self] : [])].every(isConstant);
 }

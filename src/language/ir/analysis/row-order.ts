@@ -1,8 +1,8 @@
 /**
- * How it is known that an order does not count where members have none: in loops over them, and in rounds. Either the text
- * proves it, or all orders are compared wherever the loop runs, which are n! for n rows. Where these are too many, nothing
- * is known: such rows run in the order of names, which is then part of what the model says. So these members keep their
- * names, nobody may be exchanged for another one, and each verdict says so.
+ * Determines how order independence is established for loops over unordered members, and for rounds.
+ * It is either proved statically, or checked at run time by comparing all n! orders of the n iterations. If there are
+ * too many orders, the iterations run in name order, which becomes part of the model's meaning. Those members are then
+ * not interchangeable, and every verdict says so.
  */
 import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Action, Model, RoundHandler, Stmt } from "../model/model.ts";
@@ -10,10 +10,13 @@ import { blocksOf } from "../model/parts.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { iterationsCommute, type Loop, roundCommutes } from "./independence.ts";
 
-/** text: proved by it; all: every order is compared; some: not all orders are, and nothing is proved. */
+/**
+ * `text`: proved statically. `all`: every order is compared at run time. `some`: not proved, and only some orders are
+ * compared.
+ */
 export type OrderProof = "text" | "all" | "some";
 
-/** More rows than these are never run in all orders: there are 120 of them. */
+/** The largest number of iterations for which all orders (120) are compared. */
 export const mostComparedRows = 5;
 const mostOrders = 120;
 const fewWays = 100;
@@ -23,7 +26,7 @@ const factorial = (count: number): number =>
 
 interface Known {
   readonly proof: OrderProof;
-  /** How often its rows are run for one time that they count, those of inner loops included. */
+  /** How many times the loop runs per execution in order to compare orders, including nested loops. */
   readonly orders: number;
 }
 
@@ -45,7 +48,7 @@ function knownOf(loop: Loop, model: Model): Known {
   return known;
 }
 
-/** The processes of a round are its rows. */
+/** Like `proofOfLoop`, with the processes of the round as iterations. */
 export function proofOfRound(action: Action, model: Model): OrderProof {
   let known = knownRounds.get(action);
   if (!known) {
@@ -63,8 +66,8 @@ export function proofOfRound(action: Action, model: Model): OrderProof {
 }
 
 /**
- * Each order is run once for everything that byzantine senders can tell everybody. Some ways are expected, and cost nothing here;
- * where there are many, 120 orders of them would take for ever.
+ * The cost factor for Byzantine senders: each order runs once for every combination of forged messages. A small number
+ * of combinations is not counted; with many, comparing 120 orders would take too long.
  */
 function waysToForge(rounds: readonly RoundHandler[], { byzantine }: Model): number {
   const ways = rounds.reduce((product, { process, reads }) => {
@@ -85,7 +88,7 @@ function mostRows({ binders }: Loop): number {
   return binders.reduce((product, { domain: { type }, local }) => {
     const most = type.kind === "seq" || type.kind === "bag" || type.kind === "set" ? type.max : undefined;
     const items = type.kind === "seq" || type.kind === "bag" ? Number.POSITIVE_INFINITY : cardinality(local.type);
-    // Nothing, as often as you like, is nothing.
+    // `0 * Infinity` is NaN, which should count as 0.
     return product * Math.min(most ?? Number.POSITIVE_INFINITY, items) || 0;
   }, 1);
 }
@@ -99,9 +102,9 @@ function ordersIn(block: readonly Stmt[], model: Model): number {
   return Math.max(1, ...each);
 }
 
-/** Rows that run in the order of names, because nothing shows that another order does the same. */
+/** A loop or round that runs in name order, because it is not known to be order-independent. */
 export interface NamedOrder {
-  /** "the loop over Server". */
+  /** A description, such as "the loop over Server". */
   readonly what: string;
   readonly span: Span;
 }
@@ -109,7 +112,7 @@ export interface NamedOrder {
 export const nameOfLoop = ({ binders }: Loop): string =>
   `the loop over ${binders.map(({ domain }) => spanText(domain.span)).join(", ")}`;
 
-/** What a part of a model says about the order of rows, if it is a loop or a round. */
+/** Describes the loop or round if it runs in name order, and returns undefined otherwise. */
 export function namedOrderOf(part: Loop | Action, model: Model): NamedOrder | undefined {
   const { span } = part;
   if (part.kind === "for") return proofOfLoop(part, model) === "some" ? { what: nameOfLoop(part), span } : undefined;

@@ -1,36 +1,36 @@
 /**
- * What a step counts for, by table: which conditions of fairness it is of, and which events of formulas it is. That depends
- * on its action and, where a pattern asks for them, on its member and on values of its parameters; each combination has a
- * place in the action's table, so that generated code finds it by a little arithmetic.
+ * Builds the tables that classify a step: which fairness conditions and which `taken` events it matches. That depends
+ * on the action and, if a pattern constrains them, on the acting member and parameter values. Each combination has a
+ * slot in the action's table, so generated code can find it by index arithmetic.
  */
 import type { StepPattern } from "../model/behaviours.ts";
 import type { Expr, Local, Model } from "../model/model.ts";
 import { constantText } from "../model/type-values.ts";
 
-/** Positions in the model's fairness and events. */
+/** The indices of the fairness conditions and events that a step matches. */
 export interface StepLabel {
   readonly fair: readonly number[];
   readonly events: readonly number[];
 }
 
 interface ActionClasses {
-  /** Whether it matters whose step it is. */
+  /** Whether the label depends on the acting member. */
   readonly bySelf: boolean;
-  /** Names whose values matter; the last value of each stands for all others. */
+  /** The parameters that affect the label, each with the values that patterns mention. */
   readonly dimensions: readonly { readonly local: Local; readonly values: readonly Expr[] }[];
   /**
-   * Positions in `labels`: by member, then by value, the last dimension fastest. Each dimension has one place more than it
-   * has values.
+   * Indices into `labels`, in row-major order by member and then by each dimension. Each dimension has one extra slot,
+   * at the end, for all other values.
    */
   readonly table: readonly number[];
-  /** The same for steps that receive a forged message. */
+  /** The corresponding table for steps that receive a forged message. */
   readonly forged: readonly number[];
 }
 
 export interface StepClasses {
-  /** Different ones; the first is that of steps that count for nothing. */
+  /** The distinct labels. The first is the empty label. */
   readonly labels: readonly StepLabel[];
-  /** By action. */
+  /** Indexed by action id. */
   readonly actions: readonly ActionClasses[];
 }
 
@@ -84,7 +84,7 @@ export function stepClasses({ actions, behaviours }: Pick<Model, "actions" | "be
   return { labels, actions: classes };
 }
 
-/** Equal for equal labels only. */
+/** A string that uniquely identifies a label. */
 export const labelKey = ({ fair, events }: StepLabel): string => `${fair.join()}|${events.join()}`;
 
 function dimensionsOf(named: readonly Named[]): ActionClasses["dimensions"] {

@@ -1,11 +1,11 @@
 /**
- * Which members of a model nothing but their names tells apart, so that states which differ only in who is who may stand
- * for each other. What comes out: those kinds and types, and for each of the others why not.
+ * Finds the process types and symmetric types whose members are interchangeable, so that states that differ only by a
+ * permutation of them are equivalent. For the other types, it gives the reason.
  *
- * Code is made of operations that do not know how members are called, except where it names one, makes a sequence of a set,
- * or goes through one in an order that may count. Numbers, orders and `choose` between two members are refused by the
- * language. So those three are looked for, in everything that initial states and steps are made of and in the properties
- * that are looked at. Then renaming turns behaviours into behaviours, and a property is as true of a state as of its images.
+ * Code is independent of member names, except where it names a member, builds a sequence from a set, or iterates over a
+ * set in an order that may matter. (The language already rejects indices, orders, and `choose` between two members.)
+ * The analysis searches for these three in the initial states, the steps and the checked properties. If there are none,
+ * renaming maps behaviours to behaviours and preserves the truth of each property.
  */
 
 import type { Span } from "../../../base/source/index.ts";
@@ -15,17 +15,17 @@ import type { ProcessKind } from "../model/types.ts";
 import type { Loop } from "./independence.ts";
 import { type NamedOrder, namedOrderOf } from "./row-order.ts";
 
-/** Members that may be renamed among themselves. */
+/** A set of members that may be permuted. */
 export interface Sort {
   readonly name: string;
   readonly members: readonly string[];
   /** Undefined for a symmetric type. */
   readonly process?: ProcessKind;
-  /** So many of the first members keep their names, because a formula follows them through a behaviour. */
+  /** The number of leading members that keep their identity, because a temporal formula tracks them. */
   readonly followed?: number;
 }
 
-/** Why the members of a type (of all types without one) must keep their names. */
+/** The reason why the members of a type are not interchangeable. If `type` is absent, it applies to all types. */
 export interface Asymmetry {
   readonly type?: string;
   readonly reason: string;
@@ -37,7 +37,7 @@ interface Symmetry {
   readonly refused: readonly Asymmetry[];
 }
 
-/** `properties`: those that are looked at. */
+/** Analyzes the symmetry of `model`. `properties` are the properties to be checked. */
 export function symmetryOf(model: Model, properties: readonly Property[] = model.properties): Symmetry {
   const refused: Asymmetry[] = [];
   const kept = sortsOf(model).filter((sort) => {
@@ -48,7 +48,9 @@ export function symmetryOf(model: Model, properties: readonly Property[] = model
   return { sorts: kept, refused };
 }
 
-/** Unordered kinds and types of more than one member, in the order of their declarations: kinds first. */
+/**
+ * The unordered types with more than one member: process types first, then symmetric types, each in declaration order.
+ */
 export function sortsOf(model: Model): readonly Sort[] {
   const kinds = model.processes
     .filter(({ ordered, members }) => !ordered && members.length > 1)
@@ -65,11 +67,14 @@ export function sortsOf(model: Model): readonly Sort[] {
 interface Part {
   readonly name: string;
   readonly content: unknown;
-  /** Whose steps it is a part of, if it is. */
+  /** The model whose steps this part belongs to, if any. */
   readonly steps?: Model;
 }
 
-/** Of a refinement, what initial states and steps of the abstract model are made of as well: its images have to be its steps. */
+/**
+ * The parts of the model to search. For a refinement these include the abstract model's initial states and steps, which
+ * must be symmetric too.
+ */
 function partsOf(model: Model, properties: readonly Property[]): readonly Part[] {
   const abstractions = properties.flatMap(({ abstraction }) => (abstraction ? [abstraction.model] : []));
   return [
@@ -85,7 +90,7 @@ function partsOf(model: Model, properties: readonly Property[]): readonly Part[]
   ];
 }
 
-/** A mapping says once for each member what a variable of it is, in the same words for all. */
+/** A refinement mapping applies the same definition to every member, so only that definition needs to be searched. */
 function mappingOf(formula: Expr): unknown {
   if (formula.kind !== "tuple") return formula;
   return formula.items.map((item) =>
@@ -104,7 +109,7 @@ const stepParts = (model: Model): readonly Part[] => [
   ...model.constraints.map((content) => ({ name: "the constraint", content })),
 ];
 
-/** The loops and rounds of a model that run in the order of names, although these should mean nothing. */
+/** The loops and rounds that run in name order although their members are unordered. */
 export function namedOrders(model: Model): readonly NamedOrder[] {
   return [...reachableFrom(model.actions)].flatMap((node) => rowsIn(node, model) ?? []);
 }
@@ -115,13 +120,13 @@ const isAction = (node: object): node is Action => "rounds" in node && "paramete
 const rowsIn = (node: object, model: Model): NamedOrder | undefined =>
   isLoop(node) || isAction(node) ? namedOrderOf(node, model) : undefined;
 
-/** Whether these are among the members that a loop or a round goes through in an order that only names give. */
+/** Whether a loop or round iterates over some of `members` in name order. */
 function goesThrough(node: ModelNode, members: readonly string[]): boolean {
   if (!isAction(node)) return bindsUnordered(node, members);
   return (node.rounds ?? []).some(({ process }) => process.members.some((one) => members.includes(one)));
 }
 
-/** The first thing that tells the members apart. */
+/** The first construct that distinguishes the members of the sort, if there is one. */
 export function asymmetryOf(
   { name, members }: Sort,
   model: Model,
@@ -131,18 +136,18 @@ export function asymmetryOf(
     for (const node of reachableFrom(part.content)) {
       const span = node.span as Span | undefined;
       if (node.kind === "member" && members.includes(String(node.name)))
-        return { type: name, reason: `${part.name} names ${String(node.name)}`, span };
+        return { type: name, reason: `${part.name} refers to ${String(node.name)} by name`, span };
       if (node.kind === "sequenceOf" && bindsUnordered(node, members))
-        return { type: name, reason: `${part.name} puts members of a set into a sequence`, span };
+        return { type: name, reason: `${part.name} builds a sequence from a set of members`, span };
       const rows = part.steps && rowsIn(node, part.steps);
       if (rows && goesThrough(node, members))
-        return { type: name, reason: `${rows.what} in ${part.name} runs in the order of names`, span };
+        return { type: name, reason: `${rows.what} in ${part.name} runs in name order`, span };
     }
   }
   return undefined;
 }
 
-/** Whether a sequence or a loop goes through something in an order that only names give. */
+/** Whether a sequence comprehension or loop iterates over an unordered collection that involves `members`. */
 function bindsUnordered(node: ModelNode, members: readonly string[]): boolean {
   const { binders } = node as unknown as Extract<Expr, { kind: "sequenceOf" }>;
   return binders.some(

@@ -1,4 +1,7 @@
-/** The code of a model as actions: actions, handlers, steps of tasks, and one action for all handlers of a round. */
+/**
+ * Lowers a model's code to IR actions: one for each action, handler and task step, and a single one for all round
+ * handlers.
+ */
 import type { ActionDeclaration, HandlerDeclaration, TaskDeclaration } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
 import { processConditions } from "../environment/fault-actions.ts";
@@ -28,7 +31,7 @@ interface CodeActions {
   readonly actions: readonly ActionDraft[];
   readonly rounds: readonly RoundHandler[];
   readonly restarts: ReadonlyMap<ProcessKind, readonly Stmt[]>;
-  /** Messages that some code sends. */
+  /** The message types that are sent anywhere in the code. */
   readonly sent: ReadonlySet<Message>;
 }
 
@@ -39,7 +42,8 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
   const restarts = new Map<ProcessKind, Stmt[]>();
   const sent = new Set<Message>();
   const sends = (message: Message) => void sent.add(message);
-  // Handlers that run in one step keep the order of their declarations, which in a variant is not that of their places.
+  // Handlers that run in the same step keep their declaration order, which in a variant differs from their source
+  // order.
   const placeOf = ({ node }: Declared["code"][number]) =>
     node.kind === "handler" && node.event.kind !== "message" ? 0 : node.span.start;
   const inOrder = declared.code.toSorted((a, b) => placeOf(a) - placeOf(b));
@@ -48,15 +52,17 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
     else if (node.kind === "task") actions.push(...lowerTask(context, names, node, kind, sends));
     else if (node.kind === "handler") {
       if (!kind) {
-        context.report("no-self", node.span, "only processes receive messages", {
+        context.report("no-self", node.span, "a handler must be declared in a process", {
           hint: "move the handler into a process",
         });
         continue;
       }
       if (node.bound && node.event.kind !== "message")
-        context.report("restart-guard", node.bound.span, `\`on ${node.event.kind}\` has no bound`, {
+        context.report("restart-guard", node.bound.span, `\`on ${node.event.kind}\` cannot have a bound`, {
           hint:
-            node.event.kind === "round" ? "`rounds K` of the network limits them" : "`total` of the fault limits them",
+            node.event.kind === "round"
+              ? "the network's `rounds K` limits the number of rounds"
+              : "the fault's `total` limits the number of restarts",
         });
       if (node.event.kind === "message") actions.push(...lowerHandler(context, names, node, kind, sends));
       else if (node.event.kind === "round") rounds.push(lowerRound(context, names, node, kind, sends));
@@ -100,7 +106,9 @@ function lowerTask(
 ): ActionDraft[] {
   const control = names.hidden.controls.get(kind as ProcessKind)?.find((variable) => variable.span === node.span);
   if (!kind || control?.type.kind !== "variant") {
-    context.report("no-self", node.span, "tasks belong to processes", { hint: "move the task into a process" });
+    context.report("no-self", node.span, "a task must be declared in a process", {
+      hint: "move the task into a process",
+    });
     return [];
   }
   const { type } = control;
@@ -111,7 +119,7 @@ function lowerTask(
       context.report(
         "duplicate-name",
         step.name.span,
-        `the step \`${step.name.text}\` ${step.name.text === "done" ? "is where every task ends" : "is declared twice"}`,
+        `the step \`${step.name.text}\` ${step.name.text === "done" ? "is reserved for the end of a task" : "is declared twice"}`,
       );
     seen.add(step.name.text);
     const read: Expr = {
@@ -129,13 +137,13 @@ function lowerTask(
     ];
     const conditions = [
       ...processConditions(names, kind, step.span),
-      { condition: stands, blocked: `${node.name.text} does not stand at ${step.name.text}` },
+      { condition: stands, blocked: `${node.name.text} is not at ${step.name.text}` },
     ];
     return draft(step.name.text, "step", step.span, { body, process: kind, guard, conditions });
   });
 }
 
-/** The scope of a handler: `msg`, and the sender under its name. */
+/** Creates the scope of a handler, which binds `msg` and the sender's name. */
 function receiving(
   context: Context,
   names: Names,
@@ -161,7 +169,7 @@ function lowerHandler(
   const { text, span } = node.event.message;
   const message = names.messages.get(text);
   if (!message) {
-    context.report("unknown-name", span, `there is no message \`${text}\``, {
+    context.report("unknown-name", span, `unknown message \`${text}\``, {
       expected: [...names.messages.keys()].join(", "),
     });
     return [];
@@ -170,7 +178,7 @@ function lowerHandler(
     context.report(
       "inbox-outside-round",
       span,
-      `${text} travels in rounds: it is read from \`inbox(${text})\` in \`on round\``,
+      `${text} is sent on a synchronous network; read it with \`inbox(${text})\` in \`on round\``,
     );
   }
   if (!message.to.kinds.includes(kind)) {
@@ -186,7 +194,7 @@ function lowerHandler(
   return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
 }
 
-/** No partition stands between sender and receiver. */
+/** The condition that no partition separates the sender from the receiver. */
 function connected(
   names: Names,
   receives: NonNullable<Action["receives"]>,
@@ -211,7 +219,7 @@ function connected(
         type: bool,
         span,
       },
-      blocked: "a partition stands between sender and receiver",
+      blocked: "a partition separates the sender from the receiver",
     },
   ];
 }
@@ -224,7 +232,7 @@ function lowerRestart(
   sends: Sends,
 ): Stmt[] {
   if (node.guard)
-    context.report("restart-guard", node.guard.span, "`on restart` always runs: it has no guard", {
+    context.report("restart-guard", node.guard.span, "`on restart` cannot have a guard, because it always runs", {
       hint: "use `if` in its body",
     });
   return block(context, { sends }, codeScope(names, kind), node.body);
@@ -238,7 +246,7 @@ function lowerRound(
   sends: Sends,
 ): RoundHandler {
   const network = names.networks.find((candidate) => candidate.discipline === "synchronous");
-  if (!network) context.report("inbox-outside-round", node.span, "`on round` needs `network synchronous rounds K`");
+  if (!network) context.report("inbox-outside-round", node.span, "`on round` requires `network synchronous rounds K`");
   const reads = new Set<Message>();
   const scope: Scope = { ...codeScope(names, kind), inbox: reads };
   const index =
@@ -251,7 +259,10 @@ function lowerRound(
   return { process: kind, conditions, guard, index, reads: [...reads], body, span: node.span };
 }
 
-/** One action runs the round's handlers of all processes and moves to the next round; after the last one, it is over. */
+/**
+ * The action that runs every process's round handlers and advances to the next round. It is disabled after the last
+ * round.
+ */
 export function roundAction(names: Names, handlers: readonly RoundHandler[]): ActionDraft | undefined {
   const { round, over } = names.hidden;
   const network = names.networks.find((candidate) => candidate.discipline === "synchronous");

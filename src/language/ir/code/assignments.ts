@@ -1,4 +1,4 @@
-/** Statements that change a place: assignment, insert/remove/append, and timers. */
+/** Lowers statements that modify a variable: assignments, `insert`, `remove`, `append`, and timer statements. */
 import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, Statement } from "../../syntax/tree.ts";
 import { stepInto } from "../expressions/access.ts";
@@ -12,11 +12,11 @@ import { integer, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 
-/** A ghost may be computed from everything; other places from what code may read. */
+/** The scope of an assigned value. A value assigned to a ghost may read anything. */
 const scopeFor = (scope: Scope, place: Place): Scope =>
   place.root.variable.storage === "ghost" ? { ...scope, reads: "everything", ghosts: true } : scope;
 
-/** The place that `node` denotes, if it is one and the code may change it. */
+/** Resolves `node` to an assignable location, or reports an error. */
 function placeOf(context: Context, scope: Scope, node: Expression): Place | undefined {
   const parts: { readonly part: Expression | string; readonly span: Span }[] = [];
   let root = node;
@@ -43,7 +43,7 @@ function placeOf(context: Context, scope: Scope, node: Expression): Place | unde
   return { root: start.root, path, type, span: node.span };
 }
 
-/** Whether `node.field` is a field of a process rather than of a record: its object is a process. */
+/** Whether `node` is a process, so that `node.field` is a process field and not a record field. */
 function isOwner(scope: Scope, node: Expression): boolean {
   if (node.kind === "paren") return isOwner(scope, node.inner);
   if (node.kind === "index")
@@ -65,40 +65,45 @@ function isOwner(scope: Scope, node: Expression): boolean {
 
 function rootOf(context: Context, scope: Scope, node: Expression): { root: Place["root"]; type: Type } | undefined {
   if (node.kind === "name" && findLocal(scope, node.name)) {
-    context.report("not-assignable", node.span, `\`${node.name}\` can't be assigned: it is a name for a value`, {
-      expected: "a variable, or a part of one",
+    context.report("not-assignable", node.span, `cannot assign to \`${node.name}\`, because it is an immutable local`, {
+      expected: "a variable or a component of one",
     });
     return undefined;
   }
   if (node.kind !== "name" && node.kind !== "field") {
-    context.report("not-assignable", node.span, "this can't be assigned", { expected: "a variable, or a part of one" });
+    context.report("not-assignable", node.span, "cannot assign to this expression", {
+      expected: "a variable or a component of one",
+    });
     return undefined;
   }
-  // What is read on the way to a place is the place itself: being private or a ghost is judged for writing, below.
+  // The target itself is not really read, so skip the read checks. Write access is checked below.
   const target = expression(context, { ...scope, reads: "everything", ghosts: true }, node);
   if (target.kind !== "read") {
     if (target.type.kind !== "never")
-      context.report("not-assignable", node.span, `\`${spanText(node.span)}\` can't be assigned`, {
-        expected: "a variable, or a part of one",
+      context.report("not-assignable", node.span, `cannot assign to \`${spanText(node.span)}\``, {
+        expected: "a variable or a component of one",
       });
     return undefined;
   }
   const { variable, owner } = target;
   if (variable.role !== "field") {
-    context.report("not-assignable", node.span, `\`${variable.name}\` can't be assigned`, {
-      hint: variable.role === "timer" ? "`start t at e` and `stop t` set timers" : "faults and scheduling change it",
+    context.report("not-assignable", node.span, `cannot assign to \`${variable.name}\``, {
+      hint:
+        variable.role === "timer"
+          ? "set a timer with `start t at e` or `stop t`"
+          : "it is changed only by faults and scheduling",
     });
     return undefined;
   }
   if (variable.process && owner?.kind !== "self" && variable.storage !== "shared" && variable.storage !== "ghost") {
-    context.report("private-field", node.span, `code can't change \`${variable.name}\` of another process`, {
+    context.report("private-field", node.span, `cannot assign to \`${variable.name}\` of another process`, {
       hint: `send a message, or ${howToShare(variable)}`,
     });
   }
   return { root: { variable, owner }, type: variable.type };
 }
 
-/** The place's present value. */
+/** An expression for the current value of `place`. */
 function readPlace(place: Place): Expr {
   const { root, span } = place;
   let result: Expr = { kind: "read", variable: root.variable, owner: root.owner, type: root.variable.type, span };
@@ -136,7 +141,7 @@ export function assign(context: Context, scope: Scope, node: Extract<Statement, 
   if (node.operator === ":=")
     return store(context, place, expression(context, inner, node.value, place.type), node.span);
   if (place.type.kind !== "int") {
-    mismatchKind(context, readPlace(place), "an integer: `+=` and `-=` count");
+    mismatchKind(context, readPlace(place), "an integer for `+=` or `-=`");
     return [];
   }
   const right = typed(context, inner, node.value, integer(0, 0), `the operand of \`${node.operator}\``);
@@ -193,7 +198,7 @@ function changedType(
   return { ...type, item: joined, max: type.max + 1 };
 }
 
-/** `start t at e` counts down from e (from the most it can hold without `at`); `stop t`. */
+/** `start t at e` starts a countdown from e, or from the timer's maximum if there is no `at`. `stop t` clears it. */
 export function resetTimer(
   context: Context,
   scope: Scope,
@@ -207,7 +212,7 @@ export function resetTimer(
     variable.type.kind !== "option" ||
     variable.type.item.kind !== "int"
   ) {
-    context.report("unknown-name", name.span, `\`${name.text}\` is no timer of this process`, {
+    context.report("unknown-name", name.span, `\`${name.text}\` is not a timer of this process`, {
       expected: "a field declared `durable timer` or `volatile timer`",
     });
     return [];
@@ -219,8 +224,8 @@ export function resetTimer(
     return [{ kind: "assign", place, value: none, span: node.span }];
   }
   const most = variable.type.item;
-  const raw = node.at ? typed(context, scope, node.at, most, "the ticks of a timer") : literalOf(most.high, node.span);
-  const ticks = coerce(context, raw, most, "the ticks of a timer", includes(most, raw.type));
+  const raw = node.at ? typed(context, scope, node.at, most, "the timer's duration") : literalOf(most.high, node.span);
+  const ticks = coerce(context, raw, most, "the timer's duration", includes(most, raw.type));
   return [
     {
       kind: "assign",

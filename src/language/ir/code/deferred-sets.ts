@@ -1,6 +1,7 @@
 /**
- * `let all = subsets(S)` for a set that is too large to build. The `let` stores only the variables that the set reads, and
- * each use of the name becomes the set's expression over those copies, so that `x ∈ all` is tested by structure.
+ * Lowers `let all = subsets(S)` when the set is too large to build. The `let` copies only the variables that the set
+ * reads, and each use of the name is replaced by the set expression over those copies. `x ∈ all` can then be tested
+ * structurally.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { localOf } from "../model/builders.ts";
@@ -18,7 +19,7 @@ interface DeferredSet {
   readonly value: Expr;
 }
 
-/** Undefined where the set is built as usual: it is small, or it reads the state in a way that cannot be copied. */
+/** Returns undefined if the set should be built normally: it is small, or it reads state that cannot be copied. */
 export function deferSet(context: Context, scope: Scope, set: Expr, span: Span): DeferredSet | undefined {
   if (!isTooLargeToBuild(set)) return undefined;
   const statements: Stmt[] = [];
@@ -54,10 +55,10 @@ const isFixedOwner = (owner: Expr | undefined, scope: Scope): boolean =>
   owner.kind === "member" ||
   (owner.kind === "local" && findLocal(scope, owner.local.name) === owner.local);
 
-/** Properties of an expression that refer to declarations or source text, and hold none of its parts. */
+/** The properties of an expression node that refer to declarations or source text, and contain no subexpressions. */
 const references = new Set(["type", "of", "span", "local", "binds", "variable", "define", "message"]);
 
-/** A copy of the expression with `change` applied to each of its direct parts. */
+/** Copies `expr`, applying `change` to each direct subexpression. */
 function mapParts(expr: Expr, change: (part: Expr) => Expr): Expr {
   const parts = new Set<unknown>(partsOf(expr));
   const copy = (node: unknown): unknown => {

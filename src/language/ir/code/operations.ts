@@ -1,4 +1,7 @@
-/** `invoke ops.write(x) by c` and `respond ops with v by c` as ordinary statements. A client has one operation at a time. */
+/**
+ * Lowers `invoke ops.write(x) by c` and `respond ops with v by c` to ordinary statements. Each client has at most one
+ * pending operation.
+ */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Expression, Statement } from "../../syntax/tree.ts";
@@ -19,7 +22,7 @@ export function operation(
   const { kind, span } = node;
   const name = node.history.text;
   if (!scope.names.histories.has(name))
-    context.report("unknown-name", node.history.span, `there is no history \`${name}\``);
+    context.report("unknown-name", node.history.span, `unknown history \`${name}\``);
   const entry = scope.names.histories.get(name);
   if (!entry) return [];
   const { by, pending, monitor, history } = entry;
@@ -27,12 +30,12 @@ export function operation(
     ? argument(context, scope, node.by, context.local("by", by))
     : scope.self && self(scope.self, span);
   if (!client || !compatible(by, client.type)) {
-    context.report("type-mismatch", span, `operations of \`${name}\` belong to ${showType(by)}`, {
-      hint: "say whose operation it is: `by c`",
+    context.report("type-mismatch", span, `the clients of \`${name}\` must have the type ${showType(by)}`, {
+      hint: "name the client with `by c`",
     });
     return [];
   }
-  // Only ghosts hear of calls and answers.
+  // Invocations and responses affect only ghosts, so they may read anything.
   const ghostly: Scope = { ...scope, reads: "everything", ghosts: true };
   const values =
     node.kind === "invoke" ? callOf(context, ghostly, node, entry) : answersOf(context, ghostly, node.value, entry);
@@ -43,9 +46,9 @@ export function operation(
     kind === "invoke"
       ? {
           condition: negation(isOpen, span),
-          why: `one operation at a time: an operation of \`${name}\` is pending already`,
+          why: `a client can have only one operation at a time, but an operation of \`${name}\` is already pending`,
         }
-      : { condition: isOpen, why: `nothing to respond to: no operation of \`${name}\` is pending` };
+      : { condition: isOpen, why: `cannot respond: no operation of \`${name}\` is pending` };
   const last = assignFor(pending, client, literalOf(kind === "invoke", span), span);
   history.events.set(last, event);
   return [{ kind: "assert", ...expected, span }, ...(monitor?.[kind](event, span) ?? []), last];
@@ -71,7 +74,7 @@ function callOf(
     context.report(
       "argument-count",
       node.span,
-      `\`${text}\` takes ${parameters.length} arguments, not ${node.arguments.length}`,
+      `\`${text}\` takes ${parameters.length} arguments, but got ${node.arguments.length}`,
     );
     return undefined;
   }
@@ -79,7 +82,9 @@ function callOf(
   return [{ operation: found, value: { kind: "construct", caseIndex, arguments: given, type: call, span: node.span } }];
 }
 
-/** The text does not say which operation is answered: the value is read as a result of each one that it can be a result of. */
+/**
+ * `respond` does not name its operation, so the value is lowered once for each operation whose result type it matches.
+ */
 function answersOf(
   context: Context,
   scope: Scope,
@@ -92,13 +97,13 @@ function answersOf(
   const answers = operations.flatMap((one) => {
     if (!one.result) return [];
     const before = context.diagnostics.length;
-    const value = typed(context, scope, node, one.result.type, "the answer");
+    const value = typed(context, scope, node, one.result.type, "the response");
     if (context.diagnostics.length === before) return [{ operation: one, value }];
     mistakes.push(context.diagnostics.slice(before));
     context.takeBack(before);
     return [];
   });
-  // A define is typed when it is first used: its mistakes are told now or never.
+  // A definition is type-checked only on first use, so its errors must be reported now.
   const isElsewhere = ({ span }: Diagnostic) =>
     span?.source !== node.span.source || span.start < node.span.start || span.end > node.span.end;
   context.diagnostics.push(...(answers.length > 0 ? mistakes.flat().filter(isElsewhere) : (mistakes[0] ?? [])));

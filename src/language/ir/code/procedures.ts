@@ -1,6 +1,6 @@
 /**
- * Procedures: elaborated once, when first called; they call each other but never themselves. This file and `statements.ts`
- * import each other: a procedure is made of statements, and a statement may be the first call of a procedure.
+ * Lowers procedures, each once, at its first call. Procedures may call each other but cannot be recursive. This file
+ * and `statements.ts` import each other, because a procedure contains statements and a statement may call a procedure.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Local, Procedure } from "../model/model.ts";
@@ -21,7 +21,7 @@ export function elaborateProcedure(
   const { node } = entry;
   if (entry.state === "busy") {
     context.report("recursion", span, `\`${node.name.text}\` calls itself`, {
-      hint: "procedures do not recurse: use `for`",
+      hint: "procedures cannot be recursive; use a `for` loop",
     });
     return undefined;
   }

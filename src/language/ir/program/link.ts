@@ -39,7 +39,7 @@ export function link(path: string, library: Library): Phase<Program> {
         });
       } else if (loaded.file) visit(target, loaded.file, [...chain, target]);
     }
-    for (const { text } of file.unread ?? []) unread.add(text);
+    for (const { text } of file.skippedNames ?? []) unread.add(text);
     for (const unit of file.units) {
       const table = unit.kind === "theory" ? theories : models;
       const first = table.get(unit.name.text);

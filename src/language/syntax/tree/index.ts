@@ -24,7 +24,7 @@ export interface File {
    * The names that occur in declarations or statements dropped because of syntax errors. They may have been declared
    * there, so they must not be reported as unknown. Absent if nothing was dropped.
    */
-  readonly unread?: readonly Name[];
+  readonly skippedNames?: readonly Name[];
   /** Warnings about deprecated syntax, which has already been rewritten in the tree. */
   readonly deprecations?: readonly Diagnostic[];
   readonly span: Span;
