@@ -1,6 +1,7 @@
 /**
- * Runs a command line in a process of its own (`apps/cli/child.ts`), for commands that stay: `--watch`, and the servers. A process
- * can be ended at any moment, gives all its memory back, and takes nobody with it when it runs out of that or a user's code exits.
+ * Runs a command line in a child process (`apps/cli/child.ts`), for long-running commands: `--watch` and the servers. A
+ * child can be killed at any time and releases all its memory, and the parent survives if it runs out of memory or user
+ * code exits.
  */
 import { fork } from "node:child_process";
 import { join } from "node:path";
@@ -9,29 +10,29 @@ import type { Host } from "./host.ts";
 export interface ApartOptions {
   /** The working folder. */
   readonly folder?: string;
-  /** Read in place of the files at these absolute paths, which need not exist. */
+  /** Contents that override the files at these absolute paths, which need not exist. */
   readonly texts?: ReadonlyMap<string, string>;
-  /** It writes to this process' own output and errors; otherwise they are collected, without colours. */
+  /** Whether the child inherits stdout and stderr. Otherwise they are collected, without colours. */
   readonly sharesOutput?: boolean;
-  /** Ends it at once. */
+  /** Kills the child when aborted. */
   readonly signal?: AbortSignal;
-  /** The line in which a terminal would show how far it is. */
+  /** Receives the progress line that a terminal would show. */
   onProgress?(line: string): void;
-  /** A file or folder that the result depends on, with its `stampOf` from before it was read. */
+  /** Receives each file or folder that the result depends on, with its `stampOf` from before it was read. */
   onInput?(path: string, stamp: string): void;
-  /** Of `cli/mcp`: the command prints nothing, and drafts of an answer come instead. */
+  /** An MCP tool call. The command then prints nothing and sends drafts of the response instead. */
   readonly toolCall?: object;
   onDraft?(draft: object): void;
 }
 
 export interface ApartResult {
-  /** Absent when the process was ended from outside, by `signal` or by the system, or could not start. */
+  /** The exit code. Absent if the process was killed or could not start. */
   readonly code?: number;
   readonly output: string;
   readonly errors: string;
 }
 
-/** The one message to the child. */
+/** The only message that the parent sends to the child. */
 export interface ChildOrder extends Pick<ApartOptions, "texts" | "toolCall"> {
   readonly args: readonly string[];
   readonly command: string;
@@ -44,10 +45,10 @@ export type ChildNews =
   | { readonly input: string; readonly stamp: string }
   | { readonly draft: object };
 
-/** Of each output: a user's code may print without end. */
+/** The limit on each collected stream, since user code may print forever. */
 const mostCharacters = 64 * 1024 * 1024;
 
-/** Never rejects, and resolves only when the process is gone. */
+/** Never rejects, and resolves only after the child has exited. */
 export function runApart(
   args: readonly string[],
   { packageFolder, command, environment }: Pick<Host, "packageFolder" | "command" | "environment">,
@@ -70,7 +71,7 @@ export function runApart(
   child.stdout?.setEncoding("utf8").on("data", collect("output"));
   child.stderr?.setEncoding("utf8").on("data", collect("errors"));
   child.on("message", (message) => {
-    // A user's code can send messages too.
+    // User code can send messages too, so the message may have any shape.
     const news: ChildNews = Object(message);
     if ("progress" in news) onProgress?.(news.progress);
     else if ("input" in news) onInput?.(news.input, news.stamp);
@@ -78,7 +79,7 @@ export function runApart(
   });
   child.on("error", (error) => {
     if (!signal?.aborted) written.errors += `${error.message}\n`;
-    // A program that the child has started may hold them open.
+    // A program that the child started may keep the pipes open.
     child.stdout?.destroy();
     child.stderr?.destroy();
   });

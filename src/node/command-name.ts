@@ -15,7 +15,7 @@ export interface Start {
   readonly environment: Readonly<Record<string, string | undefined>>;
 }
 
-/** By the name in `npm_config_user_agent`, which each package manager sets for the programs that it starts. */
+/** The runner command of each package manager, keyed by the name that it puts in `npm_config_user_agent`. */
 const runners: Readonly<Record<string, string>> = { pnpm: "pnpm exec", yarn: "yarn" };
 
 export function commandAsStarted({ script, workingFolder, packageFolder, isClone, environment }: Start): string {
@@ -41,7 +41,10 @@ function isWithin(path: string, folder: string): boolean {
 const subcommands =
   "cluster|code|compare|conform|explain|fmt|history|lockstep|lsp|mcp|merge|new|node|show|simulate|types|view";
 
-/** Our own texts call the program `check`, in backticks or at the start of an indented example. This names it `command` instead. */
+/**
+ * Messages call the program `check`, in backticks or at the start of an indented example. Replaces that name with
+ * `command`.
+ */
 export const withCommand = (text: string, command: string): string =>
   text.replace(
     new RegExp(`(?<=\`|^ {4})check(?= (?:(?:${subcommands})\\b(?! *\\{)|FILE|--|models\\b))`, "gm"),

@@ -1,7 +1,7 @@
 /**
- * The thread that owns a coprocess and reads what it says, while the thread that has asked waits. There is one reply to each
- * question. It is started from the text of this function, which therefore mentions nothing outside of itself: so there is no
- * file that has to be found, in the sources, in the package, and in whatever it is bundled into.
+ * The worker thread that owns a coprocess and reads its output while the calling thread is blocked. Each request gets
+ * one reply. The thread is started from the source text of `runCoprocess`, so that no file has to be located at run
+ * time; that function must not refer to anything outside itself.
  */
 import type { spawn } from "node:child_process";
 import type { Writable } from "node:stream";
@@ -11,19 +11,19 @@ import type { Reply } from "../conformance/lockstep/index.ts";
 export interface CoprocessData {
   readonly words: readonly [file: string, ...given: string[]];
   readonly folder: string;
-  /** Brings questions, and takes replies. */
+  /** Carries requests in and replies out. */
   readonly port: MessagePort;
-  /** One number: 1 when there is a reply. */
+  /** A single flag, set to 1 when a reply is ready. */
   readonly signal: Int32Array;
 }
 
-/** A line for the program; or that it is to end; or that it is to be killed, which has no reply. */
+/** A line to send to the program, a request to end it, or a request to kill it, which gets no reply. */
 export type Question = { readonly line: string } | "end" | "kill";
 
 export function runCoprocess(start: typeof spawn, { words, folder, port, signal }: CoprocessData): void {
   const longestLine = 16 * 2 ** 20;
-  // The program has a group of processes to itself. A second one in it waits until the last pipe is closed, which also happens
-  // when this thread, or all of this process, is killed; then it ends them all.
+  // The program runs in its own process group, next to a watchdog shell. The watchdog kills the group when its pipe
+  // closes, which also happens if this thread or this process is killed.
   const script = '(read -r _; kill -s KILL 0) <&3 >/dev/null 2>&1 & exec "$@" 3<&-';
   const hasShell = process.platform !== "win32" && process.getBuiltinModule("node:fs").existsSync("/bin/sh");
   // Without a shell the program is started directly. Windows ends it together with this process.
@@ -36,9 +36,9 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
     : start(words[0], words.slice(1), { cwd: folder, stdio: ["pipe", "pipe", "inherit"], windowsHide: true });
   const [input, output, lifeline] = [child.stdin!, child.stdout!, child.stdio[3] as Writable | undefined];
   let question: Question | undefined;
-  /** Why nothing can be expected of the program any more. */
+  /** Why the program can no longer answer. */
   let failure: string | undefined;
-  /** What it has printed since the last answer, and the line that it has not finished. */
+  /** Unexpected lines printed since the last answer, and the current incomplete line. */
   let surplus: string[] = [];
   let unfinished = "";
 
@@ -60,16 +60,16 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   };
 
   child.on("error", ({ code, message }: NodeJS.ErrnoException) =>
-    fail(`can't be started: ${code === "ENOENT" ? "there is no such program" : message}`),
+    fail(`cannot be started: ${code === "ENOENT" ? "command not found" : message}`),
   );
   child.on("exit", () => lifeline?.end());
   child.on("close", (code, by) => {
-    if (by) fail(`was ended by ${by}`);
-    else fail(code === 127 ? "can't be started: there is no such program" : `has ended, with exit code ${code}`);
+    if (by) fail(`was killed by ${by}`);
+    else fail(code === 127 ? "cannot be started: command not found" : `exited with code ${code}`);
   });
-  // Who ends says why a moment later.
-  output.on("end", () => setTimeout(() => fail("has closed its standard output"), 500));
-  // That nobody reads any more is told by the end of the program.
+  // If the program is exiting, its exit code arrives shortly and gives a better message.
+  output.on("end", () => setTimeout(() => fail("closed its standard output"), 500));
+  // Ignore broken pipes: the program's exit reports the problem.
   for (const pipe of [input, lifeline]) pipe?.on("error", () => {});
 
   output.setEncoding("utf8").on("data", (text: string) => {
@@ -79,7 +79,7 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
     if (unfinished.length > longestLine) {
       unfinished = unfinished.slice(0, 1000);
       output.destroy();
-      fail("prints a line of more than 16 MB");
+      fail("printed a line longer than 16 MB");
     }
     const answer = typeof question === "object" ? lines.shift() : undefined;
     surplus = [...surplus, ...lines].slice(0, 10);

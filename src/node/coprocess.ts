@@ -1,7 +1,7 @@
 /**
- * A program that answers each line with one, asked by whoever can't wait for events: a thread talks with it, and the caller stands
- * still until there is an answer, the program has ended, or too much time has passed. It ends with this process, in whatever
- * way that ends.
+ * Synchronous line-by-line communication with a child program. A worker thread talks to the program while the caller
+ * blocks until there is an answer, the program exits, or a timeout expires. The program ends when this process does,
+ * however that happens.
  */
 import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
 import type { Conversation, Reply } from "../conformance/lockstep/index.ts";
@@ -9,7 +9,7 @@ import { type CoprocessData, type Question, runCoprocess } from "./coprocess-thr
 
 export class Coprocess implements Conversation {
   private readonly port: MessageChannel["port1"];
-  /** For an answer. */
+  /** The timeout for an answer. */
   private readonly seconds: number;
   private readonly signal = new Int32Array(new SharedArrayBuffer(4));
   private isOver = false;
@@ -17,7 +17,7 @@ export class Coprocess implements Conversation {
   constructor(words: CoprocessData["words"], folder: string, seconds: number) {
     const { port1, port2 } = new MessageChannel();
     const data: CoprocessData = { words, folder, port: port2, signal: this.signal };
-    // Some loaders of TypeScript have every function tell its name to `__name`.
+    // Some TypeScript loaders wrap every function in a call to `__name`.
     const text = `const __name = (named) => named;
 (${runCoprocess})(require("node:child_process").spawn, require("node:worker_threads").workerData);`;
     new Worker(text, { eval: true, execArgv: [], workerData: data, transferList: [port2] }).unref();
@@ -27,7 +27,7 @@ export class Coprocess implements Conversation {
 
   ask(line: string): Reply {
     const reply: Reply = this.carryOut({ line }) ?? {
-      problem: `has not answered for ${this.seconds} s`,
+      problem: `did not answer within ${this.seconds} s`,
       isSilent: true,
     };
     if (reply.problem !== undefined) this.kill();
@@ -44,13 +44,13 @@ export class Coprocess implements Conversation {
     if (this.isOver) return undefined;
     Atomics.store(this.signal, 0, 0);
     this.port.postMessage(question);
-    // The signal of the last reply may come late, and wake this thread before there is another one.
+    // A late notification for the previous reply may wake this thread early.
     while (Atomics.load(this.signal, 0) === 0)
       if (Atomics.wait(this.signal, 0, 0, this.seconds * 1000) === "timed-out") return undefined;
     return receiveMessageOnPort(this.port)?.message as Reply | undefined;
   }
 
-  /** The thread kills the program, and ends when it has reaped it. */
+  /** The thread kills the program, and exits once it has reaped it. */
   kill(): void {
     this.isOver = true;
     this.port.postMessage("kill" satisfies Question);

@@ -1,6 +1,7 @@
 /**
- * A time limit for asynchronous work that `endable` cannot cover, such as loading a user's module: its top-level code runs in a
- * later microtask, outside any script. If that code never returns, no timer fires, so a thread ends it through the inspector.
+ * A time limit for asynchronous work that `cancellable` cannot cover, such as loading a user's module: its top-level
+ * code runs in a later microtask, outside any script. If that code never returns, no timer fires, so a thread
+ * terminates it through the inspector.
  */
 import { Worker } from "node:worker_threads";
 import type { Done } from "../checker/checker/index.ts";
@@ -28,7 +29,7 @@ export async function withDeadline<T>(work: () => Promise<T>, milliseconds: numb
   const wait = Math.min(maxTimeout, Math.max(0, milliseconds) + graceMilliseconds);
   const state = new Int32Array(new SharedArrayBuffer(4));
   const workerData = { state, deadline: Date.now() + wait + overdueMilliseconds };
-  // Without an inspector in this build of Node, only work that waits can be given up.
+  // If this build of Node has no inspector, only work that awaits can be abandoned.
   new Worker(watchdog, { eval: true, execArgv: [], workerData }).on("error", () => {});
   const release = () => {
     Atomics.store(state, 0, 1);

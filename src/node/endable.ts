@@ -1,6 +1,6 @@
 /**
- * Ends work that lets nothing else happen: while JavaScript is busy, no timer fires and no signal is heard. Node's `vm` can
- * end a script after some time and when the user interrupts, also in the middle of WebAssembly: the work is such a script.
+ * Cancels synchronous work. While JavaScript is busy, timers and signal handlers do not run, but Node's `vm` can
+ * terminate a script on a timeout or SIGINT, even inside WebAssembly. So the work runs as such a script.
  */
 import { Script } from "node:vm";
 import type { Done } from "../checker/checker/index.ts";
@@ -14,13 +14,14 @@ const reasons: Readonly<Record<string, "time" | "interrupted">> = {
 };
 
 /**
- * While the script runs, the process' own handlers of SIGINT are away, and a signal that waits for them is lost: so what takes
- * long belongs inside, and little stands between two pieces of such work.
+ * Runs `work` until it returns, `milliseconds` elapse, or the user interrupts it. The library passes
+ * `breakOnSigint: false` and leaves signals to its caller.
  *
- * A library leaves signals to its program: without `breakOnSigint`, only time ends the work.
+ * While the script runs, the process's own SIGINT handlers are detached, and a signal pending for them is lost. So long
+ * work belongs inside, with little in between calls.
  *
- * Scripts have no arguments: the work is handed over as a property, and taken at once, so that one may
- * be inside another.
+ * Scripts take no arguments, so `work` is passed through a global property. It is read at once, which allows nested
+ * calls.
  */
 export function endable<T>(work: () => T, milliseconds?: number, breakOnSigint = true): Done<T> {
   Object.defineProperty(globalThis, name, { value: work, configurable: true });

@@ -1,7 +1,7 @@
 /**
- * Files of the user: from the paths on the command line to parsed `.spec` files, and the `Library` through which `use`
- * finds others; and back, from text to a file. Each file is read and parsed once; its mistakes are collected here in the order
- * in which files are met.
+ * Reads and writes the user's files: expands command-line paths, parses `.spec` files, and provides the `Library` that
+ * resolves `use`. Each file is read and parsed once, and diagnostics are collected in the order in which files are
+ * opened.
  */
 import { dirname, isAbsolute, join, normalize, resolve } from "node:path";
 import { closest, type Diagnostic, type Source } from "../base/source/index.ts";
@@ -10,11 +10,11 @@ import { type File, parse } from "../language/syntax/index.ts";
 import type { Host } from "./host.ts";
 import { shortest } from "./whereabouts.ts";
 
-/** What reading models needs of the world. */
+/** The part of the host that reading models needs. */
 export type Files = Pick<Host, "kind" | "read" | "packageFolder">;
 type Folders = Pick<Host, "kind" | "list">;
 
-/** With `texts` in place of the files at these absolute paths: what an editor has not saved. */
+/** Overlays `texts` on the files at these absolute paths, such as an editor's unsaved buffers. */
 export const withTexts = <T extends Files>(files: T, texts: ReadonlyMap<string, string>): T => ({
   ...files,
   kind: (path: string) => (texts.has(resolve(path)) ? "file" : files.kind(path)),
@@ -22,15 +22,15 @@ export const withTexts = <T extends Files>(files: T, texts: ReadonlyMap<string, 
     texts.has(resolve(path)) ? new TextEncoder().encode(texts.get(resolve(path))) : files.read(path),
 });
 
-/** Nothing larger is even read; the parser has a limit of its own. */
+/** Larger files are rejected outright. The parser has a limit of its own. */
 const mostBytes = 32 * 1024 * 1024;
-/** What else the first word of a command line may be: near enough, it was meant. */
+/** The subcommands, which are suggested when a missing path resembles one. */
 export const subcommandNames =
   "view fmt show explain new conform types compare lockstep simulate code node cluster merge history lsp mcp".split(
     " ",
   );
 
-/** The text of one file, or why there is none. */
+/** Reads a UTF-8 text file, or returns a diagnostic. */
 export function readSource(
   host: Pick<Files, "read">,
   path: string,
@@ -47,21 +47,23 @@ export function readSource(
     };
   }
   const text = new TextDecoder().decode(bytes);
-  const hint = "a .spec file is UTF-8 text";
+  const hint = "a .spec file must be UTF-8 text";
   if (isUtf16(bytes))
-    return { diagnostic: { rule: "not-text", message: `\`${path}\` is UTF-16`, hint: `${hint}: save it as that` } };
+    return {
+      diagnostic: { rule: "not-text", message: `\`${path}\` is UTF-16`, hint: `${hint}; save it with that encoding` },
+    };
   const strange = text.match(/\ufffd|(?![\t\n\r\f])\p{Cc}/gu)?.length ?? 0;
   if (strange > 8) return { diagnostic: { rule: "not-text", message: `\`${path}\` is not text`, hint } };
   const source = { path, text };
   const start = text.indexOf("\ufffd");
   if (start >= 0 && !isUtf8(bytes)) {
     const span = { source, start, end: start + 1 };
-    return { diagnostic: { rule: "not-text", span, message: "this is not UTF-8", hint } };
+    return { diagnostic: { rule: "not-text", span, message: "invalid UTF-8", hint } };
   }
   return { source };
 }
 
-/** Text in two bytes for each character: it starts with a mark that says so, or every other byte of its start is 0. */
+/** Detects UTF-16 by its byte order mark, or by a zero in every other one of the first bytes. */
 function isUtf16(bytes: Uint8Array): boolean {
   const [first, second] = bytes;
   if ((first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff)) return true;
@@ -82,7 +84,7 @@ function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
-/** The files that `paths` mean: a folder means every .spec file below it. */
+/** Expands `paths` to files. A folder stands for every .spec file below it. */
 export function expandPaths(
   host: Folders,
   paths: readonly string[],
@@ -91,7 +93,7 @@ export function expandPaths(
   const diagnostics: Diagnostic[] = [];
   for (const given of paths) {
     if (given === "") {
-      diagnostics.push({ rule: "missing-file", message: "a path is empty", hint: "`.` is the folder at hand" });
+      diagnostics.push({ rule: "missing-file", message: "a path is empty", hint: "use `.` for the current folder" });
       continue;
     }
     const path = normalize(given);
@@ -134,12 +136,12 @@ function missingFile(host: Folders, path: string): Diagnostic {
 }
 
 export interface SpecLibrary extends Library {
-  /** Parses `path`, or finds it parsed; mistakes go to `diagnostics`. */
+  /** Parses `path`, or returns the cached result. Errors go to `diagnostics`. */
   open(path: string): File | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Files by the place where they lie, so that two ways of writing a path are one file. */
+/** Creates a library that caches files by absolute path, so that different spellings of a path yield one file. */
 export function createLibrary(host: Files): SpecLibrary {
   const known = new Map<string, { readonly file?: File; readonly failed: boolean }>();
   const diagnostics: Diagnostic[] = [];
@@ -167,7 +169,7 @@ export function createLibrary(host: Files): SpecLibrary {
   };
 }
 
-/** Tests hold code against one model again and again, and each time in several sizes. */
+/** Caches recent parse results, because tests load the same model many times in several sizes. */
 const parsedLately = new Map<string, ReturnType<typeof parse>>();
 const mostParsed = 16;
 
@@ -179,7 +181,9 @@ function parsed(source: Parameters<typeof parse>[0]): ReturnType<typeof parse> {
   return phase;
 }
 
-/** `use "lockstep/consensus"` is a theory of the package; every other path is relative to the file that says it. */
+/**
+ * `use "lockstep/consensus"` names a bundled theory. Any other path is relative to the file that contains the `use`.
+ */
 function resolveUse(host: Files, use: string, from: string): string {
   const named = use.endsWith(".spec") ? use : `${use}.spec`;
   const own = /^lockstep\/(.+)$/.exec(named)?.[1];
@@ -188,12 +192,12 @@ function resolveUse(host: Files, use: string, from: string): string {
 }
 
 export function saveText(text: string, path: string, host: Host): Diagnostic | undefined {
-  // `check --html *.spec` names the first model as the file to write.
+  // In `check --html *.spec`, the shell makes the first model the output file.
   if (path.endsWith(".spec") && host.kind(path) === "file")
     return {
       rule: "usage",
-      message: `\`${path}\` is a model, and was left as it is`,
-      hint: "name another file to write",
+      message: `refusing to overwrite the model \`${path}\``,
+      hint: "choose another output file",
     };
   const written = host.write(path, text);
   return written.failure === undefined

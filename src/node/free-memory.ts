@@ -12,7 +12,7 @@ export interface MemoryReport {
   readonly total: number;
   /** The limit of the container, if there is one. */
   readonly limit?: number | undefined;
-  /** What the processes under that limit use and cannot give up. */
+  /** The memory that processes under that limit use and cannot release. */
   readonly used: number;
   /** What the kernel could make available, where it says so: `MemAvailable` on Linux. */
   readonly reclaimable?: number | undefined;
@@ -55,6 +55,6 @@ function numberIn(file: string, name: string): number | undefined {
     const found = new RegExp(`^${name} +(\\d+)`, "m").exec(readFileSync(file, "utf8"));
     return found ? Number(found[1]) : undefined;
   } catch {
-    return undefined; // another system
+    return undefined; // Not Linux.
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The world outside: files, terminal, clock, signals. Only this file and cli.ts touch them; everything else gets a `Host`,
- * so that tests run the whole program in-process with a host of their own.
+ * The `Host` interface to files, terminal, clock and signals, and its implementation for Node. Commands receive a
+ * `Host`, so tests can run the whole program in-process with a fake one.
  */
 
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
@@ -17,7 +17,7 @@ import { freeMemory } from "./free-memory.ts";
 import type { Snapshot } from "./spool.ts";
 import { createWorkerStarter } from "./workers.ts";
 
-/** The checker's world, and what else a command line needs. */
+/** The checker's environment, plus what the command line needs. */
 
 export interface Host extends Omit<World, "showProgress"> {
   /** The command with which the user started this program, for hints: `npx lockstep`, `check`, `node dist/cli.js`. */
@@ -26,22 +26,22 @@ export interface Host extends Omit<World, "showProgress"> {
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly output: Output;
   readonly errors: Output;
-  /** The folder whose `spec/` holds the theories that come with the package. */
+  /** The root of the package, whose `spec/` holds the bundled theories. */
   readonly packageFolder: string;
-  /** What there is at `path`. */
+  /** The type of the entry at `path`, or `undefined` if there is none. */
   kind(path: string): "file" | "folder" | undefined;
-  /** Bytes of a file; the reason in words when it cannot be read. */
+  /** Returns the bytes of a file, or the reason why it cannot be read. */
   read(path: string): Uint8Array | { readonly failure: string };
   /**
-   * A log or history, read once from a file, a pipe or `-`, and decompressed. Rejects with `InputError` or `ReadingStopped`.
-   * Absent where all files are small and plain.
+   * Reads a log or history once from a file, a pipe or `-`, and decompresses it. Rejects with `InputError` or
+   * `ReadingStopped`. Absent in hosts whose files are all small and uncompressed.
    */
   snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
-  /** Waits for asynchronous work, and gives it up after `milliseconds`. Absent where the clock is not the real one. */
+  /** Awaits `work`, and abandons it after `milliseconds`. Absent in hosts with a fake clock. */
   withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<Done<T>>;
-  /** Names in a folder, sorted. */
+  /** The names in a folder, sorted. */
   list(path: string): readonly string[];
-  /** Writes a file and the folders above it; the reason in words when it cannot. */
+  /** Writes a file, creating its parent folders. Returns the reason if that fails. */
   write(path: string, text: string): { readonly failure?: string };
 }
 
@@ -54,7 +54,7 @@ const reasons: Readonly<Record<string, string>> = {
   ENOSPC: "the disk is full",
   EROFS: "the disk is read-only",
   ENAMETOOLONG: "the name is too long",
-  ELOOP: "its symbolic links form a circle",
+  ELOOP: "its symbolic links form a cycle",
   EEXIST: "a part of the path is a file",
 };
 
@@ -63,7 +63,7 @@ function reason(error: unknown): string {
   return reasons[code] ?? (code === "" ? "it cannot be read" : code);
 }
 
-/** A pipe whose reader has gone is no error of ours: what could not be written is dropped. */
+/** Wraps an output stream. If the reader of a pipe has gone, further output is dropped without an error. */
 function output(stream: NodeJS.WriteStream): Output {
   let open = true;
   stream.on("error", (error: NodeJS.ErrnoException) => {
@@ -82,13 +82,13 @@ function output(stream: NodeJS.WriteStream): Output {
   };
 }
 
-/** The files of this computer. */
+/** The real file system. */
 export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> = {
   kind(path) {
     try {
       return statSync(path).isDirectory() ? "folder" : "file";
     } catch {
-      return undefined; // nothing there, or nothing that can be reached: reading it says why
+      return undefined; // Missing or inaccessible; reading it reports the reason.
     }
   },
   read(path) {
@@ -125,7 +125,7 @@ export const disk: Pick<Host, "kind" | "read" | "snapshot" | "list" | "write"> =
   },
 };
 
-/** The real world. `entry` is the URL of the program's file, `dist/cli.js`. */
+/** Creates the real host. `entry` is the URL of `dist/cli.js`. */
 export function createHost(entry: string): Host {
   const packageFolder = dirname(dirname(fileURLToPath(entry)));
   const isClone = existsSync(join(packageFolder, "src/cli.ts"));
@@ -156,7 +156,7 @@ export function createHost(entry: string): Host {
   };
 }
 
-/** What this computer has for a search; `worker` is the program of its threads. */
+/** The machine's resources for a search. `worker` is the script that its threads run. */
 export const createComputer = (worker: URL): NonNullable<World["computer"]> => ({
   cores: availableParallelism(),
   freeMemory,

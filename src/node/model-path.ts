@@ -1,6 +1,6 @@
 /**
- * Where the model lies that a program names: beside that program, in a folder above it, or in the working folder. So a test finds
- * `models/lock.spec` of its project, wherever the two are.
+ * Locates the model that a program names: next to that program, in a folder above it, or in the working directory. This
+ * lets a test anywhere in a project find `models/lock.spec`.
  */
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -11,7 +11,7 @@ import { shortest } from "./whereabouts.ts";
 export const fileOfModel = (of: string | URL | Model): string | URL =>
   typeof of === "object" && "file" in of ? of.file : of;
 
-/** `program`: the file that names it, where that is known. */
+/** `program` is the file that names the model, if known. */
 export function pathOfModel(
   of: string | URL | Model,
   program: string | undefined,
@@ -25,7 +25,7 @@ export function pathOfModel(
   return found === undefined ? undefined : shortest(found);
 }
 
-/** `build.js` sets it on the protocols of the package. Spreading a protocol keeps it. */
+/** `build.js` sets this on the bundled protocols. Spreading a protocol keeps it. */
 const bundledMark = Symbol.for("lockstep.bundledProtocol");
 
 /** The package is searched last, and only for its own protocols: a bundled model must not stand in for a user's missing file. */
@@ -40,6 +40,6 @@ export function pathOfProtocolModel(
   return pathOfModel(resolve(files.packageFolder, file), undefined, files);
 }
 
-/** This one and all above it. */
+/** A folder and all its ancestors. */
 const foldersFrom = (folder: string): readonly string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...foldersFrom(dirname(folder))];

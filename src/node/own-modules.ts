@@ -1,6 +1,6 @@
 /**
- * This program's own modules, in its sources or in the package: what `import "lockstep"` gives to programs that it runs, which is
- * this very program and no other version of it, and the protocols that come along.
+ * Locates this program's own modules, in `src` or in `dist`: the bundled protocols, and the library that user code gets
+ * from `import "lockstep"`, which must be this same version.
  */
 import { extname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -19,7 +19,7 @@ export const importOwn = (file: string): Promise<Exports> => import(pathToFileUR
 
 export const ownLibrary = (): Promise<Exports> => importOwn(pathOf("index"));
 
-/** The definition of a protocol of the package. */
+/** The definition file of a bundled protocol, if there is one of this name. */
 export function ownProtocol(name: string): string | undefined {
   const file = pathOf(join("protocols", name, "index"));
   return /^[\w-]+$/.test(name) && disk.kind(file) === "file" ? file : undefined;

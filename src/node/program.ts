@@ -1,13 +1,13 @@
-/** The code of a process as a program: what a command means, where it runs, and how long it may take to answer. */
+/** Creates a process from an external command: splits the command into arguments, and sets its folder and timeout. */
 
 import { programProcess } from "../conformance/lockstep/index.ts";
 import type { Process } from "../conformance/protocol/definition/index.ts";
 import { Coprocess } from "./coprocess.ts";
 
-/** Enough to start on a busy computer; who takes longer is taken to hang. */
+/** Long enough for a program to start on a busy machine. A slower one is assumed to hang. */
 const secondsForAnswer = 20;
 
-/** Nothing when it is no command. The first call of the process starts the program. */
+/** Returns `undefined` if the command is invalid. The program starts on the first call. */
 export function programIn(folder: string, command: string): Process | undefined {
   const words = wordsOfCommand(command);
   return words && programProcess(command, () => new Coprocess(words, folder, secondsForAnswer));
@@ -15,7 +15,7 @@ export function programIn(folder: string, command: string): Process | undefined 
 
 const oneWord = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
 
-/** Nothing when there is no word, or a quote is not closed. */
+/** Splits a command into arguments. Returns `undefined` if it is empty or has an unclosed quote. */
 export function wordsOfCommand(command: string): readonly [string, ...string[]] | undefined {
   if (command.replace(oneWord, "").trim() !== "") return undefined;
   const words = command.match(oneWord) ?? [];

@@ -1,16 +1,19 @@
 /**
- * Notices when files are saved. It polls paths: the system's notifications follow a file and not its name, so they are lost
- * when an editor saves by renaming or a folder is made anew, and many mounted disks send none.
+ * Watches files for changes by polling. OS notifications follow the inode rather than the path, so they are lost when
+ * an editor saves by renaming or a folder is recreated, and many mounted disks send none.
  */
 import { statSync } from "node:fs";
 import { expandPaths } from "./files.ts";
 import { disk } from "./host.ts";
 
 const leastPause = 100;
-/** A large folder is polled less often: at most this share of the time. */
+/** The maximum fraction of time spent polling. Large folders are polled less often. */
 const mostLoad = 0.02;
 
-/** Differs once a file is saved, made or deleted; of a folder, once there are other `.spec` files below it. */
+/**
+ * A value that changes when a file is saved, created or deleted, or when the set of `.spec` files below a folder
+ * changes.
+ */
 export function stampOf(path: string): string {
   try {
     const found = statSync(path);
@@ -23,12 +26,17 @@ export function stampOf(path: string): string {
 }
 
 export interface SaveWatcher {
-  /** It need not exist. With a `stamp` from before the file was read, no save in between is missed. */
+  /**
+   * Watches `path`, which need not exist. Pass a `stamp` from before the file was read so that no save in between is
+   * missed.
+   */
   add(path: string, stamp?: string): void;
   close(): void;
 }
 
-/** Calls `onSaved` when changes have come to rest: a save has several steps, and "save all" several files. */
+/**
+ * Calls `onSaved` once changes have settled, since one save takes several steps and "save all" touches several files.
+ */
 export function watchSaves(onSaved: (paths: readonly string[]) => void): SaveWatcher {
   const stamps = new Map<string, string>();
   const changed = new Set<string>();

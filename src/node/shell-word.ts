@@ -1,5 +1,5 @@
-/** Words of a command line that somebody is to type: in quotes where a shell would take them apart. */
+/** Quotes arguments for command lines that the user may copy into a shell. */
 
-/** `text` as one word. */
+/** Quotes `text` if a shell would not read it as one argument. */
 export const shellWord = (text: string): string =>
   /^[\w./=,:+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;

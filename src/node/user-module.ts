@@ -1,7 +1,6 @@
 /**
- * Programs of the user that this one runs: TypeScript or JavaScript, in a project of either kind of module, with whatever
- * they import. jiti makes of them what Node 20 can run. Types are left out, and nobody checks them here. Their `import "lockstep"`
- * gives this very program, installed beside them or not.
+ * Loads users' TypeScript or JavaScript modules, ESM or CommonJS, with jiti. Types are stripped without being checked.
+ * `import "lockstep"` resolves to the running program, whether or not it is installed in their project.
  */
 import { isAbsolute, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -14,7 +13,7 @@ import { isOwn, ownLibrary } from "./own-modules.ts";
 
 export async function createLoader(filename: string) {
   const { createJiti } = await import("jiti");
-  // Without the cache on the disk: there are read-only folders, and others could write into one for all.
+  // No disk cache: folders may be read-only, and a shared one could be written by other users.
   return createJiti(filename, {
     fsCache: false,
     interopDefault: false,
@@ -22,7 +21,10 @@ export async function createLoader(filename: string) {
   });
 }
 
-/** What the module at `path` exports, or why it can't be loaded, with the line where that happened. `endable` covers what it does before it first awaits. */
+/**
+ * Returns the exports of the module at `path`, or a diagnostic with the failing line. `cancellable` covers the module's
+ * code up to its first `await`.
+ */
 export async function loadModule(
   host: Host,
   path: string,
@@ -42,7 +44,7 @@ export async function loadModule(
     if (problem instanceof Ended) throw problem;
     const span = placeOf(host, problem);
     return {
-      diagnostic: { rule, ...(span ? { span } : {}), message: `\`${path}\` can't be run: ${messageOf(problem)}` },
+      diagnostic: { rule, ...(span ? { span } : {}), message: `cannot load \`${path}\`: ${messageOf(problem)}` },
     };
   }
 }
@@ -53,10 +55,10 @@ function messageOf(problem: unknown): string {
   return first.replace(/^ParseError: /, "").trim() || problem.name;
 }
 
-/** This program's own files, and the loader's. */
+/** Whether a file belongs to this program or to the loader. */
 const isOurs = (file: string) => isOwn(file) || file.includes("/node_modules/jiti/");
 
-/** The nearest line in a file of the user. */
+/** The innermost stack frame that is in a user's file. */
 function placeOf(host: Host, problem: unknown): Span | undefined {
   if (!(problem instanceof Error)) return undefined;
   const missing = /^Cannot find module '(.+)'\nRequire stack:\n- (.+)/.exec(problem.message);
@@ -71,7 +73,7 @@ function placeOf(host: Host, problem: unknown): Span | undefined {
   return place && spanOf(host, place.path, (_, number) => number === place.number);
 }
 
-/** The first line for which `isMeant` holds, without its indentation. */
+/** The span of the first line that satisfies `matches`, without its indentation. */
 function spanOf(host: Host, file: string, isMeant: (text: string, number: number) => boolean): Span | undefined {
   const read = readSource(host, relative(".", file));
   if ("diagnostic" in read) return undefined;

@@ -1,18 +1,20 @@
 /**
- * Messages and help name pages, models and examples as they lie in the package: `docs/traces.md`. In a project that has
- * the package installed, that is somewhere else, and people are told where.
+ * Messages and help refer to docs, models and examples by their path in the package, such as `docs/traces.md`. In a
+ * project that has installed the package, a note says where to find them.
  */
 import { join, relative } from "node:path";
 import type { Host } from "./host.ts";
 
-/** Where the files of the package are that `text` names and that are not here: a line, or nothing. */
+/**
+ * Returns a line that locates the package files that `text` names and the working directory lacks, or an empty string.
+ */
 export function whereabouts(text: string, host: Host): string {
   const named = new Set(text.match(/(?<![\w./-])(?:docs|examples|models|spec)\/[\w./-]*\w/g));
   const away = [...named].filter((path) => !host.kind(path) && host.kind(join(host.packageFolder, path)));
   return away.length === 0 ? "" : `In ${shortest(host.packageFolder)}: ${away.join(", ")}\n`;
 }
 
-/** The path as people want to see it: relative where that is shorter. */
+/** The shorter of the relative and the given form of a path. */
 export function shortest(path: string): string {
   const near = relative(".", path);
   return near.length < path.length ? near : path;

@@ -1,4 +1,4 @@
-/** A worker thread: what it is started with says what to do; orders come and reports go as messages. */
+/** The entry point of a worker thread. `workerData` selects the task; requests and responses are messages. */
 import { parentPort, workerData } from "node:worker_threads";
 import { beginTask, type Task } from "../checker/explore/index.ts";
 

@@ -1,4 +1,6 @@
-/** Worker threads as a search sees them: starts the program in `file` (the bundle of `worker.ts`) for each. */
+/**
+ * Adapts Node's worker threads to the search's `Worker` interface. Each thread runs `file`, the bundle of `worker.ts`.
+ */
 import { Worker as Thread } from "node:worker_threads";
 import type { StartWorker, Task, Worker } from "../checker/explore/index.ts";
 

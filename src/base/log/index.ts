@@ -1,4 +1,4 @@
-/** The log of a running system, as `docs/traces.md` describes it: what its lines say, and what writes them. */
+/** The log format for running systems (see `docs/traces.md`): the types of its lines, and a writer. */
 export type * from "./trace-event.ts";
 export { variablesTold } from "./trace-event.ts";
 export { createTraceLog, mergeClocks, type TraceLog } from "./trace-log.ts";

@@ -1,11 +1,11 @@
 /**
- * The lines of a trace, as `docs/traces.md` describes them. A core makes events without `node`, `i` and clocks, because it
- * does not know what happened before; a runtime adds them. Each kind of line is known by one field that only it has:
- * `trace`, `action`, `fault`, `gap`, `operation`, `end`.
+ * The types of the lines of a trace (see `docs/traces.md`). An implementation produces events without `node`, `i` and
+ * clocks, and its runtime adds them. Each kind of line is identified by a field that only it has: `trace`, `action`,
+ * `fault`, `gap`, `operation` or `end`.
  */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
-/** A message as a trace shows it. */
+/** A message as it is encoded in a trace. */
 export interface MessageView {
   readonly message: string;
   readonly from: string;
@@ -15,42 +15,42 @@ export interface MessageView {
 
 export type Variables = { readonly [variable: string]: Json };
 
-/** What a trace point says about one transition of one node. */
+/** What a trace point records about one transition of one node. */
 export interface CoreEvent {
-  /** The model's name for it: `timeout`, `on RequestVote`. */
+  /** The action's name in the model, such as `timeout` or `on RequestVote`. */
   readonly action: string;
   readonly args?: Variables;
-  /** Variables that changed: values afterwards, or deltas. */
+  /** The variables that changed, as new values or as deltas. */
   readonly set?: Variables;
-  /** Values before, of the variables in `set`. */
+  /** The previous values of the variables in `set`. */
   readonly pre?: Variables;
   readonly msg?: { readonly received?: MessageView; readonly sent?: readonly MessageView[] };
 }
 
-/** Events of each node that happened before this one or are it. */
+/** For each node, the number of its events that happened before this one, counting this one itself. */
 export type VectorClock = { readonly [node: string]: number };
 
 /**
- * An event may be several actions, one after the other. Its name may not be known: then it is any step of its node that does what
- * is told.
+ * An event may consist of several consecutive actions. If `action` is `null`, it matches any step of its node that
+ * agrees with the other fields.
  */
 export type LoggedEvent = Omit<CoreEvent, "action"> & {
   readonly action: string | readonly string[] | null;
-  /** What a step of code was asked for, with `args`, if that was no message. */
+  /** The type of the input that triggered the step, if it was not a message. Its fields are in `args`. */
   readonly input?: string;
 } & Continued;
 
-/** The same step of code goes on in the next event of the node. */
+/** `continues` marks an event whose step of code continues in the node's next event. */
 interface Continued {
   readonly continues?: boolean;
 }
 
 export interface EventLine extends LoggedEvent {
   readonly node: string;
-  /** 1, 2, … for each node. */
+  /** The sequence number within the node, starting at 1. */
   readonly i: number;
   readonly vc?: VectorClock;
-  /** It happened at some moment between these two. */
+  /** An interval that contains the time of the event. */
   readonly ts?: readonly [number, number];
 }
 
@@ -59,31 +59,31 @@ export interface HeaderLine {
   readonly model: string;
   readonly constants: { readonly [name: string]: Json };
   readonly nodes: readonly string[];
-  /** Those of them that lie, and have no events. Without it, anybody may whom the model allows. */
+  /** The Byzantine nodes, which log no events. If absent, any node that the model allows may be Byzantine. */
   readonly byzantine?: readonly string[];
   readonly logged: {
-    /** Variables that `set` mentions whenever they change: of all nodes, or of each. */
+    /** The variables that appear in `set` whenever they change, for all nodes or per node. */
     readonly variables: readonly string[] | { readonly [node: string]: readonly string[] };
     readonly args: boolean;
     readonly msg: boolean;
     readonly pre: boolean;
-    /** Whether lines tell of every fault; or of which kinds they always do. */
+    /** Whether every fault is logged, or the kinds of faults that always are. */
     readonly faults: boolean | readonly FaultLine["fault"][];
-    /** Events are steps of code: one without a name may be several actions of the model. */
+    /** Whether events are steps of code, so that an unnamed one may span several actions of the model. */
     readonly steps?: boolean;
   };
-  /** What orders events of different nodes: nothing, `vc`, `ts`, or the order of lines. */
+  /** What orders the events of different nodes: vector clocks, timestamps, line order, or nothing. */
   readonly order: readonly ("vc" | "ts" | "lines")[];
-  /** Nodes whose end the others notice: when traces are joined, the lines of each end with a crash. */
+  /** Nodes whose exit the others detect. When traces are merged, each of these ends with a crash. */
   readonly watched?: readonly string[];
-  /** How this run came about: for people. */
+  /** A human-readable description of the run. */
   readonly source?: string;
 }
 
-/** A fault comes after event `i` of its node and before the next. */
+/** A fault occurs after event `i` of its node and before the next. */
 export type FaultLine =
   | { readonly fault: "crash" | "pause" | "resume"; readonly node: string; readonly i: number }
-  /** `set`: the variables after the restart; `start`: how often the node has begun until then, for who writes the log. */
+  /** `set` holds the variables after the restart. `start` counts the node's starts so far, for the log writer's use. */
   | ({ readonly fault: "restart"; readonly node: string; readonly i: number; readonly start?: number } & Pick<
       CoreEvent,
       "set" | "msg"
@@ -93,14 +93,16 @@ export type FaultLine =
   | { readonly fault: "partition"; readonly side: readonly string[] }
   | { readonly fault: "heal" };
 
-/** Events `from` to `to` of this node were not recorded; without `to`, nobody knows how many. */
+/** Events `from` to `to` of this node were not recorded. Without `to`, their number is unknown. */
 export interface GapLine {
   readonly gap: string;
   readonly from: number;
   readonly to?: number;
 }
 
-/** `ok`: it happened, with this result. `fail`: it did not happen. `info`: nobody knows, now or later. */
+/**
+ * A client operation. `ok`: it took effect, with this result. `fail`: it did not. `info`: it may have, or may still.
+ */
 export interface OperationLine {
   readonly operation: "invoke" | "ok" | "fail" | "info";
   readonly client: string;
@@ -117,7 +119,7 @@ export interface EndLine {
 
 export type TraceLine = HeaderLine | EventLine | FaultLine | GapLine | OperationLine | EndLine;
 
-/** Variables that the events of a node mention whenever they change. */
+/** The variables that a node's events log whenever they change. */
 export function variablesTold({ logged: { variables } }: HeaderLine, node: string): readonly string[] {
   const isList = (value: typeof variables): value is readonly string[] => Array.isArray(value);
   return isList(variables) ? variables : (variables[node] ?? []);

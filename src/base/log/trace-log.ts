@@ -1,7 +1,7 @@
 /**
- * Writes a trace, line by line, in the format of `docs/traces.md`. It numbers the events of each node and keeps the vector
- * clocks; where the lines go is the caller's business. A runtime gives each message the clock that `clockOf` its sender has
- * when it leaves, and hands that over with the events of the step in which it arrives.
+ * Writes a trace in the format of `docs/traces.md`. It numbers each node's events and maintains vector clocks; the
+ * caller decides where the lines go. The runtime attaches `clockOf(sender)` to each outgoing message, and passes that
+ * clock to `events` when the message is received.
  */
 import type {
   EventLine,
@@ -17,18 +17,21 @@ import type {
 type Unplaced<Line> = Line extends { readonly i: number } ? Omit<Line, "i"> : Line;
 
 export interface TraceLog {
-  /** One step's events, in their order. `seen` is the clock of the message that was received, `ts` when it happened. */
+  /** Logs the events of one step, in order. `seen` is the clock of the received message, and `ts` the time interval. */
   events(node: string, events: readonly LoggedEvent[], seen?: VectorClock, ts?: EventLine["ts"]): void;
   /** A fault of a node is placed after the node's last event. */
   fault(fault: Unplaced<FaultLine>): void;
-  /** So many events of this node are missing; without a number, nobody knows how many. */
+  /** Records that `missing` events of this node were lost, or an unknown number if it is omitted. */
   gap(node: string, missing?: number): void;
   operation(operation: OperationLine): void;
   end(): void;
   clockOf(node: string): VectorClock;
 }
 
-/** `write` gets each line without its line break. Vector clocks are kept if the header says so. */
+/**
+ * Creates a trace writer. `write` receives each line without a line break. Vector clocks are kept if `header.order`
+ * includes `vc`.
+ */
 export function createTraceLog(header: HeaderLine, write: (line: string) => void): TraceLog {
   const keepsClocks = header.order.includes("vc");
   const clocks = new Map<string, VectorClock>(header.nodes.map((node) => [node, {}]));

@@ -1,4 +1,7 @@
-/** What everybody shares who runs code: what a step does, a node that carries it out and tells of it. */
+/**
+ * The runtime shared by lock-step, simulation and clusters: the effects of a step, and a node that applies and logs
+ * them.
+ */
 export * from "./live-node.ts";
 export * from "./operations.ts";
 export { type PersistentMap, persistentMap } from "./persistent-map.ts";

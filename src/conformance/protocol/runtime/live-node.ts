@@ -1,12 +1,12 @@
 /**
- * A node that runs: the code of a process with its memory and its disk. It carries out what steps ask for, in their order,
- * and has no disk, network or clock itself: those are of its ground, a simulation or a process.
+ * A running node: the code of a process together with its in-memory state and its disk. It applies the effects of each
+ * step in order. Disk, network and clock are supplied by its environment, which is a simulation or an OS process.
  */
 import { Complaint, complaintOf, dataText, isRecord, refuseDeferred } from "./plain-data.ts";
 import { diskAfter, partsOfStep, type StepPart, stepsOf, type TypedData } from "./step-parts.ts";
 import { type ModelNames, notesOfStep, type Outgoing, type TraceNote } from "./trace-note.ts";
 
-/** What a node is made of: a `Process` of the library. */
+/** The implementation that a node runs: a `Process` of the public API. */
 export interface Code {
   recover(disk: never, me: never): unknown;
   step(state: never, input: never, me: never): unknown;
@@ -14,13 +14,13 @@ export interface Code {
   readonly shows?: { readonly [variable: string]: ((state: never) => unknown) | undefined };
 }
 
-/** Who a node is: its `me`. */
+/** A node's identity, passed to its code as `me`. */
 export interface Self {
   readonly name: string;
   readonly peers: readonly string[];
   readonly parameters: { readonly [name: string]: unknown };
   readonly nodes: { readonly [kind: string]: readonly string[] };
-  /** Its name in each kind that it is. */
+  /** The node's name in each of its roles. */
   readonly names: { readonly [kind: string]: string };
 }
 
@@ -28,7 +28,7 @@ export interface DiskData {
   readonly [field: string]: unknown;
 }
 
-/** One call of the code's `step`, and what the memory is when all of it is done. */
+/** One call of the code's `step`, and the in-memory state after all its effects. */
 export interface StepCall {
   readonly me: Self;
   readonly before: unknown;
@@ -38,40 +38,40 @@ export interface StepCall {
 }
 
 export interface Timer {
-  /** Equal for equal inputs: a timer that runs already starts anew. */
+  /** Identifies the timer by its input. Setting a timer that is already running restarts it. */
   readonly key: string;
-  /** What comes to the node when it has run out. */
+  /** The input that the node receives when the timer expires. */
   readonly input: TypedData;
 }
 
-/** Where a node runs. */
+/** The environment that a node runs in. */
 export interface Ground {
-  /** Asked before each thing that a step does: whether the node is still there to do it. */
+  /** Whether the node is still running. Checked before each effect. */
   isUp(): boolean;
   /**
-   * Makes a change of the disk durable, whole or not at all, and the line of the trace in the same record, if there is one;
-   * then writes that line. `disk`: all of it afterwards.
+   * Atomically makes a disk change durable, in one record with its trace events, and then logs those events. `disk` is
+   * the complete contents after the change.
    */
   write(change: StepPart & { readonly kind: "store" }, disk: DiskData, notes: readonly TraceNote[]): void;
-  /** Writes the line of a step that leaves the disk as it is. */
+  /** Logs the event of a step that does not write to the disk. */
   note(note: TraceNote): void;
   send(outgoing: Outgoing): void;
   /** Starts a timer, or stops it when `after` is null. */
   later(timer: Timer, after: unknown): void;
 }
 
-/** What became of a call when the node has crashed amidst of it. */
+/** How far a call got before the node crashed. */
 export interface CarriedOut {
-  /** Whether the first step has happened: else it is as if the input had never come. */
+  /** Whether the first step took effect. If not, the input counts as never delivered. */
   readonly happened: boolean;
-  /** Messages of a step that has happened, which have not left. */
+  /** The messages of an applied step that were not sent. */
   readonly unsent: readonly Outgoing[];
 }
 
 interface PreparedStep {
   readonly parts: readonly StepPart[];
   readonly outgoing: readonly Outgoing[];
-  /** Afterwards. */
+  /** The in-memory state after the step. */
   readonly memory: unknown;
   readonly notes: readonly TraceNote[];
 }
@@ -80,13 +80,13 @@ export class LiveNode {
   readonly me: Self;
   private readonly code: Code;
   private readonly ground: Ground;
-  /** Without one, there is no trace. */
+  /** Absent if no trace is written. */
   private readonly names: ModelNames | undefined;
-  /** Of a node that is several processes: by message, which of them sends it. */
+  /** For a node with several roles: the process that sends each message type. */
   private readonly senders: ReadonlyMap<string, string>;
   private memory: unknown;
   private disk: DiskData = {};
-  /** Of the last call, which is carried out next as a rule. */
+  /** The parsed steps of the last call, which is usually applied next. */
   private asked: { readonly steps: readonly object[]; readonly parts: readonly (readonly StepPart[])[] } | undefined;
 
   constructor(
@@ -107,28 +107,31 @@ export class LiveNode {
     return this.memory;
   }
 
-  /** What it knows from its disk. After that `start` has to come to it, or `restart`. */
+  /** Rebuilds the in-memory state from `disk`. The caller must then deliver `start` or `restart`. */
   recover(disk: DiskData): unknown {
     this.disk = disk;
     this.memory = this.guarded("recover", disk, () => this.code.recover(disk as never, this.me as never));
     return this.memory;
   }
 
-  /** What the code wants done. Nothing of it is done yet. */
+  /** Calls the code's `step` and returns its effects without applying them. */
   ask(input: TypedData): StepCall {
     const { me, memory: before } = this;
     const answer = this.guarded("step", input, () => this.code.step(before as never, input as never, me as never));
     const steps = stepsOf(answer) as readonly object[];
     if (steps.length === 0) return { me, before, input, steps, after: before };
-    // Nothing of a call is done when something in it is no step.
+    // Validate all steps first, so that an invalid one prevents the whole call.
     this.asked = { steps, parts: this.partsOf(steps) };
     const last = steps.findLast((step) => isRecord(step) && step.state !== undefined);
     return { me, before, input, steps, after: isRecord(last) ? last.state : before };
   }
 
-  /** Does it, until all is done or the node is gone. `isMessage`: the input has come from another node. */
+  /**
+   * Applies the effects of a call, until they are done or the node crashes. `isMessage` says whether the input came
+   * from another node.
+   */
   carryOut(call: StepCall, isMessage = false): CarriedOut {
-    // Most messages are repetitions, which do nothing.
+    // Fast path: most messages are retransmissions, which have no effect.
     if (call.steps.length === 0 && !this.names) return { happened: this.ground.isUp(), unsent: [] };
     for (const [at, step] of this.prepare(call, isMessage).entries()) {
       const unsent = this.carryOutStep(step);
@@ -142,16 +145,18 @@ export class LiveNode {
     const { name } = this.me;
     const all = steps.map((step) => partsOfStep(step, name));
     if (all.some((parts) => parts.some(({ kind }) => kind === "share")))
-      throw new Complaint(`${name} writes to memory that others read (\`share\`), and nodes that run have none`);
+      throw new Complaint(`${name} writes to shared memory (\`share\`), which is not available to running nodes`);
     return all;
   }
 
-  /** Its steps, each with its line for the trace. All but the last line say that the call goes on. */
+  /**
+   * Prepares the steps of a call with their trace events. All events of a process but its last are marked `continues`.
+   */
   private prepare({ input, steps, before }: StepCall, isMessage: boolean): readonly PreparedStep[] {
     const { names } = this;
     const all = this.partsOf(steps);
     let memory = before;
-    // An input that does nothing may be a step of the model all the same: it takes the message.
+    // An input without effects may still be a step of the model, because it consumes the message.
     const prepared = (steps.length === 0 ? [{}] : steps).map((step, at): PreparedStep => {
       const parts = all[at] ?? [];
       const outgoing: Outgoing[] = [];
@@ -171,7 +176,7 @@ export class LiveNode {
     }));
   }
 
-  /** Returns the messages that have not left when the node is gone. */
+  /** Applies one step. Returns the unsent messages if the node crashed during it, and otherwise `undefined`. */
   private carryOutStep({ parts, outgoing, memory, notes }: PreparedStep): readonly Outgoing[] | undefined {
     const { ground, me } = this;
     if (!ground.isUp()) return notHappened;
@@ -199,11 +204,11 @@ export class LiveNode {
     const { me, senders } = this;
     const isOwn = typeof message.from === "string" && Object.values(me.names).includes(message.from);
     const from = isOwn ? (message.from as string) : (senders.get(message.type as string) ?? me.name);
-    // Spread and then added to, each message would be an object of a shape of its own, which slows all who read it.
+    // Spreading and then adding a field would give each message its own hidden class, which slows down every reader.
     const sent = Object.assign(message as TypedData, { from });
     return receivers.map((receiver) => {
       if (typeof receiver !== "string")
-        throw new Complaint(`${from} sends ${message.type} to ${dataText(receiver, "`to`")}, which is no name`);
+        throw new Complaint(`${from} sends ${message.type} to ${dataText(receiver, "`to`")}, which is not a node name`);
       return { to: receiver, message: sent };
     });
   }
@@ -211,7 +216,7 @@ export class LiveNode {
   private guarded<Answer>(name: "recover" | "step", given: object, call: () => Answer): Answer {
     try {
       const answer = call();
-      refuseDeferred(answer, name === "step" ? "what `step` returns" : "what `recover` returns");
+      refuseDeferred(answer, name === "step" ? "the result of `step`" : "the result of `recover`");
       return answer;
     } catch (problem) {
       throw complaintOf(this.me.name, problem, `${name}(${dataText(given, `an argument of \`${name}\``)})`);
@@ -219,5 +224,5 @@ export class LiveNode {
   }
 }
 
-/** The node was gone before the step. */
+/** Marks a step that did not start because the node had crashed. */
 const notHappened: readonly Outgoing[] = [];

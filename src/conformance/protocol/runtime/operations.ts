@@ -1,17 +1,17 @@
 /**
- * What clients do with an object, drawn at random, in the words of `docs/histories.md`. In the usual objects every value is
- * written once, so that a read tells which write it has seen.
+ * Generates random client operations on an object, named as in `docs/histories.md`. For the built-in objects each value
+ * is written only once, so a read identifies the write that it observed.
  */
 import type { Json } from "../../../base/log/index.ts";
 
-/** The usual objects, whose clients know what is worth asking. */
+/** The built-in objects, for which clients have tailored workloads. */
 const objectKinds = ["register", "kv", "queue", "lock", "counter"] as const;
 export type ObjectKind = (typeof objectKinds)[number];
 
 export const objectKindOf = (name: unknown): ObjectKind | undefined =>
   name === "store" ? "kv" : objectKinds.find((kind) => kind === name);
 
-/** Of any other object, they know the operations. */
+/** A built-in object, or the operation signatures of any other object. */
 export type ClientObject = ObjectKind | readonly OperationSignature[];
 
 interface OperationSignature {
@@ -22,11 +22,11 @@ interface OperationSignature {
 export interface ArgumentSource {
   readonly random: () => number;
   readonly fresh: () => number;
-  /** The last integer that the client was answered: a token or a version, which it may hand back. */
+  /** The last integer that the client received, such as a token or a version, which it may pass back. */
   readonly answered: number | undefined;
 }
 
-/** `{ kind: "cas", key: "x", expected: 3, value: 12 }` */
+/** One operation, such as `{ kind: "cas", key: "x", expected: 3, value: 12 }`. */
 export interface ObjectOperation {
   readonly kind: string;
   readonly key?: string;
@@ -34,12 +34,12 @@ export interface ObjectOperation {
   readonly expected?: Json;
 }
 
-/** What a client draws, one after the other. `fresh`: a value that nobody else writes. */
+/** Generates the operations of one client. `fresh` returns a value that no other client writes. */
 export class OperationDraw {
   private readonly object: ClientObject;
   private readonly random: () => number;
   private readonly fresh: () => number;
-  /** By key: what it saw last, as a guess for `cas`. */
+  /** The last value seen for each key, used as the expected value of `cas`. */
   private readonly seen = new Map<string | undefined, Json>();
   private hasLock = false;
   private answered: number | undefined;
@@ -50,7 +50,7 @@ export class OperationDraw {
     this.fresh = fresh;
   }
 
-  /** Whether it has acquired a lock, and not released it. */
+  /** Whether the client currently holds the lock. */
   get holds(): boolean {
     return this.hasLock;
   }
@@ -76,7 +76,7 @@ export class OperationDraw {
     }
   }
 
-  /** Nothing: nobody knows whether it has happened. */
+  /** Records the result of an operation. `undefined` means that the outcome is unknown. */
   ended({ kind, key, value }: ObjectOperation, result: Json | undefined): void {
     if (typeof this.object !== "string") this.answered = Number.isInteger(result) ? Number(result) : this.answered;
     else if (kind === "acquire") this.hasLock = result !== undefined && result !== false;

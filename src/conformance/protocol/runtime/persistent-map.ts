@@ -1,7 +1,13 @@
-/** For what grows in a state: a step may not change its arguments, and to copy a store for each write takes ever longer. */
+/**
+ * A persistent map for large state. A step must not mutate its arguments, and copying a whole store on every write
+ * would take linear time.
+ */
 import { Map as ImmutableMap } from "immutable";
 
-/** A map that never changes. `set` and `delete` return another one, in logarithmic time. Keys are texts or numbers, in no order. */
+/**
+ * An immutable map. `set` and `delete` return a new map in logarithmic time. Keys are strings or numbers, and the
+ * iteration order is unspecified.
+ */
 export interface PersistentMap<Key, Item> extends Iterable<[Key, Item]> {
   readonly size: number;
   get(key: Key): Item | undefined;
@@ -18,6 +24,13 @@ export interface PersistentMap<Key, Item> extends Iterable<[Key, Item]> {
   findKey(holds: (item: Item, key: Key) => boolean): Key | undefined;
 }
 
-/** For the memory of a node. Its disk and its messages take the entries: `[...map]`. */
+/**
+ * Creates a {@link PersistentMap} (default: empty) for a node's in-memory state. To store or send one, convert it to
+ * entries with `[...map]`.
+ *
+ * @example
+ * const store = persistentMap<string, number>().set("x", 1);
+ * store.get("y", 0); // 0
+ */
 export const persistentMap = <Key, Item>(entries?: Iterable<readonly [Key, Item]>): PersistentMap<Key, Item> =>
   ImmutableMap(entries);

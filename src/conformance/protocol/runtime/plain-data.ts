@@ -1,12 +1,14 @@
 /**
- * States, inputs and what is on a disk are plain data. Their text is the same however they are written: in whatever order the
- * fields stand, and whether one that is undefined is there or not. So code that goes round for ever has finitely many states.
+ * Serializes plain data (states, inputs, disk contents) to canonical text. The text does not depend on field order or
+ * on fields that are `undefined`, so code that loops revisits the same states.
  */
 import type { Map as ImmutableMap } from "immutable";
 
-/** What the code does wrong before anybody asks the model; `details` show the call, a line for each. */
+/**
+ * An error in the code under test that is detected without the model. Each entry of `details` is one line of context.
+ */
 export class Complaint extends Error {
-  override readonly name = "Complaint";
+  override readonly name = "ImplementationError";
   readonly details: readonly string[];
 
   constructor(message: string, details: readonly string[] = []) {
@@ -15,25 +17,28 @@ export class Complaint extends Error {
   }
 }
 
-/** The code is not a pure function, so nothing that was found with it can be trusted. */
+/** The code is not a pure function, so no result obtained with it can be trusted. */
 export class NoFunction extends Complaint {}
 
-/** What the code of a node throws when it is called. A program that plays it complains by itself, with what it was asked. */
+/**
+ * Wraps an exception thrown by a node's code. Errors from an external program already carry the request as their
+ * details.
+ */
 export const complaintOf = (node: string, thrown: unknown, call: string): Complaint =>
   thrown instanceof Complaint
     ? new Complaint(`${node}: ${thrown.message}`, thrown.details)
     : new Complaint(`${node} throws ${String(thrown)}`, [`call   ${call}`]);
 
-/** Deeper than any data, but for what contains itself. */
+/** Data nested deeper than this is assumed to be cyclic. */
 const mostDepth = 100;
 
-/** Most texts are names, for which `JSON.stringify` takes long. */
+/** Most strings are simple names, for which `JSON.stringify` is needlessly slow. */
 const needsEscape = /[^ !#-[\]-~]/;
 
-/** Where something lies in data: written out only for a complaint. */
+/** A path into the data. It is formatted only when an error is reported. */
 type Place = string | { readonly within: Place; readonly at: unknown };
 
-/** "`log.0.lock` in what `recover` returns". */
+/** Formats a path, as in "`log.0.lock` in the result of `recover`". */
 function placeText(place: Place): string {
   const path: string[] = [];
   let outer = place;
@@ -44,23 +49,29 @@ function placeText(place: Place): string {
 
 const maxPathLength = 8;
 
-/** Throws if `result` is a promise or a generator, which would count as true or be dropped. `what`: "what `step` returns". */
+/**
+ * Throws if `result` is a promise or a generator, which would otherwise count as true or be dropped. `what` names the
+ * result in the error message.
+ */
 export function refuseDeferred(result: unknown, what: string): void {
   if (typeof result !== "object" || result === null) return;
   const { then, [Symbol.toStringTag]: tag } = result as { then?: unknown; [Symbol.toStringTag]?: unknown };
   const isPromise = typeof then === "function";
   if (!isPromise && tag !== "Generator" && tag !== "AsyncGenerator") return;
-  // The complaint reports the cause; a later rejection must not end the process.
+  // The error below reports the cause; a later rejection must not end the process.
   if (isPromise) then.call(result, undefined, () => {});
   throw new Complaint(`${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`, [
-    'see    "When there is no such core" in docs/your-code.md',
+    'see    "Adapting existing code" in docs/your-code.md',
   ]);
 }
 
-/** Equal for equal data, different for different; `what` it is, for the complaint about what is no data. */
+/**
+ * Returns the canonical text of `data`: two values have the same text if and only if they are equal. `what` names the
+ * value in the error for anything that is not plain data.
+ */
 export const dataText = (data: unknown, what: string): string => textOf(data, what, 0);
 
-/** Fields, entries of maps and members of sets are sorted by their texts. */
+/** Fields, map entries and set members are sorted by their text. */
 function textOf(data: unknown, place: Place, depth: number): string {
   switch (typeof data) {
     case "string":
@@ -75,12 +86,12 @@ function textOf(data: unknown, place: Place, depth: number): string {
     case "object":
       return data === null ? "null" : objectText(data, place, depth + 1);
     default:
-      throw new Complaint(`${placeText(place)} is a ${typeof data}, and no plain data`);
+      throw new Complaint(`${placeText(place)} is a ${typeof data}, which is not plain data`);
   }
 }
 
 function objectText(data: object, place: Place, depth: number): string {
-  if (depth > mostDepth) throw new Complaint(`${placeText(place)} contains itself, and is no plain data`);
+  if (depth > mostDepth) throw new Complaint(`${placeText(place)} contains a cycle, so it is not plain data`);
   const text = (item: unknown, at: unknown) => textOf(item, { within: place, at }, depth);
   const listed = (texts: readonly string[]) => texts.toSorted().join(", ");
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
@@ -103,7 +114,7 @@ function fieldsText(data: object, place: Place, depth: number): string {
   return fields === "" ? "{}" : `{ ${fields} }`;
 }
 
-/** In place. Of a few names, insertion sort is done before the built-in one has begun. */
+/** Sorts in place. For a few names, insertion sort is much faster than the built-in sort. */
 function sorted(names: string[]): readonly string[] {
   if (names.length > 24) return names.sort();
   for (let next = 1; next < names.length; next++) {
@@ -115,27 +126,27 @@ function sorted(names: string[]): readonly string[] {
   return names;
 }
 
-/** Whatever realm it comes from: test runners have several. */
+/** Whether `data` is a plain object from any realm. Test runners use several realms. */
 export function isPlain(data: object): boolean {
   const prototype = Object.getPrototypeOf(data) as object | null;
   return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-/**
- * Ours, or one of anybody's copy of `immutable`. Its `toJSON` does not tell all that it holds: it makes texts of the keys, and
- * leaves some out.
- */
+/** Recognizes maps from any copy of `immutable`. Their `toJSON` is lossy: it turns keys into strings and drops some. */
 export const isPersistentMap = (data: object): data is ImmutableMap<unknown, unknown> =>
   "@@__IMMUTABLE_MAP__@@" in data;
 
-/** What private fields hold, nobody sees: two instances that differ in them must not be taken for equal. */
+/**
+ * Private fields are invisible, so a class instance needs a `toJSON`; otherwise different instances would compare
+ * equal.
+ */
 function instanceText(data: object, place: Place, depth: number): string {
   const { name } = data.constructor;
   if (ArrayBuffer.isView(data) && !(data instanceof DataView)) return `${name} [${(data as Uint8Array).join(", ")}]`;
   const { toJSON } = data as { readonly toJSON?: unknown };
   if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), place, depth)}`;
-  throw new Complaint(`${placeText(place)} is an instance of ${name}, and no plain data`, [
-    `instead  an object, or a \`toJSON\` of ${name} that tells all that it holds`,
+  throw new Complaint(`${placeText(place)} is an instance of ${name}, which is not plain data`, [
+    `instead  use a plain object, or give ${name} a \`toJSON\` that returns all of its state`,
   ]);
 }
 

@@ -1,4 +1,7 @@
-/** Messages of code that hold more than those of its model: they arrive whole, and the model sees what the definition says. */
+/**
+ * Projects messages that carry more data than the model's onto the fields that the model sees. The recipient still gets
+ * the whole message.
+ */
 import { complaintOf, dataText } from "./plain-data.ts";
 
 /** The `messages` of a protocol. */
@@ -6,7 +9,7 @@ export interface Projections {
   readonly [type: string]: (fields: never) => object;
 }
 
-/** The fields of a message as the model has them. */
+/** Returns the fields of a message as the model sees them. */
 export function fieldsSeen(views: Projections | undefined, type: string, fields: object): object {
   if (!views || !Object.hasOwn(views, type)) return fields;
   try {

@@ -1,16 +1,16 @@
 /**
- * What a step of code does, one thing after the other, and what that makes of memory, disk and timers. The search, the
- * simulation and processes all go by this.
+ * Splits a step into its individual effects and defines their meaning for state, disk and timers. Lock-step, simulation
+ * and clusters all share these definitions.
  */
 import { Complaint, dataText, isRecord } from "./plain-data.ts";
 
-/** One thing that a step does. A crash may come between any two of them. */
+/** One effect of a step. A crash may occur between any two effects. */
 export type StepPart =
   | { readonly kind: "state"; readonly state: unknown }
   | { readonly kind: "store"; readonly fields: Fields; readonly items: Fields }
   | { readonly kind: "share"; readonly writes: Fields }
   | { readonly kind: "send"; readonly message: TypedData }
-  /** `after`: milliseconds, a range of them, or the name of one; `null` stops it. */
+  /** `after` is a number of milliseconds, a range, or the name of a range; `null` cancels the timer. */
   | { readonly kind: "later"; readonly input: TypedData; readonly after: unknown };
 
 export interface TypedData {
@@ -24,16 +24,17 @@ interface Fields {
 
 const members: ReadonlySet<string> = new Set(["state", "store", "append", "share", "send", "later", "action"]);
 
-/** What `step` returns: nothing, a step, or several. */
+/** Normalizes the result of `step` to a list of steps. */
 export const stepsOf = (answer: unknown): readonly unknown[] =>
   answer === undefined || answer === null ? [] : Array.isArray(answer) ? answer : [answer];
 
-/** Messages are parts of their own, in their order. `node`: whose step it is. */
+/** Validates a step of `node` and splits it into effects, with one effect per message. */
 export function partsOfStep(step: unknown, node: string): readonly StepPart[] {
-  const what = `what \`step\` of ${node} returns`;
-  if (!isRecord(step)) throw new Complaint(`${what} is no step but ${dataText(step, what)}`);
+  const what = `the result of \`step\` of ${node}`;
+  if (!isRecord(step)) throw new Complaint(`${what} must be an object, but is ${dataText(step, what)}`);
   for (const name in step)
-    if (!members.has(name)) throw new Complaint(`${what} has \`${name}\`; a step has ${[...members].join(", ")}`);
+    if (!members.has(name))
+      throw new Complaint(`${what} has the unknown field \`${name}\`; a step may have ${[...members].join(", ")}`);
   const { state, store, append, share, send, later } = step;
   const parts: StepPart[] = [];
   if (state !== undefined) parts.push({ kind: "state", state });
@@ -54,13 +55,16 @@ export function diskAfter(disk: Fields, { fields, items }: StepPart & { readonly
   for (const [field, added] of Object.entries(items)) {
     const before = after[field] ?? [];
     if (!Array.isArray(before) || !Array.isArray(added))
-      throw new Complaint(`\`append\` adds to ${field}, and only lists can be added to lists`);
+      throw new Complaint(`\`append\` to ${field} requires both the stored value and the new items to be arrays`);
     after[field] = [...before, ...added];
   }
   return after;
 }
 
-/** The value of a variable of the model: the state has it under its name, or the code says what it is, perhaps for this kind only. */
+/**
+ * The value of a model variable in a state of the code: from `shows`, possibly qualified by the process type `kind`, or
+ * else the state's field of that name.
+ */
 export function shownBy(
   shows: { readonly [variable: string]: ((state: never) => unknown) | undefined } | undefined,
   variable: string,
@@ -75,12 +79,12 @@ const listOf = (some: unknown): readonly unknown[] => (some === undefined ? [] :
 
 function record(data: unknown, what: string, member: string): Fields {
   if (data === undefined) return {};
-  if (!isRecord(data)) throw new Complaint(`\`${member}\` of ${what} is no object: ${dataText(data, member)}`);
+  if (!isRecord(data)) throw new Complaint(`\`${member}\` in ${what} is not an object: ${dataText(data, member)}`);
   return data;
 }
 
 function typed(data: unknown, what: string, member: string): TypedData {
   if (!isRecord(data) || typeof data.type !== "string")
-    throw new Complaint(`\`${member}\` of ${what} has no \`type\`: ${dataText(data, member)}`);
+    throw new Complaint(`\`${member}\` in ${what} has no \`type\`: ${dataText(data, member)}`);
   return data as TypedData;
 }

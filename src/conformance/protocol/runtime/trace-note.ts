@@ -1,6 +1,6 @@
 /**
- * What a trace tells of a step of code, in the words of the model: the message that was received, what was sent, and which
- * variables have changed. Numbers and clocks come later, from who writes the trace.
+ * Converts a step of code to trace events in the model's terms: the message received, the messages sent, and the
+ * variables changed. The trace writer adds sequence numbers and clocks later.
  */
 
 import type { FaultLine, Json, LoggedEvent, MessageView, Variables } from "../../../base/log/index.ts";
@@ -9,13 +9,13 @@ import { fieldsSeen, type Projections } from "./projections.ts";
 import { shownBy, type TypedData } from "./step-parts.ts";
 import { isShownAlike, traceChange, traceEntries, traceValue } from "./trace-values.ts";
 
-/** The names that the model has for what a node does. */
+/** The model's names for a node's processes, variables and messages. */
 export interface ModelNames {
-  /** The processes that the node is: one, or several. */
+  /** One entry per role of the node. */
   readonly parts: readonly Part[];
   readonly messages: ReadonlySet<string>;
   readonly views?: Projections | undefined;
-  /** Everybody: who else is sent something is a client. */
+  /** The names of all processes. Any other recipient is a client. */
   readonly processes: ReadonlySet<string>;
 }
 
@@ -24,17 +24,17 @@ interface Part {
   readonly variables: readonly { readonly name: string; readonly isSequence: boolean; readonly isMap?: boolean }[];
 }
 
-/** A line of the trace without its number and clock: an event of a process, or that it is back. */
+/** A trace line without its sequence number and clock: an event or a restart of a process. */
 export type TraceNote = (LoggedEvent & { readonly node: string }) | RestartNote;
 type RestartNote = Pick<FaultLine & { readonly fault: "restart" }, "fault" | "node" | "set" | "msg" | "continues">;
 
-/** A message on its way out: to a process, or an answer to a client. It comes there as it is. */
+/** An outgoing message to a process, or a response to a client. It is delivered unchanged. */
 export interface Outgoing {
   readonly to: string;
   readonly message: TypedData & { readonly from: string };
 }
 
-/** What has come to the node: a message of another one, or anything else. */
+/** The input that triggered a step, and whether it is a message from another node. */
 export interface Cause {
   readonly input: TypedData;
   readonly isMessage: boolean;
@@ -42,7 +42,7 @@ export interface Cause {
 
 interface HappenedStep {
   readonly shows: Parameters<typeof shownBy>[0];
-  /** Of the first step of a call. */
+  /** Set only for the first step of a call. */
   readonly cause?: Cause | undefined;
   readonly step: object;
   readonly before: unknown;
@@ -50,7 +50,10 @@ interface HappenedStep {
   readonly outgoing: readonly Outgoing[];
 }
 
-/** One for each process that has had a part in it, first the one that was addressed; none when the model knows nothing of it. */
+/**
+ * Returns one event for each process that took part in the step, starting with the addressee. Returns none if the step
+ * is invisible to the model.
+ */
 export function notesOfStep(names: ModelNames, happened: HappenedStep): readonly TraceNote[] {
   const { parts } = names;
   const addressed = parts.length > 1 ? happened.cause?.input.to : undefined;
@@ -74,7 +77,7 @@ function noteOfPart(names: ModelNames, part: Part, happened: HappenedStep): Trac
   const set = changesOf(part, shows, before, after);
   const received =
     cause?.isMessage && names.messages.has(cause.input.type) ? receivedBy(part, isSeveral, cause) : undefined;
-  // Whose action it was, a step does not say.
+  // A step does not say which role its action belongs to, so the name is used only for nodes with one role.
   const named = isRecord(step) && !isSeveral ? (step.action as LoggedEvent["action"] | undefined) : undefined;
   const isIdle = Object.keys(set).length === 0 && sent.length === 0;
   if (isIdle && !received && named === undefined) return undefined;
@@ -82,7 +85,7 @@ function noteOfPart(names: ModelNames, part: Part, happened: HappenedStep): Trac
     ...(received ? { received: viewOf({ to: node, message: received }, names.views) } : {}),
     ...(sent.length > 0 ? { sent } : {}),
   };
-  // Without a name, it is for the model to say what it was, and whether it takes a message that changes nothing.
+  // Without an action name, log validation infers the action, including one that only consumes a message.
   const args = !cause || received || named !== undefined ? {} : fieldsOf(cause.input);
   return {
     node,
@@ -93,7 +96,7 @@ function noteOfPart(names: ModelNames, part: Part, happened: HappenedStep): Trac
   };
 }
 
-/** Who is several processes is told which of them is meant. */
+/** For a node with several roles, the input's `to` names the receiving process. */
 function receivedBy({ process }: Part, isSeveral: boolean, { input }: Cause): Outgoing["message"] | undefined {
   const { to, ...message } = input;
   return isSeveral && to !== process ? undefined : ((isSeveral ? message : input) as Outgoing["message"]);
@@ -112,7 +115,7 @@ function changesOf({ variables }: Part, shows: HappenedStep["shows"], before: un
   return changes;
 }
 
-/** A message as a trace shows it. */
+/** Converts a message to its trace encoding. */
 export function viewOf({ to, message: { type, from, ...fields } }: Outgoing, views?: Projections): MessageView {
   return { message: type, from, to, fields: traceValue(fieldsSeen(views, type, fields)) as Variables };
 }

@@ -1,9 +1,12 @@
-/** Values of code as a trace shows them: the model's types say what is meant, so they are written plainly. */
+/**
+ * Encodes values of the code for traces. The encoding has no type tags, because the model's types determine the
+ * meaning.
+ */
 import { isCollection, isKeyed, isList, isMap, isSet, List } from "immutable";
 import type { Json } from "../../../base/log/index.ts";
 import { Complaint } from "./plain-data.ts";
 
-/** Options are their value or null, sets are sorted lists, maps are objects. */
+/** An option is its value or `null`, a set is a sorted array, and a map is an object. */
 export function traceValue(value: unknown): Json {
   if (value === undefined || value === null) return null;
   if (typeof value === "number" || typeof value === "string" || typeof value === "boolean") return value;
@@ -18,10 +21,13 @@ export function traceValue(value: unknown): Json {
   if (value instanceof Map) return { "#map": [...value].map(([key, item]) => [traceValue(key), traceValue(item)]) };
   if (typeof value === "object")
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, traceValue(item)]));
-  throw new Complaint(`a trace can't show a ${typeof value}`);
+  throw new Complaint(`a ${typeof value} cannot be written to a trace`);
 }
 
-/** Of a sequence. Long ones change at their end: writing a log of thousands of entries with each event would hide the events. */
+/**
+ * Encodes the change of a sequence as a kept prefix and an appended suffix, so that a long log is not repeated in every
+ * event.
+ */
 export function traceChange(before: unknown, after: unknown): Json {
   const [old, now] = [itemsOf(before), itemsOf(after)];
   if (!old || !now) return traceValue(after);
@@ -31,17 +37,23 @@ export function traceChange(before: unknown, after: unknown): Json {
   return { "#keep": kept, "#append": now.slice(kept).map(traceValue) };
 }
 
-/** What `shows` makes of a state is new each time. A log that has grown need not be read to see that. */
+/**
+ * Whether two values have the same trace encoding. `shows` returns fresh objects, so this has shortcuts for arrays and
+ * maps.
+ */
 export function isShownAlike(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (Array.isArray(one) && Array.isArray(other) && one.length !== other.length) return false;
-  // A long map has most of its entries in common with the one before: those need not be written out.
+  // A large map shares most entries with its predecessor, and those need not be serialized.
   if (isMap(one) && isMap(other))
     return one.size === other.size && one.every((item, key) => other.has(key) && isShownAlike(item, other.get(key)));
   return JSON.stringify(traceValue(one)) === JSON.stringify(traceValue(other));
 }
 
-/** What has changed in a map of `immutable`, whose keys have their types, as long as none of them is gone. */
+/**
+ * Encodes the changed entries of an `immutable` map, keeping the types of the keys. If a key was removed, encodes the
+ * whole map.
+ */
 export function traceEntries(before: unknown, after: unknown): Json {
   if (!isMap(before) || !isMap(after) || before.some((_item, key) => !after.has(key))) return traceValue(after);
   return { "#put": traceValue([...after.toSeq().filter((item, key) => item !== before.get(key))]) };

@@ -1,4 +1,4 @@
-/** How long a timer runs: `after` of a step, a number, a range or the name of one, as milliseconds from and to. */
+/** Resolves a timer's `after` (a number, a range, or a name in `waits`) to a range of milliseconds. */
 import { Complaint, dataText } from "./plain-data.ts";
 
 export type Wait = readonly [from: number, to: number];
@@ -7,10 +7,12 @@ export function waitOf(after: unknown, waits: { readonly [name: string]: Wait } 
   const wait = typeof after === "string" ? waits[after] : typeof after === "number" ? [after, after] : after;
   if (isWait(wait)) return wait;
   if (typeof after !== "string")
-    throw new Complaint(`a timer has \`after: ${dataText(after, "`after`")}\`, which are no milliseconds`);
+    throw new Complaint(
+      `a timer has \`after: ${dataText(after, "`after`")}\`, which is not a duration in milliseconds`,
+    );
   const names = Object.keys(waits);
   throw new Complaint(
-    `a timer runs for \`${after}\`, and \`waits\` does not say how long that is${names.length > 0 ? `: it has ${names.join(", ")}` : ""}`,
+    `a timer uses the delay \`${after}\`, which \`waits\` does not define${names.length > 0 ? `; it defines ${names.join(", ")}` : ""}`,
   );
 }
 

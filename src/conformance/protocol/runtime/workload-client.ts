@@ -1,6 +1,6 @@
 /**
- * A client that does what a protocol's `workload` says, one operation after the other. It has no clock and no connection: who
- * runs it carries out its moves, and tells it what it hears, and when its patience has ended.
+ * A client that runs a protocol's `workload`, one operation at a time. It has no clock or connection: the caller
+ * performs the actions that it returns, and reports responses and timeouts to it.
  */
 import type { OperationLine } from "../../../base/log/index.ts";
 import { type ClientObject, type ObjectOperation, OperationDraw } from "./operations.ts";
@@ -15,36 +15,36 @@ type ClientCode = (operation: never, client: never) => Iterator<unknown, unknown
 export interface ClientSettings {
   readonly name: string;
   readonly workload: ClientCode;
-  /** Without one there is one operation. */
+  /** Without an object, the client runs the workload once. */
   readonly object?: ClientObject | undefined;
-  /** What it does, where that is not drawn at random. */
+  /** The source of operations, if they are not generated at random. */
   readonly wishes?: Wishes | undefined;
-  /** How many operations it does. */
+  /** The number of operations to perform. */
   readonly operations: number;
   readonly nodes: { readonly [kind: string]: readonly string[] };
-  /** Whom it asks when it does not say whom. */
+  /** The nodes to choose from when a request names no recipient. */
   readonly everybody: readonly string[];
   readonly random: () => number;
-  /** A value that no other client writes. */
+  /** Returns a value that no other client writes. */
   readonly fresh: () => number;
 }
 
-/** What it does next, in this order. */
+/** What the caller must do next for the client, in the order of these fields. */
 export interface ClientMove {
-  /** Operations that begin or end. */
+  /** History lines for the operations that start or finish. */
   readonly told: readonly OperationLine[];
   readonly ask?: Outgoing;
-  /** How long it listens, in milliseconds. Without it, it has nothing to do: `begin` starts its next operation. */
+  /** How long to wait for a response, in milliseconds. If absent, the client is idle until `begin` is called. */
   readonly within?: number;
 }
 
-/** What a client wants to do next, and hears of it. */
+/** Supplies a client's operations and receives their results. */
 export type Wishes = Pick<OperationDraw, "next" | "ended">;
 
 interface Running {
   readonly code: Iterator<unknown, unknown, never>;
   readonly operation: ObjectOperation | undefined;
-  /** Whether it has asked anybody anything: until then, nothing has begun. */
+  /** Whether a request has been sent. Until then, the operation does not appear in the history. */
   hasBegun: boolean;
 }
 
@@ -53,7 +53,7 @@ export class WorkloadClient {
   private readonly draw: Wishes | undefined;
   private running: Running | undefined;
   private left: number;
-  /** An operation whose result is unknown may still happen: who goes on is somebody else. */
+  /** An operation with an unknown outcome may still take effect, so the client continues under a new name. */
   private lives = 1;
   private ownName: string;
   private count = 0;
@@ -74,17 +74,17 @@ export class WorkloadClient {
     return this.left === 0 && !this.running;
   }
 
-  /** Whether this is its name, or was. */
+  /** Whether `name` is the client's current or an earlier name. */
   goesBy(name: string): boolean {
     return name === this.settings.name || name.startsWith(`${this.settings.name}.`);
   }
 
-  /** Whether it is amidst an operation. */
+  /** Whether an operation is in progress. */
   get isBusy(): boolean {
     return this.running !== undefined;
   }
 
-  /** Its next operation. */
+  /** Starts the next operation. */
   begin(): ClientMove {
     if (this.left === 0 || this.running) return { told: [] };
     this.left--;
@@ -97,12 +97,12 @@ export class WorkloadClient {
     return this.goOn(undefined);
   }
 
-  /** `to`: the name under which it was asked for. Who has given up that name does not hear it. */
+  /** Delivers a response. Responses addressed to an earlier name of the client are ignored. */
   hear({ to, message }: Outgoing): ClientMove | undefined {
     return this.running && to === this.name ? this.goOn(message) : undefined;
   }
 
-  /** Nothing has come in time. */
+  /** Reports that no response arrived in time. */
   giveUp(): ClientMove {
     return this.running ? this.goOn(undefined) : { told: [] };
   }
@@ -137,14 +137,16 @@ export class WorkloadClient {
 
   private asked(ask: unknown) {
     const { everybody, nodes, random } = this.settings;
-    const problem = (what: string) => new Complaint(`the workload yields ${dataText(ask, "what it yields")}, ${what}`);
-    if (!isRecord(ask) || typeof ask.within !== "number") throw problem("which has no `within`, in milliseconds");
+    const problem = (what: string) =>
+      new Complaint(`the workload yields ${dataText(ask, "the yielded value")}, ${what}`);
+    if (!isRecord(ask) || typeof ask.within !== "number")
+      throw problem("which has no `within` (a timeout in milliseconds)");
     const { to = everybody[Math.floor(random() * everybody.length)], request, within } = ask;
     if (request !== undefined && (!isRecord(request) || typeof request.type !== "string"))
       throw problem("whose `request` has no `type`");
-    // A node that is several processes has a name for each of them.
+    // A node with several roles has a name for each of them.
     if (typeof to !== "string" || !(everybody.includes(to) || Object.values(nodes).flat().includes(to)))
-      throw problem(`and there are ${everybody.join(", ")}`);
+      throw problem(`whose \`to\` is not one of ${everybody.join(", ")}`);
     return { to, request: request as TypedData | undefined, within };
   }
 
