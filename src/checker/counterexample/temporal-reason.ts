@@ -47,7 +47,10 @@ class TemporalDescent {
     this.#lasso = new LassoValues(trace, machine);
   }
 
-  /** Facts that show that `term` has the value `truth` at position `at`. `recurs`: it matters that they hold on every pass. */
+  /**
+   * Returns facts that show that `term` has the value `truth` at position `at`. If `recurs` is set, the facts must hold
+   * on every pass of the loop.
+   */
   blame(term: Term, truth: boolean, at: number, recurs: boolean): readonly Found[] {
     const { expression, scope, negated } = term;
     if (negated) return this.blame({ expression, scope }, !truth, at, recurs);
@@ -71,7 +74,10 @@ class TemporalDescent {
     ];
   }
 
-  /** The first candidate with the value `truth`, or else the only one that can have it; one of them is known to. */
+  /**
+   * Returns the first candidate with the value `truth`, or else the only one whose value is unknown. The caller knows
+   * that some candidate has that value.
+   */
   #witness<T>(candidates: readonly T[], evaluate: (candidate: T) => boolean | undefined, truth: boolean): readonly T[] {
     const open: T[] = [];
     for (const candidate of candidates) {
@@ -104,7 +110,7 @@ class TemporalDescent {
     return [left, ...(isPending ? [right] : [])].flatMap((term) => this.blame(term, false, end, recurs || end < at));
   }
 
-  /** `term` has the value `truth` at every position from `at` on. */
+  /** Explains that `term` has the value `truth` at every position from `at` on. */
   #forever(term: Term, truth: boolean, at: number): readonly Found[] {
     // A finite prefix says nothing about what follows it.
     if (this.#trace.loop === undefined) return [];
@@ -127,7 +133,7 @@ class TemporalDescent {
     return reason && { ...reason, bindings: [...scope.names, ...reason.bindings] };
   }
 
-  /** The formula's own text as the only fact. */
+  /** Uses the formula's source text as the only fact. */
   #quoted({ expression, scope }: Term, truth: boolean): Reason {
     const text = phrase(expression, scope, this.#machine);
     return { facts: [truth ? text : `¬${text}`], bindings: scope.names, span: expression.span, values: [] };

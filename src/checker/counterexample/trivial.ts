@@ -1,6 +1,7 @@
 /**
- * Properties that can't fail in a model: they are true of every state that it could be in, reached or not, mostly because what
- * they speak about was said to be everything, nothing, or the same thing twice. That such a property holds is no news.
+ * Detects properties that hold trivially, because they are true in every well-typed state, reachable or not. This
+ * usually happens when a theory's symbols are mapped to everything, to nothing, or twice to the same thing. Checking
+ * such a property proves nothing.
  */
 
 import type { Model, Formula as Said } from "../../language/ir/index.ts";
@@ -8,8 +9,8 @@ import { type Formula, isTrueByForm } from "../explore/index.ts";
 import { valuesInAnyState } from "../interpreter/index.ts";
 
 /**
- * Whether some state would make the property with this name false, of this theory if it is an axiom. Undefined where nobody
- * knows: there are too many to go through, and none was found.
+ * Whether any state would make the named property false. For an axiom, pass its `theory`. Undefined if no such state
+ * was found but there were too many to try them all.
  */
 export function couldFail(model: Model, name: string, theory?: string): boolean | undefined {
   const isMeant = (item: { readonly name: string; readonly theory?: string }) =>
@@ -32,7 +33,7 @@ export function couldFail(model: Model, name: string, theory?: string): boolean 
   return isTrue ? false : isKnown ? true : undefined;
 }
 
-/** Of one behaviour, and not of what else could become of it. */
+/** Whether the formula is linear-time, that is, does not use `canReach`. */
 function isOfTime(formula: Said): formula is Formula {
   switch (formula.kind) {
     case "canReach":

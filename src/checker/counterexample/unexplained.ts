@@ -1,6 +1,6 @@
 /**
- * Why the history of a trace is not linearizable: the first answer that no order explains, the operation that stands in its way,
- * and the last order that worked. Orders are tried one by one: traces are short.
+ * Explains why the history of a trace is not linearizable: the first response that no order explains, the operation
+ * that conflicts with it, and the last valid order. It tries orders by brute force, because traces are short.
  */
 
 import { spanText } from "../../base/source/index.ts";
@@ -27,12 +27,12 @@ import { shower } from "./text/show.ts";
 export interface Unexplained {
   readonly why: string;
   readonly before: string;
-  /** Among all events of the trace: the position of that answer, and those of the calls in the order that worked. */
+  /** Indices into the trace's events: of the failing response, and of the invocations in the last valid order. */
   readonly answer: number;
   readonly order: readonly number[];
 }
 
-/** An operation between two places among the events; one that is open ends at Infinity. */
+/** An operation with the event indices of its invocation and response. A pending operation ends at Infinity. */
 interface Interval extends Invocation {
   readonly begin: number;
   readonly end: number;
@@ -46,7 +46,7 @@ interface Explanation {
 
 type Explain = (operations: readonly Interval[]) => Explanation | undefined;
 
-/** Of the first history that the property is about and that is not linearizable. */
+/** Explains the first history that the property refers to and that is not linearizable. */
 export function unexplainedIn(
   property: Property | TemporalProperty,
   trace: Trace,
@@ -64,7 +64,9 @@ export function unexplainedIn(
       ({ name, type }) => `${name} = ${shower(machine)((holds as ImmutableMap<string, Value>).get(name)!, type)}`,
     );
     const worked =
-      order.length === 0 ? "nothing had to have happened" : `this order did: ${order.map(named).join(", ")}`;
+      order.length === 0
+        ? "no operation needed to have taken effect"
+        : `this order was valid: ${order.map(named).join(", ")}`;
     return {
       why: blame(events.slice(0, last + 1), explain),
       before: `${worked} · then ${history.object.name} has ${fields.join(", ")}`,
@@ -86,7 +88,10 @@ function intervals(events: readonly TracedEvent[]): readonly Interval[] {
 const named = ({ text, answer, client }: Interval): string =>
   `${text}${answer ? ` → ${answer.text}` : ""} by ${client}`;
 
-/** The last event has no explanation. The other operation is found by what would give it one. */
+/**
+ * Describes why the last event cannot be linearized. It finds the conflicting operation by testing which change to the
+ * history would make it linearizable.
+ */
 function blame(events: readonly TracedEvent[], explain: Explain): string {
   const all = intervals(events);
   const failing = all.find(({ end }) => end === events.length - 1)!;
@@ -98,20 +103,20 @@ function blame(events: readonly TracedEvent[], explain: Explain): string {
   };
   const reason = (): string => {
     if (!explain([...others, { ...failing, answer: undefined }]))
-      return `${failing.history.object.name} can't do it in any: a \`require\` is false, or a range or capacity is too small`;
+      return `${failing.history.object.name} cannot perform it in any order, because a \`require\` is false or a range or capacity is too small`;
     const earlier = answered.find(
       ({ end }) => end < failing.begin && explain([...others, { ...failing, begin: end - 0.5 }]),
     );
     if (earlier)
-      return `it began after ${named(earlier)} had been answered (step ${events[earlier.end]!.step}), and would have to come before it`;
+      return `it began after ${named(earlier)} had completed (step ${events[earlier.end]!.step}), but would have to come before it`;
     const rival =
       answered.find((one) => explain(all.filter((other) => other !== one))) ??
       answered.find(({ end }) =>
         explain([...others.filter((other) => other.end < end || !answered.includes(other)), failing]),
       );
     return rival
-      ? `it fits neither before nor after ${placed(rival)}`
-      : "nothing that was asked for leads to this answer";
+      ? `it can come neither before nor after ${placed(rival)}`
+      : "no sequence of the invoked operations produces this result";
   };
   return `no order explains ${placed(failing)}: ${reason()}`;
 }
@@ -152,11 +157,14 @@ function explainer({ perform, initial }: ModelHistory, machine: Machine, state: 
   };
 }
 
-/** A failure in the words of the model: what a monitor is made of has the place of its history, and no text of its own. */
+/**
+ * Hides the generated linearizability monitor from a failure. The monitor's nodes have the span of the history
+ * declaration, and no source text of their own.
+ */
 export function withoutMonitor(failure: Failure, { histories }: Model): Failure {
   const values = failure.values.filter(({ text }) => !histories.some(({ span }) => spanText(span) === text));
   const full = histories.find(({ span }) => span === failure.span && failure.rule === "capacity");
   if (!full) return { ...failure, values };
-  const message = `too many histories of \`${full.object.name}\`: fewer clients or values, or more room for explanations, such as \`with { ways = 100 }\``;
+  const message = `too many possible linearizations of \`${full.object.name}\`; use fewer clients or values, or raise the capacity, for example \`with { ways = 100 }\``;
   return { ...failure, message, values: [] };
 }

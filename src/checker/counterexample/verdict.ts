@@ -1,4 +1,4 @@
-/** What checking one configuration of a model came to: the shape that reports, JSON and exit codes are made from. */
+/** The result of checking one configuration of a model. Reports, JSON and exit codes are all derived from it. */
 
 import type { Span } from "../../base/source/index.ts";
 import type { Asymmetry, Fairness, Property, TemporalProperty } from "../../language/ir/index.ts";
@@ -9,51 +9,60 @@ import type { Trace } from "./behaviours/trace.ts";
 export interface Statistics {
   /** Distinct states. */
   readonly states: number;
-  /** Steps generated, initial states counted. */
+  /** Steps generated, including the initial states. */
   readonly transitions: number;
   /** The initial state has depth 1. */
   readonly depth: number;
   readonly seconds: number;
   /** Steps cut by bounds and capacities, and states outside the constraints. */
   readonly cut: number;
-  /** At most this probable: two states had the same fingerprint, and one was missed. 0 when states were compared. */
+  /**
+   * An upper bound on the probability that a state was missed because of a fingerprint collision. 0 if whole states
+   * were compared.
+   */
   readonly collision?: number;
-  /** Of memory, for the visited states and how they were reached. */
+  /** Memory per state, for the visited set and the parent links. */
   readonly bytesPerState?: number;
-  /** Of the process so far. */
+  /** The CPU time of the process so far. */
   readonly cpuSeconds?: number;
-  /** Bytes: the most that the process had so far. */
+  /** The peak memory of the process so far, in bytes. */
   readonly peakMemory?: number;
 }
 
-/** Whether states that differ only in the names of members were counted as one. */
+/** Describes the symmetry reduction that a search used. */
 export interface SymmetryUse {
-  /** The kinds and types whose members were not told apart; none: every state was counted. */
+  /**
+   * The process types and symmetric types whose members were treated as interchangeable. Empty if every state was
+   * counted.
+   */
   readonly types: readonly string[];
-  /** Why the others' members were, or everybody's. */
+  /** Why symmetry was not used for the other types, or not at all. */
   readonly refused: readonly Asymmetry[];
-  /** False: some states may have been counted more than once, because it would have taken too long to compare all images. */
+  /**
+   * False if some orbits may have been counted more than once, because comparing all renamings would have taken too
+   * long.
+   */
   readonly exact: boolean;
 }
 
-/** One thing that is wrong. `trace` ends in the bad state; a failure happens in a step from there. */
+/** One violation. `trace` ends in the violating state, or for an error, in the state from which a step fails. */
 export type Finding =
   | { readonly kind: "violated"; readonly property: Property; readonly trace: Trace }
   | { readonly kind: "unreached"; readonly property: Property }
   | { readonly kind: "deadlock"; readonly trace: Trace }
   /**
-   * The trace is a lasso: a fair behaviour that goes on for ever, or stops, and that the property is false of. Without a
-   * loop, the property is false of every behaviour that begins like it; where it is about all states, it ends in one that it
-   * is false of. Of a `possible`, it shows that it is true.
+   * A temporal property is violated. Usually the trace is a fair lasso, whose loop may be empty. A trace without a loop
+   * is a finite prefix whose every continuation violates the property, or for an invariant, a path to a violating
+   * state. For a `possible` property, the trace is a witness instead.
    */
   | {
       readonly kind: "liveness";
       readonly property: TemporalProperty;
       readonly trace: Trace;
-      /** Of a refinement: what is not fair to the abstract model. */
+      /** For a refinement: the fairness condition of the abstract model that is violated. */
       readonly owed?: { readonly refinement: Property; readonly condition: Fairness };
     }
-  /** No fair behaviour is as this `possible` says. */
+  /** No fair behaviour satisfies this `possible` property. */
   | { readonly kind: "impossible"; readonly property: TemporalProperty }
   /** `label` is absent when an initial state or a property could not be evaluated. */
   | {
@@ -65,38 +74,41 @@ export type Finding =
     };
 
 /**
- * bounds: everything within the bounds was explored, and what is beyond would decide a property; formula: all states were
- * seen, but a formula is too large to be decided on them.
+ * Why a verdict is inconclusive. `bounds`: all states within the bounds were explored, but a property depends on steps
+ * beyond them. `formula`: all states were explored, but a formula is too large to decide.
  */
 type InconclusiveReason = Limit | "bounds" | "formula";
 
 export interface PropertyResult {
   readonly name: string;
   readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
-  /** Conditions of fairness that hold it up only because bounds cut their steps. */
+  /** Fairness conditions whose steps a bound cut. The property holds only because of these cuts. */
   readonly heldUp?: readonly string[];
-  /** Of antecedents of the property that are never true: what stands left of implications. */
+  /** The antecedents (left sides of implications) of the property that are never true. */
   readonly empty?: readonly Span[];
-  /** Of a `possible` that holds: a lasso of a behaviour that is so, or how such behaviours begin. */
+  /** For a `possible` property that holds: a lasso or finite prefix that satisfies it. */
   readonly witness?: Trace;
 }
 
 export interface Verdict {
   readonly symmetry?: SymmetryUse;
-  /** Empty when nothing is wrong; the first is the one that decides. */
+  /** Empty if no violation was found. The first finding determines the verdict. */
   readonly findings: readonly Finding[];
-  /** There was no search: the steps of another member of its family showed the finding. */
+  /** True if no search ran, because replaying another family member's counterexample produced the finding. */
   readonly isRetraced?: boolean;
-  /** What ended the search before everything was explored. */
+  /** The limit that stopped the search before everything was explored. */
   readonly limit?: InconclusiveReason;
   /** Present if the search ran out of memory while it recorded the graph, and restarted without it: the states found until then. */
   readonly outOfMemoryAt?: number;
-  /** What is wrong, although the limit came before there was a trace of it. */
+  /** The violations that were detected, if a limit was reached before their traces were built. */
   readonly found?: readonly string[];
   readonly statistics: Statistics;
-  /** What became of each property of the model. */
+  /** The result for each property of the model. */
   readonly properties: readonly PropertyResult[];
-  /** `coverageMarksOf`, where all states were visited and nothing is wrong with them: 1 for each mark that was seen. */
+  /**
+   * 1 for each coverage mark that was seen (see `coverageMarksOf`). Present only after a complete search without
+   * violations.
+   */
   readonly marks?: Uint8Array;
 }
 

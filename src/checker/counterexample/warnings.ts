@@ -1,7 +1,7 @@
 /**
- * What holds and says less than it seems to: parts of a model that nothing ever came to while all its states were visited,
- * and properties that hold because bounds cut what would decide them. Made from coverage marks and verdicts; only where
- * everything was looked at, for of the rest nobody knows.
+ * Computes vacuity warnings: parts of a model that were never exercised, and properties that hold only because bounds
+ * cut the steps that could violate them. They come from coverage marks and verdicts, and are reported only after a
+ * complete search.
  */
 
 import type { Diagnostic, Span } from "../../base/source/index.ts";
@@ -9,7 +9,7 @@ import { type Action, conjunctsOf, coverageMarksOf, type Expr, isFixed, type Mod
 import type { Machine, State } from "../interpreter/index.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** In the order of the source. Each is a warning: nothing is wrong for sure. */
+/** Returns the warnings in source order. None of them is necessarily a bug. */
 export function warningsOf(machine: Machine, verdict: Verdict): readonly Diagnostic[] {
   if (!verdict.marks || verdict.findings.length > 0) return [];
   const { model } = machine;
@@ -41,7 +41,7 @@ class Seen {
     this.#marks = marks;
   }
 
-  /** Whether the parameters make a condition false that depends on nothing else. */
+  /** Whether a condition depends only on parameters, and is false. */
   rulesOut(condition: Expr): boolean {
     if (!isFixed(condition)) return false;
     this.#some ??= this.#machine.initialStates().states[0];
@@ -56,7 +56,10 @@ class Seen {
     return this.mark(coverageMarksOf(this.#model).actions.get(action));
   }
 
-  /** Whether a handler has taken it. What has no handler is not asked for in rounds, and where `sent` finds it. */
+  /**
+   * Whether a handler received this message type. In synchronous and set networks a message needs no handler, because
+   * rounds and `sent` can read it.
+   */
   message(message: Model["messages"][number]): boolean {
     const { networks, actions } = this.#model;
     const handlers = actions.filter((action) => action.receives?.message === message);
@@ -69,7 +72,7 @@ class Seen {
 const isRuledOut = ({ guard }: Action, seen: Seen) => conjunctsOf(guard).some((part) => seen.rulesOut(part));
 
 function neverReceived(model: Model, seen: Seen): readonly Diagnostic[] {
-  /** The parameters leave out all its handlers. */
+  /** Whether the parameters disable all handlers of the message. */
   const isLeftOut = (message: Model["messages"][number]) => {
     const handlers = model.actions.filter(({ receives }) => receives?.message === message);
     return handlers.length > 0 && handlers.every((handler) => isRuledOut(handler, seen));
@@ -83,7 +86,7 @@ const written: readonly Action["kind"][] = ["action", "step", "handler"];
 
 function neverEnabled(model: Model, seen: Seen): readonly Diagnostic[] {
   const { properties } = model;
-  /** The model claims itself that it is never enabled. */
+  /** Whether an invariant of the model states that the action is never enabled. */
   const isClaimed = (action: Action) =>
     properties.some(
       ({ kind, formula }) =>
@@ -121,7 +124,7 @@ function unusedFaults(model: Model, seen: Seen): readonly Diagnostic[] {
     .map(({ kind, span }) => ({
       rule: "unused-fault",
       span,
-      message: kind === "byzantine" ? "no forged message is ever received" : `the budget of ${kind} is never used`,
+      message: kind === "byzantine" ? "no forged message is ever received" : `the ${kind} budget is never used`,
     }));
 }
 
@@ -131,11 +134,11 @@ function withoutChoice(model: Model, seen: Seen): readonly Diagnostic[] {
     .map(([{ binders, span }]) => ({
       rule: "no-choice",
       span,
-      message: `there is never more than one way to pick ${binders.map(({ local }) => local.name).join(", ")}`,
+      message: `there is never more than one choice for ${binders.map(({ local }) => local.name).join(", ")}`,
     }));
 }
 
-/** Places whose implications are all about nothing, of properties that were looked at. */
+/** Warns about each antecedent that is never true, in properties that were checked and hold. */
 function emptyImplications(model: Model, { properties }: Verdict, seen: Seen): readonly Diagnostic[] {
   const verdicts = new Map(properties.map((item) => [item.name, item]));
   const places = new Map<string, { readonly span: Span; isSeen: boolean }>();
@@ -160,7 +163,7 @@ function emptyImplications(model: Model, { properties }: Verdict, seen: Seen): r
     .map(({ span }) => ({
       rule: "empty-implication",
       span,
-      message: "this is never true, so what it implies is never asked",
+      message: "this condition is never true, so the implication holds vacuously",
     }));
 }
 
@@ -172,13 +175,13 @@ function heldUp(model: Model, { properties }: Verdict): readonly Diagnostic[] {
       {
         rule: "held-up",
         span: property.span,
-        message: `${name} holds within the bounds only: a bound cut steps that are fair (${grouped([...conditions].sort()).join("; ")})`,
+        message: `${name} holds only within the bounds, because a bound cut steps that are declared fair (${grouped([...conditions].sort()).join("; ")})`,
       },
     ];
   });
 }
 
-/** `Server.on Ack of s1, s2` instead of `s1: Server.on Ack` and `s2: Server.on Ack`. */
+/** Groups conditions by action: `Server.on Ack of s1, s2` instead of `s1: Server.on Ack` and `s2: Server.on Ack`. */
 function grouped(conditions: readonly string[]): readonly string[] {
   const owners = new Map<string, string[]>();
   for (const condition of conditions) {

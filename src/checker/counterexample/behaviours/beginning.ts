@@ -1,7 +1,8 @@
 /**
- * Whether a finite trace decides a formula, whatever follows: the judge of beginnings that were found in a graph. It knows
- * no graph and no automata. Mostly it is enough to evaluate the formula with everything unknown that lies ahead; where
- * parts of it contradict each other (`◇ a` and `□ ¬a`), it is asked for a continuation with every guess of what is true there.
+ * Decides whether a finite prefix determines the value of a temporal formula for every continuation. It validates
+ * prefixes found in the state graph, and is independent of the graph and of automata. Three-valued evaluation, with the
+ * future unknown, is usually enough. If subformulas can contradict each other (`◇ a` and `□ ¬a`), a small tableau
+ * checks which continuations are satisfiable.
  */
 
 import { InternalError } from "../../../base/source/index.ts";
@@ -12,11 +13,14 @@ import { stateAt, type Trace } from "./trace.ts";
 
 type Known = boolean | undefined;
 
-/** More guesses than these would take too long. */
+/** The tableau is exponential in the number of temporal subformulas and literals, so both are limited. */
 const mostTemporal = 7;
 const mostLiterals = 9;
 
-/** The value that the formula has on all behaviours that begin like this; undefined when it is open, or nobody knows. */
+/**
+ * Returns the value that the formula has on every behaviour that starts with `trace`. Undefined if it depends on the
+ * continuation or could not be determined.
+ */
 export function valueFrom(
   trace: Trace,
   formula: Formula,
@@ -34,7 +38,7 @@ export function valueFrom(
         if (literal.kind === "canReach") return [name, reaching(literal.goal, state)];
         if (literal.kind === "taken") {
           const patterns = behaviours.events[literal.event] ?? [];
-          // After the last state, the behaviour may pause first.
+          // After the last state, the behaviour may stutter first, so no event counts as taken.
           return [name, label !== undefined && patterns.some((pattern) => machine.fits(pattern, label))];
         }
         const result = machine.evaluate(behaviours.atoms[literal.atom]!, state);
@@ -58,12 +62,14 @@ function decided(formula: Formula, ofPlace: Places): Known {
   return canBe(true) ? (canBe(false) ? undefined : true) : false;
 }
 
-/** Of a formula that is too large, one part may be enough: what is said of one member. */
+/**
+ * Splits a formula that is too large for the tableau. One part, such as the conjunct about one member, may decide it.
+ */
 function decidedInParts(formula: Formula, ofPlace: Places): Known {
   if (formula.kind === "not") return not(decided(formula.operand, ofPlace));
   if (formula.kind === "and" || formula.kind === "or") {
     const { kind, operands } = formula;
-    // With each operand, those that may contradict it.
+    // Group each operand with those that share a literal with it, because they may contradict it.
     const groups = operands.map((operand): Formula => {
       const names = literalsIn(operand).map(nameOf);
       const near = operands.filter((other) => literalsIn(other).some((literal) => names.includes(nameOf(literal))));
@@ -120,7 +126,7 @@ const or = (values: readonly Known[]): Known =>
   values.includes(true) ? true : values.includes(undefined) ? undefined : false;
 const and = (values: readonly Known[]): Known => not(or(values.map(not)));
 
-/** The value in the first place; behind the last one, everything is unknown. */
+/** Evaluates the formula at the first position in three-valued logic. Everything after the last position is unknown. */
 function evaluated(formula: Formula, places: Places): Known {
   const values = (part: Formula): readonly Known[] => {
     const backwards = (rule: (at: number, later: Known) => Known): readonly Known[] => {
@@ -157,7 +163,10 @@ function evaluated(formula: Formula, places: Places): Known {
   return values(formula)[0];
 }
 
-/** The value of a temporal part here if it is false from the next place on, and if it is true. */
+/**
+ * Returns the value of a temporal subformula at this position if it is false at the next position, and if it is true
+ * there.
+ */
 function rangeOf(part: Formula, isTrue: (inner: Formula) => boolean): readonly [boolean, boolean] {
   switch (part.kind) {
     case "always":
@@ -167,21 +176,27 @@ function rangeOf(part: Formula, isTrue: (inner: Formula) => boolean): readonly [
     case "until":
       return [isTrue(part.right), isTrue(part.right) || isTrue(part.left)];
     default:
-      throw new InternalError("only temporal parts are guessed");
+      throw new InternalError("only temporal subformulas are guessed");
   }
 }
 
-/** What is true of a state and the step from it. */
+/** The values of all literals in one state and the step from it. */
 type Letter = ReadonlyMap<string, boolean>;
 
-/** What a guess and a letter ask of the next guess (`next & mask` is `bits`), and which promises are not put off. */
+/**
+ * A tableau transition. The next guess must satisfy `(next & mask) === bits`. `kept` has a bit for each eventuality
+ * that is not postponed.
+ */
 interface Onward {
   readonly mask: number;
   readonly bits: number;
   readonly kept: number;
 }
 
-/** Guesses of which temporal parts are true in a place, in bits; those from which some behaviour is as guessed are alive. */
+/**
+ * A tableau. Each node is a guess, as a bit set, of which temporal subformulas are true at a position. A guess is alive
+ * if some behaviour realizes it.
+ */
 class Guesses {
   readonly #temporal: readonly Formula[];
   readonly #names: readonly string[];
@@ -198,12 +213,12 @@ class Guesses {
     });
     for (let before = -1; before !== this.#alive.length; ) {
       before = this.#alive.length;
-      // No step at all, if nothing is promised, is no way to go on either.
+      // The mask 0 removes guesses that have no successor at all.
       for (const promise of [0, ...temporal.map((_part, at) => 1 << at)]) this.#keep(onward, promise);
     }
   }
 
-  /** Whether some behaviour begins like this and gives the formula this value. */
+  /** Whether some behaviour with this prefix gives the formula this value. */
   canGoOn(formula: Formula, value: boolean, places: readonly ReadonlyMap<string, Known>[]): boolean {
     let guesses: ReadonlySet<number> | undefined;
     for (const place of places) {
@@ -221,7 +236,7 @@ class Guesses {
     return guesses !== undefined && guesses.size > 0;
   }
 
-  /** Leaves those from which a way leads to a step that keeps the promise. */
+  /** Keeps only the guesses that can reach a transition that fulfils the eventuality. */
   #keep(onward: readonly (readonly Onward[])[], promise: number): void {
     const found = new Set<number>();
     for (let before = -1; before !== found.size; ) {
@@ -235,7 +250,7 @@ class Guesses {
     this.#alive = [...found];
   }
 
-  /** All letters that agree with what is known. */
+  /** Returns all letters that agree with the known values. */
   #letters(known: ReadonlyMap<string, Known>): readonly Letter[] {
     let letters: readonly Letter[] = [new Map()];
     for (const name of this.#names) {
@@ -246,7 +261,7 @@ class Guesses {
     return letters;
   }
 
-  /** Undefined when the guess is wrong with this letter. */
+  /** Returns the transition from a guess on a letter, or undefined if they are inconsistent. */
   #onward(guess: number, letter: Letter): Onward | undefined {
     let [mask, bits, kept] = [0, 0, 0];
     for (const [at, part] of this.#temporal.entries()) {

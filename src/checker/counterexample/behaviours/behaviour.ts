@@ -1,31 +1,37 @@
 /**
- * A lasso looked at by itself: the value of a formula on it, computed from the formula's meaning alone, and how each
- * condition of fairness fares on the loop. Nothing here knows how the lasso was found, so it can tell whether that was right.
+ * Evaluates a temporal formula and the fairness conditions on a lasso, directly from their semantics. It is independent
+ * of the search that found the lasso, so it can validate that search.
  */
 
 import type { Behaviours, Fairness, Formula } from "../../../language/ir/index.ts";
 import type { Machine, State, Step } from "../../interpreter/index.ts";
 import { stateAt, type Trace } from "./trace.ts";
 
-/** A place of the lasso: a state, and the step that leaves it; none where the behaviour stops. */
+/**
+ * A position in the lasso: a state and the step that leaves it. There is no step if the behaviour stutters there
+ * forever.
+ */
 interface Place {
   readonly state: State;
   readonly step?: Step;
 }
 
-/** How a condition is met on the loop, or that it is not. */
+/** How a fairness condition is met in the loop, if it is. */
 export interface FairnessOnLoop {
   readonly name: string;
   readonly strength: Fairness["strength"];
-  /** taken: by this step (from 1); disabled: in the state after this step; never: it is nowhere enabled; unmet: unfair. */
+  /**
+   * `taken`: by step `at` (1-based). `disabled`: in the state after step `at`. `never`: it is never enabled. `unmet`:
+   * the loop is unfair.
+   */
   readonly how: "taken" | "disabled" | "never" | "unmet";
   readonly at?: number;
 }
 
-/** The number of the first step of the loop, from 0: after the prefix. */
+/** The 0-based index of the first step of the loop, which is the length of the prefix. */
 export const loopStart = (trace: Trace): number => trace.loop ?? trace.steps.length;
 
-/** Whether the trace ends in a state in which it stays for ever. */
+/** Whether the trace ends by stuttering in its last state forever. */
 export const stops = (trace: Trace): boolean => loopStart(trace) >= trace.steps.length;
 
 function placesOf(trace: Trace): readonly Place[] {
@@ -33,12 +39,12 @@ function placesOf(trace: Trace): readonly Place[] {
   return stops(trace) ? [...places, { state: stateAt(trace, trace.steps.length) }] : places;
 }
 
-/** Whether a state of the goal can be reached from a state; undefined when nobody knows. */
+/** Whether a state that satisfies the goal is reachable from `state`. Undefined if unknown. */
 export type Reaching = (goal: number, state: State) => boolean | undefined;
 
 /**
- * Whether the formula is true of the behaviour; undefined when one of its predicates has no value. What nobody knows makes
- * it as true as it can be with `doubt`, and as false without.
+ * Evaluates a formula on a lasso. Undefined if one of its predicates cannot be evaluated. Unknown reachability is
+ * resolved in favour of the formula if `doubt` is set, and against it otherwise.
  */
 export function holdsOn(
   trace: Trace,
@@ -60,7 +66,10 @@ export function holdsOn(
       if (!result || "failure" in result) failed = true;
       return result !== undefined && "value" in result && result.value;
     });
-  /** The least or the greatest solution of x = now ∨ (stays ∧ next x), or dually: as many rounds as there are places are enough. */
+  /**
+   * Computes the least or greatest fixed point of x = now ∨ (stays ∧ next x), or of its dual. One pass per position is
+   * enough.
+   */
   const solve = (from: boolean, rule: (at: number, later: boolean) => boolean): boolean[] => {
     const values = places.map(() => from);
     for (let round = 0; round <= places.length; round++) {
@@ -110,7 +119,7 @@ export function holdsOn(
   return failed ? undefined : first;
 }
 
-/** How each condition fares on the loop, by what the machine can do in its states. */
+/** Checks each fairness condition in the loop, using the steps that the interpreter finds in its states. */
 export function fairnessOn(trace: Trace, behaviours: Behaviours, machine: Machine): readonly FairnessOnLoop[] {
   const start = loopStart(trace);
   const places = placesOf(trace).slice(start);

@@ -9,7 +9,7 @@ import type { Machine, State, Value } from "../../interpreter/index.ts";
 import { loopStart, stops } from "./behaviour.ts";
 import { stateAt, type Trace } from "./trace.ts";
 
-/** Undefined where the lasso alone does not tell, as for `canReach`. */
+/** Undefined if the lasso alone does not determine the value, as for `canReach`. */
 export type Known = boolean | undefined;
 
 /** The values of bound names. `names` has them as text, outermost first: `p = p1`. */
@@ -57,7 +57,7 @@ export class LassoValues {
     return stateAt(this.#trace, at);
   }
 
-  /** The positions from `at` on, each once, in the order in which the behaviour comes to them. */
+  /** The positions from `at` on, each once, in the order in which the behaviour reaches them. */
   from(at: number): readonly number[] {
     const range = (first: number, end: number) => Array.from({ length: Math.max(0, end - first) }, (_, n) => first + n);
     return [...range(at, this.length), ...range(this.loop, at)];
@@ -88,7 +88,7 @@ export class LassoValues {
     return (junction.isConjunction ? all : some)(junction.operands.map((operand) => this.value(operand, at)));
   }
 
-  /** `p ⇝ q` as `□ (p → ◇ q)`; other operations unchanged. */
+  /** Expands `p ⇝ q` to `□ (p → ◇ q)`. Other operations are returned unchanged. */
   expanded(operation: TemporalOperation): TemporalOperation {
     const [left, right] = operation.operands;
     if (operation.operator !== "leadsto" || !left || !right) return operation;
@@ -107,7 +107,8 @@ export class LassoValues {
     );
     if (operator === "always") return this.#fixedPoint(true, (at, later) => all([left[at], later]));
     if (operator === "eventually") return this.#fixedPoint(false, (at, later) => some([left[at], later]));
-    // A behaviour may pause before a step, so the left side has to hold where a `taken` on the right side is what ends it.
+    // A behaviour may stutter before a step, so if a `taken` on the right ends the wait, the left side must hold at
+    // that position too.
     const needsStep = operands[1] !== undefined && this.hasStep(operands[1]);
     const ends = (at: number): Known => (needsStep && right[at] && !left[at] ? undefined : right[at]);
     return this.#fixedPoint(false, (at, later) => some([ends(at), all([left[at], later])]));

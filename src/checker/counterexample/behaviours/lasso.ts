@@ -1,7 +1,7 @@
 /**
- * From a lasso of numbers to a trace: the machine takes the steps again and has to arrive where the graph says. Then the
- * trace is judged by itself: it has to be a behaviour, fair, and one that the property is false of. Anything else is a
- * mistake of ours.
+ * Converts a lasso of state numbers to a trace by replaying it in the interpreter, which must reach the same states as
+ * the graph. The trace is then validated independently: it must be a fair behaviour that violates the property. Any
+ * mismatch is an internal error.
  */
 
 import { InternalError } from "../../../base/source/index.ts";
@@ -12,19 +12,19 @@ import { valueFrom } from "./beginning.ts";
 import { fairnessOn, holdsOn, type Reaching } from "./behaviour.ts";
 import type { Trace } from "./trace.ts";
 
-/** What is known of a graph's numbers. */
+/** Maps states and step labels to their numbers in a graph. */
 export interface Numbering {
   readonly numberOf: (state: State) => number | undefined;
   readonly labelOf: (label: Label) => number;
-  /** Among orbits, where the graph calls members otherwise after each step: what is known behind a step with this annotation. */
+  /** In a graph of orbits, each step may rename members. Returns the numbering after a step with this annotation. */
   readonly after?: (annotation: number) => Numbering;
-  /** Among orbits: the number of the state's representative, whatever its members are called. */
+  /** In a graph of orbits: the number of the state's representative, under any naming of its members. */
   readonly orbitOf?: (state: State) => number | undefined;
 }
 
 export function traceOfLasso(lasso: Lasso, machine: Machine, numbering: Numbering): Trace {
   const initial = machine.initialStates().states.find((state) => numbering.numberOf(state) === lasso.initial);
-  if (!initial) throw new InternalError("the lasso's initial state is none of the machine's");
+  if (!initial) throw new InternalError("the lasso does not start in an initial state of the model");
   const steps: Step[] = [];
   let [state, here] = [initial, numbering];
   const take = ({ target, label, annotation = 0 }: GraphStep): void => {
@@ -39,16 +39,17 @@ export function traceOfLasso(lasso: Lasso, machine: Machine, numbering: Numberin
   };
   lasso.prefix.forEach(take);
   const start = machine.key(state);
-  // Among orbits each round renames members in the same way, so that they come back to their places at last.
+  // In a graph of orbits, each pass applies the same permutation of members, so repeating the loop eventually returns
+  // to the concrete start state.
   do lasso.loop.forEach(take);
   while (numbering.after && machine.key(state) !== start);
   return { model: machine.model, initial, steps, loop: lasso.prefix.length };
 }
 
 /**
- * A sentence when the trace is no fair behaviour that violates the property, or of a `possible` that shows it; undefined
- * when it is one. Without a loop, all behaviours that begin like it have to. Of what can be reached, a finite trace is
- * enough: what matters is the state in which it ends.
+ * Checks that the trace is a fair behaviour that violates the property, or for `possible`, that satisfies it. Returns
+ * an error message if not. A trace without a loop must decide the property for every continuation. For an invariant
+ * that uses `canReach`, only the last state matters.
  */
 export function problemWith(
   trace: Trace,
@@ -61,22 +62,22 @@ export function problemWith(
   const shows = property.kind === "possible";
   const judged = () => {
     const value = holdsOn(trace, property.formula, behaviours, machine, reaching, !shows);
-    if (value === undefined) return `${property.name} has no value on it`;
+    if (value === undefined) return `${property.name} cannot be evaluated on the trace`;
     if (value === shows) return undefined;
-    return shows ? `${property.name} does not hold of it` : `${property.name} holds of it`;
+    return shows ? `the trace does not satisfy ${property.name}` : `the trace satisfies ${property.name}`;
   };
   if (property.kind === "invariant") return judged();
   if (loop === undefined) {
     const value = valueFrom(trace, property.formula, behaviours, machine, reaching);
     if (value === shows) return undefined;
     return value === undefined
-      ? `it depends on what follows whether ${property.name} holds`
-      : `${property.name} ${value ? "holds" : "does not hold"} of what begins like this`;
+      ? `whether ${property.name} holds depends on how the trace continues`
+      : `${property.name} ${value ? "holds" : "does not hold"} for every continuation of the trace`;
   }
   const last = steps.at(-1)?.target ?? initial;
   const back = loop === 0 ? initial : steps[loop - 1]?.target;
   if (!back || machine.key(last) !== machine.key(back)) return "its loop does not close";
   const unfair = fairnessOn(trace, behaviours, machine).find(({ how }) => how === "unmet");
-  if (unfair) return `it is not fair: ${unfair.strength} fairness of ${unfair.name}`;
+  if (unfair) return `the trace violates ${unfair.strength} fairness of ${unfair.name}`;
   return judged();
 }

@@ -1,6 +1,6 @@
 /**
- * What can be reached from a state, found out by the machine alone: it goes on from there, whatever is fair, until a state
- * of the goal comes or none is left. Slow, and it knows no graph: so it can tell whether the graph was right.
+ * Decides reachability with a breadth-first search in the interpreter, ignoring fairness. It is slow, but independent
+ * of the state graph, so it can validate the graph's answers.
  */
 
 import { assert, InternalError } from "../../../base/source/index.ts";
@@ -8,7 +8,10 @@ import type { Formula } from "../../../language/ir/index.ts";
 import type { Machine, State } from "../../interpreter/index.ts";
 import type { Reaching } from "./behaviour.ts";
 
-/** Undefined after `most` states, or where a bound or a constraint hides the answer. */
+/**
+ * Returns a reachability test. The test gives undefined after `maxStates` states, or if a bound or constraint hides the
+ * answer.
+ */
 export function reachingBySearch(machine: Machine, most: number): Reaching {
   const { goals, atoms } = machine.model.behaviours;
   const { constraints } = machine.model;
@@ -18,7 +21,7 @@ export function reachingBySearch(machine: Machine, most: number): Reaching {
   };
   const reaching: Reaching = (goal, start) => {
     const formula = goals[goal];
-    assert(formula, "there is a goal of this number");
+    assert(formula, "the goal number must be known");
     const known = new Set([machine.key(start)]);
     const waiting = [start];
     let isHidden = false;
@@ -63,7 +66,7 @@ export function reachingBySearch(machine: Machine, most: number): Reaching {
         return values.includes(undefined) ? undefined : !decisive;
       }
       default:
-        throw new InternalError("a goal is about one state");
+        throw new InternalError("a goal must be a state formula");
     }
   };
   return reaching;

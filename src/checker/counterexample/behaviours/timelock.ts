@@ -1,12 +1,16 @@
 /**
- * Time that stands still for ever, found out by the machine alone: a timer runs, an urgent action comes first, and so it
- * is in every state that follows, whatever the system does. It knows no graph, so it can tell whether the graph was right.
+ * Detects a timelock with the interpreter. A state is a timelock if a timer is running but an urgent action blocks the
+ * clock, both there and in every state that the system can reach from it. This is independent of the state graph, so it
+ * can validate the graph's answer.
  */
 
 import { isOfSystem } from "../../../language/ir/index.ts";
 import type { Failure, Machine, State } from "../../interpreter/index.ts";
 
-/** What is wrong in this state; "unknown" after `most` states, or where a bound or a constraint hides the answer. */
+/**
+ * Returns the failure if `start` is a timelock. Returns "unknown" after `maxStates` states, or if a bound or constraint
+ * hides the answer.
+ */
 export function timelockIn(machine: Machine, start: State, most: number): Failure | "unknown" | undefined {
   const { atoms, timelock } = machine.model.behaviours;
   if (!timelock) return undefined;
@@ -33,7 +37,7 @@ export function timelockIn(machine: Machine, start: State, most: number): Failur
   return standstill(machine, start);
 }
 
-/** What there is to say about a state in which time stands still. */
+/** Builds the model error for a timelock in `state`. */
 export function standstill(machine: Machine, state: State): Failure {
   const urgent = machine.expand(state).steps.filter(({ label }) => label.action.urgent);
   const names = urgent.map(({ label: { action, self } }) => (self ? `${self}.${action.name}` : action.name));
@@ -41,7 +45,7 @@ export function standstill(machine: Machine, state: State): Failure {
   return {
     kind: "error",
     rule: "timelock",
-    message: `time stands still for ever: a timer runs, and ${shown || "an urgent action"} comes first, here and whatever follows`,
+    message: `time can never advance: a timer is running, but ${shown || "an urgent action"} takes priority over the clock in this state and all that follow`,
     span: urgent[0]?.label.action.span ?? machine.model.actions.find((action) => action.urgent)!.span,
     values: [],
   };

@@ -1,6 +1,6 @@
 /**
- * A trace: a behaviour from an initial state, as the explorer found it or as a file tells it. Everything else in this room
- * makes something of a trace: a story for people, a file, a scenario, the reason why a property fails.
+ * A trace is a sequence of steps from an initial state, found by a search or read from a file. The rest of this module
+ * converts traces to tables, files, scenarios and explanations.
  */
 
 import type { Model } from "../../../language/ir/index.ts";
@@ -23,7 +23,9 @@ export function lastState(trace: Trace): State {
   return stateAt(trace, trace.steps.length);
 }
 
-/** The state before the last step, which a step invariant speaks about; undefined when there is no step. */
+/**
+ * The state before the last step, which is the `old` state of a step invariant. Undefined if the trace has no steps.
+ */
 export function stateBeforeLast(trace: Trace): State | undefined {
   return trace.steps.length === 0 ? undefined : stateAt(trace, trace.steps.length - 1);
 }

@@ -1,7 +1,7 @@
 /**
- * Traces as ITF documents. Variables of a process are maps from its members, called `Kind.variable`; networks are called
- * `network`. Each state names the step that led to it: `mbt::actionTaken`, `mbt::nondetPicks`. `#meta` says how to get the
- * same model again.
+ * Encodes traces as ITF documents. A process variable is named `Kind.variable` and stored as a map from members to
+ * values, and a network is named `network`. Each state records the step that led to it in `mbt::actionTaken` and
+ * `mbt::nondetPicks`. `#meta` has what is needed to load the same model again.
  */
 
 import type { Json } from "../../../base/log/index.ts";
@@ -10,15 +10,15 @@ import type { Envelope, Label, State } from "../../interpreter/index.ts";
 import type { Trace } from "../behaviours/trace.ts";
 import { encodeLoosely, encodeValue } from "./values.ts";
 
-/** What a saved trace says about itself. */
+/** The metadata of a saved trace. */
 export interface TraceOrigin {
-  /** Path of the model's file, relative to the trace's own file. */
+  /** The path of the model's file, relative to the trace file. */
   readonly source: string;
   readonly model: string;
   readonly configuration: string;
-  /** Values of all parameters, for people. */
+  /** The values of all parameters. For information only. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** `--set` and `--fault` as they were given. */
+  /** The `--set` and `--fault` arguments, verbatim. */
   readonly set: readonly string[];
   readonly fault: readonly string[];
   readonly kind: "violated" | "witness" | "deadlock" | "error" | "assertion";
@@ -36,7 +36,7 @@ export interface ItfDocument {
 
 const format = "https://apalache-mc.org/docs/adr/015adr-trace.html";
 
-/** `failed` is the label of a step that ran into a model error from the trace's last state. */
+/** Encodes a trace. `failed` is the step from its last state that caused a model error, if any. */
 export function encodeTrace(trace: Trace, origin: TraceOrigin, failed?: Label): ItfDocument {
   const names = variableNames(trace.model);
   const encode = (state: State, index: number, label: Label | undefined) => ({
@@ -68,7 +68,7 @@ export function encodeTrace(trace: Trace, origin: TraceOrigin, failed?: Label): 
   };
 }
 
-/** Names of the variables in a document; unique. */
+/** Assigns each variable a unique name in the document. */
 export function variableNames(model: Model): ReadonlyMap<Variable, string> {
   const names = new Map<Variable, string>();
   const taken = new Set<string>();
@@ -84,11 +84,14 @@ export function variableNames(model: Model): ReadonlyMap<Variable, string> {
 export const networkName = (model: Model, network: Network): string =>
   model.networks.length === 1 ? "network" : `network ${network.id + 1}`;
 
-/** `ResourceManager.prepare`, `Coordinator.on Ready`, `tick`. */
+/** Returns a name such as `ResourceManager.prepare`, `Coordinator.on Ready` or `tick`. */
 export const actionName = (label: Label): string =>
   label.action.process ? `${label.action.process.name}.${label.action.name}` : label.action.name;
 
-/** What identifies the step among those of its action: each name with `Some(value)`, as Quint writes it. */
+/**
+ * Encodes the choices that distinguish a step from others of the same action. Each value is wrapped in `Some`, as in
+ * Quint.
+ */
 export function nondetPicks(label: Label): { readonly [name: string]: Json } {
   const some = (value: Json): Json => ({ tag: "Some", value });
   const chosen: Record<string, Json> = {};
@@ -132,7 +135,10 @@ function encodeState(
   return encoded;
 }
 
-/** Bags are maps to how many there are; fifos are lists, in sending order per channel. */
+/**
+ * Encodes the contents of a network. An unordered network is a map from message to count, and a FIFO network is a list
+ * in send order per channel.
+ */
 export function encodeNetwork(network: Network, state: State): Json {
   const inFlight = state.envelopes(network.id);
   switch (network.discipline) {

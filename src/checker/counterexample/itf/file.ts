@@ -12,7 +12,7 @@ const structuredFields = ["parameters", "set", "fault", "failed"];
 
 type Meta = Readonly<Record<string, Json>>;
 
-/** The document as it is saved. */
+/** Converts a document to the current file format. */
 export function storedDocument(document: ItfDocument): ItfDocument {
   const fields = Object.entries(document["#meta"] as Meta).map(([name, value]) => [
     name,
@@ -26,19 +26,19 @@ type Failure = { readonly failure: string };
 /** Parses a saved file of any known version. `failure` is a sentence that says why the text is not such a file. */
 export function readDocument(text: string): { readonly document: ItfDocument; readonly origin: TraceOrigin } | Failure {
   const json = parsed(text) as Partial<ItfDocument> | null | undefined;
-  if (json === undefined) return { failure: "it is no JSON" };
+  if (json === undefined) return { failure: "it is not valid JSON" };
   const read = readMeta((json?.["#meta"] ?? {}) as Meta);
   if ("failure" in read) return read;
   if (typeof json !== "object" || json === null || !Array.isArray(json.states) || json.states.length === 0) {
-    return { failure: "it is no ITF trace: it has no `states`" };
+    return { failure: "it is not an ITF trace, because it has no `states`" };
   }
   if (!json.states.every((state) => typeof state === "object" && state !== null))
-    return { failure: "one of its states is no object" };
+    return { failure: "one of its states is not an object" };
   const origin = read.meta as Partial<TraceOrigin>;
   if (typeof origin.source !== "string" || typeof origin.model !== "string") {
     return {
       failure:
-        "its `#meta` does not say which model it is of (`source`, `model`); only traces that Lockstep saved can be replayed",
+        "its `#meta` does not identify the model (`source`, `model`); only traces saved by Lockstep can be replayed",
     };
   }
   const texts = (value: unknown): readonly string[] =>
@@ -63,7 +63,7 @@ function readMeta({ [versionField]: version, ...stored }: Meta): { readonly meta
   if (version === undefined) return { meta: stored };
   if (version !== currentVersion)
     return {
-      failure: `its format is ${JSON.stringify(version)}, and this version of Lockstep reads "${currentVersion}" and older; use a newer Lockstep`,
+      failure: `its format is ${JSON.stringify(version)}, but this version of Lockstep reads only "${currentVersion}" and older; upgrade Lockstep`,
     };
   const meta: Record<string, Json> = { ...stored };
   for (const name of structuredFields.filter((field) => field in stored)) {

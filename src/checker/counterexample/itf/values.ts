@@ -1,6 +1,7 @@
 /**
- * Values in ITF, the Informal Trace Format of Apalache and Quint, in both directions and led by types: `{"#bigint": "5"}`,
- * `{"#set": […]}`, `{"#map": [[k, v], …]}`, `{"#tup": […]}`, records as objects, cases as `{tag, value}`.
+ * Type-directed encoding and decoding of values in ITF, the Informal Trace Format of Apalache and Quint:
+ * `{"#bigint": "5"}`, `{"#set": […]}`, `{"#map": [[k, v], …]}`, `{"#tup": […]}`, objects for records, and
+ * `{tag, value}` for variants.
  */
 
 import type { Json } from "../../../base/log/index.ts";
@@ -8,7 +9,7 @@ import type { Case, Type } from "../../../language/ir/index.ts";
 import { bagValue, ImmutableMap, ImmutableSet, List, mapValue, type Value, variant } from "../../interpreter/index.ts";
 import { isMapValue, isVariant } from "../text/changes.ts";
 
-/** `value` of type `type`; collections are sorted by their text, so that equal values give equal JSON. */
+/** Encodes a value. Sets and maps are sorted by their JSON text, so that equal values give equal JSON. */
 export function encodeValue(type: Type, value: Value): Json {
   switch (type.kind) {
     case "bool":
@@ -71,7 +72,7 @@ function sorted(items: readonly Json[]): readonly Json[] {
   return keyed.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, item]) => item);
 }
 
-/** The value of type `type` that `json` stands for; undefined when it stands for none. */
+/** Decodes a value, or returns undefined if `json` does not match `type`. */
 export function decodeValue(type: Type, json: Json | undefined): Value | undefined {
   switch (type.kind) {
     case "bool":
@@ -160,7 +161,7 @@ function decodeArguments(found: Case, json: Json | undefined): readonly Value[] 
   return values.every((value) => value !== undefined) ? (values as Value[]) : undefined;
 }
 
-/** A value whose type is not known, as those of parameters and picks: lists stand for sequences and tuples alike. */
+/** Encodes a value without its type, as needed for parameters and picks. Sequences and tuples both become lists. */
 export function encodeLoosely(value: Value): Json {
   if (typeof value === "boolean" || typeof value === "string") return value;
   if (typeof value === "number") return { "#bigint": String(value) };

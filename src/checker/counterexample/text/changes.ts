@@ -1,7 +1,7 @@
 /**
- * What differs between two states, as short lines: `vote: Working → Aborted`, and nested changes where they are:
- * `log[2].term: 1 → 2`, `votes: + s2`. Types lead the way down; where the parts would take more room than the whole,
- * the whole value is shown.
+ * Formats the differences between two states as short lines, such as `vote: Working → Aborted`. Nested changes are
+ * shown by path, following the value's type: `log[2].term: 1 → 2`, `votes: + s2`. The whole value is shown instead if
+ * that is shorter.
  */
 
 import type { Model, Type, Variable } from "../../../language/ir/index.ts";
@@ -17,7 +17,7 @@ import {
 } from "../../interpreter/index.ts";
 import type { Show } from "./show.ts";
 
-/** The changes from `before` to `after`; variables of `actor` come first and without its name. */
+/** Lists the changes from `before` to `after`. Variables of `actor` come first, without its name as a prefix. */
 export function stateChanges(
   model: Model,
   before: State,
@@ -40,7 +40,7 @@ export function stateChanges(
   return [...own, ...others];
 }
 
-/** Hidden variables change in words of their own. */
+/** Formats the change of one variable. Hidden variables have their own wording, such as `goes down`. */
 function variableChanges(
   variable: Variable,
   prefix: string,
@@ -70,14 +70,14 @@ function variableChanges(
   }
 }
 
-/** A timer's value in words: stopped, expired, or the ticks that remain. */
+/** Formats a timer's value: stopped, expired, or the number of ticks remaining. */
 export function timerText(value: Value, show: Show): string {
   if (!isVariant(value) || value.tag === "None") return "stopped";
   const remaining = value.arguments.get(0);
   return remaining === 0 ? "expired" : remaining === undefined ? "running" : show(remaining);
 }
 
-/** The lines for one value that changed, at `path`. */
+/** Formats the changes of the value at `path`. */
 export function differences(type: Type, before: Value, after: Value, path: string, show: Show): readonly string[] {
   const whole = `${path}: ${show(before, type)} → ${show(after, type)}`;
   const parts = partChanges(type, before, after, path, show);
@@ -155,7 +155,7 @@ function bagChanges(type: Type, before: MapValue, after: MapValue, path: string,
   return lines.sort();
 }
 
-/** Changed items by their number, then what was added at the end or cut off. */
+/** Lists changed items by index, then the items added to or removed from the end. */
 function sequenceChanges(
   item: Type,
   before: List<Value>,

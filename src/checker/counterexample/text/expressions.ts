@@ -1,6 +1,6 @@
 /**
- * The text of expressions with values put in for names. It is the author's own, not a reconstruction, so that spelling and
- * layout are the ones that people know.
+ * Formats expressions with values substituted for bound names. It edits the original source text rather than printing
+ * the IR, so that the author's spelling is preserved.
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
@@ -8,7 +8,7 @@ import { type Expr, partsOf } from "../../../language/ir/index.ts";
 import type { Machine, Value } from "../../interpreter/index.ts";
 import { shower } from "./show.ts";
 
-/** What names stand for where an expression is looked at. */
+/** The bindings under which an expression is evaluated. */
 export interface Frame {
   readonly bindings: ReadonlyMap<number, Value>;
   readonly self?: string;
@@ -17,11 +17,14 @@ export interface Frame {
 const inside = (inner: Span, outer: Span) =>
   inner.source === outer.source && inner.start >= outer.start && inner.end <= outer.end;
 
-/** The text of `expression` with the values of bound names put in; fields that are read without an owner get `self`'s name. */
+/**
+ * Returns the source text of `expression` with bound names replaced by their values. Fields read without an explicit
+ * owner are prefixed with the name of `self`.
+ */
 export function phrase(expression: Expr, scope: Frame, machine: Machine): string {
   const edits: { start: number; end: number; text: string }[] = [];
   const show = shower(machine);
-  // The arm of a nested pattern may stand at several places of the tree.
+  // The arm of a nested pattern may occur several times in the tree.
   const visited = new Set<Expr>();
   visit(expression);
   return edited(expression.span, edits);
@@ -31,7 +34,7 @@ export function phrase(expression: Expr, scope: Frame, machine: Machine): string
     visited.add(node);
     if (node.kind === "local") {
       const value = scope.bindings.get(node.local.id);
-      // Only where the name itself stands: a desugared node may cover more than it.
+      // Replace only if the span is exactly the name, because a desugared node may cover more text.
       if (value !== undefined && spanText(node.span) === node.local.name) replace(node.span, show(value, node.type));
       return;
     }
@@ -53,7 +56,7 @@ export function phrase(expression: Expr, scope: Frame, machine: Machine): string
   }
 }
 
-/** Whether `part` is written at the start of `whole` and followed by more of it: `p` in `p.vote`. */
+/** Whether `part` is explicitly written as a prefix of `whole`, like `p` in `p.vote`. */
 const startsInside = (part: Span, whole: Span) => inside(part, whole) && part.end < whole.end && part.start < part.end;
 
 function edited(span: Span, edits: readonly { start: number; end: number; text: string }[]): string {
@@ -67,7 +70,7 @@ function edited(span: Span, edits: readonly { start: number; end: number; text: 
   return oneLine(text + span.source.text.slice(at, span.end));
 }
 
-/** Source text on one line, without comments. */
+/** Collapses source text to one line and removes comments. */
 export function oneLine(text: string): string {
   return text
     .replace(/\/\/[^\n]*/g, "")
