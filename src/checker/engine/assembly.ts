@@ -1,6 +1,6 @@
 /**
- * The compiled model and the search runtime put together: a model in, the bytes of two WebAssembly modules out, with
- * everything that somebody needs to run them. Nothing here is bound to a thread: an assembly can be sent to workers.
+ * Links a compiled model with the search runtime. The result is the bytes of two WebAssembly modules (search and table)
+ * and the metadata needed to run them. An assembly is plain data, so it can be sent to workers.
  */
 import type { Model, StepClasses } from "../../language/ir/index.ts";
 import type { Compile, CompileOptions } from "./code/compiled-model.ts";
@@ -16,81 +16,89 @@ import { mostPages } from "./search/table-layout.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 
 export interface Assembly {
-  /** Imports `search` (memory, notice, drain, pressure) and `table0`, … (exports of instances of `table`). */
+  /**
+   * The search module. It imports `search` (memory, notice, drain, pressure) and `table0`, `table1`, … (the exports of
+   * instances of `table`).
+   */
   readonly search: Uint8Array<ArrayBuffer>;
   readonly table: Uint8Array<ArrayBuffer>;
   readonly wordCount: number;
   readonly places: Places;
   readonly tables: number;
   readonly exact: boolean;
-  /** Where coverage marks are noted: a byte for each (`coverageMarksOf`). */
+  /** The location of the coverage marks, one byte each (see `coverageMarksOf`). */
   readonly marks: { readonly address: number; readonly count: number };
-  /** Only representatives of states that differ in the names of members are entered. */
+  /** Whether symmetry reduction is on, so that only orbit representatives are stored. */
   readonly symmetric: boolean;
-  /** By refinement: where the images of the step lie that was told of last, and the abstract model's engine. */
+  /** For each refinement: the address of the images of the last reported step, and the abstract model's engine. */
   readonly images: ReadonlyMap<number, AssembledImage>;
-  /** Present where steps are written down, too. */
+  /** Present if the search also records the state graph. */
   readonly recorded?: {
     readonly shift: number;
     readonly labels: StepClasses["labels"];
-    /** By refinement whose images are written down. */
+    /** The refinements whose images are recorded. */
     readonly images: readonly GraphImage[];
   };
 }
 
-/** What an instance of the search module exports; every number of a state's place is an address in its memory. */
+/** The exports of the search module. States are referred to by their addresses in its memory. */
 export interface SearchExports {
-  /** Checks or expands, as `mode` says, the states between two addresses; the address where it stopped. */
+  /**
+   * Checks or expands, according to `mode`, the states between two addresses. Returns the address at which it stopped.
+   */
   readonly run: (from: number, to: number) => number;
-  /** The state whose words are at `tail` joins the batch, as the given initial state. */
+  /** Adds the state at `tail` to the batch, as the initial state with this index. */
   readonly offer: (ordinal: number) => void;
   readonly flush: () => void;
-  /** Makes the state whose words are at `tail` the representative of its images, where states have such. */
+  /** Replaces the state at `tail` with its orbit's representative, if symmetry reduction is on. */
   readonly represent: () => void;
-  /** Not 0: some state had too many images to compare them all. Only where members are mentioned together. */
+  /**
+   * Nonzero if some state had too many permuted images to compare them all. Present only if the state relates members
+   * to each other.
+   */
   readonly gaveUp?: WebAssembly.Global<"i32">;
-  /** Not 0: in some state a quantifier over members that stand for each other has no value for one of them. */
+  /** Nonzero if, in some state, a quantifier over symmetric members failed to evaluate for one of them. */
   readonly orderShows?: WebAssembly.Global<"i32">;
   readonly tail: WebAssembly.Global<"i32">;
   readonly out: WebAssembly.Global<"i32">;
   readonly logTail: WebAssembly.Global<"i32">;
-  /** The position of the last logged state's parent: positions in the log are differences. */
+  /** The parent position of the last logged state. The log stores positions as differences. */
   readonly logged: WebAssembly.Global<"i32">;
   readonly parent: WebAssembly.Global<"i32">;
-  /** Of the state that is looked at, in its level. */
+  /** The index of the current state in its level. */
   readonly position: WebAssembly.Global<"i32">;
   readonly ordinal: WebAssembly.Global<"i32">;
   readonly mode: WebAssembly.Global<"i32">;
-  /** What is being done with the state: one of the bits of `mode`. */
+  /** The current phase: one of the bits of `mode`. */
   readonly phase: WebAssembly.Global<"i32">;
-  /** Of what has just failed. */
+  /** The site of the most recent failure. */
   readonly site: WebAssembly.Global<"i32">;
-  /** How many more states may be entered before `pressure` is called. */
+  /** The number of states that may still be inserted before `pressure` is called. */
   readonly room: WebAssembly.Global<"i32">;
-  /** Not 0: nothing is entered any more, and `run` returns before the next state. */
+  /** If nonzero, nothing more is inserted, and `run` returns before the next state. */
   readonly halted: WebAssembly.Global<"i32">;
   readonly fullTables: WebAssembly.Global<"i32">;
   readonly transitions: WebAssembly.Global<"i64">;
   readonly constrained: WebAssembly.Global<"i64">;
   readonly fresh: WebAssembly.Global<"i64">;
   readonly cut: WebAssembly.Global<"i64">;
-  /** Where steps are written down: the number of the state whose words are at `tail`, 0 when it is not known. */
+  /** When the graph is recorded: returns the number of the state at `tail`, or 0 if it was not visited. */
   readonly find?: () => number;
-  /** The number of the next new state, and how much is added for the one after it. */
+  /** The number for the next new state, and the increment between numbers. */
   readonly nextNumber?: WebAssembly.Global<"i32">;
   readonly numberStride?: WebAssembly.Global<"i32">;
-  /** Where steps, starts of states among them, and predicates end. */
+  /** The write positions in the buffers of steps, per-state step offsets, and atoms. */
   readonly stepTail?: WebAssembly.Global<"i32">;
   readonly startTail?: WebAssembly.Global<"i32">;
   readonly atomTail?: WebAssembly.Global<"i32">;
-  /** A predicate of some state has no value. */
+  /** Nonzero if an atom failed to evaluate in some state. */
   readonly failed?: WebAssembly.Global<"i32">;
 }
 
 export type AssemblyOptions = Omit<RuntimeOptions, "tables" | "exact"> &
   Partial<RuntimeOptions> &
   CompileOptions & {
-    /** What makes code of the model, where that is not `compile`. */
+    /** Replaces `compile` as the code generator. */
     readonly compiler?: Compile;
   };
 

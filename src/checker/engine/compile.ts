@@ -1,6 +1,6 @@
 /**
- * A model as functions of a WebAssembly module: one for every action and property, and the few that the search calls.
- * What they mean is the interpreter's; this file only says which functions there are.
+ * Compiles a model to WebAssembly functions: one per action and property, plus the entry points that the search calls.
+ * The interpreter defines their semantics. This file only determines which functions exist.
  */
 import { type Action, coverageMarksOf, type Expr, type Property } from "../../language/ir/index.ts";
 import { lookAtImplications, see } from "./actions/coverage-marks.ts";
@@ -29,7 +29,7 @@ import { block, jump, jumpIf, Label, when } from "./wasm/structure.ts";
 interface Places {
   readonly cur: number;
   readonly next: number;
-  /** Global, i32: something counts against a deadlock. */
+  /** An i32 global, set when a step exists that rules out a deadlock. */
   readonly live: number;
 }
 
@@ -49,7 +49,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
 
   const unpacking = new Routine(unit, unpack);
   const { past, next } = statesOf(unit, places);
-  // What was known of the state before it.
+  // The flags of per-state caches, which must be cleared when a new state is unpacked.
   const forgotten: number[] = [];
 
   const tables: LabelTables = new Map();
@@ -91,7 +91,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   const stepping = new Routine(unit, checkStep);
   const wordsAt = (pointer: number) => ({ base: global.get(pointer), offset: 0 });
   stepping.finish([
-    // A step that changes nothing is a pause, which all of them allow.
+    // A step that changes nothing is stuttering, which every step property allows.
     when(
       i32.eqz(sameCells(stepping, wordsAt(runtime.tail), wordsAt(runtime.parent), layout.wordCount)),
       ofSteps.map(([position]) => call(properties.get(position) ?? -1)),
@@ -140,7 +140,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   };
 };
 
-/** Whether a property is about steps, and not about states. */
+/** Whether a property constrains steps rather than states. */
 export const isOfSteps = ({ kind }: Property): boolean => kind === "step invariant" || kind === "refinement";
 
 const isWanted = ({ properties }: CompileOptions, position: number): boolean =>
@@ -172,7 +172,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
   };
 }
 
-/** The addresses of the state that is expanded and of the working copy. */
+/** The addresses of the state being expanded and of its working copy. */
 const statesOf = ({ runtime }: Compilation, { cur, next }: Places): { readonly past: Code; readonly next: Code } => ({
   past: i32.const(runtime.frame + cur),
   next: i32.const(runtime.frame + next),
@@ -180,13 +180,16 @@ const statesOf = ({ runtime }: Compilation, { cur, next }: Places): { readonly p
 
 const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
 
-/** Faults do not hide a deadlock; what the environment owes does. */
+/**
+ * Whether a step rules out a deadlock. Faults do not, but recovery that the environment is assumed to perform (a fair
+ * restart or heal) does.
+ */
 function countsAgainstDeadlock(action: Action, { forged }: Instance): boolean {
   if (action.kind === "restart" || action.kind === "heal") return action.fair;
   return living.has(action.kind) && !forged;
 }
 
-/** () → (): all instances of an action, in order. */
+/** Generates a function () → () that runs all instances of an action in order. */
 function actionFunction(
   unit: Compilation,
   places: Places,
@@ -250,7 +253,7 @@ function actionFunction(
 const isSame = (routine: Routine, plan: Plan, next: Code, past: Code): Code =>
   sameCells(routine, { base: next, offset: 0 }, { base: past, offset: 0 }, plan.cellCount);
 
-/** Nothing can happen: that is fine where a terminal formula holds. */
+/** Generates the code for a state with no step: reports a deadlock unless a terminal formula holds. */
 function deadlock(routine: Routine, places: Places): Code {
   const { runtime, model } = routine.unit;
   const { past } = statesOf(routine.unit, places);
@@ -267,7 +270,7 @@ function deadlock(routine: Routine, places: Places): Code {
   ];
 }
 
-/** (cells) → (): an invariant or a reachable. */
+/** Generates a function (cells) → () that checks an invariant or a `reachable` property. */
 function stateProperty(unit: Compilation, places: Places, property: Property, position: number): number {
   const { runtime } = unit;
   const { routine, scope } = stateRoutine(unit, `property ${position} ${property.name}`);
@@ -296,12 +299,15 @@ function stateProperty(unit: Compilation, places: Places, property: Property, po
   return builder.index;
 }
 
-/** () → (): a step invariant, of the step from `cur` to `next`: □[P]_vars, so one that changes nothing satisfies it. */
+/**
+ * Generates a function () → () that checks a step invariant on the step from `cur` to `next`. It means □[P]_vars, so a
+ * stuttering step satisfies it.
+ */
 function stepProperty(unit: Compilation, places: Places, property: Property, position: number): number {
   const { runtime, plan } = unit;
   const { routine, scope } = stepRoutine(unit, places, `property ${position} ${property.name}`);
   const { past, state: next } = scope;
-  // Nothing is remembered of a step that changes nothing: another one may agree with it in what the formula reads.
+  // Do not cache the result for a stuttering step. A real step might match it in all the cells that the formula reads.
   const ifChanged = (tell: number): Code => [
     when(i32.eqz(isSame(routine, plan, next, past)), call(tell, i32.const(position))),
     ret(),
@@ -326,14 +332,14 @@ function observer(unit: Compilation, expr: Expr): CompiledModel["observe"] {
   return { index: routine.builder.index, address: place.offset, cells };
 }
 
-/** A function about the state whose cells it is called with. */
+/** Starts a function that takes the address of a state's cells. */
 function stateRoutine(unit: Compilation, name: string): { readonly routine: Routine; readonly scope: Scope } {
   const routine = new Routine(unit, unit.module.function(name, ["i32"]));
   const state = local.get(0);
   return { routine, scope: { routine, state, past: state, changes: false, names: new Map() } };
 }
 
-/** A function about the step from `cur` to `next`. */
+/** Starts a function over the step from `cur` to `next`. */
 function stepRoutine(
   unit: Compilation,
   places: Places,
@@ -344,7 +350,7 @@ function stepRoutine(
   return { routine, scope: { routine, state: next, past, changes: false, names: new Map() } };
 }
 
-/** (cells) → 1 inside, 0 outside, 2 failed. */
+/** Generates a function (cells) → 1 if the constraints hold, 0 if they do not, or 2 if evaluation fails. */
 function constraints(routine: Routine): void {
   const state = local.get(0);
   const scope: Scope = { routine, state, past: state, changes: false, names: new Map() };

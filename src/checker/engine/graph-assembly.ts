@@ -1,6 +1,6 @@
 /**
- * A compiled model with a search that writes the graph of its states and steps, put together: the bytes of one WebAssembly
- * module, and what somebody needs to run it.
+ * Links a compiled model with a search that writes out its state graph. The result is the bytes of one WebAssembly
+ * module and the metadata needed to run it.
  */
 
 import { assert } from "../../base/source/index.ts";
@@ -15,12 +15,12 @@ import { ModuleBuilder } from "./wasm/module.ts";
 
 export interface GraphAssembly {
   readonly search: Uint8Array<ArrayBuffer>;
-  /** How many its table was made for. */
+  /** The number of states that the table was sized for. */
   readonly states: number;
   readonly wordCount: number;
-  /** Of each state: predicates, and then images. */
+  /** The number of words per state: atom bits, then refinement images. */
   readonly atomWords: number;
-  /** By refinement: the words of its images, and the engine of what is refined. */
+  /** For each refinement: the word range of its image, and the abstract model's engine. */
   readonly images: readonly GraphImage[];
   readonly places: GraphPlaces;
 }
@@ -28,18 +28,18 @@ export interface GraphAssembly {
 export interface GraphImage {
   readonly from: number;
   readonly to: number;
-  /** Says of each step which of the abstract model's conditions of fairness it is of. */
+  /** Labels each step with the abstract model's fairness conditions. */
   readonly abstract: ProbeAssembly;
 }
 
-/** The engines of what is refined, and where the images of states lie behind their predicates. */
+/** Assembles the abstract model of each refinement, and computes where its image lies among a state's atom words. */
 export function graphImages(
   options: Pick<GraphOptions, "atoms" | "refinements">,
   layout: Layout,
 ): readonly GraphImage[] {
   const ends = imageWords(options, layout);
   return (options.refinements ?? []).map(({ abstraction }, at) => {
-    assert(abstraction, "a refinement is of something");
+    assert(abstraction, "a refinement has an abstract model");
     const { model } = abstraction;
     const abstract = assembleProbe(layOutAbstraction(layout, abstraction), [], { classes: stepClasses(model) });
     return { from: ends[at] ?? 0, to: ends[at + 1] ?? 0, abstract };
@@ -47,28 +47,38 @@ export function graphImages(
 }
 
 export interface GraphExports {
-  /** Expands the states between two addresses, as far as there is room for what follows; where it stopped. */
+  /**
+   * Expands the states between two addresses while the output buffers have space. Returns the address at which it
+   * stopped.
+   */
   readonly run: (from: number, to: number) => number;
-  /** The number of the state whose words are at `tail`: entered when it is new and `enter` is 1, else 0. */
+  /** Returns the number of the state at `tail`. A new state is inserted if `enter` is 1; otherwise the result is 0. */
   readonly find: (enter: number) => number;
-  /** Enters the states from `tail` to an address, and writes their numbers to another. New ones go to `out`. */
+  /**
+   * Inserts the states from `tail` up to `end` and writes their numbers at `numbers`. New states are appended at `out`.
+   */
   readonly enter: (end: number, numbers: number) => void;
   readonly tail: WebAssembly.Global<"i32">;
-  /** Where the words of new states, the steps, the starts of states among them, and predicates end. */
+  /** The write positions in the buffers of new states, steps, per-state step offsets, and atoms. */
   readonly out: WebAssembly.Global<"i32">;
   readonly stepTail: WebAssembly.Global<"i32">;
   readonly startTail: WebAssembly.Global<"i32">;
   readonly atomTail: WebAssembly.Global<"i32">;
-  /** States that have numbers. */
+  /** The number of states numbered so far. */
   readonly count: WebAssembly.Global<"i32">;
-  /** A predicate of the last state that was looked at has no value. */
+  /** Nonzero if an atom failed to evaluate in the last state. */
   readonly failed: WebAssembly.Global<"i32">;
-  /** The rest is there where members are renamed. */
+  /** This and the following exports exist only with symmetry reduction. */
   readonly annotationTail?: WebAssembly.Global<"i32">;
-  /** The state at `tail` becomes its representative, or its image under the list. */
+  /**
+   * Replace the state at `tail` with its representative, or with its image under the permutation in the renaming list.
+   */
   readonly represent?: () => void;
   readonly rename?: () => void;
-  /** Not 0: it showed who was asked first, or a state had too many images to find its representative. */
+  /**
+   * Returns nonzero if a result depended on the order of members, or if a state had too many images to find its
+   * representative.
+   */
   readonly namesMatter?: () => number;
 }
 

@@ -1,8 +1,18 @@
 /**
- * Models as WebAssembly: how a state lies in memory, what can happen in it, and what a search needs of both. In the order in
- * which the rooms build on each other: `wasm` encodes modules; `layout` gives everything of a state its place; `code` writes a
- * function; `values`, `network`, `expressions` and `actions` say what the parts of a model become in it; `symmetry` finds
- * representatives; `search` keeps states. `compile.ts` makes a model of all that, `assembly.ts` adds the search.
+ * The compiled engine: translates a model to WebAssembly and links it with a search runtime. Each folder builds on
+ * those above it:
+ *
+ * | folder | purpose |
+ * |---|---|
+ * | `wasm` | encodes WebAssembly modules |
+ * | `layout` | assigns memory to every part of a state |
+ * | `code` | infrastructure for generating a function |
+ * | `values`, `network`, `expressions`, `actions` | generate code for the parts of a model |
+ * | `remembered` | caches the results of properties and definitions |
+ * | `symmetry` | computes orbit representatives |
+ * | `search` | fingerprints and stores states |
+ *
+ * `compile.ts` compiles a whole model, and `assembly.ts` adds the search.
  */
 
 export { type Assembly, type AssemblyOptions, assemble, type SearchExports } from "./assembly.ts";

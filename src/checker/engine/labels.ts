@@ -1,4 +1,4 @@
-/** What graphs of steps need beyond successors, in generated code: the label of a step, and predicates of a state as bits. */
+/** Generates the code that a state graph needs besides successors: step labels, and a state's atoms as bits. */
 
 import { assert } from "../../base/source/index.ts";
 import { type Action, bool, type Expr, type Property } from "../../language/ir/index.ts";
@@ -10,10 +10,12 @@ import { imageWriter } from "./refinement.ts";
 import { type Code, global, i32, local, ret } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
-/** Where the tables of actions lie in the private area, and what has to stand there. */
+/** The label lookup tables: their offsets in the private area, and the values to store there. */
 export type LabelTables = Map<readonly number[], { readonly offset: number; readonly values: readonly number[] }>;
 
-/** Sets the global of labels for a step of `action`, whose member and parameters are known in `scope`. */
+/**
+ * Generates code that sets the label global for a step of `action`, whose member and parameters are bound in `scope`.
+ */
 export function setLabel(
   action: Action,
   scope: Scope,
@@ -24,7 +26,7 @@ export function setLabel(
   const { routine } = scope;
   const { unit } = routine;
   const own = classes.actions[unit.model.actions.indexOf(action)];
-  assert(own, "every action has its classes");
+  assert(own, "every action has step classes");
   const { bySelf, dimensions } = own;
   const table = isForged ? own.forged : own.table;
   const [first = 0] = table;
@@ -35,7 +37,7 @@ export function setLabel(
     return global.set(label, i32.const(table[scope.selfNumber - start] ?? 0));
   const index = routine.local();
   const place = routine.local();
-  assert(!bySelf || scope.self, "who steps is known");
+  assert(!bySelf || scope.self, "the acting member is bound");
   const parts = dimensions.map(({ local: name, values }): Code => {
     const left: Expr = { kind: "local", local: name, type: name.type, span: action.span };
     return [
@@ -61,8 +63,8 @@ export function setLabel(
 }
 
 /**
- * (cells, address) → 0, or 1 when a predicate has no value; the predicates as bits of words from the address on, and behind
- * them the images of the state for some refinements.
+ * Generates a function (cells, address) → 0, or 1 if an atom fails to evaluate. It writes the atoms as a bit vector at
+ * `address`, followed by the state's image for each refinement.
  */
 export function atomsFunction(
   unit: Compilation,

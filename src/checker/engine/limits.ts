@@ -1,6 +1,6 @@
 /**
- * What the engine cannot do with a model, told before anything is compiled: states of very many numbers, and types whose
- * values it cannot go through one by one. The interpreter can, for who is patient.
+ * Reports, before compilation, what the engine cannot handle: very large states, and types whose values it cannot
+ * enumerate. The interpreter handles both, but slowly.
  */
 
 import { cached, type Diagnostic, type Span, spanText } from "../../base/source/index.ts";
@@ -10,10 +10,10 @@ import { makeRoom } from "./layout/room.ts";
 import { Shapes } from "./layout/shapes.ts";
 import { canGoThrough } from "./values/enumeration.ts";
 
-/** Numbers that one variable or message may consist of. */
+/** The maximum number of cells in one variable or message. */
 const mostCells = 2 ** 16;
 
-const hint = "smaller sizes; or `--engine interpreter`, which is slow";
+const hint = "use smaller sizes, or `--engine interpreter`, which is slow";
 
 export function limitsOf(model: Model): readonly Diagnostic[] {
   const shapes = new Shapes(model, makeRoom(model, []).items);
@@ -21,12 +21,12 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
   const measure = (name: string, type: Type, members: number, span: Span): void => {
     const cells = shapes.cells(type) * members;
     if (cells <= mostCells) return;
-    const size = Number.isFinite(cells) ? `${cells} numbers` : "more numbers than can be said";
+    const size = Number.isFinite(cells) ? `${cells} numbers` : "too many numbers to count";
     found.push({
       rule: "state-size",
       span,
-      message: `\`${name}\` is too large: every state would hold ${size} for it`,
-      expected: `${mostCells} at most`,
+      message: `\`${name}\` is too large: storing it would take ${size} in every state`,
+      expected: `at most ${mostCells}`,
       hint,
     });
   };
@@ -36,35 +36,36 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
   if (found.length > 0) return found;
   for (const { of, span } of domainsIn([model.actions, model.properties, model.terminal, model.constraints])) {
     if (canGoThrough(shapes, of)) continue;
-    const message = `the values of \`${spanText(span)}\` cannot be gone through one by one`;
+    const message = `the values of \`${spanText(span)}\` cannot be enumerated`;
     found.push({ rule: "uncounted-values", span, message, hint });
   }
   return found;
 }
 
-/** The same of an expression that is no part of the model. */
+/** Whether the engine can evaluate an expression that is not part of the model, under the same limits. */
 export const canEvaluate = (expr: Expr, shapes: Shapes): boolean =>
   shapes.cells(expr.type) <= mostCells && domainsIn(expr).every(({ of }) => canGoThrough(shapes, of));
 
 type Domain = Extract<Expr, { kind: "domain" }>;
 type SetOperation = Extract<Expr, { kind: "setOperation" }>;
 
-/** `x in T`, `s subset T`: whether a value is of a type can be seen by the value. */
+/** Matches `x in T` and `s subset T`, which need only inspect the value and not enumerate the type. */
 const isMembership = (value: object): value is SetOperation =>
   "kind" in value &&
   value.kind === "setOperation" &&
   ["in", "notin", "subset"].includes((value as SetOperation).operator);
 
-/** Every type that is used as a set of values. */
+/** Returns every type that has to be enumerated as a set of values. */
 function domainsIn(code: object): readonly Domain[] {
   const found = new Set<Domain>();
-  // A define may be tested in one place and enumerated in another: what was visited is remembered for each kind of use.
+  // A definition may be used for a membership test in one place and enumerated in another, so track visited nodes per
+  // kind of use.
   const known = new Map<ReadonlySet<Expr>, Set<object>>();
   const visit = (value: unknown, tested: ReadonlySet<Expr>): void => {
     const visited = cached(known, tested, () => new Set());
     if (typeof value !== "object" || value === null || visited.has(value)) return;
     visited.add(value);
-    // Places in the source are no part of the model, and types have no expressions.
+    // Source locations are not part of the model, and types contain no expressions.
     if ("source" in value) return;
     if ("kind" in value && value.kind === "domain" && !tested.has(value as Domain)) found.add(value as Domain);
     if (isMembership(value)) {

@@ -1,7 +1,10 @@
 /**
- * A compiled model without a search: every action and property is a function that can be called, and timed, by itself, and
- * each successor is handed to a listener at once. Slower than a search, which calls none of this: it is for measuring, and
- * for walks that go one way only. Like a search, it is assembled once and can be opened by any thread.
+ * A probe is a compiled model without a search. Each action and property is a separate function that can be called and
+ * timed individually, and each successor is passed to a listener immediately. It is slower than the search, which does
+ * not use it for exploration; it serves profiling and random walks. It is assembled once and can be opened on any
+ * thread. Its memory is:
+ *
+ *     | 1 KiB unused | parent words | successor words | private area (cells, temporaries, tables) |
  */
 
 import { assert } from "../../base/source/index.ts";
@@ -12,17 +15,17 @@ import type { Layout } from "./layout/layout.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 import { pageBytes } from "./wasm/platform.ts";
 
-/** Everything that another thread needs to open the probe. */
+/** The plain data that a thread needs to open a probe. */
 export interface ProbeAssembly {
   readonly bytes: Uint8Array<ArrayBuffer>;
   readonly wordCount: number;
   readonly cellCount: number;
   readonly actionCount: number;
-  /** Positions of the properties that are looked at, and whether they are about steps. */
+  /** The indices of the properties that are checked, and whether each is a step property. */
   readonly properties: readonly { readonly position: number; readonly ofSteps: boolean }[];
-  /** By refinement: where the images of a step lie. */
+  /** For each refinement, where the images of a step are stored. */
   readonly images: ReadonlyMap<number, AssembledImage>;
-  /** What steps count for, and what has to stand in memory before anybody can say so. */
+  /** The step labels, and the lookup tables that must be copied to memory before labels can be computed. */
   readonly labels?: {
     readonly labels: readonly StepLabel[];
     readonly tables: readonly { readonly address: number; readonly values: readonly number[] }[];
@@ -30,7 +33,10 @@ export interface ProbeAssembly {
   readonly observe: CompiledModel["observe"];
   readonly isConstrained: boolean;
   readonly pages: number;
-  /** Addresses of the state that is looked at, and of the successor: words first, then cells. */
+  /**
+   * The addresses of the current state and its successor: as packed words (`parent`, `tail`) and as cells (`current`,
+   * `next`).
+   */
   readonly places: {
     readonly parent: number;
     readonly tail: number;
@@ -39,58 +45,58 @@ export interface ProbeAssembly {
   };
 }
 
-/** Who hears what happens in the state that is looked at; what is left out is ignored. */
+/** Callbacks for events in the current state. Events without a callback are ignored. */
 interface ProbeListener {
-  /** A branch of `action` has completed: `successor` has its words until the listener returns. */
+  /** A branch of `action` completed. `successor` holds the new state until the callback returns. */
   readonly emit: (action: number) => void;
   readonly reached?: (property: number) => void;
   readonly violated?: (property: number) => void;
   /** Evaluating a property failed. */
   readonly failed?: (property: number) => void;
-  /** A step has other images for a refinement before and after: `images` has both. */
+  /** A step changed the abstract state of a refinement. `images` holds the abstract states before and after. */
   readonly image?: (property: number) => void;
-  /** A branch of `action` failed, or of `terminal` when that is the number of actions. */
+  /** A branch of `action` failed. An index equal to the number of actions means that `terminal` failed. */
   readonly fail?: (action: number) => void;
   readonly deadlock?: () => void;
-  /** A bound has cut a step. */
+  /** A bound cut off a step. */
   readonly cutStep?: () => void;
-  /** A network has too few slots: everything found so far is void. */
+  /** A capacity overflowed, such as a network's slots. All results so far are invalid. */
   readonly crowded: (network: number) => void;
 }
 
 export interface Probe {
-  /** Makes the state with these words the one that is looked at. */
+  /** Makes these words the current state. */
   load(words: Uint32Array): void;
-  /** Everything that can happen in the state, in the order of the interpreter's steps. */
+  /** Runs all steps of the current state, in the same order as the interpreter. */
   expand(): void;
-  /** Everything that an action can do in the state. */
+  /** For each action, a function that runs all its steps from the current state. */
   readonly actions: readonly (() => void)[];
-  /** By position: looks at the property of the state (of the step, inside `emit`). */
+  /** For each property index, a function that checks the current state (or, during `emit`, the current step). */
   readonly properties: ReadonlyMap<number, () => void>;
-  /** Inside `emit`: 1 when the successor is inside the constraints, 0 outside, 2 when evaluating them failed. */
+  /** During `emit`: returns 1 if the successor satisfies the constraints, 0 if not, or 2 if evaluation fails. */
   inside(): number;
   readonly successor: Uint32Array;
-  /** Inside `emit` and `cutStep`: what the step counts for, if the assembly has labels. */
+  /** During `emit` and `cutStep`: returns the step's label, if the assembly has labels. */
   label(): StepLabel | undefined;
-  /** By refinement: the images of a step, behind each other. */
+  /** For each refinement, the images before and after the step, concatenated. */
   readonly images: ReadonlyMap<number, Uint32Array>;
-  /** The cells of what the assembly observes, in the state; undefined where it has no value. */
+  /** Evaluates the observed expression in the current state. Returns its cells, or undefined if evaluation fails. */
   observe(): Uint32Array | undefined;
-  /** Of the state. */
+  /** The cells of the current state. */
   readonly cells: Int32Array;
-  /** How many branches were cut so far. */
+  /** Returns the number of branches cut off so far. */
   readonly cut: () => number;
 }
 
-/** Two images of a step, behind each other at an address, and the engine that knows whether there is such a step. */
+/** The address of a step's two consecutive images, and the abstract engine that decides whether such a step exists. */
 export interface AssembledImage {
   readonly address: number;
   readonly abstract: ProbeAssembly;
-  /** What the abstract model's engine needs more room for has this number more in that of the concrete one. */
+  /** Add this to a capacity id of the abstract model to get the corresponding id in the concrete model. */
   readonly roomFrom: number;
 }
 
-/** `frame`: where the private area lies. */
+/** `frame` is the address of the private area. */
 export const assembleImages = (compiled: CompiledModel, frame: number): ReadonlyMap<number, AssembledImage> =>
   new Map(
     [...compiled.images].map(([position, { offset, layout }]) => [
@@ -106,11 +112,11 @@ export const assembleImages = (compiled: CompiledModel, frame: number): Readonly
 const base = 1024;
 
 interface ProbeOptions extends Pick<CompileOptions, "observed">, Pick<Runtime, "everyImage"> {
-  /** Of steps, for their labels. */
+  /** The step classes from which labels are computed. */
   readonly classes?: StepClasses;
 }
 
-/** `looked`: positions of the properties that are looked at. */
+/** `checked` lists the indices of the properties to compile. */
 export function assembleProbe(layout: Layout, looked: readonly number[], options: ProbeOptions = {}): ProbeAssembly {
   const { classes, observed, everyImage } = options;
   const { model, wordCount, cellCount } = layout;
@@ -193,7 +199,7 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
   const instance = new WebAssembly.Instance(new WebAssembly.Module(assembly.bytes), { probe: imports });
   const exported = (name: string): ((value?: number) => number) => {
     const found = instance.exports[name];
-    assert(typeof found === "function", `the module has no ${name}`);
+    assert(typeof found === "function", `the module exports ${name}`);
     return found as (value?: number) => number;
   };
   const unpack = exported("unpack");

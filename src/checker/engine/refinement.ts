@@ -1,7 +1,7 @@
 /**
- * Refinements in generated code: of every step the abstract state before and after is computed and packed as the abstract
- * model's own engine packs it. Whether the abstract model has such a step its engine knows; it is asked where the two
- * differ. Pairs that were asked for lately lie in a small table, one place for each hash.
+ * Generates the code that checks a refinement. For each step it computes the abstract states before and after (the
+ * images), packed in the abstract model's layout. If they differ, the abstract model's engine is asked whether it has
+ * such a step. A direct-mapped cache of recently checked pairs avoids asking twice.
  */
 
 import { assert } from "../../base/source/index.ts";
@@ -18,7 +18,7 @@ import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, local, ret } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
-/** Bytes that a table of pairs may take, and how many pairs there are at most and at least. */
+/** The size limit of the pair cache in bytes, and the bounds on its number of entries. */
 const tableBytes = 2 ** 22;
 const mostPairs = 2 ** 18;
 const leastPairs = 16;
@@ -26,11 +26,11 @@ const leastPairs = 16;
 interface CompiledRefinement {
   readonly index: number;
   readonly place: ImagePlace;
-  /** Global, i32: the image of the state that is expanded is known. */
+  /** An i32 global, set once the image of the state being expanded has been computed. */
   readonly known: number;
 }
 
-/** () → (): of the step from `past` to `next`. */
+/** Generates a function () → () that checks the step from `past` to `next`. */
 export function refinementFunction(
   unit: Compilation,
   concrete: Layout,
@@ -39,13 +39,13 @@ export function refinementFunction(
   position: number,
 ): CompiledRefinement {
   const { runtime, module } = unit;
-  assert(property.abstraction, "a refinement is of something");
+  assert(property.abstraction, "a refinement has an abstract model");
   const layout = layOutAbstraction(concrete, property.abstraction);
   const routine = new Routine(unit, module.function(`property ${position} ${property.name}`));
   const { wordCount } = layout;
   const pairs = pairsFor(wordCount);
   const { write: image } = imageWriter(routine, concrete, property);
-  // Both images behind each other, so that they are hashed and compared as one.
+  // The two images are adjacent, so that they are hashed and compared as one row.
   const place: ImagePlace = { offset: unit.area.take(8 * wordCount), layout };
   const table = unit.area.take(8 * wordCount * pairs);
   const known = module.global("i32");
@@ -75,13 +75,13 @@ export function refinementFunction(
   return { index: routine.builder.index, place, known };
 }
 
-/** Code that writes the image of a state, for a refinement, to some address; and how many words it has. */
+/** Returns a generator of code that writes a state's image to an address, and the image's size in words. */
 export function imageWriter(
   routine: Routine,
   concrete: Layout,
   property: Property,
 ): { readonly wordCount: number; readonly write: (state: Code, to: Address) => Code } {
-  assert(property.abstraction, "a refinement is of something");
+  assert(property.abstraction, "a refinement has an abstract model");
   const layout = layOutAbstraction(concrete, property.abstraction);
   const cells = routine.temporary(layout.cellCount);
   const write = (state: Code, to: Address): Code => [
@@ -91,7 +91,9 @@ export function imageWriter(
   return { wordCount: layout.wordCount, write };
 }
 
-/** Writes the values that the mapping has in a state to where the abstract model's variables lie. */
+/**
+ * Evaluates the refinement mapping in a state, and writes the values to the cells of the abstract model's variables.
+ */
 function evaluateInto(scope: Scope, { model, plan }: Layout, { formula }: Property, cells: Address): Code {
   assert(formula.kind === "tuple", "a mapping is a tuple");
   const places = model.variables.flatMap((variable) => {
@@ -118,7 +120,7 @@ function hash(routine: Routine, { base, offset }: Address, words: number): Code 
   return [local.set(sum, i32.const(words)), steps, local.get(sum)];
 }
 
-/** A power of two. */
+/** Returns the number of cache entries, a power of two. */
 function pairsFor(words: number): number {
   let pairs = mostPairs;
   while (pairs > leastPairs && 8 * words * pairs > tableBytes) pairs /= 2;

@@ -1,11 +1,14 @@
-/** Rows of words, such as states, each kept once and whole, numbered from 0 in the order in which they come. */
+/**
+ * Interns fixed-width rows of words, such as states. Each distinct row is stored in full and numbered from 0 in
+ * insertion order.
+ */
 
 const firstRows = 1024;
 
 export class NumberedRows {
   readonly #width: number;
   #words: Uint32Array;
-  /** Row numbers plus one, by hash; 0 is empty. */
+  /** An open-addressing hash table of row numbers plus one. 0 marks an empty slot. */
   #table = new Int32Array(4 * firstRows);
   #size = 0;
 
@@ -18,12 +21,12 @@ export class NumberedRows {
     return this.#size;
   }
 
-  /** Of memory that is in use, at the next growth. */
+  /** The peak memory use during the next resize, when the old and new arrays both exist. */
   get bytes(): number {
     return 3 * this.#words.byteLength + 3 * this.#table.byteLength;
   }
 
-  /** All rows, behind each other. */
+  /** All rows, concatenated. */
   get words(): Uint32Array {
     return this.#words.subarray(0, this.#size * this.#width);
   }
@@ -32,19 +35,19 @@ export class NumberedRows {
     return this.#words.subarray(number * this.#width, (number + 1) * this.#width);
   }
 
-  /** The number of a row, if it is known. */
+  /** Returns the number of a row, or undefined if it is absent. */
   lookUp(words: Uint32Array): number | undefined {
     const entry = this.#table[this.#find(words, 0)] as number;
     return entry === 0 ? undefined : entry - 1;
   }
 
-  /** Enters `words`, unless they are known. Whether they are new. */
+  /** Adds a row and returns whether it is new. */
   add(words: Uint32Array): boolean {
     const before = this.#size;
     return this.numberOf(words) === before;
   }
 
-  /** Of the row that starts at `from`, which is entered if it is new. */
+  /** Returns the number of the row that starts at index `from`, adding the row if it is new. */
   numberOf(words: Uint32Array, from = 0): number {
     const slot = this.#find(words, from);
     const entry = this.#table[slot] as number;
@@ -61,7 +64,7 @@ export class NumberedRows {
     return this.#size - 1;
   }
 
-  /** The same for rows that lie behind each other. */
+  /** Like `numberOf`, for consecutive rows. */
   numbersOf(words: Uint32Array): Uint32Array {
     const numbers = new Uint32Array(words.length / this.#width);
     for (let at = 0; at < numbers.length; at++) numbers[at] = this.numberOf(words, at * this.#width);

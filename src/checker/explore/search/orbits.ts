@@ -1,14 +1,15 @@
 /**
- * Searches over orbits: a state stands for all states that differ from it in who is who, and only one of them is expanded. What
- * was found is told about real behaviours: the way through representatives is taken once more from a real initial state,
- * and each step to a state of the next orbit, which exists because what one state of an orbit can do all can, renamed.
+ * Support for searches with symmetry reduction. An orbit is a set of states that differ only by a permutation of
+ * members, and only its representative is expanded. Counterexamples are reported as real behaviours: the path of
+ * representatives is replayed from a real initial state, choosing at each step a successor in the next orbit. One
+ * always exists, because all states of an orbit have the same steps up to renaming.
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Path } from "./outcome.ts";
 import { type Arrival, type Predecessors, pathOf } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";
 
-/** The machine with states that stand for their orbits. `representative` is the same state for all states of an orbit. */
+/** Adds symmetry reduction to a machine. `representative` must return the same state for all states of an orbit. */
 export function overOrbits<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   representative: (state: State) => State,
@@ -17,8 +18,8 @@ export function overOrbits<State, Step extends Edge<State>, Label, Failure>(
 }
 
 /**
- * The path of first arrivals that ends with `last`, as a behaviour. `ends`: whether a last step is the one that was meant;
- * steps between the same orbits may differ in what an invariant says of them.
+ * Returns the real behaviour for the search path that ends with `last`. `ends` selects the last step, because steps
+ * between the same two orbits may differ in whether they satisfy a step invariant.
  */
 export function behaviourOf<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
@@ -32,7 +33,7 @@ export function behaviourOf<State, Step extends Edge<State>, Label, Failure>(
   const orbit = (state: State): string => machine.key(representative(state));
   const [start, ...wanted] = path.states.map(orbit);
   const starts = machine.initial().states.filter((one) => orbit(one) === start);
-  assert(starts.length > 0, "some initial state is of the first orbit");
+  assert(starts.length > 0, "some initial state is in the first orbit");
   let state = starts[0] as State;
   const states = [state];
   const steps: Step[] = [];
@@ -40,7 +41,8 @@ export function behaviourOf<State, Step extends Edge<State>, Label, Failure>(
     const from: State = state;
     const fitting = machine.expand(from).steps.filter(({ target }) => orbit(target) === goal);
     const isLast = at === wanted.length - 1;
-    // None is meant where it shows who is asked first (`orderShows`): then nobody wants to know.
+    // No step may match if the result depends on the order of members (`orderShows`). The caller then discards the
+    // result anyway.
     const step = fitting.find((one) => !isLast || ends(one, from)) ?? fitting[0];
     assert(step, "a step leads to the next orbit");
     state = step.target;
@@ -50,7 +52,10 @@ export function behaviourOf<State, Step extends Edge<State>, Label, Failure>(
   return { states, steps };
 }
 
-/** The failure that was found at a representative, as it is at the end of a real behaviour: with the names that are used there. */
+/**
+ * Given a failure found at a representative, finds the corresponding failure at the end of the real behaviour, which
+ * uses that behaviour's member names.
+ */
 export function failureAt<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   known: Failure,

@@ -1,39 +1,41 @@
 /**
- * What a search found out. An outcome always carries its figures and what became of every property, so that no verdict
- * can be shown without what it covers.
+ * The results of a search. An outcome always includes the statistics and each property's verdict, so that a verdict is
+ * never shown without its coverage.
  */
 
 export interface Figures {
-  /** Distinct states inside the constraints. */
+  /** The number of distinct states that satisfy the constraints. */
   readonly states: number;
-  /** Steps, and initial states too: also those that lead to known states or outside the constraints. */
+  /** The number of steps plus initial states, including those that lead to visited states or fail the constraints. */
   readonly transitions: number;
-  /** Of the farthest state; an initial state has depth 1. */
+  /** The depth of the farthest state. An initial state has depth 1. */
   readonly depth: number;
-  /** Branches that bounds, capacities and maxima have cut. */
+  /** The number of branches cut off by bounds, capacities and maximum values. */
   readonly cut: number;
-  /** Transitions into states outside the constraints. */
+  /** The number of transitions into states that fail the constraints. */
   readonly constrained: number;
-  /** States found and not yet expanded. */
+  /** The number of states discovered but not yet expanded. */
   readonly queue: number;
   readonly seconds: number;
 }
 
-/** The states from an initial one on, and the steps between them: one fewer. */
+/** A trace from an initial state. It has one step fewer than states. */
 export interface Path<State, Step> {
   readonly states: readonly State[];
   readonly steps: readonly Step[];
 }
 
-/** Something wrong, with the shortest way to it. `depth` counts states, also one that was failed to be reached. */
+/**
+ * A violation, with a shortest trace. `depth` counts states, including the one that a failing step would have reached.
+ */
 export type Violation<State, Step, Label, Failure> = { readonly depth: number } & (
   | { readonly kind: "property"; readonly property: string; readonly path: Path<State, Step> }
-  /** Nothing reaches this `reachable`: there is no path to show. */
+  /** A `reachable` property that no state satisfies. It has no trace. */
   | { readonly kind: "unreached"; readonly property: string }
   | { readonly kind: "deadlock"; readonly path: Path<State, Step> }
   /**
-   * The path leads to the state in which it happened; `label` is the step that failed, if a step did. There is no path
-   * when an initial state could not be computed.
+   * `path` leads to the state in which the failure occurred, and `label` identifies the failing step, if any. There is
+   * no path if computing an initial state failed.
    */
   | {
       readonly kind: "error" | "assertion";
@@ -43,13 +45,15 @@ export type Violation<State, Step, Label, Failure> = { readonly depth: number } 
     }
 );
 
-/** What ended a search before it had seen everything; `walks`: it was a simulation, which never does. */
+/**
+ * The reason that a search ended before exploring everything. `walks` is for random walks, which are never exhaustive.
+ */
 export type Limit = "states" | "depth" | "time" | "memory" | "walks" | "interrupted";
 
 export interface PropertyVerdict {
   readonly name: string;
   readonly kind: "invariant" | "step invariant" | "reachable" | "refinement";
-  /** unknown: the search ended before this was decided; skipped: it was not asked for. */
+  /** `unknown`: the search ended before the property was decided. `skipped`: the property was not selected. */
   readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
 }
 
@@ -58,16 +62,19 @@ export type Outcome<State, Step, Label, Failure> = {
   readonly properties: readonly PropertyVerdict[];
 } & (
   | { readonly kind: "holds" }
-  /** The first is the verdict; the others were collected with `continueAfterViolation`, in the same order. */
+  /**
+   * The first violation determines the verdict. Any others were collected with `continueAfterViolation` and are in the
+   * same order.
+   */
   | {
       readonly kind: "violated";
       readonly violations: readonly [
         Violation<State, Step, Label, Failure>,
         ...Violation<State, Step, Label, Failure>[],
       ];
-      /** The limit that ended the collecting of more. */
+      /** The limit that ended the search for further violations. */
       readonly limit?: Limit;
     }
-  /** `found`: what is wrong, although the limit came before the way to it was found. */
+  /** `found` names problems that were detected, although the limit was reached before their traces were found. */
   | { readonly kind: "inconclusive"; readonly limit: Limit; readonly found?: readonly string[] }
 );

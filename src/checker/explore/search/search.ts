@@ -1,7 +1,7 @@
 /**
- * The breadth-first search: level by level, so that every path it shows is a shortest one. A level in which something is
- * wrong is completed, so that the figures and the violation do not depend on who looked where first. States outside the
- * constraints are checked and counted as transitions, but neither kept nor expanded.
+ * The reference breadth-first search. It proceeds level by level, so every trace is a shortest one. A level that
+ * contains a violation is completed, so that the statistics and the reported violation do not depend on exploration
+ * order. States that fail the constraints are checked and counted as transitions, but neither stored nor expanded.
  */
 import { Findings } from "./findings.ts";
 import type { Figures, Limit, Outcome } from "./outcome.ts";
@@ -11,26 +11,26 @@ import { type Endable, Ended, inStretches, type Stretches, untilItEnds } from ".
 import { Visited } from "./visited.ts";
 
 export interface SearchOptions {
-  /** Names of the properties to look at; all when absent. Failures and deadlocks are always looked for. */
+  /** The names of the properties to check (default: all). Failures and deadlocks are checked regardless. */
   readonly only?: readonly string[];
-  /** Collect the first violation of every property instead of stopping after the level of the first. */
+  /** Collect the first violation of every property, instead of stopping after the first level that has a violation. */
   readonly continueAfterViolation?: boolean;
-  /** Looked at between levels. */
+  /** Checked between levels. */
   readonly maxStates?: number;
   readonly maxDepth?: number;
-  /** Seconds. */
+  /** The time limit in seconds. */
   readonly maxTime?: number;
-  /** False: states without a step are fine. */
+  /** Set to false to allow states that have no step. */
   readonly deadlock?: boolean;
-  /** Milliseconds since some moment. */
+  /** Returns the time in milliseconds since an arbitrary origin. */
   readonly now: () => number;
-  /** Shows what is being done where there is no pause. */
+  /** Shows a status line during phases that do not report progress. */
   readonly show?: (text: string) => void;
-  /** Ends a stretch of the search from outside. */
+  /** Lets the host cancel a time slice. */
   readonly endable?: Endable;
 }
 
-/** Called about ten times a second and awaited, so that the caller can show figures and listen to its user. */
+/** Called and awaited about ten times a second, so that the caller can show statistics and handle interrupts. */
 export type Progress = (figures: Figures) => Answer | Promise<Answer>;
 type Answer = "continue" | "stop" | undefined;
 
@@ -112,7 +112,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
     for (const [ordinal, state] of states.entries()) this.#arrive(state, undefined, 1, { parent: undefined, ordinal });
   }
 
-  /** Expands every state of the level, unless time is up or the user has enough. */
+  /** Expands every state of the current level, unless the time limit is reached or the user interrupts. */
   *#expandLevel(): Stretches<Limit | undefined> {
     for (const [position, waiting] of this.#level.entries()) {
       this.#expanded = position;
@@ -149,7 +149,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
     }
   }
 
-  /** A transition into `state`: counts it, checks it and, when it is new and inside the constraints, keeps it. */
+  /** Counts and checks a transition into `state`, and stores the state if it is new and satisfies the constraints. */
   #arrive(state: State, old: State | undefined, depth: number, arrival: Arrival): void {
     this.#transitions += 1;
     const key = this.#machine.key(state);

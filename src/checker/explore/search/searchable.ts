@@ -1,6 +1,6 @@
 /**
- * What can be explored: the explorer's side of the border. A machine of any kind (the interpreter, a compiled engine) is
- * made to look like this, and the explorer knows nothing else: states, steps and failures are opaque to it.
+ * The interface between the search and a state machine, such as the interpreter or a compiled engine. States, steps and
+ * failures are opaque to the search.
  */
 
 /** A step to a state. */
@@ -8,7 +8,7 @@ export interface Edge<State> {
   readonly target: State;
 }
 
-/** Something that must not happen, with the label of the step in which it did. */
+/** A failure, with the label of the step in which it occurred. */
 export interface FailedStep<Label, Failure> {
   readonly label: Label;
   readonly failure: Failure;
@@ -19,32 +19,34 @@ export interface PropertyOutline {
   readonly kind: "invariant" | "step invariant" | "reachable" | "refinement";
 }
 
-/** Whether a formula holds, or what went wrong in evaluating it. */
+/** The value of a formula, or the failure that evaluating it caused. */
 export type Answer<Failure> = { readonly value: boolean } | { readonly failure: Failure };
 
 export interface Searchable<State, Step extends Edge<State>, Label, Failure> {
-  /** In declaration order; they are asked for by position. */
+  /** The properties in declaration order. Other methods refer to them by index. */
   readonly properties: readonly PropertyOutline[];
-  /** `tell` hears now and then how many there are so far. */
+  /** Computes the initial states. `onProgress` is called periodically with the number found so far. */
   initial(tell?: (count: number) => void): { readonly states: readonly State[]; readonly failures: readonly Failure[] };
-  /** The same for equal states whenever it is asked: traces are rebuilt from the positions of steps. */
+  /** Must be deterministic, because traces are reconstructed from step indices. */
   expand(state: State): {
     readonly steps: readonly Step[];
     readonly failures: readonly FailedStep<Label, Failure>[];
-    /** How many branches bounds have cut. */
+    /** The number of branches that bounds cut off. */
     readonly cut: number;
     readonly deadlocked: boolean;
   };
-  /** In a search over orbits: the state that is expanded in place of `state`, and of all others of its orbit. */
+  /** With symmetry reduction: returns the state that is expanded on behalf of the whole orbit of `state`. */
   readonly representative?: (state: State) => State;
-  /** Equal for equal states and for no others. */
+  /** Returns a string that identifies the state uniquely. */
   key(state: State): string;
-  /** `old` is given for step invariants. */
+  /** Evaluates a property. `old` is the previous state, for step invariants. */
   property(position: number, state: State, old?: State): Answer<Failure>;
-  /** Whether nothing needs to happen any more. */
+  /** Whether the state is terminal, so that having no step is not a deadlock. */
   terminal(state: State): Answer<Failure>;
-  /** Whether the state is inside the constraints. */
+  /** Whether the state satisfies the constraints. */
   inside(state: State): Answer<Failure>;
-  /** A model error, or an assertion of the model's own; and a name for where it happened, the same for the same place. */
+  /**
+   * Classifies a failure as a model error or a failed assertion, and returns a key that identifies its source location.
+   */
   classify(failure: Failure): { readonly kind: "error" | "assertion"; readonly place: string };
 }

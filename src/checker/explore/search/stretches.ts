@@ -1,24 +1,24 @@
 /**
- * Work in stretches: in each it lets nothing else happen, and between two it waits for something. So whoever carries it out
- * can end a stretch from outside, however long a single step of it takes.
+ * Runs work in time slices. Each slice is synchronous, and between slices the work awaits something. This lets the host
+ * cancel a slice from outside, however long a single step takes.
  */
 
-/** Something to wait for; what comes of it is the answer to the work that yielded it. */
+/** An asynchronous operation to run between slices. Its result is passed back to the generator. */
 type Wait = () => Promise<unknown>;
 
 export type Stretches<T> = Generator<Wait, T, unknown>;
 
-/** Carries out work that never pauses; throws `Ended` when it has ended it from outside. */
+/** Runs synchronous work, and throws `Cancelled` if the host cancels it. */
 export type Endable = <T>(work: () => T) => T;
 
 export const untilItEnds: Endable = (work) => work();
 
-/** Work was ended from outside: what it was working on is to be thrown away. */
+/** Thrown when work was cancelled from outside. Its partial results must be discarded. */
 export class Ended extends Error {
   readonly limit: "time" | "interrupted";
 
   constructor(limit: "time" | "interrupted") {
-    super(limit === "time" ? "time was up" : "interrupted");
+    super(limit === "time" ? "time limit reached" : "interrupted");
     this.limit = limit;
   }
 }

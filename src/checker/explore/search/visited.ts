@@ -1,6 +1,6 @@
 /**
- * Which states are known, exactly, and how each was first reached: from which state and by which of its steps. Only
- * numbers are kept for a state that has been expanded; its path is rebuilt by taking the steps again.
+ * The exact set of visited states, with the parent and step that first reached each. Full states are not kept after
+ * expansion; traces are reconstructed by replay.
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Arrival, Predecessors } from "./path.ts";
@@ -18,7 +18,7 @@ export class Visited implements Predecessors {
     return this.#numbers.has(key);
   }
 
-  /** Enters a new state and returns its number. */
+  /** Adds a new state and returns its number. */
   add(key: string, { parent, ordinal }: Arrival): number {
     const number = this.size;
     this.#numbers.set(key, number);
@@ -30,7 +30,7 @@ export class Visited implements Predecessors {
   arrival(number: number): Arrival {
     const parent = this.#parents[number];
     const ordinal = this.#ordinals[number];
-    assert(parent !== undefined && ordinal !== undefined, "no state has this number");
+    assert(parent !== undefined && ordinal !== undefined, "the state exists");
     return { parent: parent < 0 ? undefined : parent, ordinal };
   }
 }

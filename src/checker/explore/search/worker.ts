@@ -1,14 +1,14 @@
-/**
- * Threads that work for a search or a simulation, as the thread that waits for them sees them. Who starts them lies outside of
- * this room.
- */
+/** The main thread's handle on a worker thread. The host provides the implementation. */
 export interface Worker<Order, Report> {
   send(order: Order): void;
   onReport(handler: (report: Report) => void): void;
-  /** Called when the worker has ended without being asked to. */
+  /** Registers a handler for an unexpected exit. */
   onEnd(handler: (reason: string) => void): void;
   end(): Promise<void>;
 }
 
-/** Starts a worker with its task, which can be sent to it. The caller knows which orders and reports belong to the task. */
+/**
+ * Starts a worker. The task must survive structured cloning, and the caller must choose the request and response types
+ * that match it.
+ */
 export type StartWorkerFor<Task> = <Order, Report>(task: Task) => Worker<Order, Report>;

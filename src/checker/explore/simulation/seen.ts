@@ -1,12 +1,12 @@
 /**
- * Which states walks have come through: two 32-bit hashes of each, in a table with open addressing. It only counts, so a
- * collision costs one in a figure, never a verdict.
+ * The set of states that random walks have visited, stored as pairs of 32-bit hashes in an open-addressing table. It is
+ * used only for counting, so a collision can lower a statistic by one but never affects a verdict.
  */
 
 const firstSlots = 1 << 12;
 
 export class SeenStates {
-  /** Pairs of hashes; both 0 where a slot is free. */
+  /** Pairs of hashes. (0, 0) marks an empty slot. */
   #slots = new Uint32Array(2 * firstSlots);
   #size = 0;
 
@@ -14,7 +14,7 @@ export class SeenStates {
     return this.#size;
   }
 
-  /** Whether it was not there before. */
+  /** Adds a state's hashes and returns whether they are new. */
   add(high: number, low: number): boolean {
     const safe = (high | low) === 0 ? 1 : low >>> 0;
     const slot = this.#find(high >>> 0, safe);
@@ -47,7 +47,7 @@ export class SeenStates {
   }
 }
 
-/** Two hashes of a state's words. */
+/** Returns two 32-bit hashes of a state's words. */
 export function hashes(words: Uint32Array): readonly [number, number] {
   let [first, second] = [0x2545f491, 0x9e3779b9];
   for (const word of words) {

@@ -1,7 +1,7 @@
 /**
- * Simulation: random walks instead of every state. It finds what is wrong in models that are too large to be explored, and
- * never shows that nothing is. Walks are taken in blocks; a block in which something went wrong is completed, and the
- * first of its walks that ended badly counts: so the figures and the trace depend on the seed, not on the workers.
+ * Checks a model with random walks. This finds bugs in models that are too large to explore exhaustively, but never
+ * proves their absence. Walks run in blocks. A block with a failure is completed, and its lowest-numbered failing walk
+ * is reported, so the statistics and the trace depend on the seed but not on the number of workers.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -20,32 +20,32 @@ import type { Mishap, WalkAssignment, WalkReport, WalkTask } from "./walker.ts";
 
 export interface SimulationOptions {
   readonly walks: number;
-  /** States of a walk, at most. */
+  /** The maximum number of states in a walk. */
   readonly depth: number;
   readonly seed: number;
   readonly deadlock: boolean;
   readonly workers: number;
   readonly startWorker?: StartWorkerFor<WalkTask>;
-  /** Resolves after some milliseconds. */
+  /** Resolves after the given delay. */
   readonly sleep?: (milliseconds: number) => Promise<void>;
-  /** Seconds. */
+  /** The time limit in seconds. */
   readonly maxTime?: number;
   readonly now: () => number;
-  /** Ends a walk of this thread from outside. */
+  /** Lets the host cancel a walk that runs on the current thread. */
   readonly endable?: Endable;
 }
 
-/** What walks have seen so far. */
+/** Running totals over all walks so far. */
 export interface WalkFigures {
   readonly walks: number;
   readonly steps: number;
-  /** Distinct states. */
+  /** The number of distinct states. */
   readonly states: number;
   readonly seconds: number;
 }
 
 export interface WalkStatistics extends WalkFigures {
-  /** How often each action was taken, by position in the model. */
+  /** How often each action was taken, in the model's order. */
   readonly taken: readonly number[];
 }
 
@@ -56,14 +56,14 @@ export type SimulationResult<State, Step, Label, Failure> =
       readonly kind: "done";
       readonly outcome: Outcome<State, Step, Label, Failure>;
       readonly statistics: WalkStatistics;
-      /** The number of the walk that found it. */
+      /** The number of the walk that found the violation. */
       readonly walk?: number;
     }
   | Crowded;
 
 const walksOfBlock = 256;
 
-/** What is simulated: a probe of the model, and how a state of the machine is encoded for it. */
+/** The model to walk: its probe, and the function that packs an interpreter state for it. */
 export interface Simulated<State> {
   readonly probe: ProbeAssembly;
   readonly encode: Engine<State>["encode"];
@@ -150,7 +150,7 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   };
 }
 
-/** A single path: its states are the levels, one in each. */
+/** Presents a single walk as a predecessor log with one state per level. */
 class Way implements Levels {
   readonly #ordinals: readonly number[];
 
@@ -164,12 +164,12 @@ class Way implements Levels {
 
   arrival(number: number): Arrival {
     const ordinal = this.#ordinals[number];
-    assert(ordinal !== undefined, "the walk came so far");
+    assert(ordinal !== undefined, "the walk reached this state");
     return { parent: number === 0 ? undefined : number - 1, ordinal };
   }
 }
 
-/** What all reports so far come to. */
+/** Accumulates the reports of all walks. */
 class Totals {
   readonly taken: number[];
   readonly reached = new Set<number>();
@@ -189,7 +189,7 @@ class Totals {
     return { walks: this.#walks, steps: this.#steps, states: this.#seen.size, seconds: this.#seconds() };
   }
 
-  /** The mishap of the first walk that had one. */
+  /** Adds the reports, and returns the failure of the lowest-numbered failing walk, if any. */
   add(reports: readonly WalkReport[]): Mishap | undefined {
     for (const report of reports) {
       this.#walks += report.walks;

@@ -1,23 +1,23 @@
 /**
- * Takes random walks through a compiled model: from an initial state, one step after the other, for as long as there are
- * any or as many as are wanted. An action is chosen first, then one of its steps, so that an action with few steps is not
- * drowned by one with many. What goes wrong is noted with the way that led there; the walk ends with it.
+ * Runs random walks through a compiled model. A walk starts in an initial state and continues until no step is enabled
+ * or it reaches the maximum depth. Each step first picks an action and then one of its steps, so that actions with few
+ * steps are not starved by those with many. A failure ends the walk and is recorded with its trace.
  */
 import { type Notice, openProbe, type Probe, type ProbeAssembly } from "../../engine/index.ts";
 import { AbstractSteps } from "../compiled/abstract-steps.ts";
 import { createGenerator } from "./generator.ts";
 import { hashes, SeenStates } from "./seen.ts";
 
-/** What a walker is made from; can be sent to a worker. */
+/** The data that a `Walker` is created from. It survives structured cloning. */
 export interface WalkAssignment {
   readonly assembly: ProbeAssembly;
   readonly initial: readonly Uint32Array[];
   readonly seed: number;
-  /** States of a walk, at most. */
+  /** The maximum number of states in a walk. */
   readonly depth: number;
-  /** Whether a state without a step counts as a deadlock. */
+  /** Whether a state with no step counts as a deadlock. */
   readonly deadlock: boolean;
-  /** Its first number is set to 1 when everybody is to stop. */
+  /** One int32, which is set to 1 to stop all walkers. */
   readonly stop: SharedArrayBuffer;
 }
 
@@ -26,7 +26,7 @@ export interface WalkTask {
   readonly assignment: WalkAssignment;
 }
 
-/** Walks `from`, `from + stride`, … below `to`. */
+/** Requests the walks numbered `from`, `from + stride`, … up to but excluding `to`. */
 export interface WalkOrder {
   readonly from: number;
   readonly to: number;
@@ -35,16 +35,16 @@ export interface WalkOrder {
 
 interface Noticed {
   readonly notice: Notice;
-  /** Of the property, the action or the network. */
+  /** The id of the property, action or network concerned. */
   readonly id: number;
-  /** Whether it was noticed among the steps from the last state, rather than in it. */
+  /** True if the event occurred in a step from the last state, false if it occurred in that state. */
   readonly expanding: boolean;
 }
 
-/** Something wrong at the end of a walk. */
+/** The failure that ended a walk. */
 export interface Mishap extends Noticed {
   readonly walk: number;
-  /** Which initial state, and then which of the steps each time. */
+  /** The index of the initial state, followed by the index of each step taken. */
   readonly ordinals: readonly number[];
   /** The last state. */
   readonly words: Uint32Array;
@@ -53,15 +53,15 @@ export interface Mishap extends Noticed {
 export interface WalkReport {
   readonly walks: number;
   readonly steps: number;
-  /** Of the longest walk, in states. */
+  /** The number of states in the longest walk. */
   readonly longest: number;
-  /** Branches that bounds have cut, in the states that the walks came through. */
+  /** The number of branches that bounds cut off in the visited states. */
   readonly cut: number;
-  /** How often each action was taken, by position. */
+  /** How often each action was taken, in the model's order. */
   readonly taken: readonly number[];
-  /** Positions of the `reachable`s that were reached. */
+  /** The indices of the `reachable` properties that were reached. */
   readonly reached: readonly number[];
-  /** Of the states that this walker came through for the first time: pairs of hashes. */
+  /** Hash pairs of the states that this walker visited for the first time. */
   readonly fresh: Uint32Array;
   readonly mishaps: readonly Mishap[];
   readonly crowded?: number;
@@ -71,12 +71,15 @@ export class Walker {
   readonly #assignment: WalkAssignment;
   readonly #probe: Probe;
   readonly #seen = new SeenStates();
-  /** By refinement. */
+  /** The abstract model of each refinement, by property index. */
   readonly #abstract: ReadonlyMap<number, AbstractSteps>;
   readonly #stop: Int32Array;
   readonly #ofStates: readonly number[];
   readonly #ofSteps: readonly number[];
-  /** The steps of the state that is looked at: their words behind each other, the action of each, whether it is inside. */
+  /**
+   * The steps of the current state, as parallel arrays: the successors' words, their actions, and whether they satisfy
+   * the constraints.
+   */
   #successors: Uint32Array;
   #actions: number[] = [];
   #inside: boolean[] = [];
@@ -117,7 +120,7 @@ export class Walker {
     this.#ofSteps = assembly.properties.filter(({ ofSteps }) => ofSteps).map(({ position }) => position);
   }
 
-  /** Takes the walks of the order, unless everybody is told to stop. */
+  /** Runs the requested walks, ending early if the stop flag is set. */
   take({ from, to, stride }: WalkOrder): WalkReport {
     this.#taken = new Array<number>(this.#assignment.assembly.actionCount).fill(0);
     this.#reached = new Set();
@@ -147,7 +150,7 @@ export class Walker {
     };
   }
 
-  /** A getter, because what the probe calls is hidden from the flow of this code. */
+  /** A getter, because TypeScript's narrowing cannot see that the probe's callbacks assign the field. */
   get #noticed(): Noticed | undefined {
     return this.#mishap;
   }
@@ -156,7 +159,7 @@ export class Walker {
     return Atomics.load(this.#stop, 0) !== 0;
   }
 
-  /** One walk; the words of its last state. */
+  /** Runs one walk and returns its last state. */
   #walk(number: number): Uint32Array {
     const { assembly, initial, seed, depth } = this.#assignment;
     const { wordCount } = assembly;
@@ -178,13 +181,13 @@ export class Walker {
       this.#ordinals.push(ordinal);
       words.set(this.#successors.subarray(ordinal * wordCount, (ordinal + 1) * wordCount));
       if (this.#inside[ordinal]) continue;
-      // A state outside the constraints is looked at, and nothing follows it.
+      // A state that fails the constraints is checked, and ends the walk.
       this.#look(words);
       return words;
     }
   }
 
-  /** A step of an action that has any: each action is equally likely, and each of its steps. */
+  /** Picks an enabled action uniformly, then one of its steps uniformly. */
   #choose(draw: (bound: number) => number): number {
     const starts: number[] = [];
     for (const [at, action] of this.#actions.entries()) if (action !== this.#actions[at - 1]) starts.push(at);
@@ -194,18 +197,18 @@ export class Walker {
     return start + draw(end - start);
   }
 
-  /** Makes the state the one that is looked at, and looks at its properties. */
+  /** Loads a state and checks its properties. */
   #look(words: Uint32Array): void {
     this.#probe.load(words);
     for (const position of this.#ofStates) {
-      // Nobody looks for what has been reached.
+      // A `reachable` property is not evaluated again once it has been reached.
       if (!this.#reached.has(position)) this.#probe.properties.get(position)?.();
     }
     const [high, low] = hashes(words);
     if (this.#seen.add(high, low)) this.#fresh.push(high, low);
   }
 
-  /** A step with other images before and after: the abstract model has to have it. */
+  /** Checks that the abstract model allows a step whose abstract state changed. */
   #compare(property: number): void {
     const answer = this.#abstract.get(property)!.allows(this.#probe.images.get(property)!);
     if (answer === "refused") this.#mishap ??= { notice: "violated", id: property, expanding: this.#expanding };
