@@ -1,4 +1,4 @@
-/** What led to a violation, for people: the last happenings without which it would not have been. */
+/** Formats the explanation of a violation in a simulated run: the last events on which it causally depends. */
 import { dataText, isRecord, type Outgoing, type TypedData } from "../protocol/runtime/index.ts";
 import type { Chronicle, Occurrence } from "./chronicle.ts";
 import type { BrokenRule } from "./referee.ts";
@@ -17,13 +17,13 @@ export interface RunRow {
 export interface RunAccount {
   readonly violation: BrokenRule;
   readonly rows: readonly RunRow[];
-  /** How many happenings were before these. */
+  /** The number of events before the first row. */
   readonly earlier: number;
-  /** What was needed for it: `1 crash, 2 clients`. */
+  /** The ingredients that the violation needed, such as `1 crash` and `2 clients`. */
   readonly needed: readonly string[];
-  /** Why the answer does not fit, of a violated history. */
+  /** For a linearizability violation, why the failing operation's result is impossible. */
   readonly reasons: readonly string[];
-  /** What the rows are made of, and more, for pictures. A function, so that it is no part of JSON. */
+  /** The event log and config, for diagrams. It is a function so that it is omitted from JSON. */
   readonly course: () => { readonly chronicle: Chronicle; readonly scene: Scene };
 }
 
@@ -51,11 +51,11 @@ function neededFor({ faults, loss, duplication, reordering, clients, liars = {},
     return count === 0 ? [] : [`${count} ${count === 1 ? one : several}`];
   });
   return [
-    ...Object.keys(liars).map((name) => `lies of ${name}`),
+    ...Object.keys(liars).map((name) => `Byzantine behaviour of ${name}`),
     ...befallen,
     ...(drift ? ["slow clocks"] : []),
     ...(loss > 0 ? ["lost messages"] : []),
-    ...(duplication > 0 ? ["doubled messages"] : []),
+    ...(duplication > 0 ? ["duplicated messages"] : []),
     ...(reordering ? ["reordered messages"] : []),
     ...(clients > 1 ? [`${clients} clients`] : []),
   ];
@@ -64,14 +64,14 @@ function neededFor({ faults, loss, duplication, reordering, clients, liars = {},
 export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunRow {
   const row = { at, who, sent: arrowsOf(sent), changes: [] };
   if (what.kind === "fault")
-    return { ...row, what: { crash: "crashes", pause: "pauses", resume: "goes on" }[what.fault] };
+    return { ...row, what: { crash: "crashes", pause: "pauses", resume: "resumes" }[what.fault] };
   if (what.kind === "client") {
     const { operation, call, result } = what.line;
     const texts = {
-      invoke: `begins ${call === undefined ? "" : callText(call)}`,
-      ok: `is answered ${short(result)}`,
+      invoke: `invokes ${call === undefined ? "" : callText(call)}`,
+      ok: `gets the result ${short(result)}`,
       fail: "is refused",
-      info: "gives up, and does not know",
+      info: "gives up; the outcome is unknown",
     };
     return { ...row, what: texts[operation] };
   }
@@ -83,7 +83,7 @@ export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunR
     type === "start" && isOwn
       ? "starts"
       : type === "restart" && isOwn
-        ? "comes back"
+        ? "restarts"
         : what.isMessage
           ? `receives ${text} from ${from}`
           : isOwn
@@ -91,19 +91,22 @@ export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunR
             : from === undefined
               ? text
               : `${text} from ${from}`;
-  const changes = [...(type === "restart" && isOwn ? [`knows ${short(before)}`] : []), ...changesOf(before, after)];
-  return { ...row, what: isInterrupted ? `${told}, and crashes amidst` : told, changes };
+  const changes = [
+    ...(type === "restart" && isOwn ? [`recovered state: ${short(before)}`] : []),
+    ...changesOf(before, after),
+  ];
+  return { ...row, what: isInterrupted ? `${told}, and crashes mid-step` : told, changes };
 }
 
-/** `Vote { term: 1 }`. */
+/** Formats a message or input, such as `Vote { term: 1 }`. */
 export const typedText = ({ type, from: _sender, ...fields }: TypedData): string =>
   `${type}${Object.keys(fields).length === 0 ? "" : ` ${short(fields)}`}`;
 
-/** `write x 1`, and with its answer `read x → 1`. */
+/** Formats an operation, such as `write x 1` or, with its result, `read x → 1`. */
 export const operationText = (call: unknown, result?: unknown): string =>
   result === undefined ? callText(call) : `${callText(call)} → ${short(result)}`;
 
-/** What a node has in its memory, field by field. */
+/** Formats a node's in-memory state, field by field. */
 export const memoryValues = (memory: unknown): readonly { readonly name: string; readonly value: string }[] =>
   Object.entries(isRecord(memory) ? memory : { memory }).map(([name, value]) => ({
     name,
@@ -128,7 +131,7 @@ function changesOf(before: unknown, after: unknown): readonly string[] {
   });
 }
 
-/** Receivers of the same message share an arrow. */
+/** Formats sent messages, with one arrow for all recipients of the same message. */
 function arrowsOf(sent: readonly Outgoing[]): readonly string[] {
   const receivers = new Map<string, string[]>();
   for (const { to, message } of sent) {
@@ -138,7 +141,7 @@ function arrowsOf(sent: readonly Outgoing[]): readonly string[] {
   return [...receivers].map(([text, names]) => `${text} → ${names.join(", ")}`);
 }
 
-/** Values as they are in the code, shortened in the middle. */
+/** Formats an implementation value, eliding the middle of long ones. */
 function short(data: unknown, longest = longestValue): string {
   const text = dataText(data, "a value").replace(/"([\w.-]+)"/g, "$1");
   return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;

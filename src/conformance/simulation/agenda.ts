@@ -1,4 +1,4 @@
-/** What is to happen at which virtual time: a binary heap by time, and among equals by the order in which it was entered. */
+/** The simulator's event queue: a binary min-heap ordered by virtual time, with ties broken by insertion order. */
 interface Appointment {
   readonly time: number;
   readonly order: number;
@@ -11,7 +11,9 @@ export class Agenda {
   private readonly heap: Appointment[] = [];
   private entered = 0;
 
-  /** Whole milliseconds: a timer takes exactly as long as it says. */
+  /**
+   * Schedules a callback. The delay is rounded up to whole milliseconds, so that timers take exactly their stated time.
+   */
   after(delay: number, happen: () => void): void {
     const { heap } = this;
     const entered = { time: this.now + Math.ceil(delay), order: this.entered++, happen };
@@ -23,7 +25,7 @@ export class Agenda {
     heap[place] = entered;
   }
 
-  /** Advances the time to the next appointment, unless that is after `end`, and lets it happen. */
+  /** Advances the clock to the next event and runs it. Returns false if there is no event at or before `end`. */
   proceed(end: number): boolean {
     const { heap } = this;
     const first = heap[0];

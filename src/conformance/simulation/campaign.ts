@@ -1,4 +1,4 @@
-/** Many runs, one for each seed, until one breaks a rule or a limit is reached. It sums up what the runs have shown. */
+/** Runs one simulation per seed until a run violates a rule or a limit is reached, and aggregates the results. */
 
 import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
 import type { CodeWarning } from "../protocol/definition/index.ts";
@@ -6,23 +6,23 @@ import type { Attempt, SimulatedFailure, SimulationScope, Simulator } from "./si
 
 export interface Campaign {
   readonly from: number;
-  /** How many. Without a number, as many as the runner's time limit allows. */
+  /** The number of seeds. If undefined, as many as fit in the runner's time limit. */
   readonly seeds: number | undefined;
   readonly runner: Runner;
-  /** Takes the traces of the runs, line by line. */
+  /** Receives the traces of the runs, line by line. */
   readonly write?: ((line: string) => void) | undefined;
 }
 
 interface Totals {
-  /** Runs that came to their end. */
+  /** The number of completed runs. */
   runs: number;
-  /** Calls of the code. */
+  /** The number of calls into the implementation. */
   steps: number;
-  /** Of clients. */
+  /** The number of client operations. */
   operations: number;
-  /** Seeds whose histories had too many orders to try. */
+  /** Seeds for which the linearizability check reached its limit. */
   undecidedSeeds: number[];
-  /** Seeds whose runs were given up at `maxRunSteps`. */
+  /** Seeds whose runs were abandoned at `maxRunSteps`. */
   cutShortSeeds: number[];
   /** These three are true if they are true of any run. */
   isActive: boolean;
@@ -35,14 +35,14 @@ export interface CampaignResult extends Readonly<Totals> {
   /** Whether a promise from the code has used a turn after its rule returned. The runs did not see that effect. */
   readonly hasFailedLate: boolean;
   readonly warnings: readonly CodeWarning[];
-  /** Why it ended before all seeds had their run, or before the failure was shrunk. */
+  /** Why the campaign ended before all seeds had run, or before the failure was shrunk. */
   readonly stop?: Stop;
   readonly failure?: SimulatedFailure;
 }
 
 /** A run that is cut short takes seconds, and after the first one the campaign can no longer pass. */
 const maxRunsCutShort = 3;
-/** Faults can keep correct code from doing or answering anything in one run, but hardly in this many. */
+/** Faults can keep correct code from making progress in one run, but are very unlikely to do so in this many. */
 const minRunsForActivity = 20;
 
 export async function runSeeds(simulator: Simulator, campaign: Campaign): Promise<CampaignResult> {
@@ -56,7 +56,8 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const result = { ...totals, scope: simulator.scope, warnings: simulator.warnings(), hasFailedLate };
   if ("stop" in ran) {
     const { stop } = ran;
-    // As many runs as the time allows were all that was asked for. A step that had to be ended may never have returned.
+    // Without a seed count, reaching the time limit is the normal end, unless a step had to be terminated: it might
+    // never have returned.
     const isEnough = seeds === undefined && stop.limit === "time" && !stop.isForced && totals.runs > 0;
     return isEnough ? result : { ...result, stop };
   }
@@ -83,7 +84,7 @@ function* runUntilFailure(
     addActivity(totals, attempt);
     if (attempt.failure) return attempt.failure;
   }
-  // The following seeds tell a small campaign that was unlucky from code that does nothing. They count for nothing else.
+  // Run extra seeds to distinguish a small, unlucky campaign from code that does nothing. They count for nothing else.
   for (let runs = totals.runs; runs < minRunsForActivity && isInDoubt(totals, simulator.scope); runs++) {
     const attempt = yield* simulator.start(from + runs);
     addActivity(totals, attempt);

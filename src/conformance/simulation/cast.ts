@@ -1,6 +1,6 @@
 /**
- * The trace of a run in which clients have names of their own, in those of the model: each name is a process, and the model has as
- * many of them as there were. Nobody has looked into these names, so it is the trace of a run as well.
+ * Rewrites the trace of a run so that client names become model processes, enlarging the model to have one process per
+ * client. The names are opaque to the implementation, so the result is still the trace of a valid run.
  */
 
 import type { EventLine, Json, TraceLine } from "../../base/log/index.ts";
@@ -8,7 +8,7 @@ import type { Model } from "../../language/ir/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { headerOf, type Models } from "./scene.ts";
 
-/** If the model can't have so many clients, there are only nodes in its header. */
+/** Returns the lines unchanged if the model cannot have that many clients; the header then lists only the nodes. */
 export function castClients(
   lines: readonly string[],
   { model, sized, bounding }: Models,
@@ -44,7 +44,7 @@ export function castClients(
 const membersOf = ({ processes }: Model, kind: string): readonly string[] =>
   processes.find(({ name }) => name === kind)?.members ?? [];
 
-/** Clients speak first. */
+/** Infers a client's process type from its first event, which is always a send. */
 function kindOf({ msg }: EventLine, { messages }: Model, nodes: readonly string[]): string {
   const message = messages.find(({ name }) => name === msg?.sent?.[0]?.message);
   const kind = message?.from.kinds.find(({ members }) => !members.some((member) => nodes.includes(member)));

@@ -1,6 +1,6 @@
 /**
- * What has happened in a run, one thing after the other, each with what it came from: so that a report can leave out what has
- * nothing to do with the end.
+ * The event log of a run. Each event records its causal predecessors, so that a report can omit everything unrelated to
+ * the failure.
  */
 import type { OperationLine } from "../../base/log/index.ts";
 import type { Outgoing, StepCall } from "../protocol/runtime/index.ts";
@@ -15,22 +15,22 @@ export interface Occurrence {
     | { readonly kind: "step"; readonly call: StepCall; readonly isMessage: boolean }
     | { readonly kind: "client"; readonly line: OperationLine }
     | { readonly kind: "fault"; readonly fault: "crash" | "pause" | "resume" };
-  /** What has left the node. */
+  /** The messages that left the node. */
   readonly sent: Outgoing[];
-  /** What of that the network has lost. */
+  /** The sent messages that the network lost. */
   lost?: Outgoing[];
-  /** What sent the message, or started the timer. */
+  /** The number of the event that sent the message or started the timer. */
   readonly cause?: number;
-  /** What happened to the same node or client before. */
+  /** The number of the previous event of the same node or client. */
   readonly previous?: number;
-  /** Of a step: after so many of the things that it does, the node has crashed. */
+  /** True if the node crashed partway through the effects of this step. */
   isInterrupted?: boolean;
 }
 
-/** Older ones are forgotten: nobody reads that far back. */
+/** The number of recent events that are always kept. Reports do not need older ones. */
 const mostKept = 4000;
 
-/** Whether something could have come of it, and nothing has. */
+/** Whether the event is a timer or input step that had no effect. */
 const isIdle = ({ what, sent, isInterrupted }: Occurrence): boolean =>
   what.kind === "step" &&
   !what.isMessage &&
@@ -40,17 +40,19 @@ const isIdle = ({ what, sent, isInterrupted }: Occurrence): boolean =>
   !["start", "restart"].includes(what.call.input.type);
 
 export class Chronicle {
-  /** Partitions, each after the happening with this number. Without anybody on its side, it heals. */
+  /**
+   * Partition changes, each with the number of the preceding event. An empty `side` means that the partition healed.
+   */
   readonly splits: { readonly after: number; readonly at: number; readonly side: readonly string[] }[] = [];
   private readonly kept: Occurrence[] = [];
   private readonly latest = new Map<string, number>();
   private count = 0;
 
-  /** `cause`: what sent the message, or started the timer. */
+  /** Appends an event. `cause` is the number of the event that sent the message or started the timer. */
   tell(at: number, who: string, what: Occurrence["what"], cause?: number): Occurrence {
     const number = ++this.count;
     const previous = this.latest.get(who);
-    // With all fields from the start, so that V8 sees one shape.
+    // Initialize every field so that V8 uses a single object shape.
     const occurrence: Occurrence = {
       number,
       at,
@@ -81,7 +83,7 @@ export class Chronicle {
 
   lastOf = (who: string): number | undefined => this.latest.get(who);
 
-  /** The last happenings that can have had an influence on these. */
+  /** Returns up to `maxCount` of the latest events in the causal past of `ends`. */
   leadingTo(ends: readonly number[], most: number): readonly Occurrence[] {
     const first = this.kept[0]?.number ?? 1;
     const wanted = new Set(ends);

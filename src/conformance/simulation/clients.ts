@@ -1,4 +1,7 @@
-/** The clients of a run: they do what the protocol's workload says until it gets calm, each under names of its own. */
+/**
+ * The clients of a simulated run. They execute the protocol's workload until the fault-free phase begins, each under
+ * its own names.
+ */
 
 import type { OperationLine } from "../../base/log/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
@@ -10,10 +13,10 @@ import type { RunPlan } from "./run-plan.ts";
 interface Connection {
   readonly agenda: Agenda;
   readonly nodes: { readonly [kind: string]: readonly string[] };
-  /** Nodes that can be asked. */
+  /** The nodes that clients can send requests to. */
   readonly everybody: readonly string[];
   ask(outgoing: Outgoing): void;
-  told(line: OperationLine): void;
+  record(line: OperationLine): void;
 }
 
 export class Clients {
@@ -21,15 +24,18 @@ export class Clients {
   private readonly connection: Connection;
   private readonly random: Random;
   private readonly plan: RunPlan;
-  /** By client, the number of what it waits for: when it waits for something else, that patience is over. */
+  /** For each client, the id of its current wait. A timeout with an older id is stale. */
   private readonly waiting = new Map<WorkloadClient, number>();
   private waits = 0;
   private readonly hasObject: boolean;
-  /** Clients that have heard something since their operation began. */
+  /** Clients that have received a reply since their current operation began. */
   private readonly hearing = new Set<WorkloadClient>();
   /** Whether a client has sent a request and waited for its answer. With an object, every request needs one. */
   expectsAnswer = false;
-  /** Whether a waiting client has heard an answer. With an object, its operation must also have ended with a result. */
+  /**
+   * Whether a waiting client has received an answer. With an object, its operation must also have completed with a
+   * result.
+   */
   isAnswered = false;
 
   constructor(
@@ -64,7 +70,10 @@ export class Clients {
     for (const client of this.clients) this.think(client);
   }
 
-  /** Whether it was meant for one of them, perhaps under a name that it has given up. */
+  /**
+   * Delivers a message. Returns whether it was addressed to one of the clients, possibly under a name that it no longer
+   * uses.
+   */
   hear(outgoing: Outgoing): boolean {
     const client = this.clients.find((one) => one.goesBy(outgoing.to));
     const move = client?.hear(outgoing);
@@ -76,7 +85,7 @@ export class Clients {
     return client !== undefined;
   }
 
-  /** Whether all of them have what they wanted, or have given up. */
+  /** Whether every client has completed or abandoned its operation. */
   get areDone(): boolean {
     return this.clients.every((client) => !client.isBusy);
   }
@@ -89,7 +98,7 @@ export class Clients {
   }
 
   private carryOut(client: WorkloadClient, { told, ask, within }: ClientMove): void {
-    for (const line of told) this.connection.told(line);
+    for (const line of told) this.connection.record(line);
     if (ask) this.connection.ask(ask);
     this.expectsAnswer ||= ask !== undefined && (this.hasObject || within !== 0);
     this.isAnswered ||= this.hearing.has(client) && told.some(({ operation }) => operation === "ok");

@@ -1,6 +1,7 @@
 /**
- * The failure detectors of a run. Each looks around now and then, and tells its node who has gone since it looked last: so it is
- * never wrong, unless a partition deceives it, and may miss who is back at once.
+ * The failure detectors of a simulated run. Each polls at random intervals and notifies its node of the nodes that have
+ * failed since the last poll. It is therefore accurate unless a partition misleads it, but may miss a node that
+ * restarts quickly.
  */
 import type { Agenda } from "./agenda.ts";
 import type { Hazards } from "./hazards.ts";

@@ -1,6 +1,6 @@
 /**
- * When nothing fails any more, a client asks for what the protocol's goal requests, one after the other, each again and again until
- * it is answered. Lock-step asks in the same way, where no time passes.
+ * Drives a run toward the protocol's goal in the fault-free phase: a client sends the goal's requests in order,
+ * retrying each until it is answered. Lock-step does the same, but without time.
  */
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Outgoing, Self, TypedData } from "../protocol/runtime/index.ts";
@@ -19,7 +19,7 @@ export class GoalSeeker {
   private readonly goal: Protocol["goal"];
   private readonly connection: Connection;
   private readonly scale: number;
-  /** The request that is next, and how many nodes were asked for it. */
+  /** The index of the current request, and the number of times it has been sent. */
   private request = 0;
   private asked = 0;
 
@@ -40,7 +40,7 @@ export class GoalSeeker {
     this.connection.agenda.after(betweenRequests * this.scale, () => this.begin());
   }
 
-  /** What is sent to nobody else: the request may have said who asks. */
+  /** Receives any message that no other client claims, since a request may name its own sender. */
   hear({ message }: Outgoing): void {
     const { goal } = this;
     const request = goal?.requests?.[this.request];
@@ -48,17 +48,17 @@ export class GoalSeeker {
       this.goOn();
   }
 
-  /** Asked after everything that happens, so the states are looked at last. */
+  /** Called after every event, so the expensive check of the states comes last. */
   isReached(states: ReadonlyMap<string, unknown>): boolean {
     return !this.goal?.requests?.[this.request] && this.missing(states) === undefined;
   }
 
-  /** What is still to be done. */
+  /** Describes the part of the goal that is not yet reached, if any. */
   missing(states: ReadonlyMap<string, unknown>): string | undefined {
     const { goal } = this;
     const request = goal?.requests?.[this.request];
     return (
-      goal && (judged("goal", (all) => goal.missing(all), states) ?? (request && `nobody answers ${request.type}`))
+      goal && (judged("goal", (all) => goal.missing(all), states) ?? (request && `no node answered ${request.type}`))
     );
   }
 
@@ -68,5 +68,5 @@ export class GoalSeeker {
   }
 }
 
-/** By its own name, or that of its kind. */
+/** Whether a node has this name or this process type. */
 const isCalled = (names: Self["names"], name: string): boolean => name in names || Object.values(names).includes(name);

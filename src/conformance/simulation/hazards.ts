@@ -1,26 +1,27 @@
 /**
- * Which faults a run may have: those that the model declares, however often, because code that was written for a network
- * without loss is not wrong when a lost message stops it. Messages may always be late.
+ * Determines the faults that a run may have: the kinds that the model declares, without a limit on their number.
+ * Undeclared faults are excluded because code written for a lossless network is not wrong if a lost message stalls it.
+ * Messages may always be delayed.
  */
 import type { Fault, Model } from "../../language/ir/index.ts";
 
 export interface Hazards {
-  /** Who may crash. */
+  /** The nodes that may crash. */
   readonly crash: ReadonlySet<string>;
-  /** How many may be down at once. */
+  /** The maximum number of nodes that may be down at once. */
   readonly atOnce: number;
-  /** Who comes back from a crash. */
+  /** The nodes that restart after a crash. */
   readonly restart: ReadonlySet<string>;
   readonly loss: boolean;
   readonly duplication: boolean;
-  /** Whether it befalls messages of this name. */
+  /** Whether messages of this type may be lost, or duplicated. */
   loses(message: string): boolean;
   doubles(message: string): boolean;
-  /** Nodes that take no steps for a while: not where the model counts ticks, unless it says that they may. */
+  /** Whether nodes may be paused. If the model counts ticks, it must declare this fault. */
   readonly pause: boolean;
-  /** Whether a partition is more than messages that are late: failure detectors take who is cut off for failed. */
+  /** Whether a partition does more than delay messages: failure detectors report unreachable nodes as failed. */
   readonly partition: boolean;
-  /** Whose clock may be slow. */
+  /** The nodes whose clocks may run slow. */
   readonly drift: readonly string[];
 }
 
@@ -37,13 +38,13 @@ export function hazardsOf({ faults, actions, processes, networks, messages }: Mo
     );
   const restart = membersOf(["restart"]);
   const crashes = declared.filter(({ kind }) => kind === "crash");
-  // Where nobody comes back, as many are down as have ever crashed.
+  // Without restarts, the total number of crashes also bounds the number of nodes that are down.
   const most = crashes.map(({ atOnce, total }) => Math.min(atOnce ?? all, restart.size === 0 ? (total ?? all) : all));
-  /** What was sent to a network that is a set need not arrive, and may arrive again. */
+  /** On a `set` network, any message may be lost or delivered again. */
   const befalls = (kind: Fault["kind"]) => (name: string) => {
     const message = messages.find((one) => one.name === name);
     if (message && networks[message.network]?.discipline === "set") return true;
-    // What the model does not know, as answers to clients, suffers what befalls all messages.
+    // Messages that the model does not have, such as replies to clients, get the faults that apply to all messages.
     return declared.some(
       (fault) => fault.kind === kind && (message ? [message] : messages).every((one) => fault.of.includes(one.name)),
     );

@@ -1,4 +1,4 @@
-/** What the clients of a run have seen, held against the object that the protocol says it is. */
+/** Checks the client history of a run for linearizability against the object that the protocol declares. */
 
 import type { OperationLine } from "../../base/log/index.ts";
 import { assert } from "../../base/source/index.ts";
@@ -10,22 +10,22 @@ import {
   type Specification,
 } from "../histories/index.ts";
 
-/** An operation that began or ended, and which occurrence that was. */
+/** An invocation or completion, with its time and its number in the event log. */
 export interface TimedOperation {
   readonly line: OperationLine;
   readonly at: number;
   readonly occurrence: number;
 }
 
-/** More than a run of the package's protocols has needed; a stack or a list may need more. */
+/** More than any run of the bundled protocols has needed. A stack or a list may need more. */
 const mostConfigurations = 200_000;
 
 export interface HistoryFault {
   readonly why: string;
   readonly result: HistoryResult;
-  /** When the answer came that no order explains. */
+  /** The time of the completion that cannot be linearized. */
   readonly at: number;
-  /** Where that operation began and ended. */
+  /** The event numbers of that operation's invocation and completion. */
   readonly about: readonly number[];
 }
 
@@ -35,7 +35,7 @@ export function judgeOperations(
 ): HistoryFault | HistoryResult["verdict"] {
   const history = historyOfLines(operations.map(({ line }) => line));
   const object = specification.objectFor(history.operations);
-  assert(typeof object !== "string", "an object that was loaded can begin");
+  assert(typeof object !== "string", "a loaded object has a valid initial state");
   const result = checkHistory(history.operations, { object, maxConfigurations: mostConfigurations });
   const faultOf = ({ firstLine, lastLine = firstLine }: Operation, why: string): HistoryFault => {
     const [begin, end] = [operations[firstLine - 1]!, operations[lastLine - 1]!];

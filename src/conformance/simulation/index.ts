@@ -1,4 +1,7 @@
-/** Simulated runs of anybody's protocol: virtual time, a seed for everything, all faults. */
+/**
+ * Deterministic simulation testing of protocol implementations, with virtual time, seeded randomness and fault
+ * injection.
+ */
 export { memoryValues, operationText, type RunAccount, type RunRow, runRow, typedText } from "./account.ts";
 export { type Campaign, type CampaignResult, runSeeds } from "./campaign.ts";
 export type { Chronicle, Occurrence } from "./chronicle.ts";

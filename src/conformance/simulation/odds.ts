@@ -1,23 +1,23 @@
 /**
- * How soon what may happen beside the model does happen: each draws a time, and the earliest one comes first. So messages are
- * fast, people slow and faults rare; and each seed has faults of its own.
+ * Mean delays for the steps of a run that is driven by the model. Each enabled step draws a time and the earliest goes
+ * first, so messages are fast, user actions slow and faults rare. Each seed draws its own mix of faults.
  */
 import type { Action } from "../../language/ir/index.ts";
 import type { Random } from "./random.ts";
 
-/** Mean virtual milliseconds until it happens; without a number it does not. */
+/** The mean virtual milliseconds until each kind of step happens; undefined means never. */
 export interface Odds {
   readonly delivery: number;
   readonly action: number;
   readonly tick: number;
   readonly crash: number | undefined;
-  /** In the middle of a step. */
+  /** A crash in the middle of a step. */
   readonly interruption: number | undefined;
   readonly loss: number | undefined;
   readonly duplication: number | undefined;
   readonly partition: number | undefined;
   readonly pause: number | undefined;
-  /** Of whoever is down, cut off or paused. */
+  /** The recovery of a node that is down, partitioned or paused. */
   readonly recovery: number;
 }
 
@@ -41,7 +41,7 @@ export function drawOdds(random: Random): Odds {
   };
 }
 
-/** When nothing fails any more. */
+/** The delays for the fault-free phase. */
 export const withoutFaults = (odds: Odds): Odds => ({
   ...odds,
   crash: undefined,

@@ -1,14 +1,14 @@
-/** Lets the faults of a plan happen to the nodes of a run, each at its time, and lets each pass again. */
+/** Schedules the start and end of each fault in a run's plan. */
 import type { Agenda } from "./agenda.ts";
 import type { PlannedFault } from "./run-plan.ts";
 
-/** What can be done to the nodes; nothing happens where it can't. */
+/** The operations that inject faults. Each does nothing if the fault is not possible at that time. */
 export interface Victims {
   readonly names: readonly string[];
-  /** Who drives the protocol now. */
+  /** The node that currently drives the protocol, typically the leader. */
   driver(): string | undefined;
   crash(node: string, downFor: number): void;
-  /** It crashes in its next step, after so many of the things that the step does. */
+  /** Crashes the node during its next step, after `after` of the step's effects. */
   crashAmidst(node: string, after: number, downFor: number): void;
   pause(node: string): void;
   resume(node: string): void;
@@ -33,7 +33,7 @@ export function scheduleFaults(faults: readonly PlannedFault[], agenda: Agenda, 
       const partition = ++partitions;
       victims.partition(all);
       agenda.after(lasts, () => {
-        // A later one takes its place.
+        // Skip healing if a later partition has replaced this one.
         if (partition === partitions) victims.heal();
       });
     }

@@ -1,14 +1,17 @@
-/** Holds every step of a run to the rules of its protocol, and remembers the first one that is broken. */
+/**
+ * Checks every step of a run against the protocol's contract, timing rules and properties, and records the first
+ * violation.
+ */
 import type { Call, Me, Protocol } from "../protocol/definition/index.ts";
 import { Complaint, type Self, type StepCall } from "../protocol/runtime/index.ts";
 
 export interface BrokenRule {
   readonly kind: "contract" | "timing" | "property" | "goal" | "history" | "model" | "code";
-  /** Its name in the protocol. */
+  /** The rule's name in the protocol. */
   readonly rule: string;
   readonly why: string;
   readonly at: number;
-  /** Happenings that it is about: the report tells what led to them. */
+  /** The numbers of the events involved. The report shows their causal past. */
   readonly about: readonly number[];
 }
 
@@ -20,7 +23,7 @@ const listed = <About>(rules: { readonly [rule: string]: Check<About> | undefine
 
 export class Referee {
   violation: BrokenRule | undefined;
-  /** Of the nodes that are up. */
+  /** The states of the nodes that are up. */
   readonly states = new Map<string, unknown>();
   private readonly contract: Rules<Call>;
   private readonly timing: Rules<Call>;
@@ -38,7 +41,10 @@ export class Referee {
     this.violation ??= { kind, rule, why, at, about };
   }
 
-  /** What a node knows from its disk. It is back when it has taken its first step, `start` or `restart`. */
+  /**
+   * Checks the state that a node recovered from disk. The node counts as up only after its first step, `start` or
+   * `restart`.
+   */
   recovered(me: Self, memory: unknown, occurrence: number): void {
     this.judge({ me, steps: [], after: memory }, occurrence);
   }
@@ -73,6 +79,6 @@ export function judged<About, Answer>(rule: string, check: (about: About) => Ans
     return check(about);
   } catch (problem) {
     if (problem instanceof Complaint) throw problem;
-    throw new Complaint(`the rule \`${rule}\` of the protocol throws ${String(problem)}`);
+    throw new Complaint(`the protocol's rule \`${rule}\` threw ${String(problem)}`);
   }
 }

@@ -1,64 +1,67 @@
 /**
- * What is going to happen to a run from outside: its faults, and how much its clients do. Each seed draws its own: some runs
- * are calm, some have one kind of fault only, so that no fault hides what another would show. A plan is plain data, so that a
- * failing run can be had again with less of everything.
+ * The plan of a run: its faults and its client load. Each seed draws its own plan. Some runs have no faults and some
+ * have only one kind, so that one fault cannot mask a bug that another would expose. A plan is plain data, so that a
+ * failing run can be replayed and shrunk.
  */
 import type { Hazards } from "./hazards.ts";
 import type { Random } from "./random.ts";
 
-/** A fault of nodes, at a virtual time in milliseconds, and for how long. */
+/** A node fault, with its start and duration in virtual milliseconds. */
 export interface PlannedFault {
   readonly kind: "crash" | "partition" | "pause";
   readonly at: number;
   readonly lasts: number;
-  /** Whom it befalls. Who drives the protocol at that time, a leader as likely as not, nobody knows before. */
+  /**
+   * The affected nodes. `driver` means the node that drives the protocol at that time (often the leader), which is not
+   * known in advance.
+   */
   readonly whom: readonly string[] | "driver";
-  /** Of a crash: it comes in the next step, after so many of the things that the step does. */
+  /** For a crash: it happens during the node's next step, after this many of the step's effects. */
   readonly amidst?: number;
 }
 
 export interface RunPlan {
-  /** Another number: everything that is not said here is drawn otherwise. */
+  /** Changing this number changes all random choices that the plan does not fix. */
   readonly variant: number;
   readonly faults: readonly PlannedFault[];
-  /** The byzantine nodes, each with the seed of its lies. */
+  /** The Byzantine nodes, each with the seed for its behaviour. */
   readonly liars?: { readonly [node: string]: number };
-  /** Nodes whose clocks are slow, each with the part by which its timers take longer. */
+  /** The nodes with slow clocks, each with the fraction by which its timers run longer. */
   readonly drift?: { readonly [node: string]: number } | undefined;
-  /** Which part of the messages is lost, which arrives twice. */
+  /** The fractions of messages that are lost and duplicated. */
   readonly loss: number;
   readonly duplication: number;
-  /** Whether messages of the same sender and receiver may overtake each other. */
+  /** Whether messages between the same two nodes may be reordered. */
   readonly reordering: boolean;
-  /** How long a message usually takes at most, and some of them. */
+  /** The maximum latency of a normal message. */
   readonly latency: number;
-  /** A late message takes so long, at most. */
+  /** The maximum latency of a late message. */
   readonly lateness: number;
-  /** Which part of the messages is late. */
+  /** The fraction of messages that are late. */
   readonly late: number;
   readonly clients: number;
-  /** Of each client. */
+  /** The number of operations per client. */
   readonly operations: number;
-  /** How long clients do nothing between two operations, at most. */
+  /** The maximum think time of a client between two operations. */
   readonly leisure: number;
-  /** There are no faults after this time, and clients begin nothing new. */
+  /** The start of the fault-free phase: no faults or client operations begin after this time. */
   readonly calm: number;
 }
 
-/** Some runs are short, and full of faults. */
+/** The possible lengths of the fault phase. Some runs are short and dense with faults. */
 const storms = [1500, 4000] as const;
 const latenesses = [400, 1500] as const;
 const mostOperations = 40;
 const lastsFor = { crash: [20, 900], partition: [100, 1200], pause: [50, 700] } as const;
 
-/** At a scale of 1, every fault is over by then, and every late message has come. */
+/** At a scale of 1, the time by which every fault has ended and every late message has arrived. */
 const longestTrouble = Math.max(...storms) + Math.max(...latenesses, ...Object.values(lastsFor).flat());
 
-/** The scale of faults and clients: that of the protocol, unless it counts on shorter delays. */
+/** The time scale for faults and clients: the protocol's scale, reduced if the protocol assumes a maximum delay. */
 export const paceOf = (scale: number, longestDelay = Infinity): number =>
   Math.min(scale, longestDelay / longestTrouble);
 
-/** `scale`: how slow the protocol is. Its timers run about as long as those of an election, times this. */
+/** Draws a random plan. `scale` is the length of the protocol's timers relative to a typical election timeout. */
 export function drawPlan(random: Random, nodes: readonly string[], hazards: Hazards, scale: number): RunPlan {
   const calm = random.pick(storms) * scale;
   const leisure = random.pick([20, 100, 400]) * scale;
@@ -70,17 +73,17 @@ export function drawPlan(random: Random, nodes: readonly string[], hazards: Haza
     const count = sometimes(() => random.between(1, most), 0);
     if (isCalm || candidates.length === 0) return [];
     return Array.from({ length: count }, () => {
-      // Often soon after one another: mistakes hide where two faults meet.
+      // Often place faults close together, because bugs hide where two faults overlap.
       const at = random.chance(0.5) ? Math.min(calm, last + random.between(1, 200 * scale)) : random.between(1, calm);
       last = at;
       const [from, to] = lastsFor[kind];
-      // Several at once: whoever loses its power, or a part of the network.
+      // Sometimes affect several nodes at once, as in a power failure or the loss of a network segment.
       const several = kind !== "pause" && random.chance(kind === "crash" ? 0.2 : 0.5) ? random.chance(0.5) : undefined;
       const some = several === undefined ? [] : candidates.filter(() => several || random.chance(0.5));
       const whom = some.length > 0 ? some : random.chance(0.5) ? "driver" : [random.pick(candidates)];
       const isAmidst = kind === "crash" && some.length === 0 && hazards.loss && random.chance(0.6);
       const amidst = isAmidst ? { amidst: random.between(0, 5) } : {};
-      // Who is back soon meets those who have not noticed.
+      // After a short fault, the node returns before the others have noticed.
       const longest = random.chance(0.5) ? Math.min(to, 5 * from) : to;
       return { kind, at, lasts: random.between(from * scale, longest * scale), whom, ...amidst };
     });
@@ -103,11 +106,11 @@ export function drawPlan(random: Random, nodes: readonly string[], hazards: Haza
     duplication: rate(hazards.duplication),
     reordering: random.chance(0.7) && !isCalm,
     latency: random.pick([5, 12, 12, 60]),
-    // The answer to one election may come in the next one.
+    // Long enough for a reply from one election to arrive during the next.
     lateness: isCalm ? 0 : random.pick(latenesses) * scale,
     late: random.pick([0.05, 0.25]),
     clients: 3,
-    // Enough to be busy as long as there are faults.
+    // Enough to keep the clients busy throughout the fault phase.
     operations: Math.min(mostOperations, Math.ceil(calm / (leisure / 2 + 30))),
     leisure,
     calm,

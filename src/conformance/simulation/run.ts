@@ -1,6 +1,7 @@
 /**
- * One simulated run: all nodes and clients of a protocol in one process, in virtual time. Its seed and its plan determine all
- * that happens, so that a run which shows a mistake can be had again. The first rule that is broken ends it.
+ * One simulated run: all nodes and clients of a protocol in one process, in virtual time. The seed and the plan
+ * determine everything that happens, so a run that exposes a bug can be reproduced. The run ends at the first
+ * violation.
  */
 
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
@@ -31,24 +32,24 @@ import { type InFlight, SimulatedNetwork } from "./simulated-network.ts";
 import { type NodePlan, type NodeWorld, SimulatedNode } from "./simulated-node.ts";
 import { ToldClients } from "./told-clients.ts";
 
-/** What is simulated, the same in every run. */
+/** The configuration that all runs share. */
 export interface Scene {
   readonly protocol: Protocol;
-  /** There is one where the protocol has an `object`. */
+  /** Set if the protocol declares an `object`. */
   readonly specification?: Specification;
   readonly parameters: Me["parameters"];
   readonly nodes: readonly NodePlan[];
   readonly hazards: Hazards;
-  /** Which nodes may be byzantine together, where the model has that fault. */
+  /** The sets of nodes that may be Byzantine together, if the model has that fault. */
   readonly conspiracies?: readonly (readonly string[])[] | undefined;
-  /** How slow the protocol is, in comparison with an election that takes 300 ms. */
+  /** The protocol's time scale, relative to an election timeout of 300 ms. */
   readonly scale: number;
-  /** Of messages whose order the model's network keeps: its name. */
+  /** Maps each message type whose order the model preserves to the name of its network. */
   readonly queues: ReadonlyMap<string, string>;
-  /** What may come to a node at any moment, where no workload says what it is asked. */
+  /** The inputs that a node may receive at any time. Used if the protocol has no workload. */
   readonly inputs: (node: string) => readonly TypedData[];
   readonly header: HeaderLine;
-  /** Whether clients are processes of the model, and so belong into a trace. */
+  /** Whether clients are processes in the model, and therefore appear in traces. */
   readonly tellsClients: boolean;
   /** The pilot run, if a program stopped answering in it. That program is not asked again, so no other run is possible. */
   readonly silentPilot?: { readonly seed: number; readonly run: SimulatedRun };
@@ -57,16 +58,16 @@ export interface Scene {
 export interface RunSettings {
   readonly seed: number;
   readonly plan: RunPlan;
-  /** Takes the trace, line by line. */
+  /** Receives the trace, line by line. */
   readonly write?: ((line: string) => void) | undefined;
 }
 
 export interface SimulatedRun {
   readonly violation?: BrokenRule;
-  /** With a violation of the history. */
+  /** Set if the history is not linearizable. */
   readonly history?: HistoryFault;
   readonly isUndecided?: boolean;
-  /** Whether it was given up at `maxRunSteps`. */
+  /** Whether the run was abandoned at `maxRunSteps`. */
   readonly isCutShort: boolean;
   /** Whether an honest node has changed its state, written or sent anything. */
   readonly isActive: boolean;
@@ -74,22 +75,22 @@ export interface SimulatedRun {
   readonly expectsAnswer: boolean;
   readonly isAnswered: boolean;
   readonly chronicle: Chronicle;
-  /** Calls of the code. */
+  /** The number of calls into the implementation. */
   readonly steps: number;
   readonly operations: number;
   /** Virtual milliseconds. */
   readonly time: number;
-  /** Of the timers that were started, the longest. */
+  /** The longest duration of any timer that was started. */
   readonly longestWait: number;
 }
 
-/** So many milliseconds after the last fault, everything that was begun has to be done. */
+/** The time, in milliseconds at a scale of 1, that a run has after the fault phase to finish all outstanding work. */
 const enoughCalm = 7000;
-/** Steps at one moment: more of them never end. */
+/** The maximum number of steps at one virtual instant. More than this is treated as a livelock. */
 const mostAtOnce = 2000;
 export const maxRunSteps = 200_000;
 const betweenInputs = [1, 400] as const;
-/** Between a client and a node. */
+/** The range of latencies between a client and a node. */
 const connectionTakes = [1, 12] as const;
 
 /** Yields after each event. */
@@ -110,7 +111,7 @@ class Simulation implements NodeWorld {
   private readonly agenda = new Agenda();
   private readonly random: Random;
   private readonly nodes: readonly SimulatedNode[];
-  /** By each of its names: a node may be several processes. */
+  /** Nodes by process name. A node may implement several processes. */
   private readonly called: ReadonlyMap<string, SimulatedNode>;
   private readonly network: SimulatedNetwork;
   private readonly clients: Clients;
@@ -118,9 +119,9 @@ class Simulation implements NodeWorld {
   private readonly referee: Referee;
   private readonly chronicle = new Chronicle();
   private readonly operations: TimedOperation[] = [];
-  /** The node that sent something last without being asked. */
+  /** The node that most recently sent a message on its own initiative. */
   private driver: string | undefined;
-  /** What has sent the answer that a client is hearing. */
+  /** The number of the event that sent the reply being delivered to a client. */
   private heard: number | undefined;
   private readonly downFor = new Map<string, number>();
   private steps = 0;
@@ -171,7 +172,7 @@ class Simulation implements NodeWorld {
       nodes: scene.nodes[0]?.me.nodes ?? {},
       everybody: this.nodes.map(({ name }) => name),
       ask: (outgoing: Outgoing) => this.ask(outgoing),
-      told: (line: OperationLine) => this.told(line),
+      record: (line: OperationLine) => this.told(line),
     };
     this.clients = new Clients(protocol, clientObjectOf(protocol, scene.specification), plan, ofClients, connection);
     const pace = paceOf(scale, protocol.longestDelay);
@@ -187,7 +188,8 @@ class Simulation implements NodeWorld {
       detectFailures(this.nodes, { agenda, random: this.random, network: this.network, hazards: scene.hazards });
       this.clients.begin();
       if (!scene.protocol.workload) for (const node of this.nodes) this.arrangeInputs(node);
-      // Who asks until the goal is reached does not wait for answers, as the model's clients may do.
+      // End the trace first: the goal's client retries without waiting for replies, which the model's clients may not
+      // allow.
       if (this.toldClients) agenda.after(plan.calm, () => this.endTrace());
       agenda.after(plan.calm, () => this.goal.begin());
       const end = plan.calm + enoughCalm * scene.scale;
@@ -204,7 +206,7 @@ class Simulation implements NodeWorld {
     this.endTrace();
     const history = this.judgeHistory();
     const { violation } = referee;
-    // These are about all nodes.
+    // These violations involve all nodes.
     const isOfAll = violation?.kind === "goal" || violation?.kind === "property";
     const last = isOfAll ? this.nodes.flatMap(({ name }) => this.chronicle.lastOf(name) ?? []) : [];
     return {
@@ -228,7 +230,7 @@ class Simulation implements NodeWorld {
     this.toldClients = undefined;
   }
 
-  /** Nothing that is still to come could show anything. */
+  /** Whether the run can stop because no later event could reveal anything. */
   private get isDone(): boolean {
     return !this.isStormy && this.clients.areDone && this.goal.isReached(this.referee.states);
   }
@@ -249,7 +251,7 @@ class Simulation implements NodeWorld {
     if (this.atOnce.time !== now) this.atOnce = { time: now, steps: this.steps };
     if (++this.steps - this.atOnce.steps > mostAtOnce)
       throw new Complaint(
-        `${node.name} takes ${mostAtOnce} steps at once, and no end: a timer runs for 0 ms again and again`,
+        `${node.name} took ${mostAtOnce} steps without time advancing: a timer is repeatedly started with a delay of 0 ms`,
       );
     return this.chronicle.tell(now, node.name, what, cause);
   }
@@ -316,7 +318,7 @@ class Simulation implements NodeWorld {
     node.take({ type, from: node.name });
   }
 
-  /** Then no rule holds of it, and as in the model no other fault befalls it. */
+  /** Byzantine nodes are exempt from the rules and, as in the model, from other faults. */
   private lies = (name: string): boolean => this.plan.liars?.[name] !== undefined;
 
   private node(name: string): SimulatedNode {
@@ -342,7 +344,7 @@ class Simulation implements NodeWorld {
     this.connect(outgoing, arrive);
   }
 
-  /** Between a client and a node: the faults of a message, but for partitions. */
+  /** Sends a message between a client and a node, subject to all message faults except partitions. */
   private connect(outgoing: Outgoing, arrive: () => void): void {
     const { type } = outgoing.message;
     const { hazards } = this.scene;
@@ -366,7 +368,7 @@ class Simulation implements NodeWorld {
     this.log?.operation({ ...line, ts: [now, now] });
   }
 
-  /** Inputs that may come at any moment do, unless the code has timers for them. */
+  /** Schedules random inputs for a node, except those that the code triggers with its own timers. */
   private arrangeInputs(node: SimulatedNode): void {
     const [from, to] = betweenInputs;
     this.agenda.after(this.random.between(from, to * this.scene.scale), () => {
@@ -383,7 +385,7 @@ class Simulation implements NodeWorld {
     return this.agenda.now < this.plan.calm;
   }
 
-  /** Who is to crash in its next step counts as well. */
+  /** A node that is scheduled to crash in its next step counts as down. */
   private mayCrash(name: string): boolean {
     const { crash, atOnce } = this.scene.hazards;
     const down = this.nodes.filter((node) => node.condition === "down" || node.crashAfter !== undefined);

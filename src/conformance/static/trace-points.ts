@@ -1,6 +1,6 @@
 /**
- * Trace points in code, `turn.trace("on Vote", { … })`: their names must be there to be read, and are compared with the
- * model's actions in both directions, with the names of their arguments.
+ * Finds trace points in code, such as `turn.trace("on Vote", { … })`, and compares their names and argument names with
+ * the model's actions in both directions. The names must be statically known.
  */
 import { type CallExpression, Node, SyntaxKind } from "ts-morph";
 import { closest, type Diagnostic, type Span } from "../../base/source/index.ts";
@@ -10,10 +10,10 @@ import type { Codebase } from "./code.ts";
 import { isNamed, type Vocabulary } from "./names.ts";
 
 interface CodePoint {
-  /** `commit`, or `Coordinator.commit` where processes share a name. */
+  /** `commit`, or `Coordinator.commit` if several processes have an action of that name. */
   readonly name: string;
   readonly span: Span;
-  /** Names of its arguments; absent when they can't be read off. */
+  /** The names of its arguments, or undefined if they cannot be determined statically. */
   readonly args?: readonly string[];
 }
 
@@ -22,7 +22,7 @@ interface TracePoints {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** `known`: the model's actions. */
+/** `known` holds the names of the model's actions. */
 export function findTracePoints(code: Codebase, names: Vocabulary, known: ReadonlySet<string>): TracePoints {
   const points: CodePoint[] = [];
   const diagnostics: Diagnostic[] = [];
@@ -43,8 +43,8 @@ export function findTracePoints(code: Codebase, names: Vocabulary, known: Readon
         diagnostics.push({
           rule: "unreadable-trace-point",
           span: code.spanOf(call.getArguments()[0] ?? call),
-          message: "the name of this trace point can't be read off",
-          hint: "write the action's name as a string, where the step is taken",
+          message: "the name of this trace point cannot be determined statically",
+          hint: "pass the action's name as a string literal at the point where the step is taken",
         });
       }
     }
@@ -54,15 +54,15 @@ export function findTracePoints(code: Codebase, names: Vocabulary, known: Readon
 
 interface Named {
   readonly texts: readonly string[];
-  /** It is the first argument, and so meant to be a name. */
+  /** True for the first argument, which is assumed to be a name even if the model has no such action. */
   readonly isFirst: boolean;
-  /** Where the action's arguments are; "unknown" when what follows may be something else. */
+  /** The expression with the action's arguments, or "unknown" if the next argument may be something else. */
   readonly args: Node | undefined | "unknown";
 }
 
 /**
- * What may be the action's name in a call: an argument that is a string, or the field `action` of one that is an object.
- * The first is the usual place; behind others, what follows need not be the action's arguments.
+ * Returns the candidates for the action's name in a call: string arguments, and the `action` field of object arguments.
+ * Only a string in first position is assumed to be followed by the action's arguments.
  */
 function namesIn(call: CallExpression): readonly Named[] {
   const given = call.getArguments();
@@ -81,7 +81,9 @@ function namesIn(call: CallExpression): readonly Named[] {
   });
 }
 
-/** What stands inside a function of such a name passes on what it is given: the trace points are where that is called. */
+/**
+ * Whether the call is inside a trace function. Such a function is a wrapper, and its callers are the real trace points.
+ */
 function standsInOne(call: CallExpression, names: Vocabulary): boolean {
   return call
     .getAncestors()
@@ -90,7 +92,10 @@ function standsInOne(call: CallExpression, names: Vocabulary): boolean {
 
 const lastWord = (pattern: string): string => pattern.slice(pattern.lastIndexOf(".") + 1);
 
-/** The strings that an expression can be: a literal, a choice between some, or a constant that is one of these. */
+/**
+ * Returns the strings that an expression can evaluate to, if it is a literal, a conditional of such expressions, or a
+ * constant bound to one.
+ */
 function literals(expression: Node): readonly string[] | undefined {
   const node = unwrap(expression);
   if (Node.isStringLiteral(node) || Node.isNoSubstitutionTemplateLiteral(node)) return [node.getLiteralText()];
@@ -117,13 +122,13 @@ function argumentNames(node: Node | undefined): readonly string[] | undefined {
   return properties.map((property) => ("getName" in property ? property.getName() : ""));
 }
 
-/** Steps that processes take; what the environment does to them is in nobody's code. */
+/** Returns the actions that code implements. Steps of the environment are excluded. */
 export const codedActions = (model: Model): readonly Action[] =>
   model.actions.filter(({ kind }) => kind === "action" || kind === "step" || kind === "handler" || kind === "round");
 
 const qualified = ({ process, name }: Action): string => (process ? `${process.name}.${name}` : name);
 
-/** `commit` and `Coordinator.commit`. */
+/** Returns an action's plain and qualified names, such as `commit` and `Coordinator.commit`. */
 export const namesOf = (action: Action): readonly string[] => [action.name, qualified(action)];
 
 export function compareActions(
@@ -138,7 +143,7 @@ export function compareActions(
     if (!known.includes(untraced))
       found.push({
         rule: "unknown-action",
-        message: `${model.name} has no action \`${untraced}\` that could go without a trace point`,
+        message: `\`${untraced}\` is listed as untraced, but ${model.name} has no such action`,
         hint: suggestion(untraced, known),
       });
   for (const action of actions) {
@@ -149,7 +154,7 @@ export function compareActions(
       rule: "missing-trace-point",
       span: action.span,
       message: `the code has no trace point for \`${qualified(action)}\``,
-      hint: "a step of the code that is this action ends in a trace point of its name",
+      hint: "end the code that implements this action with a trace point of the same name",
     });
   }
   for (const point of points) {
@@ -169,7 +174,7 @@ export function compareActions(
     found.push({
       rule: "trace-arguments",
       span: point.span,
-      message: `this trace point does not have the arguments of \`${point.name}\``,
+      message: `the arguments of this trace point do not match the parameters of \`${point.name}\``,
       expected: listed(parameters[0] ?? []),
       found: listed(args),
     });

@@ -1,7 +1,7 @@
 /**
- * Follows paths through an expression, in the order in which JavaScript evaluates it: operands, then what the operator, the
- * assignment or the call does. Conditions split paths in two. Functions among the arguments of a call may run any number of
- * times; those of a call that persists run afterwards.
+ * Propagates path states through an expression in JavaScript evaluation order: first the operands, then the operator,
+ * assignment or call. Conditions split paths in two. Functions passed as arguments may run any number of times; those
+ * passed to a persist call run after it.
  */
 import { type BinaryExpression, type CallExpression, Node, SyntaxKind } from "ts-morph";
 import { type Callee, calleeOf, declarationOf, isClosure, isFunction, type Runnable, unwrap } from "./calls.ts";
@@ -16,16 +16,16 @@ import {
 } from "./path-state.ts";
 import type { SideEffects } from "./side-effects.ts";
 
-/** What an expression needs from its surroundings. */
+/** The services and callbacks that the expression walker needs. */
 export interface Surroundings {
   readonly effects: SideEffects;
-  /** Runs the body of a function, which is called here. */
+  /** Analyses the body of a called function. */
   enter(runnable: Runnable, paths: PathStates, call?: CallExpression): PathStates;
-  /** A message leaves. */
+  /** Called at each send. */
   send(call: CallExpression, paths: PathStates): void;
-  /** What would make changes durable is not waited for. */
+  /** Called at a persist call that is not awaited. */
   forgetToAwait(call: CallExpression): void;
-  /** Whether the code says why this change need not be durable. */
+  /** Whether this change is exempt from the durability check, for example by an annotation. */
   isExcused(node: Node): boolean;
 }
 
@@ -63,7 +63,7 @@ export class ExpressionWalker {
     return this.change(this.around.effects.replacedBy(node), node, after);
   }
 
-  /** The paths on which `condition` has this value. */
+  /** Returns the paths on which `condition` can have this value. */
   assume(condition: Node, holds: boolean, paths: PathStates): PathStates {
     const unchanged = this.around.effects.unchangedWhen(condition, holds);
     const [name, value] = switchOf(condition, holds);
@@ -114,7 +114,7 @@ export class ExpressionWalker {
         ? paths
         : this.walk(target, paths);
     for (const argument of call.getArguments()) {
-      // An object that is given to be stored or sent is no state.
+      // An object literal passed to be stored or sent is not a state update.
       const inner = kind === undefined ? [argument] : isObject(argument) ? argument.forEachChildAsArray() : [argument];
       for (const part of inner) after = this.walk(part, after);
     }
@@ -151,7 +151,7 @@ export class ExpressionWalker {
     return this.enterUnawaited(callee.declaration, given, call);
   }
 
-  /** What such a function makes durable, it does later: what had changed before the call stays open. */
+  /** Analyses an async function that is not awaited. It persists only later, so earlier changes remain unpersisted. */
   private enterUnawaited(runnable: Runnable, paths: PathStates, call: CallExpression): PathStates {
     const results: PathState[] = [];
     for (const path of paths.values())
@@ -163,7 +163,7 @@ export class ExpressionWalker {
     return pathStatesOf(results);
   }
 
-  /** Each of these functions runs never, once, or more often. */
+  /** Models callbacks that each run zero or more times, by iterating to a fixed point. */
   private sometimes(closures: readonly Runnable[], paths: PathStates): PathStates {
     let [known, size] = [paths, -1];
     while (closures.length > 0 && known.size !== size) {
@@ -176,7 +176,7 @@ export class ExpressionWalker {
 
 const isObject = (node: Node): boolean => Node.isObjectLiteralExpression(unwrap(node));
 
-/** `async`, or declared to return a promise. */
+/** Whether the callee is `async` or is declared to return a promise. */
 function isPromised({ declaration }: Callee): boolean {
   if (!declaration) return false;
   if ("isAsync" in declaration && typeof declaration.isAsync === "function" && declaration.isAsync()) return true;
@@ -187,19 +187,19 @@ function isPromised({ declaration }: Callee): boolean {
   return type !== undefined && /^Promise(Like)?\b/.test(type.getText());
 }
 
-/** Awaited, returned, or continued with `then`. */
+/** Whether the call's result is awaited, returned or chained with `then`. */
 function isAwaited(call: Node): boolean {
   const parent = call.getParent();
   if (parent === undefined) return false;
   if (Node.isParenthesizedExpression(parent)) return isAwaited(parent);
   if (Node.isAwaitExpression(parent) || Node.isReturnStatement(parent) || isClosure(parent)) return true;
-  // `Promise.all([…])` counts as what is made of it.
+  // A call inside `Promise.all([…])` is awaited if the outer call is.
   if (Node.isArrayLiteralExpression(parent) && Node.isCallExpression(parent.getParentOrThrow()))
     return isAwaited(parent.getParentOrThrow());
   return Node.isPropertyAccessExpression(parent) && ["then", "finally"].includes(parent.getName());
 }
 
-/** A local variable by the place of its declaration. */
+/** Identifies a local variable by the location of its declaration. */
 function switchName(node: Node): string | undefined {
   if (!Node.isIdentifier(node)) return undefined;
   const declared = node.getSymbol()?.getDeclarations()[0];
@@ -214,7 +214,10 @@ function switchOf(condition: Node, holds: boolean): readonly [string | undefined
   return [switchName(node), holds];
 }
 
-/** After `changed = true`, the condition `changed` holds; after any other assignment it is not known. */
+/**
+ * Tracks boolean flags: after `changed = true` the condition `changed` holds, and after a non-literal assignment it is
+ * unknown.
+ */
 export function setSwitch(target: Node, value: Node | undefined, operator: SyntaxKind, paths: PathStates): PathStates {
   const name = switchName(target);
   if (name === undefined) return paths;

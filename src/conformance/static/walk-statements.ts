@@ -1,7 +1,7 @@
 /**
- * Follows paths through statements: branches are both taken, loops run until nothing new is known, a `catch` begins
- * wherever its `try` may have stopped. The bodies of functions that are called are followed where they are called, to a
- * bounded depth; a function that calls itself is followed once.
+ * Propagates path states through statements: both branches are taken, loops iterate to a fixed point, and a `catch`
+ * starts from every state within its `try`. Called functions are analysed at the call site up to a maximum depth, and
+ * recursive calls are not followed.
  */
 import { Node, type SwitchStatement, SyntaxKind, type TryStatement } from "ts-morph";
 import { nameOf, type Runnable } from "./calls.ts";
@@ -21,17 +21,17 @@ import {
 } from "./path-state.ts";
 import { ExpressionWalker, type Surroundings, setSwitch } from "./walk-expressions.ts";
 
-/** Calls inside calls, at most. */
+/** The maximum call depth. */
 const deepest = 16;
 
 export class StatementWalker {
   private readonly expressions: ExpressionWalker;
   private readonly active: Runnable[] = [];
-  /** What a function makes of a path. */
+  /** Memoized results for each function and entry state. */
   private readonly known = new Map<Runnable, Map<string, readonly PathState[]>>();
-  /** Of the functions that are being followed, the outermost one inside which something was not followed again. */
+  /** The index in `active` of the outermost function inside which a recursive or too deep call was skipped. */
   private cutAt = Number.POSITIVE_INFINITY;
-  /** What was known anywhere inside each `try` that is being followed. */
+  /** For each enclosing `try`, all path states reached inside it. */
   private readonly tries: PathState[][] = [];
 
   constructor(around: Omit<Surroundings, "enter">) {
@@ -39,7 +39,7 @@ export class StatementWalker {
     this.expressions = new ExpressionWalker({ ...around, enter });
   }
 
-  /** All ways through a function: to its end, and to each `return`. */
+  /** Returns the paths that leave a function, at its end or at a `return`. */
   enter(runnable: Runnable, paths: PathStates, call?: Node): PathStates {
     const recursive = this.active.indexOf(runnable);
     if (recursive >= 0 || this.active.length >= deepest) {
@@ -64,7 +64,7 @@ export class StatementWalker {
       this.active.pop();
       for (const collected of this.tries) collected.push(...left.returned.values());
       result = [...mergePaths(left.normal, left.returned).values()].map((end) => moved(end, called.steps.length, []));
-      // What was cut short because of a call around it is not the whole truth about this function.
+      // Do not memoize a result that was truncated because of an enclosing call.
       if (this.cutAt >= this.active.length) {
         results.set(key, result);
         this.cutAt = Number.POSITIVE_INFINITY;
@@ -73,7 +73,8 @@ export class StatementWalker {
     return result.map((end) => {
       const changesMore = [...end.changed].some(([name, { node }]) => path.changed.get(name)?.node !== node);
       const all = moved(end, 0, called.steps);
-      // A function that changed nothing is no part of the story any more; of what was changed before, the places are known.
+      // Omit a function that changed nothing from the reported path, and keep the original positions of earlier
+      // changes.
       return changesMore ? all : { ...all, steps: path.steps, changed: kept(all.changed, path.changed) };
     });
   }
@@ -103,7 +104,9 @@ export class StatementWalker {
       const otherwise = node.getElseStatement();
       const tell = (holds: boolean) =>
         each(expressions.assume(condition, holds, tested), (path) =>
-          path.changed.size > 0 ? withStep(path, condition, holds ? "this holds" : "this does not hold") : path,
+          path.changed.size > 0
+            ? withStep(path, condition, holds ? "this condition is true" : "this condition is false")
+            : path,
         );
       const no = tell(false);
       return mergeEnds(
@@ -151,7 +154,7 @@ export class StatementWalker {
     return ends(this.simple(node, paths));
   }
 
-  /** Statements that go on in one way; declarations of functions and classes do nothing yet. */
+  /** Handles statements without control flow. Function and class declarations have no effect. */
   private simple(node: Node, paths: PathStates): PathStates {
     if (Node.isFunctionDeclaration(node) || Node.isClassDeclaration(node)) return paths;
     const declarations =
@@ -222,7 +225,7 @@ export class StatementWalker {
   }
 }
 
-/** A path that begins later, or behind another one. */
+/** Returns the path with its first `later` steps replaced by `before`. */
 function moved(path: PathState, later: number, before: readonly Waypoint[]): PathState {
   const by = before.length - later;
   return {
