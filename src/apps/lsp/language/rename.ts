@@ -81,7 +81,7 @@ function doubtfulPlace(
 ): Span | undefined {
   if (mistakes.length === 0) return undefined;
   if (role === "field" || role === "case" || !file) return source.text.includes(old) ? mistakes[0]?.span : undefined;
-  const unknown = [...(file.unread ?? []), ...occurrences.filter(({ symbol }) => !symbol)].map(({ span }) => span);
+  const unknown = [...(file.skippedNames ?? []), ...occurrences.filter(({ symbol }) => !symbol)].map(({ span }) => span);
   return unknown.find((span) =>
     [old, name].includes(role === "members" ? spanText(span).replace(/\d+$/, "") : spanText(span)),
   );

@@ -33,7 +33,7 @@ invariant I: ∀ p ∈ P: p.x < 2
     const file = parse(source(text)).value;
     const [model] = file?.units ?? [];
     expect(model?.declarations.map(({ kind }) => kind)).toEqual(["param", "process", "property"]);
-    expect(file?.unread?.map((name) => name.text)).toContain("Role");
+    expect(file?.skippedNames?.map((name) => name.text)).toContain("Role");
   });
 });
 
