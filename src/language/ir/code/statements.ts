@@ -1,6 +1,6 @@
 /**
- * Statements: the code of actions, handlers, steps and procedures. A block becomes a list of typed statements; names that
- * `let` and a `pick` without a body introduce stay in scope to its end.
+ * Lowers the statements of actions, handlers, task steps and procedures. A block becomes a list of typed statements.
+ * Names bound by `let`, or by a `pick` without a body, stay in scope until the end of the block.
  */
 
 import { unreachable } from "../../../base/source/index.ts";
@@ -23,13 +23,13 @@ import { deferSet } from "./deferred-sets.ts";
 import { operation } from "./operations.ts";
 import { elaborateProcedure } from "./procedures.ts";
 
-/** What a piece of code may do besides computing. */
+/** The context that a block appears in, which determines the statements it may use. */
 export interface CodeKind {
-  /** The control of the task whose step this is: `goto` names one of its steps. */
+  /** In a task step, the task's program counter, which `goto` assigns. */
   readonly control?: Variable;
-  /** Where `return` puts its value: in an object's operation. */
+  /** In an object's operation, the variable that receives the `return` value. */
   readonly result?: Variable;
-  /** Called with every message that is sent, to see that somebody receives it. */
+  /** Called for every message type that is sent, to check later that it has a handler. */
   readonly sends?: (message: Message) => void;
 }
 
@@ -161,10 +161,10 @@ function statement(context: Context, code: CodeKind, scope: Scope, node: Stateme
 function call(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "call" }>): Stmt[] {
   const { call: target, span } = node;
   if (target.kind !== "call" || target.callee.kind !== "name") {
-    context.report("statement-expected", span, "this is an expression, not a statement", {
-      expected: "`x := e`, `send`, a procedure's call, …",
+    context.report("statement-expected", span, "expected a statement, found an expression", {
+      expected: "`x := e`, `send`, a procedure call, …",
       ...(target.kind === "call" && {
-        hint: "there are no methods: write `insert x into s`, `remove x from s` or `append x to q`",
+        hint: "the language has no methods; write `insert x into s`, `remove x from s` or `append x to q`",
       }),
     });
     return [];
@@ -172,9 +172,9 @@ function call(context: Context, code: CodeKind, scope: Scope, node: Extract<Stat
   const { name } = target.callee;
   const entry = scope.names.procedureOf(scope.self, name);
   if (!entry) {
-    context.report("unknown-name", target.callee.span, `there is no procedure \`${name}\``, {
+    context.report("unknown-name", target.callee.span, `unknown procedure \`${name}\``, {
       hint: scope.names.defineOf(scope.self, name)
-        ? "a define has a value but no effect"
+        ? "a `define` only computes a value, so it cannot be called as a statement"
         : "declare it with `procedure`",
     });
     return [];
@@ -185,7 +185,7 @@ function call(context: Context, code: CodeKind, scope: Scope, node: Extract<Stat
     context.report(
       "argument-count",
       span,
-      `\`${name}\` takes ${procedure.parameters.length} arguments, not ${target.arguments.length}`,
+      `\`${name}\` takes ${procedure.parameters.length} arguments, but got ${target.arguments.length}`,
     );
     return [];
   }
@@ -199,11 +199,11 @@ function send(context: Context, code: CodeKind, scope: Scope, node: Sending, mes
   const { span } = node;
   const { self } = scope;
   if (!self) {
-    context.report("no-self", span, "only processes send messages", { hint: "move the action into a process" });
+    context.report("no-self", span, "only a process can send messages", { hint: "move the action into a process" });
     return [];
   }
   if (!message.from.kinds.includes(self)) {
-    context.report("type-mismatch", span, `${message.name} is not sent by ${self.name}`, {
+    context.report("type-mismatch", span, `${self.name} is not a declared sender of ${message.name}`, {
       expected: message.from.kinds.map((kind) => kind.name).join(" or "),
     });
   }
@@ -212,7 +212,7 @@ function send(context: Context, code: CodeKind, scope: Scope, node: Sending, mes
   return [{ kind: "send", message, fields: completeFields(context, scope, message, node.message), from, to, span }];
 }
 
-/** To all receivers but the sender itself, or to those that are named. */
+/** Sends to the given receivers, or by default to all possible receivers except the sender. */
 function broadcast(
   context: Context,
   code: CodeKind,
@@ -244,15 +244,20 @@ function reply(context: Context, code: CodeKind, scope: Scope, node: Extract<Sta
   if (!message) return [];
   const { sender } = scope;
   if (!sender) {
-    context.report("reply-outside-handler", node.span, "`reply` answers a message: it stands in `on` handlers only", {
+    context.report("reply-outside-handler", node.span, "`reply` is allowed only in a message handler", {
       hint: "use `send … to …`",
     });
     return [];
   }
   if (!compatible(message.to, sender.type)) {
-    context.report("type-mismatch", node.span, `${message.name} is not received by the sender`, {
-      expected: message.to.kinds.map((kind) => kind.name).join(" or "),
-    });
+    context.report(
+      "type-mismatch",
+      node.span,
+      `cannot reply with ${message.name}, because the sender is not one of its declared receivers`,
+      {
+        expected: message.to.kinds.map((kind) => kind.name).join(" or "),
+      },
+    );
   }
   return send(context, code, scope, node, message, {
     kind: "local",
@@ -270,7 +275,7 @@ function goto(
 ): Stmt[] {
   const { control } = code;
   if (control?.type.kind !== "variant") {
-    context.report("goto-outside-task", node.span, "`goto` stands in the steps of a task only");
+    context.report("goto-outside-task", node.span, "`goto` is allowed only in a step of a task");
     return [];
   }
   const steps = control.type.cases.map((one) => one.name);
@@ -284,7 +289,7 @@ function goto(
   return [moveControl(control, caseIndex, scope, node.span), { kind: "leave", span: node.span }];
 }
 
-/** The control of self's task goes to another step. */
+/** Sets the program counter of the current process's task to the step `caseIndex`. */
 export function moveControl(control: Variable, caseIndex: number, scope: Scope, span: Stmt["span"]): Stmt {
   const kinds = scope.self ? [scope.self] : [];
   const owner: Expr = { kind: "self", type: { kind: "process", kinds }, span };
@@ -301,17 +306,17 @@ function leave(context: Context, code: CodeKind, scope: Scope, node: Extract<Sta
   const { result } = code;
   if (node.value && result) {
     const value = expression(context, scope, node.value, result.type);
-    const stored = coerce(context, value, result.type, "what is returned", includes(result.type, value.type));
+    const stored = coerce(context, value, result.type, "the return value", includes(result.type, value.type));
     return [assignment(result, undefined, stored, node.span), { kind: "leave", span: node.span }];
   }
   if (result) {
-    context.report("return-value", node.span, "this operation has a result", { expected: "`return …`" });
+    context.report("return-value", node.span, "this operation must return a value", { expected: "`return …`" });
   } else if (node.value) {
-    context.report("return-value", node.span, "nothing can be returned here", {
-      hint: "a `define` has a value; procedures have effects",
+    context.report("return-value", node.span, "cannot return a value here", {
+      hint: "use `define` to compute a value; procedures only have effects",
     });
   } else if (code.control) {
-    context.report("return-value", node.span, "a step of a task ends with `goto` or at its end, not with `return`");
+    context.report("return-value", node.span, "`return` is not allowed in a step of a task; use `goto`");
   }
   return [{ kind: "leave", span: node.span }];
 }

@@ -1,18 +1,18 @@
 /**
- * What is stored is bounded. `Int` is the type of integers that are only passed on, to a define or a procedure; a variable or
- * a message that held one could grow for ever, and the search with it. Enters: what a model declares. Leaves: diagnostics.
+ * Checks that all stored integers are bounded. `Int` is allowed only for the arguments of definitions and procedures.
+ * In a variable or message it could grow forever and make the state space infinite.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Message, Variable } from "../model/model.ts";
 import type { Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 
-const hint = "write how far it goes, `0..9`: what leaves the range is an error with a trace";
+const hint = "give a range such as `0..9`; a value outside it is reported as an error, with a trace";
 
-/** Reports variables and messages that may hold any integer at all. */
+/** Reports variables and message fields whose type contains an unbounded integer. */
 export function checkBounded(context: Context, variables: readonly Variable[], messages: Iterable<Message>): void {
   const report = (span: Span, what: string) =>
-    context.report("unbounded-integer", span, `${what} would hold integers without bounds`, {
+    context.report("unbounded-integer", span, `${what} has an unbounded integer type`, {
       expected: "a range, such as `0..9`",
       found: "`Int`",
       hint,

@@ -1,4 +1,4 @@
-/** Messages and networks: what travels, between whom, and how. */
+/** Declares networks and message types, with each message's senders, receivers and network. */
 import { closest, didYouMean } from "../../../base/source/index.ts";
 import type { MessageDeclaration, Name, NetworkDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Message, Network } from "../model/model.ts";
@@ -8,10 +8,10 @@ import type { Names } from "../names/names.ts";
 import { constantSize, resolveFields } from "../names/type-nodes.ts";
 import { declaredTwice } from "../program/reporter.ts";
 
-/** Envelopes in flight on a network that says nothing about it. */
+/** The default number of in-flight messages that a network can hold. */
 const standardCapacity = 8;
 
-/** The networks of `unit` and its messages, each on the network that carries it. */
+/** Declares the networks and messages of `unit`, and assigns each message to a network. */
 export function declareMessages(context: Context, unit: Unit, names: Names): void {
   const nodes = unit.declarations.filter((node): node is MessageDeclaration => node.kind === "message");
   const declared = unit.declarations.filter((node): node is NetworkDeclaration => node.kind === "network");
@@ -31,8 +31,8 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
   const rest = declared.findIndex((node) => node.carries.length === 0);
   for (const [at, node] of declared.entries()) {
     if (node.carries.length === 0 && at !== rest)
-      context.report("network-carries", node.span, "two networks carry all messages", {
-        hint: "say which messages each one `carries`",
+      context.report("network-carries", node.span, "more than one network has no `carries` list", {
+        hint: "list each network's messages with `carries`",
       });
     for (const name of node.carries) {
       if (!nodes.some((message) => message.name.text === name.text)) {
@@ -40,7 +40,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
           name.text,
           nodes.map((message) => message.name.text),
         );
-        context.report("unknown-name", name.span, `there is no message \`${name.text}\``, didYouMean(near, name.span));
+        context.report("unknown-name", name.span, `unknown message \`${name.text}\``, didYouMean(near, name.span));
       }
     }
   }
@@ -53,7 +53,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
     const at = carriers[0] ?? (declared.length === 0 ? 0 : rest);
     if (at < 0)
       context.report("network-carries", node.span, `no network carries \`${node.name.text}\``, {
-        hint: "add it to a `carries`, or declare a network without one",
+        hint: "add it to a `carries` list, or declare a network without one",
       });
     if (names.messages.has(node.name.text)) declaredTwice(context, node.name, names.messages.get(node.name.text)?.span);
     names.messages.set(
@@ -67,7 +67,7 @@ function network(context: Context, names: Names, node: NetworkDeclaration): Netw
   const capacity = node.capacity && constantSize(context, names, node.capacity, "a network's capacity");
   const rounds = node.rounds && constantSize(context, names, node.rounds, "the number of rounds");
   if (capacity !== undefined && capacity < 0)
-    context.report("empty-type", node.capacity?.span ?? node.span, `a network can't hold ${capacity} messages`);
+    context.report("empty-type", node.capacity?.span ?? node.span, `a network cannot have a capacity of ${capacity}`);
   const unlimited = node.discipline === "set" || node.discipline === "synchronous";
   if (capacity === 0) {
     const { span } = node;
@@ -75,13 +75,18 @@ function network(context: Context, names: Names, node: NetworkDeclaration): Netw
       context.report(
         "handshake",
         span,
-        `a \`network ${node.discipline}\` keeps messages: it can't have \`capacity 0\``,
+        `a \`network ${node.discipline}\` stores its messages, so it cannot have \`capacity 0\``,
         { hint: "for handshakes, write `network unordered capacity 0`" },
       );
     else if (node.overflow === "drop" || node.overflow === "bound")
-      context.report("handshake", span, "with `capacity 0` nothing overflows: the sender waits for the receiver", {
-        hint: `leave out \`overflow ${node.overflow}\``,
-      });
+      context.report(
+        "handshake",
+        span,
+        "a network with `capacity 0` cannot overflow, because the sender waits for the receiver",
+        {
+          hint: `remove \`overflow ${node.overflow}\``,
+        },
+      );
     else
       return {
         id: names.networks.length,
@@ -106,7 +111,7 @@ function network(context: Context, names: Names, node: NetworkDeclaration): Netw
   };
 }
 
-/** The processes that handle each message, by names. */
+/** Maps each message name to the names of the processes that handle it. */
 function handlersIn({ declarations }: Unit): ReadonlyMap<string, ReadonlySet<string>> {
   const handlers = new Map<string, Set<string>>();
   for (const process of declarations) {
@@ -138,7 +143,7 @@ function message(
       const kind = names.kinds.get(name.text);
       if (kind) return [kind];
       const near = closest(name.text, names.kinds.keys());
-      context.report("unknown-name", name.span, `there is no process \`${name.text}\``, didYouMean(near, name.span));
+      context.report("unknown-name", name.span, `unknown process \`${name.text}\``, didYouMean(near, name.span));
       return [];
     });
     return { kind: "process", kinds: everyone.kinds.filter((kind) => kinds.includes(kind)) };
@@ -150,7 +155,7 @@ function message(
     fields: resolveFields(context, names, node.fields),
     from: ends(node.from, everyone),
     to,
-    // All handshakes share one place, so that a second one in a step finds it taken.
+    // All handshake messages share one slot, so that a second handshake in the same step overflows it.
     network: names.networks[at]?.handshake ? names.networks.findIndex(({ handshake }) => handshake) : at,
     span: node.span,
   };

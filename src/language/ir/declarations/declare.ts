@@ -1,6 +1,6 @@
 /**
- * First pass over a unit: parameters get values, types are resolved, and every declared name enters the tables of
- * `Names`. Expressions wait for the second pass, because they may use any of these names.
+ * The first pass over a unit: evaluates parameters, resolves types, and enters every declared name in `Names`.
+ * Expressions are lowered in the second pass, because they may refer to any of these names.
  */
 
 import type { Span } from "../../../base/source/index.ts";
@@ -32,25 +32,25 @@ import { checkParameterTypes, declareParameters } from "./parameters.ts";
 
 export type MutableVariable = { -readonly [K in keyof Variable]: Variable[K] };
 
-/** What the second pass needs beside the names. */
+/** The result of the first pass. */
 export interface Declared {
   readonly names: Names;
-  /** In declaration order, each with the node whose initialiser is elaborated later. */
+  /** The variables in declaration order, each with its declaration, whose initializer is lowered later. */
   readonly variables: { readonly variable: MutableVariable; readonly node: FieldDeclaration }[];
   readonly processes: readonly { readonly node: ProcessDeclaration; readonly kind: ProcessKind }[];
   readonly code: readonly { readonly node: CodeDeclaration; readonly kind?: ProcessKind }[];
-  /** Parameters whose values are no constants. */
+  /** The parameters whose values are not integer or boolean constants. */
   readonly structured: readonly ParamDeclaration[];
 }
 
-/** Types and kinds of processes of another model that stand for those of these names. */
+/** Types and process types from another model that replace the declarations with these names. */
 export interface Given {
   readonly types: ReadonlyMap<string, Type>;
-  /** With the place that says so. */
+  /** Each with the location of the mapping that binds it. */
   readonly kinds: ReadonlyMap<string, { readonly kind: ProcessKind; readonly span: Span }>;
 }
 
-/** The tables of `unit`; `given` are types that a `satisfies` has chosen for a theory's abstract ones, or a `refines`. */
+/** Builds the symbol tables of `unit`. `given` holds the types that a `satisfies` or `refines` mapping substitutes. */
 export function declare(
   context: Context,
   unit: Unit,
@@ -60,7 +60,7 @@ export function declare(
   const names = new Names(unit.name.text);
   for (const fault of settings.faults.keys()) names.faults.add(fault);
   const structured = declareParameters(context, unit, settings, names);
-  // Before everything else: a define without parameters may be a size.
+  // Declare definitions first, because one without parameters may be used as a size.
   for (const node of unit.declarations) if (node.kind === "define") declareDefine(context, names, node, undefined);
   const processes = declareProcesses(context, unit, names, given);
   declareTypes(context, unit, names, given.types);
@@ -91,7 +91,7 @@ export function declare(
 const isCode = (node: { readonly kind: string }): node is CodeDeclaration =>
   ["handler", "action", "task", "procedure", "define"].includes(node.kind);
 
-/** Actions, tasks, steps and scenarios are called by name, so each has one of its own: within its process, or the model. */
+/** Reports duplicate action, task, step and scenario names. Each must be unique in its process or at the top level. */
 function reportRepeatedSteps(
   context: Context,
   unit: Unit,
@@ -109,14 +109,14 @@ function reportRepeatedSteps(
     if (node.kind === "action") claim(`action ${owner}`, node.name);
     if (node.kind !== "task") continue;
     claim(`task ${owner}`, node.name);
-    // A step that its own task has twice is reported where the task is lowered.
+    // A duplicate step within one task is reported when the task is lowered.
     const own = new Map(node.steps.map((step) => [step.name.text, step.name]));
     for (const name of own.values()) claim(`action ${owner}`, name);
   }
   for (const node of unit.declarations) if (node.kind === "run") claim("run", node.name);
 }
 
-// ----------------------------------------------------------------------------------------------- processes and types
+// Processes and types
 
 function declareProcesses(
   context: Context,
@@ -131,11 +131,7 @@ function declareProcesses(
     if (node.range && !range) continue;
     const length = range ? range.high - range.low + 1 : 1;
     if (length > 1_000) {
-      context.report(
-        "too-many-members",
-        node.span,
-        `${node.name.text} has ${length} members, at most 1,000 are possible`,
-      );
+      context.report("too-many-members", node.span, `${node.name.text} has ${length} members, but the limit is 1,000`);
       continue;
     }
     const members = range ? Array.from({ length }, (_, i) => `${node.alias.text}${range.low + i}`) : [node.alias.text];
@@ -144,8 +140,8 @@ function declareProcesses(
       context.report(
         "refinement",
         chosen.span,
-        `${node.name.text} of ${unit.name.text} has ${members.length} members, and ${chosen.kind.name}, which stands for it, has ${chosen.kind.members.length}`,
-        { hint: `say in \`with\` what the parameters of ${unit.name.text} are` },
+        `${node.name.text} in ${unit.name.text} has ${members.length} members, but it is mapped to ${chosen.kind.name}, which has ${chosen.kind.members.length}`,
+        { hint: `set the parameters of ${unit.name.text} in the \`with\` clause` },
       );
     const kind: ProcessKind = chosen?.kind ?? {
       name: node.name.text,
@@ -168,8 +164,8 @@ function declareProcesses(
         node.alias.span,
         taken.length === 1
           ? `the member \`${clash}\` is declared twice`
-          : `${taken.length} members, \`${clash}\` and those after it, are declared twice`,
-        { hint: "give the members of each process another name" },
+          : `${taken.length} members, starting with \`${clash}\`, are declared twice`,
+        { hint: "use a different name after `as` for each process" },
       );
     for (const member of kind.members) {
       names.members.set(member, { kind: "process", kinds: [kind] });
@@ -196,7 +192,7 @@ function declareTypes(context: Context, unit: Unit, names: Names, given: Readonl
     const known = names.types.get(name.text);
     if (known === "busy") {
       context.report("recursion", name.span, `the type \`${name.text}\` contains itself`, {
-        hint: "types are finite: use a bounded sequence",
+        hint: "types must be finite; use a bounded sequence",
       });
       return never;
     }
@@ -215,14 +211,14 @@ function declareTypes(context: Context, unit: Unit, names: Names, given: Readonl
   for (const node of nodes.values()) {
     if (!node.definition && unit.kind === "model") {
       context.report("abstract-type", node.span, `the type \`${node.name.text}\` has no definition`, {
-        hint: "only theories speak about types that they do not define",
+        hint: "only a theory can declare a type without defining it",
       });
     }
     names.resolve(node.name);
   }
 }
 
-/** The members and cases of a type that stands for another one are called by their names there. */
+/** Declares the members and cases of a substituted type under their original names. */
 function enter(names: Names, type: Type): void {
   names.borrowed.add(type);
   if (type.kind === "symmetric") for (const member of type.members) names.members.set(member, type);
@@ -234,7 +230,7 @@ function enter(names: Names, type: Type): void {
   }
 }
 
-/** A theory's own type, when nobody has said yet what it is: two members, to check the theory's formulas. */
+/** A placeholder with two members for a theory's abstract type, used to type-check the theory on its own. */
 function abstractType(names: Names, name: string): Type {
   const members = [`${name}₁`, `${name}₂`];
   const type: Type = { kind: "symmetric", name, members, ordered: false };
@@ -242,9 +238,9 @@ function abstractType(names: Names, name: string): Type {
   return type;
 }
 
-// ------------------------------------------------------------------------------------------------ fields and defines
+// Fields and definitions
 
-/** A field enters the tables; its initialiser waits. `id` is its place among the model's variables. */
+/** Declares a field; its initializer is lowered later. `id` is its index among the model's variables. */
 export function declareField(
   context: Context,
   names: Names,
@@ -256,26 +252,28 @@ export function declareField(
   if (kind ? names.fieldOf(kind, text) || names.isTaken(text, undefined) : names.isTaken(text, undefined))
     declaredTwice(context, node.name);
   if (!kind && node.storage !== "state" && node.storage !== "ghost") {
-    context.report("field-storage", node.span, `\`${node.storage}\` fields belong to processes`, {
-      expected: "`state` or `ghost` at the model's level",
+    context.report("field-storage", node.span, `a \`${node.storage}\` field must be declared in a process`, {
+      expected: "`state` or `ghost` at the top level",
     });
   }
   if (kind && node.storage === "state") {
-    context.report("field-storage", node.span, "`state` belongs to the model, not to a process", {
+    context.report("field-storage", node.span, "a `state` variable cannot be declared in a process", {
       expected: "`durable`, `volatile`, `shared` or `ghost`",
-      // It assumes the least, so it hides no bug.
+      // `volatile` is the weakest assumption, so it cannot hide a bug.
       fix: replace({ ...node.span, end: node.span.start + "state".length }, "volatile"),
     });
   }
   const declared = resolveType(context, names, node.type, text);
   if (node.timer && declared.kind !== "int" && declared.kind !== "never") {
-    context.report("type-mismatch", node.type.span, "a timer counts ticks", {
+    context.report("type-mismatch", node.type.span, "the type of a timer must be a range of ticks", {
       expected: "a range 0..K",
       found: showType(declared),
     });
   }
   if (node.timer && declared.kind === "int" && declared.low !== 0)
-    context.report("type-mismatch", node.type.span, "a timer counts down to 0", { expected: `0..${declared.high}` });
+    context.report("type-mismatch", node.type.span, "the range of a timer must start at 0", {
+      expected: `0..${declared.high}`,
+    });
   const type: Type = node.timer ? { kind: "option", item: declared } : declared;
   const variable: MutableVariable = {
     id,
@@ -309,7 +307,7 @@ function declareDefine(context: Context, names: Names, node: DefineDeclaration, 
   if (table.has(text) || names.fieldOf(kind, text) || names.isTaken(text, undefined))
     declaredTwice(context, node.name, table.get(text)?.node.name.span);
   if (redefinableBuiltins.has(text))
-    context.deprecate(collidingName(node.name, `\`${text}\` hides a built-in function`));
+    context.deprecate(collidingName(node.name, `\`${text}\` shadows a built-in function`));
   else if (builtinNames.has(text))
     context.report("duplicate-name", node.name.span, `\`${text}\` is a built-in function`, {
       hint: "choose another name",

@@ -1,6 +1,6 @@
 /**
- * Names of a unit that would silently win over another meaning of the same word: a variable over a variant's case, a
- * parameter over a member, anything over `None`. Each gets a deprecation warning.
+ * Warns about names that silently shadow another meaning of the same word, such as a variable and a variant case, a
+ * parameter and a member, or anything named `None`. Such collisions are deprecated.
  */
 import type { Declaration, Name, Unit } from "../../syntax/tree.ts";
 import type { Context } from "../names/context.ts";
@@ -12,7 +12,7 @@ interface Claim {
   readonly what: string;
 }
 
-/** What `declarations` make values of: names that stand alone in an expression. */
+/** The value names that `declarations` introduce: those that can appear alone in an expression. */
 function claimsOf(declarations: readonly Declaration[], owner?: string): readonly Claim[] {
   return declarations.flatMap((node): readonly Claim[] => {
     if (node.kind === "param") return [{ name: node.name, what: "a parameter" }];
@@ -22,10 +22,10 @@ function claimsOf(declarations: readonly Declaration[], owner?: string): readonl
   });
 }
 
-/** After every declaration of `unit` has entered `names`. */
+/** Reports the collisions. Call it after all declarations of `unit` have been entered in `names`. */
 export function reportHidden(context: Context, unit: Unit, names: Names): void {
   const report = (name: Name, what: string, hidden: string) =>
-    context.deprecate(collidingName(name, `\`${name.text}\` is ${what} here, and ${hidden} too`));
+    context.deprecate(collidingName(name, `\`${name.text}\` is both ${what} and ${hidden}`));
   for (const { name, what } of claimsOf(unit.declarations)) {
     const hidden = names.constructed(name.text) ?? (what === "a parameter" ? names.memberOf(name.text) : undefined);
     if (hidden !== undefined) report(name, what, hidden);
@@ -34,7 +34,7 @@ export function reportHidden(context: Context, unit: Unit, names: Names): void {
     if (node.kind !== "process") continue;
     for (const code of node.body) {
       if (code.kind === "procedure" && names.procedures.get(undefined)?.has(code.name.text))
-        report(code.name, `a procedure of ${node.name.text}`, "one of the model");
+        report(code.name, `a procedure of ${node.name.text}`, "a top-level procedure");
     }
   }
   for (const node of unit.declarations) {

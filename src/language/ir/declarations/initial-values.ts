@@ -1,4 +1,4 @@
-/** What variables start with: a value, or any of a set; and the order in which their initialisers are evaluated. */
+/** Lowers variable initializers (a value, or any element of a set) and determines their evaluation order. */
 import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
 import { missingSomeHint } from "../expressions/option-hints.ts";
 import type { Expr, Variable } from "../model/model.ts";
@@ -8,7 +8,9 @@ import type { Scope } from "../names/scope.ts";
 import { noUsage } from "../names/usage.ts";
 import type { Declared } from "./declare.ts";
 
-/** Elaborates initialisers, and puts variables into the order in which they are evaluated: those of the environment first. */
+/**
+ * Lowers the initializers, and returns the variables in initialization order, with the environment's variables first.
+ */
 export function initializers(
   context: Context,
   theory: boolean,
@@ -29,7 +31,7 @@ export function initializers(
       continue;
     }
     if (!node.initial && theory) {
-      // A theory's symbol may have any value: the theory says nothing about how a model starts.
+      // A theory does not constrain the initial state, so its symbols may start with any value.
       const value: Expr = {
         kind: "domain",
         of: variable.type,
@@ -41,7 +43,7 @@ export function initializers(
     }
     if (!node.initial) {
       context.report("missing-initial", node.span, `\`${variable.name}\` has no initial value`, {
-        expected: "`= e`, or `in S` for any value of a set",
+        expected: "`= e`, or `in S` for any element of a set",
       });
       continue;
     }
@@ -95,9 +97,9 @@ export function initializers(
         context.report(
           "initial-order",
           valueNode.span,
-          `\`${variable.name}\` starts before \`${read.name}\` has a value`,
+          `the initial value of \`${variable.name}\` uses \`${read.name}\`, which is not initialized yet`,
           {
-            hint: "state comes first, then durable and shared fields, then volatile ones, then ghosts; each in the order of declaration",
+            hint: "`state` variables are initialized first, then durable and shared fields, then volatile fields, then ghosts, each in declaration order",
           },
         );
       }

@@ -1,17 +1,17 @@
 /**
- * Parameters in an order in which each one's value mentions only those before it: a file may declare them in any order. A
- * parameter that depends on itself is a mistake, told once for each circle.
+ * Sorts parameters by their dependencies, since a file may declare them in any order. Each dependency cycle is reported
+ * once.
  */
 import type { Expression, ParamDeclaration } from "../../syntax/tree.ts";
 import type { Context } from "../names/context.ts";
 
 interface OrderedParameters {
   readonly nodes: readonly ParamDeclaration[];
-  /** Those that are part of a circle: they have no value. */
+  /** The parameters that are part of a cycle, and so have no value. */
   readonly circular: ReadonlySet<ParamDeclaration>;
 }
 
-/** `setTo`: what the parameter is set to, where that is not its default. */
+/** `setTo` returns the expression that overrides a parameter's default, if any. */
 export function orderParameters(
   context: Context,
   declared: readonly ParamDeclaration[],
@@ -48,12 +48,12 @@ export function orderParameters(
 function tellCircle(context: Context, { name }: ParamDeclaration, circle: readonly ParamDeclaration[]): void {
   const others = circle.slice(1);
   context.report("recursion", name.span, `the parameter \`${name.text}\` depends on itself`, {
-    hint: "give one of them a value that mentions no other",
-    related: others.map((other) => ({ span: other.name.span, message: `by way of \`${other.name.text}\`` })),
+    hint: "break the cycle by giving one of these parameters an independent value",
+    related: others.map((other) => ({ span: other.name.span, message: `through \`${other.name.text}\`` })),
   });
 }
 
-/** Every name that stands somewhere in a tree. */
+/** All names that occur in a syntax tree. */
 function mentionedNames(tree: unknown, found = new Set<string>()): Set<string> {
   if (Array.isArray(tree)) for (const item of tree) mentionedNames(item, found);
   else if (typeof tree === "object" && tree !== null) {

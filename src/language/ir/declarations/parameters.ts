@@ -1,4 +1,4 @@
-/** Parameters: the values that they have under some settings, as constants or as expressions, and what is assumed of them. */
+/** Evaluates parameters under the given settings, and checks their types and the model's assumptions. */
 import { type Span, spanText } from "../../../base/source/index.ts";
 import type { ParamDeclaration, Unit } from "../../syntax/tree.ts";
 import { coerce, expression, typed } from "../expressions/expected.ts";
@@ -14,7 +14,9 @@ import { declaredTwice } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { orderParameters } from "./parameter-order.ts";
 
-/** Constants enter `names`; what comes out are the parameters whose values are none. */
+/**
+ * Enters the integer and boolean parameters in `names` as constants, and returns the remaining (structured) parameters.
+ */
 export function declareParameters(context: Context, unit: Unit, settings: Settings, names: Names): ParamDeclaration[] {
   const structured: ParamDeclaration[] = [];
   const seen = new Map<string, Span>();
@@ -27,7 +29,7 @@ export function declareParameters(context: Context, unit: Unit, settings: Settin
   for (const node of ordered.nodes) {
     const { text } = node.name;
     if (ordered.circular.has(node)) {
-      // Any value will do: the mistake is told, and what uses the parameter shall not look wrong too.
+      // The cycle has been reported. Use a dummy value to avoid follow-on errors.
       names.constants.set(text, 1);
       continue;
     }
@@ -43,9 +45,9 @@ export function declareParameters(context: Context, unit: Unit, settings: Settin
       context.report(
         "parameter-range",
         override.span,
-        `the parameter \`${text}\` needs ${typeof standard === "number" ? "an integer" : "True or False"}`,
+        `the parameter \`${text}\` must be ${typeof standard === "number" ? "an integer" : "True or False"}`,
         {
-          expected: `a value like its default, ${shownConstant(standard)}`,
+          expected: `a value of the same type as its default, ${shownConstant(standard)}`,
         },
       );
       names.constants.set(text, standard);
@@ -57,7 +59,7 @@ export function declareParameters(context: Context, unit: Unit, settings: Settin
 const shownConstant = (value: number | boolean): string =>
   typeof value === "boolean" ? (value ? "True" : "False") : String(value);
 
-/** A declared type bounds a parameter, whoever sets it. */
+/** Checks each parameter's value, whether default or overridden, against its declared type. */
 export function checkParameterTypes(context: Context, unit: Unit, names: Names): void {
   for (const node of unit.declarations) {
     if (node.kind !== "param" || !node.type) continue;
@@ -72,14 +74,14 @@ export function checkParameterTypes(context: Context, unit: Unit, names: Names):
       context.report(
         "parameter-range",
         node.span,
-        `the parameter \`${node.name.text}\` can't be ${shownConstant(value)}`,
+        `the parameter \`${node.name.text}\` cannot be ${shownConstant(value)}`,
         { expected: showType(type) },
       );
     }
   }
 }
 
-/** Records, maps and cases as parameters: expressions that depend on no state. */
+/** Lowers parameters that are records, maps or variant cases. They must not depend on the state. */
 export function lowerStructured(context: Context, names: Names, structured: readonly ParamDeclaration[]): void {
   for (const node of structured) {
     const usage = noUsage();
@@ -89,7 +91,7 @@ export function lowerStructured(context: Context, names: Names, structured: read
       ? typed(context, scope, node.value, type, `the parameter \`${node.name.text}\``)
       : expression(context, scope, node.value);
     if (usage.variables.size > 0)
-      context.report("constant-expected", node.value.span, "a parameter's value can't depend on the state");
+      context.report("constant-expected", node.value.span, "the value of a parameter cannot depend on the state");
     names.structured.set(
       node.name.text,
       type && compatible(type, value.type)
@@ -99,7 +101,7 @@ export function lowerStructured(context: Context, names: Names, structured: read
   }
 }
 
-/** Each with the value that it has here, as people write it. */
+/** The parameters with their current values, formatted for display. */
 export function shownParameters(unit: Unit, names: Names, settings: Settings): Parameter[] {
   return unit.declarations.flatMap((node) => {
     if (node.kind !== "param") return [];
@@ -127,8 +129,8 @@ export function checkAssumptions(context: Context, unit: Unit, names: Names): vo
         },
       );
     } else if (value !== true) {
-      context.report("constant-expected", node.condition.span, "an assumption is about parameters only", {
-        expected: "comparisons and logic over parameters",
+      context.report("constant-expected", node.condition.span, "an assumption can refer only to parameters", {
+        expected: "comparisons and boolean operators on parameters",
       });
     }
   }

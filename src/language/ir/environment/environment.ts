@@ -1,7 +1,7 @@
 /**
- * Faults and time as hidden variables. A fault whose budget is 0 leaves nothing behind: the model is the one without it.
- * The variables are declared before any code is looked at, because code asks `up(p)`; the actions that change them come
- * from `environment-actions.ts`.
+ * Declares the hidden variables that model faults and time. A fault with a budget of 0 adds nothing to the model. These
+ * variables are declared before any code is lowered, because code can call `up(p)`. The actions that change them are in
+ * `fault-actions.ts`.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
@@ -17,19 +17,19 @@ import { type Constant, evaluateConstant } from "../program/constants.ts";
 import { duplicationOnSet } from "../program/legacy.ts";
 import type { FaultKind, FaultSettings, Settings } from "../program/settings.ts";
 
-/** One fault with its budget, ready to be lowered. */
+/** A fault with its evaluated settings. */
 export interface FaultPlan {
   readonly kind: FaultKind;
   readonly span: Span;
   readonly atOnce?: number;
   readonly total?: number;
-  /** Whom it befalls. */
+  /** The processes that it can affect. */
   readonly of: ProcessType;
-  /** loss, duplication, byzantine (forges): which messages. */
+  /** The messages that can be lost, duplicated or forged. */
   readonly messages: readonly Message[];
-  /** How often it has happened; only when there is a total. */
+  /** The counter of occurrences. Present only if there is a `total`. */
   readonly used?: Variable;
-  /** crash: whether processes come back. */
+  /** For a crash fault, whether processes can restart. */
   readonly restarts: boolean;
 }
 
@@ -70,7 +70,7 @@ export function declareEnvironment(
     const plan = planFault(context, names, kind, given);
     if (!plan || plan.total === 0 || plan.atOnce === 0) continue;
     const { span } = plan;
-    // A restart in place and a byzantine choice have no count; everything else with a total counts.
+    // Every fault with a `total` needs a counter, except `byzantine`, which is chosen once at the start.
     const used =
       plan.total !== undefined && kind !== "byzantine"
         ? add(`${kind}${kind.endsWith("s") ? "es" : "s"}`, integer(0, plan.total), "budget", value(0, span), span)
@@ -133,7 +133,7 @@ function planFault(context: Context, names: Names, kind: FaultKind, given: Fault
     if (!node) return undefined;
     const constant = evaluateConstant(node, names);
     if (typeof constant === "number" && constant >= 0) return constant;
-    context.report("constant-expected", node.span, `\`${kind}.${name}\` must be a number from 0`, {
+    context.report("constant-expected", node.span, `\`${kind}.${name}\` must be a non-negative integer`, {
       expected: "a constant integer",
     });
     return undefined;
@@ -143,7 +143,7 @@ function planFault(context: Context, names: Names, kind: FaultKind, given: Fault
   const restartNode = given.values.get("restart");
   const restarts = restartNode ? evaluateConstant(restartNode, names) : true;
   if (typeof restarts !== "boolean")
-    context.report("constant-expected", restartNode?.span ?? given.span, "`restart` is True or False");
+    context.report("constant-expected", restartNode?.span ?? given.span, "`restart` must be True or False");
   const messageNode = onMessages ? of : given.values.get("forges");
   const messages = messageNode
     ? nameList(messageNode).flatMap((name) => named(context, names.messages, name, "message"))
@@ -154,12 +154,12 @@ function planFault(context: Context, names: Names, kind: FaultKind, given: Fault
       : [...names.kinds.values()];
   const atOnce = count("atOnce");
   if (kind === "partition" && atOnce !== undefined && atOnce > 1) {
-    context.report("parameter-range", given.span, "one partition stands at a time", {
+    context.report("parameter-range", given.span, "only one partition can exist at a time", {
       expected: "partition.atOnce = 1",
     });
   }
   const total = count("total");
-  // A budget of 0 takes the fault out of the model.
+  // A budget of 0 removes the fault from the model.
   if (onMessages && total !== 0) refuseOnSets(context, names, kind, given, messages);
   return {
     kind,
@@ -172,7 +172,10 @@ function planFault(context: Context, names: Names, kind: FaultKind, given: Fault
   };
 }
 
-/** What was sent on a set stays sent: were it taken away, `sent(…)` would forget it, and what others concluded from it. */
+/**
+ * Rejects loss on a `network set`, and deprecates duplication. Removing a message would make `sent(…)` false again,
+ * after other processes may have acted on it.
+ */
 function refuseOnSets(
   context: Context,
   names: Names,
@@ -193,15 +196,15 @@ function refuseOnSets(
   context.report(
     "fault-on-set",
     span,
-    `\`${kind}\` can't befall ${list(kept)}: on a \`network set\` what was sent stays sent, and never has to arrive`,
+    `\`${kind}\` cannot apply to ${list(kept)}, because a \`network set\` keeps every message and never has to deliver it`,
     {
-      ...(others.length === 0 ? {} : { expected: `\`of: {${list(others)}}\`, which travel on another network` }),
-      hint: `leave \`fault ${kind}\` out, since the set allows as much without it, or let ${list(kept)} travel on a \`network unordered\``,
+      ...(others.length === 0 ? {} : { expected: `\`of: {${list(others)}}\`, the messages on other networks` }),
+      hint: `remove \`fault ${kind}\`, since a \`network set\` already allows non-delivery, or carry ${list(kept)} on a \`network unordered\``,
     },
   );
 }
 
-/** `Server`, `{Server, Client}` or `Server ∪ Client`: the names in it. */
+/** The names in `Server`, `{Server, Client}` or `Server ∪ Client`. */
 function nameList(node: Expression): { readonly text: string; readonly span: Span }[] {
   switch (node.kind) {
     case "name":
@@ -227,13 +230,16 @@ function named<T>(
 ): T[] {
   const found = table.get(name.text);
   if (found) return [found];
-  context.report("unknown-name", name.span, `this names no ${what}`, {
+  context.report("unknown-name", name.span, `this is not the name of a ${what}`, {
     expected: [...table.keys()].join(", ") || `a declared ${what}`,
   });
   return [];
 }
 
-/** `who: {r0}` is exactly that set; otherwise any set of at most `atOnce` processes of the kinds, chosen at the start. */
+/**
+ * The initial set of Byzantine processes: exactly the set given by `who`, or else any set of at most `atOnce` affected
+ * processes.
+ */
 function byzantineChoice(context: Context, names: Names, given: FaultSettings, plan: FaultPlan): Variable["initial"] {
   const who = given.values.get("who");
   const type: Type = { kind: "set", item: plan.of };
@@ -282,7 +288,7 @@ function declareRounds(names: Names, add: Add, value: ValueOf): void {
   names.hidden.over = add("over", bool, "over", value(false, network.span), network.span);
 }
 
-/** A task stands at one of its steps, or is done. */
+/** Declares a program counter for each task. Its value is one of the task's steps, or `done`. */
 function declareControls(declared: Declared, add: Add): void {
   for (const { node, kind } of declared.code) {
     if (node.kind !== "task" || !kind) continue;

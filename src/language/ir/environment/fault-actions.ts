@@ -1,6 +1,6 @@
 /**
- * The environment's actions: crash and restart, pause, partition, loss and duplication, and the tick of time. They are
- * ordinary actions over the hidden variables, written here in the statements that everything else is made of.
+ * Builds the environment's actions: crash, restart, pause, partition, loss, duplication and clock ticks. They are
+ * ordinary IR actions on the hidden variables.
  */
 import type { Span } from "../../../base/source/index.ts";
 import {
@@ -25,7 +25,7 @@ import type { Names } from "../names/names.ts";
 import type { FaultPlan } from "./environment.ts";
 import { ticks } from "./ticks.ts";
 
-/** "budget left", and the statement that uses it up. */
+/** The condition that the fault's budget is not exhausted, and the statement that counts one use. */
 function budget(plan: FaultPlan): { conditions: Condition[]; uses: Stmt[] } {
   const { used, total, span } = plan;
   if (!used || total === undefined) return { conditions: [], uses: [] };
@@ -34,14 +34,14 @@ function budget(plan: FaultPlan): { conditions: Condition[]; uses: Stmt[] } {
     conditions: [
       {
         condition: comparison("<", count, literalOf(total, span), span),
-        blocked: `${plan.kind} has happened ${total === 1 ? "once" : `${total} times`}, as often as it may`,
+        blocked: `${plan.kind} has already occurred ${total === 1 ? "once" : `${total} times`}, which is its limit`,
       },
     ],
     uses: [assignment(used, undefined, plus(count, literalOf(1, span), span), span)],
   };
 }
 
-/** Fewer than `atOnce` processes, over all kinds of the plan, are in the state that `table` marks with `marked`. */
+/** The condition that fewer than `atOnce` affected processes have the value `marked` in `table`. */
 function room(
   context: Context,
   plan: FaultPlan,
@@ -69,7 +69,7 @@ function room(
   return [
     {
       condition: comparison("<", total, literalOf(atOnce, span), span),
-      blocked: `${atOnce} at once is the most that ${plan.kind} allows`,
+      blocked: `${plan.kind} is limited to ${atOnce} at a time`,
     },
   ];
 }
@@ -98,10 +98,10 @@ const honest = (names: Names, kind: ProcessKind, span: Span): Condition[] => {
     type: bool,
     span,
   };
-  return [{ condition: among, blocked: "it is byzantine" }];
+  return [{ condition: among, blocked: "it is Byzantine" }];
 };
 
-/** What every step of a process of this kind needs: to be up, not paused, and honest. */
+/** The preconditions of every step of a process: it is up, not paused and not Byzantine. */
 export function processConditions(names: Names, kind: ProcessKind, span: Span): Condition[] {
   const { up, paused } = names.hidden;
   return [
@@ -111,7 +111,7 @@ export function processConditions(names: Names, kind: ProcessKind, span: Span): 
   ];
 }
 
-/** Volatile fields, timers and tasks go back to their initialisers. */
+/** Resets volatile fields, timers and tasks to their initial values. */
 function resets(context: Context, kind: ProcessKind, variables: readonly Variable[], span: Span): Stmt[] {
   const volatile = variables.filter((variable) => variable.process === kind && variable.storage === "volatile");
   const owner = self(kind, span);
@@ -130,10 +130,10 @@ function resets(context: Context, kind: ProcessKind, variables: readonly Variabl
 
 interface EnvironmentParts {
   readonly names: Names;
-  /** In initialisation order. */
+  /** In initialization order. */
   readonly variables: readonly Variable[];
   readonly plans: readonly FaultPlan[];
-  /** The code of `on restart`, by kind. */
+  /** The body of `on restart` for each process type. */
   readonly restarts: ReadonlyMap<ProcessKind, readonly Stmt[]>;
   readonly fair: ReadonlySet<string>;
   readonly hasUrgent: boolean;
@@ -153,7 +153,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
     case "crash":
       return plan.of.kinds.flatMap((kind) => crash(context, parts, plan, kind));
     case "restart":
-      // A crash and what follows, in one step.
+      // A crash and the restart in a single step.
       return plan.of.kinds.map((kind) =>
         draft("restart", "restart", span, {
           process: kind,
@@ -207,11 +207,11 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
       ];
     case "drift":
     case "byzantine":
-      return []; // drift is a kind of tick; byzantine processes act through what they send
+      return []; // Drift is a variant of `tick`, and Byzantine processes act only through forged messages.
   }
 }
 
-/** Who crashes is not paused any more. */
+/** Clears the paused flag of a process that crashes. */
 function wake(paused: ReadonlyMap<ProcessKind, Variable>, kind: ProcessKind, span: Span): Stmt[] {
   const variable = paused.get(kind);
   return variable ? [assignment(variable, self(kind, span), literalOf(false, span), span)] : [];
@@ -245,7 +245,9 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
   return [down, back];
 }
 
-/** The environment cuts some processes off from the others, and heals. One side is named: the one without the first process. */
+/**
+ * The `partition` and `heal` actions. A partition is identified by the side that does not contain the first process.
+ */
 function partition(
   context: Context,
   parts: EnvironmentParts,
@@ -289,12 +291,15 @@ function partition(
   return [
     draft("partition", "partition", span, {
       parameters: [parameter],
-      conditions: [{ condition: comparison("=", read, none, span), blocked: "a partition stands" }, ...conditions],
+      conditions: [
+        { condition: comparison("=", read, none, span), blocked: "the network is already partitioned" },
+        ...conditions,
+      ],
       body: [...uses, assignment(side.variable, undefined, localOf(parameter.local, span), span)],
     }),
     draft("heal", "heal", span, {
       fair: parts.fair.has("heal"),
-      conditions: [{ condition: comparison("!=", read, none, span), blocked: "no partition stands" }],
+      conditions: [{ condition: comparison("!=", read, none, span), blocked: "the network is not partitioned" }],
       body: [assignment(side.variable, undefined, none, span)],
     }),
   ];

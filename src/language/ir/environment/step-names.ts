@@ -1,6 +1,6 @@
 /**
- * What the environment does has names of its own, which cards, formulas, fairness, scenarios and logs use. A model that has
- * such steps can't give their name to an action as well: `fair weak restart` would mean one of the two, and nobody could tell which.
+ * Reserves the names of environment steps, which counterexamples, formulas, fairness, scenarios and logs refer to. If a
+ * model has such a step, an action with the same name would make `fair weak restart` ambiguous.
  */
 
 import type { Unit } from "../../syntax/tree.ts";
@@ -10,7 +10,9 @@ import type { Names } from "../names/names.ts";
 import { collidingName, nameDeclaredAt, usesAmbiguously } from "../program/legacy.ts";
 import type { FaultKind } from "../program/settings.ts";
 
-/** Of each fault, also where its budget is 0: the next configuration may have another. */
+/**
+ * The steps of each fault. Their names are reserved even if the budget is 0, since another configuration may raise it.
+ */
 const stepsOfFaults: Readonly<Record<FaultKind, readonly string[]>> = {
   crash: ["crash", "restart"],
   restart: ["restart"],
@@ -22,7 +24,7 @@ const stepsOfFaults: Readonly<Record<FaultKind, readonly string[]>> = {
   byzantine: [],
 };
 
-/** Steps that a model writes itself. */
+/** The kinds of actions that are written in the model, as opposed to generated. */
 export const ownKinds: ReadonlySet<Action["kind"]> = new Set<Action["kind"]>(["action", "step", "handler"]);
 
 export function refuseNamesOfEnvironment(context: Context, unit: Unit, names: Names): void {
@@ -36,14 +38,14 @@ export function refuseNamesOfEnvironment(context: Context, unit: Unit, names: Na
   for (const { kind, name, span } of names.actions) {
     const cause = ownKinds.has(kind) ? causes.get(name) : undefined;
     if (cause === undefined) continue;
-    const message = `\`${name}\` is a step of the environment already: ${cause}`;
+    const message = `\`${name}\` is already the name of an environment step, because ${cause}`;
     const declared = nameDeclaredAt(unit, span);
     const hasProcess = !/^(?:tick|round|partition|heal|drift)$/.test(name);
     if (declared && !usesAmbiguously(unit, name, hasProcess))
-      context.deprecate(collidingName(declared, `an action is called \`${name}\`, like a step of the environment`));
+      context.deprecate(collidingName(declared, `the action \`${name}\` has the same name as an environment step`));
     else
       context.report("duplicate-name", span, message, {
-        hint: "give the action another name, so that `fair`, `taken` and the cards can tell them apart",
+        hint: "rename the action, so that `fair`, `taken` and counterexamples are unambiguous",
       });
   }
 }

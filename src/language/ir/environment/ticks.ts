@@ -1,4 +1,7 @@
-/** Time: `tick` counts every running timer down, and `drift` is a tick that some processes miss. */
+/**
+ * Builds the actions that advance time. `tick` decrements every running timer, and `drift` is a tick that some
+ * processes miss.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import { timerIs } from "../expressions/environment-reads.ts";
 import {
@@ -28,25 +31,25 @@ interface TimedParts {
   readonly hasUrgent: boolean;
 }
 
-/** `tick` counts every running timer down; under `drift`, some processes may miss it. */
+/** The `tick` action, and `drift` if that fault is enabled. Undefined if the model has no timers. */
 export function ticks(context: Context, parts: TimedParts): ActionDraft[] | undefined {
   const timers = parts.variables.filter((variable) => variable.role === "timer");
   const [first] = timers;
   if (!first) return undefined;
   const { span } = first;
   const waits: Condition[] = parts.hasUrgent
-    ? [{ condition: negation({ kind: "urgent", type: bool, span }, span), blocked: "an urgent action comes first" }]
+    ? [{ condition: negation({ kind: "urgent", type: bool, span }, span), blocked: "an urgent action must run first" }]
     : [];
   const some = anyRuns(context, timers, undefined, span);
   const tick = draft("tick", "tick", span, {
-    conditions: [{ condition: some, blocked: "no timer runs" }, ...waits],
+    conditions: [{ condition: some, blocked: "no timer is running" }, ...waits],
     body: countDown(context, timers, undefined, span),
   });
   const plan = parts.plans.find((candidate) => candidate.kind === "drift");
   return plan ? [tick, drift(context, timers, plan, waits)] : [tick];
 }
 
-/** ∃ p: some timer of p runs; only for p in `among` when it is given. */
+/** ∃ p: p has a running timer. If `among` is given, p ranges only over that set. */
 function anyRuns(context: Context, timers: readonly Variable[], among: Expr | undefined, span: Span): Expr {
   const operands = timers.flatMap((timer): Expr[] => {
     if (!timer.process) return [];
@@ -101,7 +104,9 @@ function countDown(context: Context, timers: readonly Variable[], except: Expr |
   });
 }
 
-/** Time passes, but not for the processes in `who`, each of which has a running timer: their clocks fall behind. */
+/**
+ * A tick that the processes in `who` miss, so that their clocks fall behind. Each of them must have a running timer.
+ */
 function drift(
   context: Context,
   timers: readonly Variable[],

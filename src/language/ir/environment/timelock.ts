@@ -1,14 +1,14 @@
 /**
- * Time that stands still: what it means, for a model with urgent actions, that time has to pass and must not. Whether that
- * is so for ever is a question about the graph of all states.
+ * Defines the state predicate for timelock detection: time needs to advance, but an urgent action prevents it. Whether
+ * that lasts forever is decided later, on the state graph.
  */
 import type { Expr } from "../model/code.ts";
 import type { Action } from "../model/model.ts";
 import { bool } from "../model/types.ts";
 
 /**
- * In which states a timer runs and an urgent action comes first; undefined where nothing ever comes before time. Outside the
- * constraints nobody asks.
+ * The predicate that a timer is running and an urgent action is enabled, in a state that satisfies the constraints.
+ * Undefined if the model has no timers or no urgent actions.
  */
 export function timeIsBlocked(actions: readonly Action[], constraints: readonly Expr[]): Expr | undefined {
   const tick = actions.find(({ kind }) => kind === "tick");
@@ -24,7 +24,10 @@ const isWaiting = (condition: Expr): boolean => condition.kind === "not" && cond
 
 const own = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
 
-/** Whether its steps are what the system does: faults, and repairs that nobody owes, end nothing that lasts for ever. */
+/**
+ * Whether the action is part of the system's own behaviour. Faults, and recoveries that are not fair, may never happen,
+ * so they do not end a timelock.
+ */
 export function isOfSystem({ kind, fair }: Pick<Action, "kind" | "fair">): boolean {
   return kind === "restart" || kind === "heal" ? fair : own.has(kind);
 }

@@ -1,4 +1,7 @@
-/** Parts of values: fields of records, variants and processes, items of maps and sequences, slices, and copies `with` changes. */
+/**
+ * Lowers access to the components of values: fields of records, variants and processes, elements of maps and sequences,
+ * slices, and `with` updates.
+ */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Expression, Setting } from "../../syntax/tree.ts";
 import type { Expr, PathStep } from "../model/model.ts";
@@ -42,7 +45,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
 const caseFields = (type: Type): readonly Field[] =>
   type.kind === "variant" ? type.cases.flatMap(({ fields }) => fields) : [];
 
-/** `turn.mode`, of whichever case has such a field. */
+/** A field of a variant, such as `turn.mode`, which reads it from whichever case has that field. */
 function caseField(context: Context, operand: Expr, { field, span }: Extract<Expression, { kind: "field" }>): Expr {
   const types = caseFields(operand.type).flatMap(({ name, type }) => (name === field.text ? [type] : []));
   if (types.every((type) => context.fits(types[0]!, type)))
@@ -53,20 +56,20 @@ function caseField(context: Context, operand: Expr, { field, span }: Extract<Exp
     `\`${field.text}\` has different types in the cases of ${showType(operand.type)}`,
     {
       found: [...new Set(types.map((type) => showType(type)))].join(" and "),
-      hint: "tell the cases apart with `match`, or give the fields different names",
+      hint: "use `match` to distinguish the cases, or give the fields different names",
     },
   );
   return context.poison(span);
 }
 
-/** What was meant by a field of something that has none. */
+/** A hint for a field access on an option or a set of processes. */
 function wholeHint(type: Type, field: string): string | undefined {
-  if (type.kind === "option") return "`.value` is what an option holds";
+  if (type.kind === "option") return "use `.value` to get the content of an option";
   if (type.kind !== "set" || type.item.kind !== "process") return undefined;
-  return `a field belongs to one process: \`∀ p ∈ ${showType(type.item)}: p.${field} …\``;
+  return `access the field of a single process: \`∀ p ∈ ${showType(type.item)}: p.${field} …\``;
 }
 
-/** The type of a record's field or of a tuple's item; tuples count from 0. */
+/** The type of a record field or tuple component. Tuple components are numbered from 0. */
 function partType(type: Type, name: string): Type | undefined {
   if (type.kind === "record") return type.fields.find((field) => field.name === name)?.type;
   if (type.kind === "tuple") return /^\d+$/.test(name) ? type.items[Number(name)] : undefined;
@@ -87,7 +90,7 @@ function memberField(
     context.report(
       "ambiguous-process",
       node.span,
-      `the process may be one of ${showType(owner.type)}, so it has no field \`${name}\` for sure`,
+      `cannot access \`${name}\`, because the process may be any of ${showType(owner.type)}`,
     );
     return context.poison(node.span);
   }
@@ -143,20 +146,23 @@ function valueType(type: Type): Type {
   return type.kind === "bag" ? integer(0, type.max) : never;
 }
 
-/** `Node[i]`: the type that is indexed, when the object is an ordered type's name. */
+/** For `Node[i]`, the member type that `node` names. Undefined if it is not a process type or symmetric type. */
 function memberType(context: Context, scope: Scope, node: Expression): Type | undefined {
   if (node.kind !== "name" || scope.names.isTaken(node.name, scope.self)) return undefined;
   const type = scope.names.resolve({ text: node.name, span: node.span });
   if (type?.kind !== "process" && type?.kind !== "symmetric") return undefined;
   if (!isOrderedType(type)) {
-    context.report("unordered", node.span, `the members of ${node.name} have no numbers`, {
+    context.report("unordered", node.span, `the members of ${node.name} are unordered, so they cannot be indexed`, {
       hint: `declare ${node.name} \`ordered\``,
     });
   }
   return type;
 }
 
-/** One step into a value of `type`: the path step and the type behind it; shared with places in statements. */
+/**
+ * Lowers one field or index access on a value of `type`, and returns the path step and its type. Also used for
+ * assignment targets.
+ */
 export function stepInto(
   context: Context,
   scope: Scope,
@@ -168,9 +174,14 @@ export function stepInto(
     const inner = partType(type, part);
     if (inner) return { step: { kind: "field", name: part, span }, type: inner };
     if (caseFields(type).some(({ name }) => name === part))
-      context.report("unknown-field", span, `\`${part}\` belongs to a case of ${showType(type)}: it can only be read`, {
-        hint: "write the whole value anew, with its case",
-      });
+      context.report(
+        "unknown-field",
+        span,
+        `cannot assign to \`${part}\`, because it is a field of a case of ${showType(type)}`,
+        {
+          hint: "assign a whole new value, including its case",
+        },
+      );
     else if (type.kind !== "never")
       context.report("unknown-field", span, `${showType(type, false)} has no field \`${part}\``);
     return undefined;
@@ -178,7 +189,7 @@ export function stepInto(
   const key = type.kind === "bag" ? undefined : keyType(type);
   if (!key) {
     if (type.kind !== "never")
-      context.report("type-mismatch", span, `${showType(type, false)} has no items that can be assigned`, {
+      context.report("type-mismatch", span, `cannot assign to an element of ${showType(type, false)}`, {
         expected: "a map or a sequence",
       });
     return undefined;
@@ -224,7 +235,7 @@ function changed(
     type = next.type;
   }
   const value = typed(context, scope, setting.value, type, "the new value");
-  // A copy is not stored: its type grows with the value. Only the keys of a map can't.
+  // The copy is not stored, so its type widens to fit the new value. Only the key type of a map cannot widen.
   const both = join(type, value.type);
   return {
     path,

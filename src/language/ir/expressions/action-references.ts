@@ -1,4 +1,7 @@
-/** Actions named in formulas: `enabled(timeout)`, `taken(Server.on Vote)`, `enabled(s.timeout)` for some process s. */
+/**
+ * Resolves references to actions in formulas: `enabled(timeout)`, `taken(Server.on Vote)`, or `enabled(s.timeout)` for
+ * a process s.
+ */
 
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
@@ -12,7 +15,7 @@ import type { Names } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { expression } from "./expected.ts";
 
-/** The actions meant, once all are lowered, and the member that they are asked of. */
+/** Returns the referenced actions (lazily, since they may not be lowered yet) and the process that takes them. */
 export function actionReference(
   context: Context,
   scope: Scope,
@@ -47,7 +50,7 @@ export function actionReference(
   context.later(() => {
     checkIsDelivered(context, names, actions()[0]?.receives?.message, node.span);
     if (wanted === undefined || actions().length === 0) {
-      context.report("unknown-action", node.span, "there is no such action", {
+      context.report("unknown-action", node.span, "unknown action", {
         expected: "`action`, `P.action` or `P.on Message`",
       });
     }
@@ -55,7 +58,10 @@ export function actionReference(
   return { actions, process };
 }
 
-/** Reports an `enabled(a)` that is asked again while `a` is tried: by its code, or by a handler that takes its handshake. */
+/**
+ * Reports an `enabled(a)` that is evaluated again while evaluating `a`, either in its code or in a handler of a
+ * handshake that it sends.
+ */
 export function refuseCircle(context: Context, names: Names, asked: () => readonly Action[], span: Span): void {
   const tried = new Set(asked());
   for (const action of tried) {
@@ -63,8 +69,8 @@ export function refuseCircle(context: Context, names: Names, asked: () => readon
     for (const { kind, actions } of reachableFrom(action)) {
       if (kind !== "enabled") continue;
       if (actions === asked)
-        context.report("recursion", span, "whether this is enabled depends on whether it is", {
-          hint: "give the condition that is meant a name with `define`, and ask that",
+        context.report("recursion", span, "whether this action is enabled depends on itself", {
+          hint: "name the intended condition with `define`, and use that instead",
         });
       for (const other of (actions as typeof asked)()) tried.add(other);
     }

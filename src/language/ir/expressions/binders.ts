@@ -1,4 +1,4 @@
-/** Names that range over something: of quantifiers, comprehensions, loops and picks. */
+/** Lowers the bound variables of quantifiers, comprehensions, loops and `pick`. */
 import type { Binder as BinderNode } from "../../syntax/tree.ts";
 import type { Binder, Expr } from "../model/model.ts";
 import { never, type Type } from "../model/types.ts";
@@ -6,7 +6,7 @@ import type { Context } from "../names/context.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
 import { expression, mismatchKind } from "./expected.ts";
 
-/** Binders in order; in `p, q in S` each name without a domain has that of the next one with one. */
+/** Binds the variables in order. In `p, q in S`, a variable with no domain takes the next domain in the list. */
 export function bindAll(
   context: Context,
   scope: Scope,
@@ -18,7 +18,7 @@ export function bindAll(
   nodes.forEach((node, at) => {
     const domainNode = nodes.slice(at).find((later) => later.domain)?.domain;
     if (!domainNode) {
-      context.report("syntax", node.name.span, `\`${node.name.text}\` ranges over nothing`, {
+      context.report("syntax", node.name.span, `\`${node.name.text}\` has no domain`, {
         expected: "`in` and a set",
       });
       return;
@@ -32,7 +32,7 @@ export function bindAll(
   return { binders, inner };
 }
 
-/** The item type of something that is iterated over: a set, or a sequence in its order. */
+/** The element type of a domain, which must be a set, bag or sequence. */
 function itemType(context: Context, domain: Expr): Type {
   const { type } = domain;
   if (type.kind === "set" || type.kind === "bag" || type.kind === "seq") return type.item;
