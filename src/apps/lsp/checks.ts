@@ -1,6 +1,6 @@
 /**
- * Runs what a lens stands for as a command line of its own, on the texts as they are typed, and shows what came of it. One at a
- * time: a search takes all cores and most of the memory.
+ * Runs the check behind a code lens in a child process, on the unsaved editor texts, and shows the result. Only one
+ * check runs at a time, because a search uses all CPU cores and most of the memory.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -17,7 +17,7 @@ import type { Lens } from "./language/index.ts";
 import type { EditorSession } from "./session.ts";
 import { type OpenFile, rangeIn } from "./workspace.ts";
 
-/** No two lenses of a file have the same. */
+/** Returns a lens's title, which is unique within its file. */
 export function lensTitle({ kind, unit, name }: Lens): string {
   if (kind === "scenario") return `run scenario ${name} of ${unit}`;
   return kind === "check" ? `check ${unit} (${name})` : `check ${unit}`;
@@ -26,7 +26,7 @@ export function lensTitle({ kind, unit, name }: Lens): string {
 function optionsOf(lens: Lens | undefined, page: string): readonly string[] {
   if (!lens) return ["--html", page];
   const { kind, unit, name } = lens;
-  // Its result is the table of its axioms.
+  // A theory's result is its axiom table, which is printed as text.
   if (kind === "theory") return [];
   const part = kind === "model" ? [] : [kind === "check" ? "--config" : "--scenario", name];
   return ["--html", page, "--model", unit, ...part];
@@ -45,7 +45,10 @@ export class Checks {
   readonly #session: EditorSession;
   #running: Running | undefined;
   #process: Promise<ApartResult> | undefined;
-  /** For cards and pages. Each has a new name: editors do not read a file again that they have open. */
+  /**
+   * The temporary folder for text and HTML reports. Each report gets a new file name, because editors do not reload a
+   * file that is already open.
+   */
   #folder: string | undefined;
   #count = 0;
 
@@ -57,7 +60,7 @@ export class Checks {
     return this.#running?.file.path === path && this.#running.title === lensTitle(lens);
   }
 
-  /** Without a lens, the whole file. */
+  /** Starts the check for `lens`, or for the whole file without one. */
   start(file: OpenFile, lens?: Lens): void {
     const title = lens ? lensTitle(lens) : `check ${basename(file.path)}`;
     const running = { file, lens, title, stop: new AbortController() };
@@ -109,7 +112,7 @@ export class Checks {
     const { code, output, errors } = await this.#process;
     progress.done();
     if (stop.signal.aborted) return;
-    if (code === undefined) throw new Error("the system has ended the search, perhaps for lack of memory");
+    if (code === undefined) throw new Error("the operating system killed the search, possibly for lack of memory");
 
     const bytes = host.read(`${stem}.html`);
     const html = "failure" in bytes ? undefined : new TextDecoder().decode(bytes);
@@ -121,7 +124,7 @@ export class Checks {
     await this.#showAsText(results, output + errors, code === exitCodes.holds, `${stem}.txt`);
   }
 
-  /** The verdict as a message; where there is more to see, what the command has printed as a document. */
+  /** Shows the verdict as a message. If there is more to see, it also opens the command's output as a document. */
   async #showAsText(results: readonly ResultData[], printed: string, isFine: boolean, path: string): Promise<void> {
     const verdicts = results.map(({ tone, verdict, figures, notes }) =>
       [`${signs[tone]} ${verdict}`, ...figures.slice(0, 1), ...notes.map(({ text }) => text)].join(" · "),
@@ -133,12 +136,12 @@ export class Checks {
     this.#say(type, isShown ? summary : `${summary}: see ${path}`);
   }
 
-  /** Whether the editor has opened it. */
+  /** Writes the report and asks the editor to open it. Returns whether it did. */
   async #showCard(path: string, text: string): Promise<boolean> {
     const { connection, client, host } = this.#session;
     const { failure } = host.write(path, text);
     if (failure) throw new Error(`${path}: ${failure}`);
-    // Helix can, and does not say so.
+    // Helix supports `window/showDocument` but does not advertise it.
     if (!client.capabilities.window?.showDocument?.support && client.clientInfo?.name !== "helix") return false;
     return (await connection.window.showDocument({ uri: pathToFileURL(path).href, takeFocus: false })).success;
   }

@@ -1,20 +1,25 @@
-/** The protocol on standard input and output: when requests are taken, and that each is answered before the end. */
+/**
+ * The LSP connection on stdin and stdout. It enforces the request lifecycle, and answers every pending request before
+ * exiting.
+ */
 import { PassThrough } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Connection, createConnection, ErrorCodes, Message, type MessageStrategy } from "vscode-languageserver";
 import { createProtocolConnection, StreamMessageReader, StreamMessageWriter } from "vscode-languageserver/node";
 
-/** For an input that ends in the middle of a message, and an output that nobody reads. */
+/**
+ * How long to wait at exit, in case the input ends in the middle of a message or the client does not read the output.
+ */
 const lastMilliseconds = 5000;
 
-/** `ended` says whether `shutdown` came first. */
+/** `ended` resolves at exit, to whether `shutdown` was received first. */
 export function connectEditor(): { readonly connection: Connection; readonly ended: Promise<boolean> } {
   const life = { shutdownReceived: false, initialize() {}, exit() {} };
   const exited = new Promise<void>((resolve) => (life.exit = resolve));
   const timeIsUp = () => sleep(lastMilliseconds, undefined, { ref: false });
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, life.exit);
 
-  // The end of the input is an `exit`, which waits its turn behind what was sent before.
+  // Treat the end of input as an `exit` notification, queued after the earlier messages.
   const input = process.stdin.pipe(new PassThrough(), { end: false });
   process.stdin.once("error", life.exit).once("end", () => {
     new StreamMessageWriter(input).write({ jsonrpc: "2.0", method: "exit" } as Message);
@@ -30,14 +35,14 @@ export function connectEditor(): { readonly connection: Connection; readonly end
       isInitialized ||= message.method === "initialize";
       const error = isInitialized
         ? life.shutdownReceived && { code: ErrorCodes.InvalidRequest, message: "only `exit` may follow `shutdown`" }
-        : { code: ErrorCodes.ServerNotInitialized, message: "`initialize` comes first" };
+        : { code: ErrorCodes.ServerNotInitialized, message: "the first request must be `initialize`" };
       const answer = error ? writer.write({ jsonrpc: "2.0", id: message.id, error } as Message) : next(message);
       answered = Promise.allSettled([answered, answer]).then(() => {});
       return answer;
     },
   };
   const reader = new StreamMessageReader(input);
-  // Its timer would keep the process alive.
+  // Disable the partial-message timer, which would keep the process alive.
   reader.partialMessageTimeout = 0;
   return {
     connection: createConnection((log) => createProtocolConnection(reader, writer, log, { messageStrategy }), life),

@@ -1,13 +1,19 @@
-/** A result as diagnostics: each counterexample at its property, with its steps as related places, and the warnings. */
+/**
+ * Converts a check result to LSP diagnostics: one per counterexample, placed at its property with the steps as related
+ * information, and one per warning.
+ */
 import { resolve } from "node:path";
 import { type Diagnostic, DiagnosticSeverity, type Location, Range } from "vscode-languageserver";
 import type { LineRange, ResultData, RunData } from "../../output/view/run/index.ts";
 import type { Workspace } from "./workspace.ts";
 
-/** The last ones; the card has all. */
+/** Only the last steps are listed; the full report has all of them. */
 const mostSteps = 100;
 
-/** What has no place in the checked file, such as a deadlock or a theory's axiom, stands at `origin`: where it was asked for. */
+/**
+ * A finding with no location in the checked file, such as a deadlock or a theory's axiom, is reported at `origin`, the
+ * location from which the check was started.
+ */
 export function findingsIn(result: ResultData, origin: Location, workspace: Workspace): Diagnostic[] {
   function locate(place: LineRange | undefined): Location {
     if (!place) return origin;
@@ -33,7 +39,7 @@ export function findingsIn(result: ResultData, origin: Location, workspace: Work
       ],
     };
   }
-  // A family's counterexample may be the expected one.
+  // In a family that passes, a counterexample may be the expected result.
   const failed = result.tone === "bad" ? result.runs.filter(({ tone }) => tone === "bad") : [];
   const errors = failed.map((run) => diagnostic(DiagnosticSeverity.Error, summaryOf(run, result), run.place, run));
   if (result.tone === "bad" && failed.length === 0)

@@ -1,4 +1,4 @@
-/** The kinds of the language's names in the protocol's three vocabularies: for outlines, completions and colours. */
+/** Maps the language's symbol kinds to LSP's symbol kinds, completion item kinds and semantic token types. */
 import { CompletionItemKind as Item, SymbolKind as Outline } from "vscode-languageserver";
 import type { ClassifiedToken, SymbolKind } from "./language/index.ts";
 
@@ -20,7 +20,7 @@ export const protocolKinds: Readonly<Record<SymbolKind, { outline: Outline; item
   scenario: { outline: Outline.Array, item: Item.Value, token: "function" },
 };
 
-/** Keywords and comments too: most editors have no grammar for the language. */
+/** Includes keywords and comments, because most editors have no grammar for the language. */
 const tokenTypeOf: Readonly<Partial<Record<ClassifiedToken["kind"], string>>> = {
   ...Object.fromEntries(Object.entries(protocolKinds).map(([kind, { token }]) => [kind, token])),
   keyword: "keyword",
@@ -34,6 +34,6 @@ const tokenTypeOf: Readonly<Partial<Record<ClassifiedToken["kind"], string>>> = 
 
 export const tokenLegend = { tokenTypes: [...new Set(Object.values(tokenTypeOf))], tokenModifiers: [] };
 
-/** Its position in the legend; negative for a token without a colour. */
+/** Returns a token's index in the legend, or -1 if it is not highlighted. */
 export const tokenNumber = ({ kind }: ClassifiedToken): number =>
   tokenLegend.tokenTypes.indexOf(tokenTypeOf[kind] ?? "");

@@ -1,4 +1,4 @@
-/** Publishes the diagnostics of open files when the keys pause: their mistakes, and what their last check has found. */
+/** Publishes the diagnostics of open files when typing pauses: their errors, and the results of their last check. */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { type Connection, type Diagnostic, DiagnosticSeverity, Range } from "vscode-languageserver";
 import { endable } from "../../node/endable.ts";
@@ -6,17 +6,20 @@ import type { Problem } from "./language/index.ts";
 import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 
 const pauseMilliseconds = 30;
-/** For each slice. A short text can take for ever: one whose types double from line to line, say. */
+/**
+ * The time limit for each slice of an analysis. Even a short file can take very long, for example if its types double
+ * in size on each line.
+ */
 export const secondsForAnalysis = 5;
 
 const tooSlow: Diagnostic = {
   range: Range.create(0, 0, 1, 0),
   severity: DiagnosticSeverity.Warning,
   source: "lockstep",
-  message: `the search for mistakes was given up after ${secondsForAnalysis} s: is a type very large?`,
+  message: `analysis timed out after ${secondsForAnalysis} s; a type may be very large`,
 };
 
-/** What a check has found. It is shown as long as the files that it has read have these texts. */
+/** The results of a check. They are shown only while the files that it read still have these texts. */
 export interface CheckFindings {
   readonly diagnostics: readonly Diagnostic[];
   readonly texts: ReadonlyMap<string, string>;
@@ -25,25 +28,28 @@ export interface CheckFindings {
 interface Published {
   readonly uri: string;
   readonly text: string;
-  /** Absent where the analysis was given up. */
+  /** Absent if the analysis timed out. */
   readonly problems?: readonly Problem[];
   readonly json: string;
 }
 
-/** A request takes several turns of the event loop to be read, queued and answered. */
+/** Yields to the event loop several times, which a request needs to be read, queued and answered. */
 async function letRequestsIn(): Promise<void> {
   for (let turn = 0; turn < 6; turn++) await setImmediate();
 }
 
 export class Publisher {
-  /** Since the last slice. One question often follows another: that is waited for, briefly. */
+  /**
+   * Whether a request was answered since the last slice. Requests often come in bursts, so the analysis then waits
+   * briefly for the next one.
+   */
   hasAnswered = false;
   readonly #connection: Connection;
   readonly #workspace: Workspace;
   readonly #findings = new Map<string, CheckFindings>();
   readonly #published = new Map<string, Published>();
   readonly #waiting: (() => void)[] = [];
-  /** Every change makes a new one, and the work on the old one ends. */
+  /** The files to analyze. Every change replaces the array, which cancels the work on the old one. */
   #queue: string[] = [];
   #timer: NodeJS.Timeout | undefined;
 
@@ -52,7 +58,7 @@ export class Publisher {
     this.#workspace = workspace;
   }
 
-  /** This file first, then all that are open: each knows whether something that it uses has changed. */
+  /** Queues `path` and then all open files. Each is reanalyzed only if it or a dependency has changed. */
   schedule(path: string): void {
     this.#queue = [...new Set([path, ...this.#queue, ...this.#workspace.open.keys()])];
     clearTimeout(this.#timer);
@@ -68,7 +74,10 @@ export class Publisher {
     this.schedule(path);
   }
 
-  /** Such a text is not tried again: it would hold up the key that mends it. */
+  /**
+   * Whether the analysis of this exact text timed out. It is not retried, because that would delay the edit that fixes
+   * it.
+   */
   hasGivenUp({ path, text }: OpenFile): boolean {
     const last = this.#published.get(path);
     return last?.text === text.getText() && !last.problems;
@@ -107,7 +116,7 @@ export class Publisher {
     }
   }
 
-  /** Nothing when it is given up, or no longer wanted. */
+  /** Returns undefined if the analysis times out or is cancelled. */
   async #analyse(file: OpenFile, isWanted: () => boolean): Promise<readonly Problem[] | undefined> {
     if (this.hasGivenUp(file)) return undefined;
     const slices = file.spec.analyseInSlices();

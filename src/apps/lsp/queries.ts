@@ -1,4 +1,7 @@
-/** The answers of `language` in the protocol's terms: hover, definition, references, rename, completion, outline, format, colours. */
+/**
+ * Adapts the editor-independent queries in `language/` to LSP: hover, definition, references, rename, completion,
+ * outline, formatting and semantic tokens.
+ */
 import {
   type CompletionItem,
   CompletionItemKind,
@@ -15,7 +18,7 @@ import type { Hover, OutlineItem } from "./language/index.ts";
 import { answering, type EditorSession, failRequest } from "./session.ts";
 import { type OpenFile, rangeIn } from "./workspace.ts";
 
-/** Any of its files may have to be analysed. */
+/** The time limit for requests that may analyze every file in the workspace. */
 const secondsForWorkspace = 60;
 
 export function offerQueries(session: EditorSession): ServerCapabilities {
@@ -89,13 +92,18 @@ export function offerQueries(session: EditorSession): ServerCapabilities {
 
 const plainText = ({ code, doc }: Hover): MarkupContent => ({ kind: "plaintext", value: `${code}\n\n${doc}`.trim() });
 
-/** A comment keeps its `code`. Nothing in it becomes a link, HTML, or a picture that an editor would fetch. */
+/**
+ * Formats a hover as Markdown. Inline code in a doc comment is kept; all other markup is escaped, so that a comment
+ * cannot inject a link, HTML, or an image that the editor would fetch.
+ */
 function markdown({ code, doc }: Hover): MarkupContent {
   const prose = doc.replace(/(?<!`)`[^`\n|]+`(?!`)|[\\`*_~#[\]<>&]/g, (part) => (part.length > 1 ? part : `\\${part}`));
   return { kind: "markdown", value: ["```lockstep", code.replace(/`{3,}/g, "``"), "```", prose].join("\n").trim() };
 }
 
-/** `knowsMarkup`: such an editor may take a bare string for Markdown. */
+/**
+ * If `supportsMarkup` is set, the editor may treat a bare string as Markdown, so documentation is marked as plain text.
+ */
 function completions({ spec, text }: OpenFile, position: Position, knowsMarkup: boolean): CompletionItem[] {
   const found = spec.completions(text.offsetAt(position));
   const range = rangeIn(text, found);

@@ -1,4 +1,4 @@
-/** The life of the language server, from `initialize` to `exit` or the end of its input. */
+/** Runs the language server, from `initialize` until `exit` or the end of stdin. */
 import { TextDocumentSyncKind } from "vscode-languageserver";
 import type { Host } from "../../node/host.ts";
 import { type ExitCode, exitCodes } from "../../output/report/index.ts";
@@ -11,8 +11,11 @@ import { warmUpServer } from "./warm-up.ts";
 import { Workspace } from "./workspace.ts";
 
 export async function serveEditor(host: Host): Promise<ExitCode> {
-  if (process.stdin.isTTY) host.errors.write("This is for an editor to start, and waits for one. Ctrl-C ends.\n");
-  // Whatever is sent to an editor that has gone is rejected.
+  if (process.stdin.isTTY)
+    host.errors.write(
+      "Waiting for an LSP client on stdin; this command is meant to be started by an editor. Press Ctrl-C to exit.\n",
+    );
+  // Messages sent to a disconnected editor are rejected, which must not crash the server.
   process.on("unhandledRejection", (error) => host.errors.write(`${error}\n`));
 
   const { connection, ended } = connectEditor();
@@ -38,7 +41,7 @@ export async function serveEditor(host: Host): Promise<ExitCode> {
       },
     };
   });
-  // Some editors do not wait for `exit` to be done.
+  // Clean up on `shutdown`, because some editors do not wait for `exit` to finish.
   connection.onShutdown(() => checks?.close());
   warmUpServer(host);
   connection.listen();

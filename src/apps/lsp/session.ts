@@ -1,4 +1,4 @@
-/** What the parts of the server share, and how each of them answers a request about a file. */
+/** The state shared by the parts of the language server, and wrappers for handlers of requests about a file. */
 import {
   type Connection,
   type InitializeParams,
@@ -35,9 +35,12 @@ export function answering({ workspace, publisher }: EditorSession) {
       if (!file || publisher.hasGivenUp(file)) return null;
       const done = endable(() => answer(file, asked), seconds * 1000, false);
       publisher.hasAnswered = true;
-      return "value" in done ? done.value : failRequest(`there is no answer after ${seconds} s`);
+      return "value" in done ? done.value : failRequest(`the request timed out after ${seconds} s`);
     };
-  /** For what editors ask by themselves after every key: it must not hold up what the user waits for. */
+  /**
+   * Wraps a handler for a request that editors send automatically after each keystroke. It waits for the analysis, so
+   * that it does not delay requests that the user is waiting for.
+   */
   const whenAnalysed =
     <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R) =>
     async (asked: P): Promise<R | null> => {

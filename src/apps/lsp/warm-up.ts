@@ -1,4 +1,7 @@
-/** Code is several times slower when it runs for the first time. That should be at the server's start, and not at the first key. */
+/**
+ * Warms up the JIT compiler at startup. Cold code is several times slower, which would otherwise delay the first
+ * keystroke.
+ */
 import { setPriority } from "node:os";
 import { join } from "node:path";
 import { createLibrary, type Files, readSource } from "../../node/files.ts";
@@ -10,16 +13,19 @@ export function warmUpServer(host: Host): void {
   rehearse(host);
 }
 
-/** On few cores, V8's four compiler threads would take turns with the one that answers. Only Linux lists them. */
+/**
+ * Lowers the priority of V8's four compiler threads, which compete with the main thread on a machine with few cores.
+ * Works only on Linux, which lists threads in /proc.
+ */
 function lowerOtherThreads({ list }: Host): void {
   try {
     for (const thread of list("/proc/self/task").map(Number)) if (thread !== process.pid) setPriority(thread, 10);
   } catch {
-    // The whole process runs at a lower priority.
+    // The whole process already has a lower priority, and raising it is not permitted.
   }
 }
 
-/** Types the beginning of a property into a model of the package. */
+/** Simulates typing the start of a property into a bundled model. */
 function rehearse(files: Files): void {
   const read = readSource(files, join(files.packageFolder, "models/two-phase-commit.spec"));
   if ("diagnostic" in read) return;

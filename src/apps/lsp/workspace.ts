@@ -1,4 +1,7 @@
-/** The files as an editor sees them: open ones as they are typed, the others as they are on disk. All paths are absolute. */
+/**
+ * The workspace as the editor sees it: the unsaved text of open files, and the disk content of the others. All paths
+ * are absolute.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
@@ -35,14 +38,14 @@ function pathOf(uri: string): string {
   try {
     return resolve(fileURLToPath(uri));
   } catch {
-    // A text that is no file yet, such as `untitled:1`, finds what it uses from the working folder.
+    // An unsaved document such as `untitled:1` resolves its `use` paths from the working folder.
     const name = uri.replace(/[^\w.]/g, "-").slice(-40);
     const isTelling = uri === name.replace("-", ":");
     return resolve(isTelling ? name : `${createHash("sha256").update(uri).digest("hex").slice(0, 8)}-${name}`);
   }
 }
 
-/** What is known of one version of a file. */
+/** The cached text and parse result of one version of a file. */
 interface Version {
   readonly stamp: string;
   readonly text: TextDocument;
@@ -58,11 +61,11 @@ export class Workspace {
   readonly #host: Host;
   readonly #watcher: SaveWatcher;
 
-  /** `onChange`: a file was opened, edited or closed, or one that is used has changed on disk. */
+  /** `onChange` is called when a file is opened, edited or closed, or a dependency changes on disk. */
   constructor(connection: Connection, host: Host, onChange: (path: string) => void) {
-    // A model may `use` a device or a pipe, which would be read for ever.
+    // A model may `use` a device or a pipe, and reading it could block forever.
     const read = (path: string) =>
-      host.kind(path) && !statSync(path).isFile() ? { failure: "it is no ordinary file" } : host.read(path);
+      host.kind(path) && !statSync(path).isFile() ? { failure: "it is not a regular file" } : host.read(path);
     this.#host = withTexts({ ...host, read }, this.texts);
     this.#watcher = watchSaves((paths) => paths.forEach(onChange));
     const library = this.#library();
@@ -85,7 +88,7 @@ export class Workspace {
     documents.listen(connection);
   }
 
-  /** A file is parsed again only when it has changed. */
+  /** Returns a library that reparses a file only when it has changed. */
   #library(): Library {
     return {
       resolve: (use, from) => resolve(createLibrary(this.#host).resolve(use, from)),
@@ -117,7 +120,7 @@ export class Workspace {
     return this.open.get(pathOf(uri));
   }
 
-  /** Empty where there is none. */
+  /** Returns an empty document if the file cannot be read. */
   textOf(path: string): TextDocument {
     return this.#versionOf(path).text;
   }
@@ -129,7 +132,7 @@ export class Workspace {
 
   edit(edits: readonly FileEdit[]): WorkspaceEdit {
     const changes: Record<string, TextEdit[]> = {};
-    // Links give a file several paths. It is edited once, and where it is open if it is.
+    // With symlinks, a file can have several paths. Edit it only once, preferring the path under which it is open.
     const real = (path: string) => (existsSync(path) ? realpathSync(path) : path);
     const chosen = new Map<string, string>();
     for (const path of new Set(edits.map((edit) => edit.path)))
@@ -148,7 +151,10 @@ export class Workspace {
     for (const { uri } of added) this.#folders.add(pathOf(uri));
   }
 
-  /** The user's other files. A file outside of the workspace brings its folder; the package's are not the user's by being open. */
+  /**
+   * Returns the user's other model files. If `file` is outside the workspace, its folder is included. Bundled files are
+   * not included just because they are open.
+   */
   othersThan(file: OpenFile): readonly Source[] {
     const isInside = [...this.#folders].some((folder) => file.path.startsWith(folder + sep));
     const own = isInside || !file.text.uri.startsWith("file:") ? [] : [dirname(file.path)];

@@ -1,4 +1,6 @@
-/** Which places of two versions of a text are the same: a patience diff, since editors may say no more than the new text. */
+/**
+ * Maps offsets between two versions of a text with a patience diff. Editors may send only the new text, not the edits.
+ */
 
 interface Common {
   readonly before: number;
@@ -6,7 +8,7 @@ interface Common {
   readonly length: number;
 }
 
-/** Each level halves what is left, unless lines were shuffled. */
+/** The recursion limit. Each level halves the remaining text, unless lines were reordered. */
 const deepest = 12;
 
 export class Alignment {
@@ -16,7 +18,7 @@ export class Alignment {
     this.align(before, after, 0, 0, 0);
   }
 
-  /** Where the character at `offset` is now; nowhere, if it was deleted. */
+  /** Maps an offset in the old text to the new text. Returns undefined if the character was deleted. */
   forward(offset: number): number | undefined {
     const part = this.common.find(({ before, length }) => before <= offset && offset < before + length);
     return part && offset - part.before + part.after;
@@ -46,7 +48,7 @@ export class Alignment {
   }
 }
 
-/** Where a line near the middle starts that each text has once. */
+/** Returns the offsets of a line near the middle that occurs exactly once in each text. */
 function anchorOf(one: string, other: string): readonly [number, number] | undefined {
   const others = uniqueLines(other);
   const shared = [...uniqueLines(one)].flatMap(([line, at]) => {

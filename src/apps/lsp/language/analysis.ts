@@ -1,4 +1,7 @@
-/** One text, understood as far as it can be: its tree, its mistakes, and what each name in it means. */
+/**
+ * Analyzes one version of a file as far as its errors allow: its syntax tree, its diagnostics, and the symbol that each
+ * name refers to.
+ */
 
 import { type Diagnostic, encloses, type Phase, type Source, worthTelling } from "../../../base/source/index.ts";
 import { onceEach, selectJobs } from "../../../checker/checker/index.ts";
@@ -19,7 +22,7 @@ import { UnitResolver } from "./resolve-unit.ts";
 import { skeletonOf } from "./skeleton.ts";
 import { Ties } from "./ties.ts";
 
-/** Work that pauses after each lowering, so that a server can answer in between. */
+/** A computation that yields after each lowering, so that a server can answer requests in between. */
 export type Sliced<T> = Generator<void, T>;
 
 export function withoutPause<T>(work: Sliced<T>): T {
@@ -31,15 +34,20 @@ export function withoutPause<T>(work: Sliced<T>): T {
 export class FileAnalysis {
   readonly file?: File;
   program?: Program;
-  /** All that was asked of the library, directly or not. */
+  /** Every file requested from the library, directly or transitively. */
   readonly used = new Map<string, ReturnType<Library["load"]>>();
   readonly ties = new Ties();
-  /** Those in this text. Where a word has two meanings, a field comes before a value, and a replacement before what it replaces. */
+  /**
+   * The name occurrences in this file. If a word has two meanings, a field comes before a value, and a replacement
+   * before the declaration that it replaces.
+   */
   occurrences: readonly NameOccurrence[] = [];
   namesakes: readonly Namesake[] = [];
-  /** What `check` says; where it says nothing, what is wrong with the settings of other configurations. */
+  /**
+   * The errors that `check` would report or, if there are none, the errors in the settings of the other configurations.
+   */
   mistakes: readonly Diagnostic[] = [];
-  /** Of this text and of those that it uses. */
+  /** The deprecation warnings of this file and its dependencies. */
   deprecations: readonly Diagnostic[] = [];
   private readonly byStart = new Map<number, readonly NameOccurrence[]>();
   private readonly library: Library;
@@ -105,7 +113,7 @@ export class FileAnalysis {
     return selectJobs(this.source.path, this.library, choice).diagnostics;
   }
 
-  /** Whether the files that it uses are still what they were. */
+  /** Whether the dependencies are unchanged since the analysis. */
   isCurrent(library: Library): boolean {
     const textOf = (loaded: ReturnType<Library["load"]>) => loaded && (loaded.file?.span.source.text ?? "");
     return [...this.used].every(([path, loaded]) => textOf(loaded) === textOf(library.load(path)));
@@ -116,16 +124,16 @@ export class FileAnalysis {
   }
 }
 
-/** A configuration that seems to have a mistake; without a name, the standard ones. */
+/** A configuration that seems to have an error. Without a name, it stands for the default configurations. */
 interface Suspect {
   readonly model?: string;
   readonly config?: string;
 }
 
-/** Each costs a whole lowering; the others are told when these are mended. */
+/** Each suspect costs a full lowering. The others are reported once these are fixed. */
 const mostSuspects = 3;
 
-/** Lowers the standard configuration, and of the others as much as their settings need. */
+/** Lowers the default configuration fully, and the others only as far as needed to check their settings. */
 function* learn(
   program: Program,
   unit: Unit,
@@ -138,7 +146,7 @@ function* learn(
   deprecations.push(...(model?.deprecations ?? []));
   yield;
   const plain = { ...program, variants: new Map() };
-  // The values in the declarations, for which scenarios are written.
+  // Scenarios use the declared parameter values, so lower them without the settings.
   if (standard.settings.length > 0)
     lower(
       plain,
@@ -146,7 +154,7 @@ function* learn(
       [],
       { listener },
     );
-  // With the defines that settings mention.
+  // Keep the defines that the settings refer to.
   const bare = skeletonOf(unit, ({ kind }) => kind === "check").declarations.filter(({ kind }) => kind !== "check");
   const others: Configuration[] = [];
   for (const one of all) {
@@ -154,14 +162,14 @@ function* learn(
     const { diagnostics } = lower(plain, { ...unit, declarations: [...bare, ...familyConditions(one)] }, one.settings, {
       listener,
     });
-    // A family's parameters have their declared values here, which need not be those of any member.
+    // A family's parameters have their declared values here, which may not match any member.
     if (diagnostics.some(({ span }) => !one.family || (span && encloses(one.span, span)))) others.push(one);
     yield;
   }
   return !model ? [{}] : others.map(({ name }) => ({ model: unit.name.text, config: name }));
 }
 
-/** `for p in S where P` is typed like `p in S` and `P`. */
+/** Rewrites `for p in S where P` as the conditions `p in S` and `P`, for type checking. */
 export function familyConditions({ family }: Pick<Configuration, "family">): readonly Declaration[] {
   const memberships = (family?.binders ?? []).flatMap(({ name: { text, span } }, at, all): Expression[] => {
     const right = all.slice(at).find(({ domain }) => domain)?.domain;

@@ -1,4 +1,4 @@
-/** What an editor asks about a text, and the answers: plain data, with UTF-16 offsets into the text as it is now. */
+/** The editor-independent query interface. Results are plain data, with UTF-16 offsets into the current text. */
 import type { RuleId, Source } from "../../../base/source/index.ts";
 
 export interface TextRange {
@@ -6,7 +6,7 @@ export interface TextRange {
   readonly end: number;
 }
 
-/** `path` is that of the file's `Source`. */
+/** `path` is the path of the file's `Source`. */
 export interface FileRange extends TextRange {
   readonly path: string;
 }
@@ -15,11 +15,14 @@ export interface FileEdit extends FileRange {
   readonly text: string;
 }
 
-/** A diagnostic, always in the document itself: one in a file that it uses stands at the `use`, and its place is `related`. */
+/**
+ * A diagnostic located in the document itself. An error in a dependency is reported at the `use`, with its real
+ * location in `related`.
+ */
 export interface Problem extends TextRange {
   readonly rule: RuleId;
   readonly severity: "error" | "warning";
-  /** Plain text: what is wrong, then a line each for what was expected, what was found and what to do. */
+  /** Plain text: the error, then one line each for what was expected, what was found, and the hint. */
   readonly message: string;
   readonly related: readonly (FileRange & { readonly message: string })[];
   readonly fix?: { readonly title: string; readonly edits: readonly FileEdit[] };
@@ -43,9 +46,9 @@ export type SymbolKind =
   | "scenario";
 
 export interface Hover extends TextRange {
-  /** In the language itself: `durable term: 0..3`. */
+  /** Model source code, such as `durable term: 0..3`. */
   readonly code: string;
-  /** The doc comment: a stranger's text, not markup. May be empty. */
+  /** The doc comment, possibly empty. It is untrusted text and must not be rendered as markup. */
   readonly doc: string;
 }
 
@@ -56,7 +59,10 @@ export interface Completion {
   readonly doc: string;
 }
 
-/** The range is the word that an item replaces. The likeliest come first; the editor filters them by what is typed. */
+/**
+ * The range is the word that an item replaces. Items are sorted most likely first; the editor filters them by the typed
+ * prefix.
+ */
 export interface Completions extends TextRange {
   readonly items: readonly Completion[];
 }
@@ -64,39 +70,45 @@ export interface Completions extends TextRange {
 export interface OutlineItem extends TextRange {
   readonly name: string;
   readonly kind: SymbolKind;
-  /** The word that declares it: `invariant`. */
+  /** The declaring keyword, such as `invariant`. */
   readonly detail: string;
   readonly nameRange: TextRange;
   readonly children: readonly OutlineItem[];
 }
 
-/** Something that can be run, at its name: a whole unit, one of its `check`s, or a `run`. */
+/** A runnable item, located at its name: a model or theory, one of its `check` configurations, or a `run` scenario. */
 export interface Lens extends TextRange {
   readonly kind: "model" | "theory" | "check" | "scenario";
   readonly unit: string;
   readonly name: string;
 }
 
-/** Never longer than a line. `name`: nothing more is known about it. Brackets and commas have no class. */
+/**
+ * A token for syntax highlighting; it never spans lines. The kind `name` means an unresolved identifier. Brackets and
+ * commas are not classified.
+ */
 export interface ClassifiedToken extends TextRange {
   readonly kind: SymbolKind | "name" | "keyword" | "builtin" | "operator" | "number" | "string" | "comment" | "doc";
 }
 
-/** Why something is not done, in a sentence for people. */
+/** A refused request, with the reason for the user. */
 export interface Declined {
   readonly refused: string;
 }
 
 /** A file that is being edited. No method throws, whatever the text. */
 export interface SpecDocument {
-  /** Analyses nothing: call it at every key. */
+  /** Sets the text without analyzing it. Call it on every keystroke. */
   update(text: string): void;
-  /** Analyses the text, if it or a file that it uses has changed: call it when the keys pause. */
+  /** Analyzes the text if it or a dependency has changed. Call it when typing pauses. */
   diagnostics(): readonly Problem[];
-  /** The work of `diagnostics` ahead of it, with pauses in which anything may be asked. Drop it after an `update`. */
+  /**
+   * Does the work of `diagnostics` in advance, in slices. Any method may be called between slices. Discard the iterator
+   * after an `update`.
+   */
   analyseInSlices(): Iterator<void>;
 
-  // From the last analysis, through the edits since.
+  // These use the last analysis, with offsets mapped through the edits made since.
   hover(offset: number): Hover | undefined;
   definition(offset: number): FileRange | undefined;
   completions(offset: number): Completions;
@@ -104,13 +116,16 @@ export interface SpecDocument {
 
   outline(): readonly OutlineItem[];
   lenses(): readonly Lens[];
-  /** The whole text as `fmt` writes it; nothing while its syntax has mistakes. */
+  /** Returns the text as `fmt` would format it, or undefined if it has syntax errors. */
   format(): string | undefined;
 
-  /** `others` are the files of the workspace, which may use this one; only those that matter are analysed. */
+  /** `others` are the workspace's other files, which may use this one. Only the relevant ones are analyzed. */
   references(offset: number, others?: readonly Source[]): readonly (FileRange & { readonly declares: boolean })[];
-  /** The name that `rename` would change. */
+  /** Returns the range of the name that `rename` would change. */
   renamable(offset: number): TextRange | Declined;
-  /** With `others`, no file but those and this one is changed: what the package's theories declare keeps its name. */
+  /**
+   * If `others` is given, only those files and this one may be changed, so names declared by bundled theories cannot be
+   * renamed.
+   */
   rename(offset: number, name: string, others?: readonly Source[]): { readonly edits: readonly FileEdit[] } | Declined;
 }

@@ -1,9 +1,9 @@
-/** The class of each token. Most keywords can be names too, so only the tree tells which one a word is. */
+/** Classifies tokens for syntax highlighting. Most keywords can also be names, so this needs the syntax tree. */
 import type { Span } from "../../../base/source/index.ts";
 import { type Lexeme, lexemesOf, parse } from "../../../language/syntax/index.ts";
 import type { ClassifiedToken } from "./answers.ts";
 
-/** By the syntax alone: every name is a `name`. */
+/** Classifies by syntax only, so every identifier has the kind `name`. */
 export function classify(text: string): readonly ClassifiedToken[] {
   const starts = new Set(nameSpansIn(parse({ path: "", text }).value?.units).map(({ start }) => start));
   return classified(lexemesOf(text), ({ start }) => (starts.has(start) ? "name" : undefined));
@@ -17,7 +17,7 @@ export function nameSpansIn(tree: unknown, spans: Span[] = []): readonly Span[] 
   return spans;
 }
 
-/** `known` is asked about each word. */
+/** `known` returns the class of a word, if the analysis has one. */
 export function classified(
   lexemes: readonly Lexeme[],
   known: (word: Lexeme) => ClassifiedToken["kind"] | undefined,
@@ -27,7 +27,7 @@ export function classified(
     if (kind === "sign") return /^[()[\]{},;.:]$/.test(text) ? undefined : "operator";
     if (kind === "comment") return /^\/\/\/(?!\/)/.test(text) ? "doc" : kind;
     if (kind !== "name" && kind !== "keyword") return kind;
-    // What no tree has yet is judged by its neighbours.
+    // A word that is not in any syntax tree yet is classified by its neighbours.
     const seemsName =
       (lexemes[at - 1]?.text === "." && text !== "on") || /^(?:[-+:]=|\.)$/.test(lexemes[at + 1]?.text ?? "");
     return known(lexeme) ?? (seemsName ? "name" : kind);

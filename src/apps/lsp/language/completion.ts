@@ -1,4 +1,4 @@
-/** What can be written at the cursor: the keywords that the grammar takes, and whatever a name in that place could mean. */
+/** Completion: the keywords that the grammar accepts at the cursor, and the names that are in scope there. */
 
 import { type Source, spanText } from "../../../base/source/index.ts";
 import { compatible, hasInterchangeable, type Program, type Type } from "../../../language/ir/index.ts";
@@ -28,7 +28,8 @@ export function completionsAt(
     return { start, end, items: [] };
   const { keywords, unit } = fragmentAt(text, lexemes, { kind: "name", text: holeName, start, end });
   const names = unit ? programs.flatMap((program) => namesAtHole(program, unit)) : [];
-  // The grammar takes any word behind a point, and before a field whatever begins a set.
+  // After a dot the grammar accepts any word, and at a record field anything that can start a set item. Offer no
+  // keywords there.
   const isSelection = names[0]?.kind === "field" || /[^.]\.$/.test(text.slice(start - 2, start));
   const handlers = names[0]?.kind === "action" && !isScenario(unit) ? ["on"] : [];
   const words = (isSelection ? handlers : meaningful(keywords, unit)).map((label): Completion => {
@@ -41,7 +42,7 @@ export function completionsAt(
 
 const isScenario = (fragment: Unit | undefined): boolean => fragment?.declarations.at(-1)?.kind === "run";
 
-/** Without those that the grammar takes only to refuse them in better words. */
+/** Removes the keywords that the grammar accepts only to give a better error message. */
 function meaningful(keywords: readonly string[], unit: Unit | undefined): readonly string[] {
   const has = (word: string) => keywords.includes(word);
   const around = unit?.span.source.text.replace(/\/\/.*/g, "") ?? "";
@@ -82,12 +83,12 @@ function namesAtHole(program: Program, fragment: Unit): readonly Completion[] {
   );
 }
 
-/** Only scenarios may name such members. */
+/** Members of a symmetric type may be named only in scenarios. */
 const isInterchangeable = (type: Type | undefined): boolean => type !== undefined && hasInterchangeable(type);
 
 /**
- * Before its colon is typed, a field of a record reads like an item of a set. In `append { term: 1,` nothing says yet which
- * record is meant: then it is any that has the fields so far.
+ * Completes a record field. Until its colon is typed, a field parses as a set item. If the record type is not known
+ * yet, as in `append { term: 1,`, every record type that has the fields typed so far is a candidate.
  */
 function fieldsAtHole({ expected, types }: TypeFacts, source: Source): SpecSymbols | undefined {
   const at = source.text.indexOf(holeName);

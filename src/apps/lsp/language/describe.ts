@@ -1,4 +1,7 @@
-/** A symbol in a few lines: its declaration, what that comes to in the standard configuration, and its comment. */
+/**
+ * Describes a symbol for hover and completion: its declaration, its value or type in the default configuration, and its
+ * doc comment.
+ */
 
 import { lineText, positionAt, type Span, spanText } from "../../../base/source/index.ts";
 import { showType, type Type } from "../../../language/ir/index.ts";
@@ -11,7 +14,7 @@ const mostLines = 12;
 
 const typeText = (type: Type): string => showType(type).replaceAll("an integer", "Int");
 
-/** `name` is as it stands in the text, and `known` the type of the expression there. */
+/** `name` is the name as written, and `known` is the type of the expression at that location. */
 export function describeSymbol(
   symbol: SpecSymbol,
   facts: TypeFacts,
@@ -41,11 +44,11 @@ function noteOn({ role }: SpecSymbol, type: Type | undefined, value: number | bo
   if (value !== undefined) return typeof value === "number" ? `${value}` : value ? "True" : "False";
   const members = role === "type" || role === "process" ? memberNames(type) : [];
   if (members.length > 0) return members.length > 6 ? `${members[0]} … ${members.at(-1)}` : members.join(", ");
-  // Where a type is written, only its bounds are news.
+  // If the declaration spells out the type, only integer bounds add information.
   return type && (role === "define" || role === "param" || type.kind === "int") ? typeText(type) : undefined;
 }
 
-/** Without a body. */
+/** Returns the span of a declaration without its body. */
 function headOf(node: NonNullable<SpecSymbol["node"]>, name: Span): Span {
   const upTo = (end: number) => ({ ...node.span, end });
   if ("alias" in node) return upTo(name.source.text.indexOf("{", (node.range ?? node.alias).span.end));
@@ -61,7 +64,10 @@ function linesOf(span: Span): readonly string[] {
   return lines.map((line, at) => (at < mostLines ? line.replace(indentation, "") : "  …"));
 }
 
-/** Of what begins its line: the `///` lines above it, which the tree has for declarations only, or the remark at its end. */
+/**
+ * Returns the comment of a symbol that starts its line: the `///` lines above it (the syntax tree has these only for
+ * declarations), or else the trailing comment.
+ */
 function commentAt({ node, span: name }: SpecSymbol): string {
   const span = node?.span ?? name;
   if (!span) return "";
@@ -74,7 +80,7 @@ function commentAt({ node, span: name }: SpecSymbol): string {
   return above.join("\n") || (/^[^"]*?\/\/+\s*(.*)/.exec(text)?.[1] ?? "");
 }
 
-/** For a field of a record literal, that of a written type which the literal meets. */
+/** Resolves a field of a record literal to the field of the declared type that the literal is used as. */
 export function asDeclared(symbol: SpecSymbol, { declaredFields, ties }: TypeFacts): SpecSymbol {
   if (symbol.role !== "field" || !symbol.span || symbol.typeAt || declaredFields.has(symbol.span)) return symbol;
   const root = ties.root(placeKey(symbol.span, true));

@@ -1,6 +1,6 @@
 /**
- * A file that is being edited. Two analyses are kept: the latest, and the last one of a text without mistakes in its syntax,
- * which knows the names in whatever the parser had to leave out since. Places are carried between their texts and the present one.
+ * A file that is being edited. Two analyses are kept: the latest, and the last one without syntax errors, which still
+ * resolves names in code that the parser now skips. Offsets are mapped between their texts and the current text.
  */
 
 import { type Phase, type Source, type Span, spanText, withLineEndsOf } from "../../../base/source/index.ts";
@@ -29,11 +29,11 @@ import { occurrenceKey } from "./resolve-expressions.ts";
 import { kindOfRole } from "./symbols.ts";
 import { SpecWorkspace } from "./workspace.ts";
 
-/** Errors of our own come through, for tests to see. */
+/** Unlike `openDocument`, this class lets internal errors propagate, so that tests see them. */
 export class EditedFile implements SpecDocument {
   private latest?: FileAnalysis;
   private good?: FileAnalysis;
-  /** Of the present text, once they are needed. */
+  /** The lexemes and the syntax tree of the current text, computed on demand. */
   private cached: { lexemes?: readonly Lexeme[]; parsed?: Phase<File> } = {};
   private readonly alignments = new Map<FileAnalysis, Alignment>();
 
@@ -166,13 +166,13 @@ export class EditedFile implements SpecDocument {
     return this.alignments.get(analysis)!;
   }
 
-  /** A cursor just behind a word is at that word. */
+  /** A cursor just after a word counts as being on that word. */
   private lexemeAt(offset: number): Lexeme | undefined {
     const touched = this.lexemes().filter(({ start, end }) => start <= offset && offset <= end);
     return touched.find(({ kind }) => kind === "name" || kind === "keyword") ?? touched.at(-1);
   }
 
-  /** What the word meant when it was last understood. */
+  /** Returns what the word resolved to in the most recent analysis that resolved it. */
   private recall({ start, text }: Lexeme) {
     for (const analysis of this.analyses()) {
       const there = analysis.at(this.alignment(analysis).back(start) ?? -1);
@@ -182,7 +182,10 @@ export class EditedFile implements SpecDocument {
     return undefined;
   }
 
-  /** A name that was typed since is looked up in the old tree; a whole analysis is for one whose declaration is new too. */
+  /**
+   * Resolves a word. A name typed since the last analysis is looked up in the old tree; a full analysis runs only if
+   * its declaration is also new.
+   */
   private lookUp(word: Lexeme) {
     const known = this.recall(word);
     if (known || word.kind !== "name") return known;
@@ -198,7 +201,7 @@ export class EditedFile implements SpecDocument {
 
   private present(span: Span, analysis: FileAnalysis): FileRange | undefined {
     const { path } = span.source;
-    // A fragment has no path, and the offsets of the present text.
+    // A fragment has no path, and its offsets refer to the current text.
     if (path === "") return { ...fileRange(span), path: this.source.path };
     const text = path === this.source.path ? this.source.text : (this.library.load(path)?.file?.span.source.text ?? "");
     const alignment = path === this.source.path ? this.alignment(analysis) : new Alignment(span.source.text, text);
@@ -221,14 +224,17 @@ export class EditedFile implements SpecDocument {
   }
 }
 
-/** Whatever goes wrong inside costs one answer, and is told among the diagnostics if it happens there. */
+/**
+ * Opens a document whose methods never throw. An internal error fails only one request, and in `diagnostics` it is
+ * reported as a diagnostic.
+ */
 export function openDocument(source: Source, library: Library): SpecDocument {
   const file = new EditedFile(source, library);
   const attempt = <Answer>(ask: () => Answer, otherwise: (why: string) => NoInfer<Answer>): Answer => {
     try {
       return ask();
     } catch (error) {
-      return otherwise(`Lockstep can't analyse this text: ${error instanceof Error ? error.message : error}`);
+      return otherwise(`Lockstep cannot analyze this file: ${error instanceof Error ? error.message : error}`);
     }
   };
   const nothing = () => undefined;

@@ -1,4 +1,7 @@
-/** What the elaborator has said about one unit. Where it says something twice, as under other settings, the first counts. */
+/**
+ * Records the types and constants that the elaborator reports for one unit. If a span is reported twice, for example
+ * under different settings, the first report wins.
+ */
 
 import { encloses, type Span, spanText } from "../../../base/source/index.ts";
 import type { Field, LoweringListener, Type } from "../../../language/ir/index.ts";
@@ -11,7 +14,10 @@ export class TypeFacts implements LoweringListener {
   readonly constants = new Map<Span, number | boolean>();
   readonly owners = new Map<Span, Type>();
   readonly namesakes = new Map<MappingDeclaration | HistoryDeclaration, Map<Name, Type | undefined>>();
-  /** The fields of written types; those of a literal are declared by whatever it meets. */
+  /**
+   * The fields of explicitly declared types. A literal's fields take their declaration from the type that it is used
+   * as.
+   */
   readonly declaredFields = new Map<Span, Field>();
   private readonly heard = new Set<Span>();
 

@@ -1,4 +1,7 @@
-/** The words of the language itself. A line has how one is written, and behind ` # ` what it means. */
+/**
+ * Hover and `explain` texts for keywords and built-in names. Each table line has the syntax, then ` # `, then the
+ * description.
+ */
 import type { SpecSymbols, SymbolRole } from "./symbols.ts";
 
 const linesOf = (text: string) =>
@@ -100,7 +103,7 @@ export const builtIn = {
   ),
 };
 
-/** Here a line begins with the words that it explains. */
+/** Each line here has an extra first column: the words that it describes. */
 const keywords = `
   use # use "other.spec" # Brings in the theories and models of another file; "lockstep/…" are the package's.
   model # model Name # A state machine. With \`from Base\`: that model after some edits.
@@ -233,7 +236,7 @@ export const languageWords = (): readonly string[] => [
   ]),
 ];
 
-/** How a keyword or a built-in name is written and what it does, for each of its meanings. */
+/** Returns the syntax and description of each meaning of a keyword or built-in name. */
 export function meaningsOf(word: string): readonly { readonly usage: string; readonly doc: string }[] {
   const symbols = Object.values(builtIn)
     .flat()

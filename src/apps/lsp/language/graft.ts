@@ -1,6 +1,6 @@
 /**
- * The declaration that is being typed is put into a tree that was understood before, and gets its types there: so
- * `∀ p ∈ Node: p.` has its fields at once, although no such text was ever analysed.
+ * Type-checks the declaration being typed by grafting it onto a previously analyzed tree. This lets `∀ p ∈ Node: p.`
+ * offer fields immediately, although that text was never analyzed.
  */
 import { configurations, lower, type Program, standardOf } from "../../../language/ir/index.ts";
 import type {
@@ -16,7 +16,7 @@ import { TypeFacts } from "./facts.ts";
 import { UnitResolver } from "./resolve-unit.ts";
 import { skeletonOf } from "./skeleton.ts";
 
-/** The names in `fragment`. */
+/** Resolves the names in `fragment`. */
 export function graft(program: Program, fragment: Unit) {
   const { source } = fragment.span;
   const known = program.units.find(({ name }) => name.text === fragment.name.text) ?? program.units.at(-1)!;
@@ -37,7 +37,10 @@ type Typed = Part | VariantEdit | Edit<TaskStep>;
 const labelOf = (part: Typed) =>
   "name" in part && `${"kind" in part ? part.kind.replace("open ", "") : ""} ${part.name.text}`;
 
-/** What is typed takes the place of its older self. Of a process, a task or an object it is a part only: the rest stays. */
+/**
+ * Replaces each old declaration with its newly typed version. For a process, task or object, the fragment has only some
+ * members; the others are kept.
+ */
 function merged<Known extends Part>(known: readonly Known[], typed: readonly Typed[]): readonly Known[] {
   let all: readonly Part[] = known;
   for (const edit of typed) {

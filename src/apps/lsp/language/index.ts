@@ -1,4 +1,4 @@
-/** What an editor asks about a text, whatever the editor. */
+/** Editor-independent language services, shared by the language server and the web UI. */
 export type * from "./answers.ts";
 export { classify } from "./colours.ts";
 export { openDocument } from "./document.ts";
