@@ -17,209 +17,215 @@ export const builtIn = {
   functions: table(
     "define",
     `
-    len(collection) # How many items a set, sequence, map or bag has.
-    min(a, b) # The least of several integers, or of a set that is not empty.
-    max(a, b) # The greatest of several integers, or of a set that is not empty.
+    len(collection) # The number of items in a set, sequence, map or bag.
+    min(a, b) # The smallest of several integers, or of a non-empty set.
+    max(a, b) # The largest of several integers, or of a non-empty set.
     abs(n) # The absolute value.
     subsets(set) # The set of all subsets.
-    isQuorum(set) # Whether the set has more than half of its type's values, or of a second set's.
+    isQuorum(set) # Whether the set contains more than half the values of its type, or of a second set if one is given.
     index(member) # The number in the name of a member of an ordered type.
     head(sequence) # The first item.
     last(sequence) # The last item.
     tail(sequence) # All items but the first.
     toSet(sequence) # The set of the items of a sequence or a bag.
-    indexOf(sequence, item) # The first place of the item, counted from 1.
-    bitAnd(a, b) # The bits that both have.
-    bitOr(a, b) # The bits that either has.
-    bitXor(a, b) # The bits in which they differ.
+    indexOf(sequence, item) # The position of the first occurrence of the item, starting at 1.
+    bitAnd(a, b) # Bitwise AND.
+    bitOr(a, b) # Bitwise OR.
+    bitXor(a, b) # Bitwise exclusive OR.
     old(e) # The value before the step.
-    up(p) # Whether the process is not down. Of a set: those that are up.
-    paused(p) # Whether the process is paused. Of a set: those that are.
-    byzantine(p) # Whether the process is byzantine. Of a set: those that are.
-    correct(p) # Whether the process is not byzantine. Of a set: those that are not.
-    partitioned(p, q) # Whether a partition separates the two; without arguments, whether one stands.
-    running(timer) # Started, and above 0.
-    expired(timer) # Started, and at 0.
-    inbox(Message) # In a round: for each sender, what it sent in the round before, if anything.
-    idle(history, client) # Whether the client has no operation open.
-    linearizable(history) # Whether one order of the operations explains every answer so far.
-    taken(action) # Whether the step is one of this action.
-    enabled(action) # Whether some branch of the action completes now.
-    canReach(P) # Whether some way leads from this state to one where P holds.
-    inFlight(Message) # Whether such a message is in the network now. Fields, \`from\` and \`to\` narrow it.`,
+    up(p) # Whether the process is up (not crashed). For a set, the members that are up.
+    paused(p) # Whether the process is paused. For a set, the members that are paused.
+    byzantine(p) # Whether the process is Byzantine. For a set, the Byzantine members.
+    correct(p) # Whether the process is not Byzantine. For a set, the correct members.
+    partitioned(p, q) # Whether a partition separates the two processes. Without arguments, whether there is a partition.
+    running(timer) # Whether the timer is started and above 0.
+    expired(timer) # Whether the timer is started and has reached 0.
+    inbox(Message) # In a round handler: the message that each sender sent in the previous round, if any.
+    idle(history, client) # Whether the client has no pending operation.
+    linearizable(history) # Whether some sequential order of the operations explains every response so far.
+    taken(action) # Whether the current step is an instance of this action.
+    enabled(action) # Whether some branch of the action can complete in this state.
+    canReach(P) # Whether some path leads from this state to a state in which P holds.
+    inFlight(Message) # Whether a matching message is in flight. Filter by fields, \`from\` and \`to\`.`,
   ),
   bool: table("type", "Bool # True or False."),
   types: table(
     "type",
     `
-    Int # Any integer: for what is passed on, and never stored.
+    Int # An unbounded integer, for values that are passed around but never stored in the state.
     Option<T> # None, or Some(value).
-    Set<T> # A set. Where T has more than 128 values: Set<T, max>.
-    Seq<T, max> # A sequence of at most max items, counted from 1.
+    Set<T> # A set. If T has more than 128 values, give a maximum size: Set<T, max>.
+    Seq<T, max> # A sequence of at most max items, indexed from 1.
     Bag<T, max> # A multiset of at most max items.
-    Map<K, V> # A value for every key.`,
+    Map<K, V> # A total map, with a value for every key.`,
   ),
-  options: table("case", "None # The option that holds nothing.\nSome(value) # The option that holds this value."),
-  value: table("field", "value # What the option holds; a model error of None."),
-  wildcard: table("local", "_ # Fits anything."),
-  self: table("local", "self # The process whose code runs."),
-  msg: table("local", "msg # The fields of the message at hand."),
+  options: table("case", "None # The empty option.\nSome(value) # An option that contains this value."),
+  value: table("field", "value # The content of an option. Reading it from None is a model error."),
+  wildcard: table("local", "_ # A pattern that matches anything."),
+  self: table("local", "self # The process that is executing."),
+  msg: table("local", "msg # The message being handled."),
   round: table("variable", "round # The number of the next round to run."),
-  done: table("step", "done # Where a task stands after its last step."),
-  deadlock: table("property", "deadlock # A state that is not terminal, and in which nothing can happen."),
-  ways: table("param", "ways = N # How many explanations of the history a state has room for."),
+  done: table("step", "done # The position of a task after its last step."),
+  deadlock: table("property", "deadlock # A non-terminal state in which no step is enabled."),
+  ways: table(
+    "param",
+    "ways = N # The maximum number of candidate linearizations of the history that a state can store.",
+  ),
   ends: table("local", "from # The sender.\nto # The receiver."),
-  model: table("action", "model # All steps but those of faults: somebody goes on as long as anybody can."),
+  model: table(
+    "action",
+    "model # All steps except faults. As a fairness target: some step is taken as long as any is enabled.",
+  ),
   steps: table(
     "action",
     `
-    tick # Counts all running timers down by one.
-    round # Every process runs its handler of the next round.
-    restart # Brings a crashed process back.
+    tick # Decrements every running timer.
+    round # Every process runs its handler for the next round.
+    restart # Restarts a crashed process.
     heal # Ends the partition.
-    resume # Lets a paused process go on.`,
+    resume # Resumes a paused process.`,
   ),
   faults: table(
     "action",
     `
-    crash # A process goes down, and loses what is volatile.
+    crash # A process goes down and loses its volatile fields.
     restart # Crash and restart in one step.
-    loss # A message in flight disappears.
-    duplication # A message in flight is doubled.
-    partition # The processes split in two sides, between which nothing is delivered.
+    loss # A message in flight is lost.
+    duplication # A message in flight is duplicated.
+    partition # The processes split into two groups, and no message is delivered between them.
     pause # A process takes no steps until it resumes.
-    drift # A tick that some processes miss.
-    byzantine # Some processes may send anything, at any time.`,
+    drift # A clock tick that some processes miss.
+    byzantine # Some processes may send arbitrary messages at any time.`,
   ),
   budgets: table(
     "param",
     `
-    total: N # How often the fault may happen; 0 takes it out of the model.
-    atOnce: N # How many processes it may befall at a time.
-    of: P # The processes, or the messages, that it may befall.
-    restart: False # Whether crashed processes come back.
-    who: {p} # Exactly these are byzantine.
+    total: N # The maximum number of occurrences of the fault; 0 disables it.
+    atOnce: N # The maximum number of processes affected at the same time.
+    of: P # The processes or messages that the fault can affect.
+    restart: False # Whether crashed processes can restart.
+    who: {p} # Exactly these processes are Byzantine.
     forges: {M} # The messages that may be forged.`,
   ),
 };
 
 /** Each line here has an extra first column: the words that it describes. */
 const keywords = `
-  use # use "other.spec" # Brings in the theories and models of another file; "lockstep/…" are the package's.
-  model # model Name # A state machine. With \`from Base\`: that model after some edits.
-  theory # theory Name # Declares symbols, and says what must hold of them.
-  cites # cites "title", "place" # Where this comes from.
-  param # param N = 3 # A constant that a check or --set can change.
-  assume # assume N > 1 # For which values of its parameters the model means anything.
+  use # use "other.spec" # Imports the theories and models of another file. Paths that start with "lockstep/" name bundled files.
+  model # model Name # Declares a state machine. With \`from Base\`, it is a variant of Base with some edits.
+  theory # theory Name # Declares symbols and the axioms that they must satisfy.
+  cites # cites "title", "place" # Cites the source of a declaration.
+  param # param N = 3 # A constant that a check or --set can override.
+  assume # assume N > 1 # Restricts the parameter values for which the model is valid.
   type # type Name = … # A finite type. Its name is also the set of its values.
   symmetric # symmetric v[1..2] # Named values that are interchangeable.
-  ordered # n[1..3] ordered # The members differ: they can be named, compared and counted.
-  message # message M { field: T } from A to B # A kind of message.
-  network # network unordered capacity 2 # How messages travel.
+  ordered # n[1..3] ordered # The members are distinguishable: they can be named, compared and numbered.
+  message # message M { field: T } from A to B # Declares a message type.
+  network # network unordered capacity 2 # Declares how messages are delivered.
   unordered # network unordered # Any message in flight may be delivered next.
-  fifo # network fifo # A queue for each sender and receiver.
-  set # network set # What was sent stays; receiving removes nothing.
-  synchronous rounds # network synchronous rounds K # One step runs every process; what is sent arrives in the next round.
-  capacity # capacity N # How many messages may be in flight; with 0 each is a handshake.
-  each # capacity N each · fair … for each x # Separately for each message and channel, or for each value of x.
-  overflow drop block # overflow drop | block | bound # When a message does not fit: it is lost, the sender waits, or the step is cut.
-  carries # carries M, … # The messages that travel on this network.
-  state # state x: T = e # A variable of the whole model.
-  ghost # ghost x: T = e # Remembered for properties; code can't read it.
+  fifo # network fifo # Messages are delivered in order for each sender and receiver.
+  set # network set # Sent messages stay in the network; receiving does not remove them.
+  synchronous rounds # network synchronous rounds K # Each step runs every process, and messages arrive in the next round.
+  capacity # capacity N # The maximum number of messages in flight. With 0, every send is a rendezvous.
+  each # capacity N each · fair … for each x # Applies separately to each message type and channel, or to each value of x.
+  overflow drop block # overflow drop | block | bound # What happens when the network is full: the message is lost, the sender blocks, or the step is pruned.
+  carries # carries M, … # The message types that use this network.
+  state # state x: T = e # A global variable.
+  ghost # ghost x: T = e # A variable for properties only; the protocol's code cannot read it.
   durable # durable x: T = e # A field that survives a crash.
-  volatile # volatile x: T = e # A field that starts anew after a crash.
-  shared # shared x: T = e # Other processes may read and change it. It replaces \`durable\` or \`volatile\`, and survives a crash.
+  volatile # volatile x: T = e # A field that is reset to its initial value by a crash.
+  shared # shared x: T = e # A field that other processes may read and write. It replaces \`durable\` or \`volatile\`, and survives a crash.
   timer # volatile timer t: 0..K # Holds a number of ticks, or is stopped.
-  process # process P as p[1..N] { … } # A kind of process, with its fields and its code.
-  as # process P as p · fair weak (a | b) as Name # What the members, or the group, are called.
-  on # on M from p when … { … } # Runs when such a message is delivered; also \`on restart\` and \`on round\`.
-  action # action a(x in S) when … { … } # An atomic step, for each value of its parameters.
-  urgent # urgent action a … # No time passes while it is enabled.
-  when # when P # Only where P holds.
-  bound # bound P · overflow bound # Limits what is explored: a step beyond it is cut, which is no deadlock.
-  task # task t { step a { … } … } # Code that waits between its steps.
-  step # step a { … } · step invariant I: P # An atomic part of a task; or a claim about every step that changes something.
-  goto # goto step # Ends this step; the task goes on at that one.
-  procedure # procedure f(x: T) { … } # Statements with a name. It does not recurse.
-  define # define f(x: T) = e # An expression with a name. It does not recurse.
-  fault # fault crash { total: 1 } # What the environment may do, and how often.
-  fair weak # fair weak action # What stays enabled is taken at last.
-  strong # fair strong action # What is enabled again and again is taken at last.
+  process # process P as p[1..N] { … } # Declares a process type with its fields and code.
+  as # process P as p · fair weak (a | b) as Name # Names the members of a process type, or a group of actions.
+  on # on M from p when … { … } # A handler that runs when a matching message is delivered. See also \`on restart\` and \`on round\`.
+  action # action a(x in S) when … { … } # An atomic step, with one instance for each value of its parameters.
+  urgent # urgent action a … # Time does not advance while the action is enabled.
+  when # when P # A guard: the step is enabled only if P holds.
+  bound # bound P · overflow bound # Limits the search. A step that exceeds the bound is pruned, which does not count as a deadlock.
+  task # task t { step a { … } … } # Sequential code made of atomic steps, between which other steps can interleave.
+  step # step a { … } · step invariant I: P # An atomic part of a task; or an invariant over every step that changes the state.
+  goto # goto step # Ends this step and continues the task at the named step.
+  procedure # procedure f(x: T) { … } # A named block of statements. It cannot be recursive.
+  define # define f(x: T) = e # A named expression. It cannot be recursive.
+  fault # fault crash { total: 1 } # Declares a fault that the environment can inject, and its budget.
+  fair weak # fair weak action # Weak fairness: an action that stays enabled is eventually taken.
+  strong # fair strong action # Strong fairness: an action that is enabled infinitely often is eventually taken.
   satisfies # satisfies Theory with { symbol = e } # The theory's axioms become properties of this model.
-  refines # refines Model with { x = e } # Each step is one of that model, or changes nothing there.
-  only # only { Axiom, … } # Just these axioms.
-  except # except Axiom because "…" # Leaves an axiom out.
-  because # because "…" # The reason, which every verdict repeats.
-  axiom # axiom Name: P # What every model of this theory must keep.
+  refines # refines Model with { x = e } # Every step maps to a step of that model, or leaves its state unchanged.
+  only # only { Axiom, … } # Claims only these axioms.
+  except # except Axiom because "…" # Excludes an axiom.
+  because # because "…" # Gives the reason, which is repeated in every verdict.
+  axiom # axiom Name: P # A property that every model of this theory must satisfy.
   invariant # invariant Name: P # Holds in every reachable state.
-  property # property Name: ◇ P # Holds of every fair behaviour.
+  property # property Name: ◇ P # Holds in every fair behaviour.
   reachable # reachable Name: P # Holds in some reachable state.
-  possible # possible Name: ◇ P # Holds of some fair behaviour.
-  terminal # terminal when P # Stopping here is no deadlock.
-  constraint # constraint P # The search does not go on from states outside P.
-  initially # initially P # Only initial states in which P holds.
-  object op # object O { state … op f(x: T): U { … } } # What clients believe they use, one operation after the other.
-  history by # history h: Object by Client # Whose operations on the object count.
-  invoke # invoke h.op(x) # The client asks for an operation.
-  respond # respond h with e # The client is answered.
-  check # check name { N = 3 } expect holds # A configuration, and what should come of it.
-  checks # checks P, Q # Looks at these properties only.
-  expect # expect … # What a check should find, or what holds at this point of a scenario.
-  holds # expect holds # Nothing is violated.
+  possible # possible Name: ◇ P # Holds in some fair behaviour.
+  terminal # terminal when P # A state that satisfies P is a valid end state, not a deadlock.
+  constraint # constraint P # The search does not expand states that violate P.
+  initially # initially P # Restricts the initial states to those that satisfy P.
+  object op # object O { state … op f(x: T): U { … } } # The sequential specification of the object that clients use.
+  history by # history h: Object by Client # Records the operations that these clients perform on the object.
+  invoke # invoke h.op(x) # Records the invocation of an operation.
+  respond # respond h with e # Records the response to the client's pending operation.
+  check # check name { N = 3 } expect holds # A configuration and its expected verdict.
+  checks # checks P, Q # Checks only these properties.
+  expect # expect … # The expected verdict of a check, or an assertion at this point of a scenario.
+  holds # expect holds # No property is violated.
   deadlocks # expect deadlocks # A deadlock is found.
-  violates # expect violates A or B # At least one of these is violated.
-  states transitions # expect states N, transitions M # The search counts exactly so many.
-  run # run name { … } # A scenario: these steps are possible, in this order.
-  disabled # expect disabled step # This step is not possible now.
-  deliver # deliver M # A message in flight is received.
-  lose duplicate # lose M · duplicate M # A message in flight disappears, or is doubled.
-  forge # forge M { … } from p to q # A byzantine process makes up a message.
-  replace # replace declaration # Stands where the base's declaration of that name stood.
-  remove # remove x from set · remove name because "…" # Takes out an item; in a variant, a declaration of the base.
-  send # send M { field: e } to p # To one process, or to each of a set.
-  broadcast # broadcast M { field: e } # To all receivers but self.
-  reply # reply M { field: e } # To the sender of the message at hand.
-  sent # sent(M { field: e } from p to q) # Whether such a message was ever sent, on a \`network set\`.
-  inFlight # inFlight(M { field: e } from p to q) # Whether such a message is in the network now, on any network. For properties only.
-  from to # from … to … # Where something comes from, and where it goes.
+  violates # expect violates A or B # At least one of these properties is violated.
+  states transitions # expect states N, transitions M # The exact number of states or transitions that the search must find.
+  run # run name { … } # A scenario: these steps must be possible, in this order.
+  disabled # expect disabled step # The step must be disabled at this point.
+  deliver # deliver M # Delivers a message that is in flight.
+  lose duplicate # lose M · duplicate M # Loses or duplicates a message that is in flight.
+  forge # forge M { … } from p to q # A Byzantine process forges a message.
+  replace # replace declaration # In a variant, replaces the base's declaration of the same name.
+  remove # remove x from set · remove name because "…" # Removes an item from a collection; in a variant, removes a declaration of the base.
+  send # send M { field: e } to p # Sends a message to one process, or to each process in a set.
+  broadcast # broadcast M { field: e } # Sends a message to all its possible receivers except self.
+  reply # reply M { field: e } # Sends a message to the sender of the message being handled.
+  sent # sent(M { field: e } from p to q) # Whether a matching message was ever sent. Requires a \`network set\`.
+  inFlight # inFlight(M { field: e } from p to q) # Whether a matching message is in flight, on any network. Allowed only in properties.
+  from to # from … to … # The source and the destination.
   insert into # insert x into set # Adds an item to a set or a bag.
   append # append x to sequence # Adds an item at the end.
-  start stop # start timer at ticks · stop timer # Sets a timer; without \`at\`, to its largest value.
-  require # require P # Where P is false, this branch does not exist.
-  assert # assert P, "why" # A violation where P is false.
-  return # return # Leaves the code at hand; an operation says its result.
-  let # let x = e # A name for a value, to the end of the block.
-  pick # pick x in S where P # One branch for each such value.
-  for where # for x in S where P # For each value of S of which P holds.
-  if then else # if P then a else b · if P { … } else { … } # One of two values, or of two blocks.
-  match # match e { Some(x): a, _: b } # The first arm whose pattern fits.
-  with # r with { field: e } # A copy with these changes; behind a declaration or a step, what its names stand for.
-  is # e is Case # Whether the value is of this case.
-  at # p at step · start timer at ticks # Where a task stands, or where a timer starts.
-  count # count(x in S where P) # How many there are.
-  sum # sum(e for x in S) # The sum; equal values count as often as they occur.
-  choose # choose x in S where P # The first such value; of an unordered type there must be just one.
-  True False # Bool # A truth value.
-  forall # forall x in S: P · ∀ # P holds of every value of S.
-  exists # exists x in S: P · ∃ # P holds of some value of S.
-  and or not # P and Q · ∧ · P or Q · ∨ · not P · ¬ # Evaluated from left to right, and no further than needed.
+  start stop # start timer at ticks · stop timer # Starts or stops a timer. Without \`at\`, it starts at its largest value.
+  require # require P # Discards this branch of the step if P is false.
+  assert # assert P, "why" # Reports a violation if P is false.
+  return # return # Exits the current code; in an operation, it also gives the result.
+  let # let x = e # Binds a name until the end of the block.
+  pick # pick x in S where P # Nondeterministic choice, with one branch for each matching value.
+  for where # for x in S where P # Iterates over the values of S that satisfy P.
+  if then else # if P then a else b · if P { … } else { … } # A conditional expression or statement.
+  match # match e { Some(x): a, _: b } # Selects the first arm whose pattern matches.
+  with # r with { field: e } # A copy of a record with these fields changed. After a declaration or a step, it binds names to values.
+  is # e is Case # Whether the value is this case of its type.
+  at # p at step · start timer at ticks # Tests which step a task is at, or gives a timer's start value.
+  count # count(x in S where P) # The number of values that satisfy P.
+  sum # sum(e for x in S) # The sum of e over S. Equal values are each counted.
+  choose # choose x in S where P # The first value that satisfies P. For an unordered type, there must be exactly one.
+  True False # Bool # A Boolean literal.
+  forall # forall x in S: P · ∀ # P holds for every value of S.
+  exists # exists x in S: P · ∃ # P holds for some value of S.
+  and or not # P and Q · ∧ · P or Q · ∨ · not P · ¬ # Boolean operators, evaluated left to right with short-circuiting.
   => # P => Q · → # If P, then Q.
-  <=> # P <=> Q · ≡ # Both or neither.
-  in notin # x in S · ∈ · x notin S · ∉ # Whether x is an item of S; behind a new name, what it ranges over.
+  <=> # P <=> Q · ≡ # P if and only if Q.
+  in notin # x in S · ∈ · x notin S · ∉ # Whether x is an element of S. After a new name, \`in\` gives its domain.
   subset # A subset B · ⊆ # Every item of A is in B.
-  union # A union B · ∪ # What is in either.
-  intersect # A intersect B · ∩ # What is in both.
-  minus # A minus B · ∖ # What is in A and not in B.
+  union # A union B · ∪ # The items in A or B.
+  intersect # A intersect B · ∩ # The items in both A and B.
+  minus # A minus B · ∖ # The items in A but not in B.
   = != # a = b · a != b · ≠ # Whether two values of one type are equal. Assignment is \`:=\`.
   < <= > >= # a < b · a <= b · ≤ · a > b · a >= b · ≥ # Compares integers, or members of an ordered type.
-  .. # low..high # The integers from low to high, both included: a type, or a set.
-  + - * # a + b · a - b · a * b # Integer arithmetic; \`+\` also joins two sequences.
-  := += -= # x := e · x += e · x -= e # Assigns a variable, or a part of one.
-  div mod # a div b · a mod b # Euclidean: the remainder is never negative.
-  always # always P · □ # From now on.
-  eventually # eventually P · ◇ # Now or later.
-  leadsto # P leadsto Q · ⇝ # Whenever P holds, Q does then or later.
-  until # P until Q # Q comes to hold, and P holds before that.`;
+  .. # low..high # The integers from low to high inclusive, as a type or a set.
+  + - * # a + b · a - b · a * b # Integer arithmetic. \`+\` also concatenates sequences.
+  := += -= # x := e · x += e · x -= e # Assigns to a variable or to a part of one.
+  div mod # a div b · a mod b # Euclidean division: the remainder is never negative.
+  always # always P · □ # P holds in this state and in all later states.
+  eventually # eventually P · ◇ # P holds in this state or in some later state.
+  leadsto # P leadsto Q · ⇝ # Whenever P holds, Q holds then or later.
+  until # P until Q # Q eventually holds, and P holds in every state before that.`;
 
 export const keywordEntries = new Map<string, { readonly usage?: string; readonly doc?: string }>([
   ...[...builtIn.faults, ...builtIn.steps].map((symbol) => [symbol.name, symbol] as const),
