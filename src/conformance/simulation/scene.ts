@@ -1,4 +1,4 @@
-/** Everything that simulated runs of a protocol have in common, read off its definition and its model. */
+/** Derives the configuration that all simulated runs of a protocol share from its definition and its model. */
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import { createMachine } from "../../checker/interpreter/index.ts";
@@ -29,36 +29,40 @@ import { runOnce, type Scene } from "./run.ts";
 import { drawPlan, paceOf, type RunPlan } from "./run-plan.ts";
 import { type Play, playOf } from "./walk.ts";
 
-/** The timers of an election run for 300 ms: a protocol with longer ones gets so much more time for everything. */
+/**
+ * The reference timer length (an election timeout) in milliseconds. A protocol with longer timers gets proportionally
+ * more time for everything.
+ */
 const usualWait = 300;
 const mostScale = 30;
 const pilotSeed = 1;
 
-/** The models that a protocol is simulated with. */
+/** The model of a simulated protocol, and its resized variants. */
 export interface Models {
   readonly model: Model;
-  /** What its `object` means. */
+  /** The specification of the protocol's `object`. */
   readonly specification?: Specification;
-  /** The same where parameters that only bound its exploration are at least so large. */
+  /** Returns the model with every bounding parameter raised to at least this value. */
   larger(least: number): Model;
-  /** The same with so many processes of these kinds; nothing when the model can't have them. */
+  /** Returns the model with the given number of processes of each type, or undefined if that is not possible. */
   sized(counts: ReadonlyMap<string, number>): Model | undefined;
-  /** Those parameters. */
+  /** The parameters that only bound exploration. */
   readonly bounding: ReadonlySet<string>;
-  /** Whether somebody wants the trace of a run, which can be held against the model afterwards. */
+  /** Whether traces of the runs were requested, so that they can be checked against the model afterwards. */
   readonly isTraced?: boolean;
 }
 
-/** More than a walk needs, as a rule; and more than it can need. */
+/** Bounds that usually suffice for a walk, and bounds that always do. */
 const [ampleBounds, hugeBounds] = [12, 1000];
 
-/** Whether the definition says what runs have to keep. */
+/** Whether the definition has any rules that runs must satisfy. */
 export const hasRules = ({ contract, goal, object, properties, timing }: Protocol): boolean =>
   [contract, goal, object, properties, timing].some((rules) => rules !== undefined);
 
 /**
- * Whether the model runs beside the code: it plays who has no code, unless a workload says what clients do; it is what shared
- * memory is made of, and traitors without `liars`; and without it, runs that have no rules to keep would show nothing.
+ * Whether runs must be driven by the model. This is the case if the model has shared memory, or Byzantine processes
+ * without a Byzantine implementation. Without a workload, it is also the case if some process has no implementation, or
+ * if there are neither rules nor a trace, so that a run could reveal nothing.
  */
 export function isPlayed(protocol: Protocol, { model, isTraced }: Models): boolean {
   const { workload, processes } = protocol;
@@ -72,7 +76,7 @@ export function isPlayed(protocol: Protocol, { model, isTraced }: Models): boole
   );
 }
 
-/** Code beside its model. */
+/** Sets up runs in which the implementation executes alongside its model. */
 export function playWith(protocol: Protocol, { model, larger }: Models): Play {
   const values = new Values(protocol.values, protocol.messages);
   const nodes = nodesOf(model, protocol.processes).map(
@@ -111,7 +115,7 @@ export function sceneOf(protocol: Protocol, { model, bounding, specification }: 
     inputs: inputsOf(protocol, model),
     parameters: parametersOf(model),
     header: { ...header, nodes: header.nodes.filter((node) => !clients.includes(node)) },
-    // What clients send is in no order, and says nothing of a process that its node is.
+    // Client messages are unordered and do not say which process of a node they are for.
     tellsClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),
   };
   const run = runOnce(scene, { seed: pilotSeed, plan: drawnPlan(scene, pilotSeed) });
@@ -119,19 +123,22 @@ export function sceneOf(protocol: Protocol, { model, bounding, specification }: 
   return { ...scene, scale: Math.min(mostScale, Math.max(1, run.longestWait / usualWait)) };
 }
 
-/** All processes of a protocol, the byzantine ones included. */
+/** Returns all process implementations of a protocol, including the Byzantine ones. */
 export const codeOf = ({ processes, liars = {} }: Protocol): readonly (object | undefined)[] => [
   ...Object.values(processes),
   ...Object.values(liars),
 ];
 
-/** Processes that the clients of a workload are: they ask nodes, and have no code. */
+/**
+ * Returns the process types that the workload's clients represent: they send requests to nodes and have no
+ * implementation.
+ */
 function clientsOf({ processes, workload }: Protocol, model: Model): readonly ProcessKind[] {
   const played = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
   return workload ? askersOf(model, ({ name }) => played.has(name)) : [];
 }
 
-/** How the trace of a run begins. What clients have in mind, it does not tell. */
+/** Returns the header for the trace of a run. The variables of clients are not logged. */
 export function headerOf(protocol: Protocol, model: Model, bounding: Models["bounding"]): HeaderLine {
   const header = traceHeaderOf(model, bounding, {
     order: ["vc", "ts", "lines"],
@@ -143,7 +150,7 @@ export function headerOf(protocol: Protocol, model: Model, bounding: Models["bou
   return { ...header, logged: { ...header.logged, variables: Object.fromEntries(variables) } };
 }
 
-/** What a seed has in store for a run. */
+/** Returns the run plan for a seed. */
 export function drawnPlan({ protocol, nodes, hazards, scale, conspiracies }: Scene, seed: number): RunPlan {
   const random = createRandom(seed);
   const names = nodes.map(({ me }) => me.name);
@@ -152,7 +159,7 @@ export function drawnPlan({ protocol, nodes, hazards, scale, conspiracies }: Sce
   const mayDrift = nodes.filter(
     ({ me }) => clockDrift > 0 && processesOf(me).some((one) => hazards.drift.includes(one)),
   );
-  // Often as slow as it may be: that is what a margin has to bear.
+  // Often use the maximum drift, which is what a safety margin must tolerate.
   const slow = mayDrift
     .filter(() => random.chance(0.5))
     .map(({ me }) => [me.name, clockDrift * random.pick([1, random.fraction()])]);
@@ -162,7 +169,10 @@ export function drawnPlan({ protocol, nodes, hazards, scale, conspiracies }: Sce
   return { ...plan, liars: Object.fromEntries(liars) };
 }
 
-/** What the code says may come at any moment, or the actions of the model. */
+/**
+ * Returns the inputs that a node may receive at any time: those that its implementation declares, or else the model's
+ * actions.
+ */
 function inputsOf(protocol: Protocol, model: Model): Scene["inputs"] {
   const values = new Values(protocol.values, protocol.messages);
   const known = new Map<string, readonly TypedData[]>();

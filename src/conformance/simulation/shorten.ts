@@ -1,6 +1,6 @@
 /**
- * A failing run with less of everything: fewer faults, fewer clients and operations, an earlier end, as long as the same rule is
- * broken. It is the same for a seed each time, since only runs are counted and no clock is asked.
+ * Shrinks a failing run: fewer faults, clients and operations, and an earlier end, as long as the same rule is
+ * violated. The result is deterministic for a seed, because the budget counts runs and steps rather than time.
  */
 
 import type { Pausable } from "../lockstep/index.ts";
@@ -8,10 +8,10 @@ import type { SimulatedRun } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
 import type { WalkOutcome } from "./walk.ts";
 
-/** Runs that are tried, and what they may cost together. */
+/** The maximum number of runs to try, and of steps across all of them. */
 const mostTries = 600;
 const mostSteps = 60_000;
-/** With less to draw, everything is drawn otherwise: of a few ways, one may lead to the same mistake. */
+/** A smaller plan changes all later random choices, so try several variants: one of them may still hit the same bug. */
 const variants = [0, 1, 2, 3];
 
 export interface Shortened {
@@ -67,13 +67,13 @@ export function* shortened(first: Shortened, runWith: (plan: RunPlan) => Pausabl
   return best;
 }
 
-/** Nothing after the end can have mattered; and perhaps it need not have taken so long. */
+/** Halves the times in a plan. Nothing after the violation mattered, and the violation may be reachable sooner. */
 function sooner({ plan, run: { violation } }: Shortened): Partial<RunPlan> {
   const calm = Math.min(plan.calm, violation?.at ?? plan.calm) / 2;
   return { calm, faults: plan.faults.map((fault) => ({ ...fault, at: fault.at / 2 })) };
 }
 
-/** Ever smaller parts of a list (Zeller and Hildebrandt's `ddmin`). */
+/** Tries to remove ever smaller chunks of a list (Zeller and Hildebrandt's `ddmin`). */
 function* leaveOut<Item>(
   list: () => readonly Item[],
   attempt: (less: readonly Item[]) => Pausable<boolean>,
@@ -82,10 +82,10 @@ function* leaveOut<Item>(
     for (let at = 0; at < list().length; ) if (!(yield* attempt(list().toSpliced(at, size)))) at += size;
 }
 
-/** Steps that are taken to shorten a way beside the model: each looks at all that could happen. */
+/** The maximum number of steps to replay when shrinking a model-driven run. Each one computes all successors. */
 const mostRetraced = 6000;
 
-/** A way that ends in the same kind of violation, with less on it. */
+/** Shrinks the path of a model-driven run, keeping the same kind of violation. */
 export function* shortenedWay(
   first: WalkOutcome,
   retrace: (way: readonly string[]) => Pausable<WalkOutcome>,

@@ -1,6 +1,6 @@
 /**
- * The simulated network: brings each message to its receiver after a while, unless a fault befalls it. A message to a node
- * that is cut off or paused waits; one to a node that is down waits for it too, or is lost.
+ * The simulated network. It delivers each message after a random delay, subject to faults. A message to a partitioned
+ * or paused node waits; a message to a crashed node either waits or is lost.
  */
 import type { VectorClock } from "../../base/log/index.ts";
 import type { Outgoing } from "../protocol/runtime/index.ts";
@@ -10,15 +10,15 @@ import type { Hazards } from "./hazards.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 
-/** A message on its way. */
+/** An in-flight message. */
 export interface InFlight extends Outgoing {
-  /** Of the trace: the clock that its sender had. */
+  /** The sender's vector clock, if the run is traced. */
   readonly clock?: VectorClock | undefined;
-  /** The occurrence that sent it. */
+  /** The number of the event that sent it. */
   readonly cause: number;
 }
 
-/** What the network knows of the rest of the simulation. */
+/** The network's view of the rest of the simulation. */
 interface Surroundings {
   readonly agenda: Agenda;
   readonly chronicle: Chronicle;
@@ -28,7 +28,7 @@ interface Surroundings {
   /** Whether faults may still happen. */
   stormy(): boolean;
   condition(node: string): "up" | "down" | "paused";
-  /** Whether it keeps the order of what one node sends another, whatever the plan says: the name of such a queue. */
+  /** Returns the name of the FIFO queue for a message type that is never reordered, regardless of the plan. */
   queueOf(type: string): string | undefined;
   deliver(message: InFlight): void;
   lost(message: InFlight): void;
@@ -39,7 +39,7 @@ const patience = [10, 40] as const;
 
 export class SimulatedNetwork {
   private side: ReadonlySet<string> = new Set();
-  /** What is on its way from one node to another in an order that stays, the oldest first. */
+  /** The in-flight messages of each order-preserving channel, oldest first. */
   private readonly queues = new Map<string, InFlight[]>();
   private readonly around: Surroundings;
 
@@ -62,7 +62,7 @@ export class SimulatedNetwork {
     }
   }
 
-  /** One side of the partition; the other side is everybody else. Nobody: it heals. */
+  /** Partitions `side` from all other nodes. An empty list heals the partition. */
   split(side: readonly string[]): void {
     const { chronicle, agenda } = this.around;
     chronicle.splits.push({ after: chronicle.last, at: agenda.now, side });
@@ -98,7 +98,7 @@ export class SimulatedNetwork {
       agenda.after(random.between(...patience), () => this.arrive(message));
       return;
     }
-    // In a queue it is the oldest message that arrives, whenever one would.
+    // On an ordered channel, each arrival delivers the oldest message.
     const queue = this.queueOf(message);
     const arrived = queue ? queue.shift() : message;
     if (!arrived) return;

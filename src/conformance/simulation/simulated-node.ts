@@ -1,4 +1,4 @@
-/** A node in a simulated run: its code, its disk, which a crash leaves as it is, and its timers, which a crash ends. */
+/** A node in a simulated run: its implementation, its disk, which survives a crash, and its timers, which do not. */
 import type { TraceLog } from "../../base/log/index.ts";
 import {
   type Code,
@@ -19,22 +19,25 @@ export interface NodePlan {
   readonly me: Self;
   readonly code: Code;
   readonly names: ModelNames;
-  /** Of a node that is several processes: by message, which of them sends it. */
+  /** For a node that implements several processes: which of them sends each message type. */
   readonly senders: ReadonlyMap<string, string>;
 }
 
-/** What a node has from the run that it is in. */
+/** The services that the simulation provides to a node. */
 export interface NodeWorld {
   readonly log: TraceLog | undefined;
   now(): number;
   send(outgoing: Outgoing, occurrence: Occurrence): void;
-  /** Calls back when the timer has run out; and again a little later when the node can not take it yet. */
+  /**
+   * Calls `runOut` when the timer expires, and retries shortly afterwards as long as it returns true (the node cannot
+   * handle it yet).
+   */
   startTimer(node: string, after: unknown, runOut: () => boolean): void;
-  /** A step begins to be carried out, a node recovers. */
+  /** Records the start of a step in the event log. */
   happens(node: SimulatedNode, what: Occurrence["what"], cause?: number): Occurrence;
-  /** The step has happened. */
+  /** Called after a step has taken effect. */
   stepped(node: SimulatedNode, occurrence: Occurrence): void;
-  /** It has crashed in the middle of a step. */
+  /** Called if the node crashed in the middle of a step. */
   crashed(node: SimulatedNode): void;
   lost(message: InFlight): void;
 }
@@ -42,16 +45,16 @@ export interface NodeWorld {
 export class SimulatedNode implements Ground {
   readonly plan: NodePlan;
   isPaused = false;
-  /** It crashes in its next step, after so many of the things that the step does. */
+  /** If set, the node crashes during its next step, after this many effects. */
   crashAfter: number | undefined;
-  /** Of timers: the input of one that the code has started is not given at random. */
+  /** The input types for which the code has started a timer. They are not injected at random. */
   readonly timed = new Set<string>();
-  /** Of whose failure its detector has told it. */
+  /** The nodes that the failure detector has reported to this node. */
   readonly reported = new Set<string>();
   private readonly world: NodeWorld;
   private live: LiveNode | undefined;
   private disk: DiskData = {};
-  /** By key, the number of its start: when another one runs out, that timer is gone. */
+  /** For each timer key, the id of its latest start. An expiry with another id is stale. */
   private readonly timers = new Map<string, number>();
   private started = 0;
   private occurrence: Occurrence | undefined;
@@ -69,7 +72,7 @@ export class SimulatedNode implements Ground {
     return !this.live ? "down" : this.isPaused ? "paused" : "up";
   }
 
-  /** It begins, or comes back. Returns what it knows from its disk. */
+  /** Starts or restarts the node. Returns the state recovered from its disk. */
   recover(): unknown {
     const { code, me, names, senders } = this.plan;
     this.live = new LiveNode(code, me, this, this.world.log && names, senders);
@@ -83,7 +86,7 @@ export class SimulatedNode implements Ground {
     const isMessage = flight !== undefined;
     const occurrence = world.happens(this, { kind: "step", call, isMessage }, flight?.cause ?? cause);
     this.occurrence = occurrence;
-    // Who has heard of something comes after it, even if the message changes nothing.
+    // Merge the sender's clock even if the message changes nothing, to preserve happens-before.
     if (flight?.clock) world.log?.events(name, [], flight.clock);
     const { happened, unsent } = live.carryOut(call, isMessage);
     if (flight && !happened) world.lost(flight);
@@ -91,13 +94,14 @@ export class SimulatedNode implements Ground {
     if (happened) world.stepped(this, occurrence);
     if (!this.live) {
       occurrence.isInterrupted = true;
-      // For the trace it has not been back: a process tells of its restart with its first step.
+      // A restart is traced with the first step. If that step never took effect, the trace still shows the node as
+      // down.
       if (happened || isMessage || input.type !== "restart") this.befall("crash");
       world.crashed(this);
     }
   }
 
-  /** In the trace, it befalls each process that this node is. */
+  /** Writes the fault to the trace for each process that this node implements. */
   befall(fault: "crash" | "pause" | "resume"): void {
     for (const node of this.processes) this.world.log?.fault({ fault, node });
   }
@@ -106,7 +110,7 @@ export class SimulatedNode implements Ground {
     return Object.values(this.plan.me.names);
   }
 
-  /** What is not on its disk is gone. */
+  /** Discards everything that is not on disk. */
   crash(): void {
     this.live = undefined;
     this.crashAfter = undefined;
@@ -114,7 +118,7 @@ export class SimulatedNode implements Ground {
     this.reported.clear();
   }
 
-  // ------------------------------------------------------------------------------------------- what its steps do
+  // ------------------------------------------------------------------------------------------------- step effects
 
   isUp(): boolean {
     if (this.live && this.crashAfter !== undefined && this.crashAfter-- <= 0) this.crash();
@@ -134,7 +138,7 @@ export class SimulatedNode implements Ground {
     }
     const { node, ...event } = note;
     log?.events(node, [event], log.clockOf(this.name), [now(), now()]);
-    // What one of its processes does, all of them know.
+    // The processes of one node share their causal history.
     if (node !== this.name) log?.events(this.name, [], log.clockOf(node));
   }
 

@@ -1,4 +1,4 @@
-/** Runs one seed of a protocol, as code alone or beside its model, and shrinks the run if it breaks a rule. */
+/** Runs one seed of a protocol, either standalone or alongside its model, and shrinks the run if it violates a rule. */
 import {
   abandonPrograms,
   accountOfParting,
@@ -19,11 +19,11 @@ import { codeOf, drawnPlan, isPlayed, type Models, playWith, sceneOf } from "./s
 import { type Shortened, shortened, shortenedWay } from "./shorten.ts";
 import { ModelWalk, type Play, type WalkOutcome } from "./walk.ts";
 
-/** A seed whose run breaks a rule. */
+/** A seed whose run violates a rule. */
 export interface SimulatedFailure {
   readonly seed: number;
   readonly violation: BrokenRule;
-  /** Of a run of code alone, or beside its model. */
+  /** The explanation: `run` for a standalone run, `walk` for a model-driven one. */
   readonly account:
     | { readonly kind: "run"; readonly run: RunAccount }
     | { readonly kind: "walk"; readonly walk: PartingAccount };
@@ -33,11 +33,11 @@ export interface SimulatedFailure {
 export interface Attempt
   extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive">,
     Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "expectsAnswer" | "isAnswered">> {
-  /** With a violation. */
+  /** Set if there is a violation. */
   readonly failure?: {
     /** The run as it happened. This is cheap. */
     original(): SimulatedFailure;
-    /** The run with as little as is needed for the violation, which takes many more runs to find. */
+    /** Finds a minimal run with the same violation, which takes many more runs. */
     shrink(): Pausable<SimulatedFailure>;
   };
 }
@@ -53,9 +53,9 @@ export interface SimulationScope {
 type TraceWriter = (line: string) => void;
 
 export interface Simulator {
-  /** Whether the model plays some of the processes, and follows the others. */
+  /** Whether the model drives the run, simulating some processes and checking the others. */
   readonly isPlayed: boolean;
-  /** What the model or the definition has, and runs have not. */
+  /** Features of the model or the definition that the runs do not cover. */
   readonly missing: readonly string[];
   readonly scope: SimulationScope;
   /** Calls of clocks, random sources and timers in the runs so far. */
@@ -67,7 +67,7 @@ export interface Simulator {
   run(seed: number, write?: TraceWriter): Attempt;
 }
 
-/** Throws a `Complaint` if a function of the definition fails that is called before the first step. */
+/** Creates a simulator. Throws `ImplementationError` if a function of the definition fails before the first step. */
 export function simulatorOf(definition: Protocol, models: Models): Simulator {
   const { protocol, warnings, hasFailedLate } = guardProtocol(definition);
   const { specification } = models;
@@ -82,7 +82,9 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
   return { ...runs, scope, warnings, hasFailedLate, run: (seed, write) => runToEnd(runs.start(seed, write)) };
 }
 
-/** Kills the programs that play processes of the protocol. Call it after the last run, however that ended. */
+/**
+ * Kills the external programs that implement the protocol's processes. Call it after the last run, however that ended.
+ */
 export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(protocol));
 
 type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run">;
@@ -121,7 +123,7 @@ function attemptOfRun(scene: Scene, seed: number, run: SimulatedRun): Attempt {
 
 const walking = (play: Play): Runs => ({
   isPlayed: true,
-  // Nobody would know when the processes that the model plays have done what they can.
+  // The goal is not checked, because there is no way to tell when the processes that the model simulates have finished.
   missing: play.protocol.goal ? ["goal"] : [],
   *start(seed) {
     return attemptOfWalk(play, seed, yield* new ModelWalk(play).wander(seed));

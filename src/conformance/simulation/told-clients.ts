@@ -1,21 +1,23 @@
-/** Clients of a workload in the trace of a run: what they send and hear, as if they were processes of the model. */
+/**
+ * Writes the messages that a workload's clients send and receive to the trace, as if the clients were model processes.
+ */
 import type { TraceLog, VectorClock } from "../../base/log/index.ts";
 import { type Outgoing, viewOf } from "../protocol/runtime/index.ts";
 
 export class ToldClients {
-  /** Everybody whose messages are told. */
+  /** The nodes and clients whose messages are traced. */
   readonly names: Set<string>;
   private readonly log: TraceLog;
   private readonly messages: ReadonlySet<string>;
 
-  /** `messages`: those that the model has. */
+  /** `messages` holds the message types that the model has. */
   constructor(log: TraceLog, nodes: Iterable<string>, messages: ReadonlySet<string>) {
     this.log = log;
     this.names = new Set(nodes);
     this.messages = messages;
   }
 
-  /** The clock that goes with it; nothing when the model does not know such a message. */
+  /** Traces a send. Returns the message's vector clock, or undefined if the model has no such message type. */
   sends(outgoing: Outgoing, now: number): VectorClock | undefined {
     const { from, type } = outgoing.message;
     if (!this.messages.has(type)) return undefined;

@@ -1,6 +1,7 @@
 /**
- * One run of code beside its model, which plays the processes without code: a random way through the steps that lock-step looks
- * at, in virtual time, as long as the model can follow. Its bounds are larger than those of a search, and faults are rare.
+ * One run of an implementation alongside its model, which simulates the processes that have no implementation. It is a
+ * random walk in virtual time through the steps that lock-step explores, for as long as the model can follow. Its
+ * bounds are larger than those of a search, and faults are rare.
  */
 
 import { messageText, shower } from "../../checker/counterexample/index.ts";
@@ -27,31 +28,31 @@ export interface Play {
   readonly protocol: Protocol;
   readonly sides: Omit<Sides, "calls">;
   readonly successors: Successors;
-  /** Where runs begin, or what is wrong already. */
+  /** The initial product states, or a divergence that exists from the start. */
   readonly first: ReturnType<Successors["first"]>;
 }
 
 export function playOf(protocol: Protocol, sides: Omit<Sides, "calls">): Play {
   const successors = new Successors({ ...sides, calls: new Calls(protocol.contract) });
-  // Each walk makes its rules anew. If that fails, it does so here, before the first one.
+  // Each walk creates its own rules. Create them once here so that a failure surfaces before the first walk.
   new Referee(protocol, parametersOf(sides.model.machine.model), () => 0);
   return { protocol, sides, successors, first: successors.first() };
 }
 
 export interface WalkOutcome {
   readonly violation?: BrokenRule;
-  /** Of a violation: where it is. */
+  /** For a violation, the divergence that describes it. */
   readonly parting?: Parting;
-  /** Steps of the code. */
+  /** The number of implementation steps. */
   readonly steps: number;
   /** Whether the code has done anything but start, restart and set timers. */
   readonly isActive: boolean;
-  /** What happened, as texts by which it can be found again. */
+  /** The steps taken, as labels from which the walk can be replayed. */
   readonly way: readonly string[];
 }
 
 type Reached = Successor & { readonly kind: "pair" };
-/** What happens next; nothing, when the run is over. */
+/** Chooses the next step, or returns undefined to end the run. */
 type Choice = (candidates: readonly Reached[]) => Reached | undefined;
 
 const stormy = 3000;
@@ -62,7 +63,7 @@ export class ModelWalk {
   private readonly play: Play;
   private readonly show: ReturnType<typeof shower>;
   private readonly referee: Referee;
-  /** When timers that the model does not know will have run out, by node and timer. */
+  /** The expiry times of timers that the model does not have, by node and timer. */
   private readonly due = new Map<string, number>();
   private readonly way: string[] = [];
   private now = 0;
@@ -73,11 +74,11 @@ export class ModelWalk {
     const { protocol, sides } = play;
     this.play = play;
     this.show = shower(sides.model.machine);
-    // The contract is looked at in all steps that are possible, and not only in those that are taken.
+    // Omit the contract here: it is already checked on all possible steps, not only on those taken.
     this.referee = new Referee({ ...protocol, contract: {} }, parametersOf(sides.model.machine.model), () => this.now);
   }
 
-  /** A random way. */
+  /** Takes a random walk. */
   wander(seed: number): Pausable<WalkOutcome> {
     const random = createRandom(seed);
     const odds = drawOdds(random);
@@ -85,7 +86,7 @@ export class ModelWalk {
     return this.go(random, (candidates) => this.earliest(candidates, this.now < stormy ? odds : calm, random));
   }
 
-  /** The same way once more, without what can't happen any more. */
+  /** Replays a path, skipping the steps that are no longer possible. */
   retrace(way: readonly string[], seed: number): Pausable<WalkOutcome> {
     let at = 0;
     return this.go(createRandom(seed), (candidates) => {
@@ -135,13 +136,16 @@ export class ModelWalk {
     const { breach, complaint } = parting;
     if (breach) this.referee.broken("contract", breach.rule, breach.why, []);
     else if (complaint) this.referee.broken("code", complaint.message, complaint.details.join("\n"), []);
-    else this.referee.broken("model", "model", "the code does what the model can't", []);
+    else this.referee.broken("model", "model", "the code takes a step that the model does not allow", []);
     return { violation: this.referee.violation!, parting, steps: this.steps, isActive: this.isActive, way: this.way };
   }
 
   // ----------------------------------------------------------------------------------------------------------- time
 
-  /** Each draws a time, the earliest is next. Values of one action's parameters are alternatives, and no more likely together. */
+  /**
+   * Draws a time for each step and returns the earliest. Steps that differ only in parameters share one draw, so they
+   * are no more likely together than a single step.
+   */
   private earliest(candidates: readonly Reached[], odds: Odds, random: Random): Reached | undefined {
     const groups = new Map<string, Reached[]>();
     for (const candidate of candidates) {
@@ -185,7 +189,7 @@ export class ModelWalk {
       const isOfModel = sides.model.machine.model.variables.some(
         ({ role, name }) => role === "timer" && name === timer.type,
       );
-      // One of the model's runs as fast as the model has it.
+      // The model controls the timers that it has.
       if (isOfModel || after === null) this.due.delete(timerKey(node, timer));
       else this.due.set(timerKey(node, timer), this.now + random.between(...waitOf(after, protocol.waits)));
     }
@@ -219,7 +223,7 @@ export class ModelWalk {
     for (const key of this.due.keys()) if (key.startsWith(`${node.name} `)) this.due.delete(key);
   }
 
-  /** Equal for those that are alternatives of each other. */
+  /** A key that is equal for steps that are alternatives to each other. */
   private groupOf(candidate: Reached): string {
     const { happening } = candidate;
     if (happening.kind === "code" && !happening.opening && !happening.deed?.interrupted)
