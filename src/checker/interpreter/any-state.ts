@@ -1,8 +1,8 @@
 /**
- * Whether a formula says anything of a model: it does not where no state could make it false, reached or not. So each variable
- * that steps change takes any value of its type here, whatever the others hold, and each message is in flight or is not. What
- * no step ever changes is as it was at the start. Values are chosen when they are first read, so what a formula does not
- * look at costs nothing.
+ * Evaluates a formula in arbitrary states, reachable or not, to detect formulas that no state could falsify. Each
+ * variable that some action assigns takes any value of its type, independently of the others, and each message may or
+ * may not be in flight. Variables that are never assigned keep an initial value. Values are chosen lazily on first
+ * read, so variables that the formula ignores cost nothing.
  */
 import { List } from "immutable";
 import {
@@ -24,19 +24,22 @@ import { membersOf, Universe } from "./states/universe.ts";
 import { anyValue, combinations, enumerate } from "./values/domains.ts";
 import type { Value } from "./values/values.ts";
 
-/** So many states are tried at random, and then so many one after the other. */
+/** The number of states tried at random, and then the number enumerated systematically. */
 const mostGuesses = 300;
 const mostStates = 5_000;
-/** Types with more values are not gone through. */
+/** Types with more values than this are not enumerated. */
 const mostValues = 4_096;
 
 export interface ValuesInAnyState {
   readonly found: ReadonlySet<boolean>;
-  /** Whether all states were looked at: then it has no other value. */
+  /** Whether all states were tried, so that `found` has every possible value. */
   readonly complete: boolean;
 }
 
-/** The values that a formula has in states of any kind, or a step formula between any two; looked for until there are `enough`. */
+/**
+ * Collects the values that a formula takes in arbitrary states, or that a step formula takes between any two. Stops
+ * early once `enough` returns true.
+ */
 export function valuesInAnyState(
   model: Model,
   formula: Expr,
@@ -49,7 +52,7 @@ export function valuesInAnyState(
     const anything = new Anything(evaluator, ways);
     try {
       for (let looked = 0; looked < most; looked++) {
-        // Where it has no value, it is not meant to be asked.
+        // Skip states in which the formula cannot be evaluated: it is not meant to apply there.
         const result = attempt(() => holds(formula, anything.scope()));
         if ("value" in result) found.add(result.value);
         if (enough(found)) return false;
@@ -67,10 +70,10 @@ export function valuesInAnyState(
   return { found, complete };
 }
 
-/** It is asked for more than can be tried out. */
+/** Thrown if the formula needs more than can be enumerated. */
 class TooMuch extends Error {}
 
-/** How one of several ways is chosen. */
+/** A strategy for choosing among alternatives. */
 interface Ways {
   choose(of: number): number;
   among<T>(list: () => readonly T[]): T | undefined;
@@ -86,7 +89,7 @@ const oneByOne = (choices: Choices, universe: Universe): Ways => ({
   },
 });
 
-/** The same ones each time. */
+/** Chooses pseudo-randomly with a fixed seed, so that results are reproducible. */
 function atRandom({ order }: Universe): Ways {
   let seed = 1;
   const choose = (of: number) => {
@@ -104,12 +107,12 @@ class Anything {
   readonly #evaluator: Evaluator;
   readonly #universe: Universe;
   readonly #ways: Ways;
-  /** By slot. */
+  /** Indexed by slot. */
   readonly #variables: readonly Variable[];
   readonly #changed: ReadonlySet<Variable>;
   readonly #possible = new Map<number, readonly Parcel[]>();
   #initial: readonly State[] | undefined;
-  /** Where the behaviour began, once that matters. */
+  /** The initial state that unassigned variables are read from, chosen on first use. */
   #start: State | undefined;
 
   constructor(evaluator: Evaluator, ways: Ways) {
@@ -124,7 +127,7 @@ class Anything {
     this.#changed = changedIn(model);
   }
 
-  /** A step between any two states. */
+  /** Returns a scope for a step between two arbitrary states. */
   scope(): Scope {
     this.#start = undefined;
     return new Scope(this.#evaluator, this.#view(), { before: this.#view() });
@@ -163,7 +166,7 @@ class Anything {
     return this.#start.get(variable, variable.process?.members[slot - this.#variables.indexOf(variable)]);
   }
 
-  /** All that a network could carry. */
+  /** Returns every message that a network could carry. */
   #parcels(network: number): readonly Parcel[] {
     let parcels = this.#possible.get(network);
     if (!parcels) {
@@ -186,18 +189,18 @@ function parcelsOf(message: Message, universe: Universe): readonly Parcel[] {
   );
 }
 
-/** A list of which single items are read, each made when it is. */
+/** A lazy array that supports only indexing. */
 function listOf<T>(itemAt: (position: number) => T): readonly T[] {
   return new Proxy<readonly T[]>([], {
     get: (_none, name) => {
       if (typeof name === "string" && /^\d+$/.test(name)) return itemAt(Number(name));
-      // Actions copy whole states: what they could do from anywhere is not looked at.
+      // Running an action copies the whole state, so formulas that do this, such as `enabled`, are not supported.
       throw new TooMuch();
     },
   });
 }
 
-/** A list that can only be asked whether it has some item. */
+/** A lazy array that supports only `some`. */
 function onlySome<T>(some: (matches: (item: T) => boolean) => boolean): readonly T[] {
   return new Proxy({} as readonly T[], {
     get: (_none, name) => {
@@ -221,5 +224,5 @@ function changedIn({ actions }: Model): ReadonlySet<Variable> {
   return changed;
 }
 
-/** What hangs on statements without being part of them. */
+/** Properties of IR nodes that point to something other than statements. */
 const notCode = new Set(["type", "span", "variable", "message", "process", "define", "reads"]);

@@ -1,4 +1,4 @@
-/** The machine of a model: the interpreter's functions behind the interface that other rooms know. */
+/** Creates the `Machine` of a model, which is the interface through which other modules use the interpreter. */
 import { is, type List } from "immutable";
 import { assert } from "../../base/source/index.ts";
 import type { Expr, Model, Property } from "../../language/ir/index.ts";
@@ -20,14 +20,14 @@ import { Universe } from "./states/universe.ts";
 import { hashWell } from "./values/hashing.ts";
 import type { Value } from "./values/values.ts";
 
-/** `observer` is told what is evaluated and executed. */
+/** Creates a machine. `observer` is notified of everything that is evaluated and executed. */
 export function createMachine(model: Model, observer?: Observer): Machine {
   hashWell();
   const universe = new Universe(model);
   let evaluator = evaluatorOf(universe, observer);
-  // Names are bound before they are read, so one table serves every evaluation that is not inside another.
+  // Locals are always bound before they are read, so all non-nested evaluations can share one table.
   const locals = new Map<number, Value>();
-  // What is known of the two states that were looked at last: a step's.
+  // Memo tables for the two most recently used states, which are usually the two ends of a step.
   let known: readonly { readonly state: StoredState; readonly memo: Memo }[] = [];
   const memoOf = (state: StoredState): Memo => {
     const found = known.find((entry) => entry.state === state) ?? { state, memo: new Map() };
@@ -62,7 +62,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     return refinement;
   };
 
-  /** □[P]_vars: a step that changes nothing satisfies every step invariant, as pauses do. */
+  /** □[P]_vars: a stuttering step satisfies every step invariant. */
   const stepHolds = (formula: Expr, state: State, old: State): Evaluation => {
     const result = evaluateIn(formula, state, old);
     if ("value" in result && result.value) return result;
@@ -77,7 +77,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     changes: (before, steps) => changesOf(universe, stored(before), steps),
     changed: (state, changes) => changed(universe, stored(state), changes),
     key: (state) => keyOf(universe, stored(state)),
-    // Variables in the model's order, their members in the kind's: that is the order of slots.
+    // Slots are ordered by variable, then by member, so flattening gives the right order.
     stateWith: (values, envelopes) =>
       new StoredState(
         universe,
@@ -96,7 +96,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
       !(honest && label.forged) &&
       (self === undefined || self === label.self) &&
       where.every(({ local, value }) => {
-        // It reads no state.
+        // The value is a constant, so an empty state will do.
         const wanted = evaluate(value, new Scope(evaluator, new StoredState(universe, [], [])));
         const at = action.parameters.findIndex((parameter) => parameter.local === local);
         return is(wanted, at < 0 ? label.envelope?.from : label.parameters[at]?.value);
@@ -118,6 +118,6 @@ export function createMachine(model: Model, observer?: Observer): Machine {
 }
 
 function stored(state: State): StoredState {
-  assert(state instanceof StoredState, "a state of another machine");
+  assert(state instanceof StoredState, "the state must come from the interpreter");
   return state;
 }

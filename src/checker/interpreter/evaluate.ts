@@ -1,7 +1,6 @@
 /**
- * What expressions mean: a walk over the tree that returns a value, or throws a `ModelFailure` where the model is at
- * fault. One case for every kind of expression; what needs more than a few lines has a file of its own, and comes back here
- * for the values of its parts, by way of the scope.
+ * Evaluates expressions by walking the tree, and throws a `ModelFailure` on a model error. There is one case per kind
+ * of expression. Longer cases live in `expressions/`, and evaluate their operands by calling back through the scope.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { assert, InternalError, spanText, unreachable } from "../../base/source/index.ts";
@@ -24,7 +23,7 @@ import type { Universe } from "./states/universe.ts";
 import { bagOf } from "./values/domains.ts";
 import { type CaseValue, none, some, type Value, variant } from "./values/values.ts";
 
-/** The evaluator of a model; `observer` is told what is evaluated and executed. */
+/** Creates the evaluator of a model. `observer` is notified of everything that is evaluated and executed. */
 export const evaluatorOf = (universe: Universe, observer?: Observer): Evaluator => ({
   universe,
   compute,
@@ -81,7 +80,7 @@ function compute(expr: Expr, scope: Scope): Value {
       if (value === undefined)
         fail(
           "missing",
-          `${spanText(expr.option.span)} is None: it has no value`,
+          `${spanText(expr.option.span)} is None, so it has no value`,
           expr.span,
           contributions(expr, scope),
         );
@@ -156,7 +155,7 @@ function compute(expr: Expr, scope: Scope): Value {
       return someUrgent(scope);
     case "temporal":
     case "taken":
-      throw new InternalError("what speaks about behaviours has no value in one state");
+      throw new InternalError("a temporal formula cannot be evaluated in a single state");
     default:
       return unreachable(expr);
   }

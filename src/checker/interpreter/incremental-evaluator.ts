@@ -1,6 +1,6 @@
 /**
- * Evaluates invariants and step invariants along a path of states, and redoes only the work that a step has invalidated. The
- * results are those of `Machine.property`. The techniques are in `incremental/`.
+ * Evaluates invariants and step invariants along a path of states, redoing only the work that each step invalidated.
+ * The results are the same as those of `Machine.property`. The implementation is in `incremental/`.
  */
 
 import { assert } from "../../base/source/index.ts";
@@ -24,7 +24,7 @@ const maxGrowth = 4;
 const maxUpkeep = 200;
 
 interface Options {
-  /** Called regularly during an evaluation. It may throw to end it. */
+  /** Called regularly during an evaluation. It may throw to abort the evaluation. */
   readonly checkpoint?: (() => void) | undefined;
   readonly cache?: CacheSettings;
 }
@@ -35,7 +35,7 @@ interface Generation {
   readonly workAtStart: number;
   /** The size of the cache after its first state, and the work that it took. */
   built?: { readonly size: number; readonly work: number };
-  /** Cells that were compared with later states. */
+  /** The number of cell comparisons made when moving to later states. */
   upkeep: number;
 }
 
@@ -54,14 +54,14 @@ export class IncrementalEvaluator {
     this.#meter = new Meter(checkpoint);
   }
 
-  /** Expressions evaluated and items visited so far. */
+  /** The number of expressions evaluated and items visited so far. */
   get work(): number {
     return this.#meter.work;
   }
 
-  /** Takes the step from the present state to this one. The first call sets the initial state. */
+  /** Moves from the current state to `state`. The first call sets the initial state. */
   advance(state: State): void {
-    assert(state instanceof StoredState, "a state of another machine");
+    assert(state instanceof StoredState, "the state must come from the interpreter");
     const before = this.#state ?? state;
     this.#before = this.#state;
     this.#state = state;
@@ -75,7 +75,10 @@ export class IncrementalEvaluator {
     generation.upkeep += present.moveTo(state) + past.moveTo(before);
   }
 
-  /** An invariant in the present state, or a step invariant in the last step. Undefined if it takes more than `maxWork`. */
+  /**
+   * Evaluates an invariant in the current state, or a step invariant in the last step. Undefined if that takes more
+   * than `maxWork`.
+   */
   evaluate(property: Property, maxWork = Infinity): Evaluation | undefined {
     const { kind, formula } = property;
     const [generation, state, before] = [this.#generation, this.#state, this.#before];
@@ -86,7 +89,7 @@ export class IncrementalEvaluator {
     try {
       const result = attempt(() => generation.compiler.evaluate(formula, isStep) as boolean);
       if ("failure" in result && generation.compiler.buildsSets) {
-        // The error may be one that the interpreter does not run into.
+        // Building sets evaluates more than the interpreter would, so the error may be spurious. Retry without it.
         this.#mayBuildSets = false;
         this.#rebuild(state);
         return this.evaluate(property, maxWork);
@@ -101,7 +104,10 @@ export class IncrementalEvaluator {
     }
   }
 
-  /** Like `evaluate`, but only if the property held when it was last evaluated and nothing that it read has changed. */
+  /**
+   * Returns true without evaluating if the property held when last evaluated and nothing that it read has changed.
+   * Otherwise undefined.
+   */
   cached({ kind, formula }: Property): Evaluation | undefined {
     const isStep = kind === "step invariant";
     const holds = (isStep && !this.#before) || this.#generation?.compiler.cached(formula, isStep) === true;

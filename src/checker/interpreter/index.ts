@@ -1,6 +1,6 @@
-/** What a model means: from the typed model to its states and steps. */
+/** The interpreter, which defines the semantics of the language: it computes the states and steps of a typed model. */
 
-/** The collections that values are made of. */
+/** The immutable collections that values are built from. */
 export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 export { valuesInAnyState } from "./any-state.ts";
 export { createMachine } from "./create-machine.ts";

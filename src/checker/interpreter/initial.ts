@@ -1,4 +1,4 @@
-/** Where a model starts: every way to choose initial values, as far as `initially` allows it. */
+/** Enumerates the initial states of a model: every combination of initial values that satisfies `initially`. */
 
 import { assert, type Span, spanText } from "../../base/source/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
@@ -13,7 +13,7 @@ import type { Value } from "./values/values.ts";
 
 const betweenTellings = 1024;
 
-/** `tell`: hears now and then how many there are so far. */
+/** Returns the initial states. `onProgress` is called periodically with the number found so far. */
 export function initialStates(
   evaluator: Evaluator,
   tell?: (count: number) => void,
@@ -36,13 +36,16 @@ export function initialStates(
   return { states, failures };
 }
 
-/** What kept a model from starting: the condition that candidates came as far as and none came past. */
+/** Tracks why a model has no initial state, by recording the furthest condition that rejected a candidate. */
 class Obstacle {
   #position = -1;
   #span: Span | undefined;
   #message = "";
 
-  /** Conditions are met in one order, so the farthest one that refuses a candidate refuses all that reach it, if no state starts. */
+  /**
+   * Records a rejection. Conditions are checked in a fixed order, so if no candidate passes, the furthest one rejected
+   * all that reached it.
+   */
   met(position: number, span: Span, message: string): void {
     if (position <= this.#position) return;
     this.#position = position;
@@ -51,12 +54,15 @@ class Obstacle {
   }
 
   failure(): Failure {
-    assert(this.#span, "a model that starts nowhere says why");
+    assert(this.#span, "a model without initial states must have a recorded reason");
     return { kind: "error", rule: "no-initial-state", message: this.#message, span: this.#span, values: [] };
   }
 }
 
-/** One initial state: each variable in turn sees those before it. Undefined where nothing fits. */
+/**
+ * Builds one initial state. Each variable's initializer sees the variables before it. Undefined if the candidate is
+ * rejected.
+ */
 function start(evaluator: Evaluator, choices: Choices, obstacle: Obstacle): State | undefined {
   const { universe } = evaluator;
   const { model } = universe;
@@ -67,7 +73,7 @@ function start(evaluator: Evaluator, choices: Choices, obstacle: Obstacle): Stat
       const value = initialValue(variable, new Scope(evaluator, branch, { self }), choices);
       if (value === undefined) {
         const { span } = variable.initial.value;
-        obstacle.met(position, span, `\`${variable.name}\` has nothing to start with: this set is empty`);
+        obstacle.met(position, span, `\`${variable.name}\` has no initial value, because this set is empty`);
         return undefined;
       }
       branch.slots[universe.slot(variable, self)] = value;
@@ -78,8 +84,8 @@ function start(evaluator: Evaluator, choices: Choices, obstacle: Obstacle): Stat
   const refusing = model.initially.findIndex((formula) => !holds(formula, scope));
   const formula = model.initially[refusing];
   if (!formula) return state;
-  const alone = refusing === 0 ? "" : " and the conditions before it";
-  const message = `no state can be the first one: none satisfies \`initially ${spanText(formula.span)}\`${alone}`;
+  const alone = refusing === 0 ? "" : " together with the conditions before it";
+  const message = `the model has no initial state: no state satisfies \`initially ${spanText(formula.span)}\`${alone}`;
   obstacle.met(model.initializationOrder.length + refusing, formula.span, message);
   return undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * What the interpreter offers: a `Machine` says where a model starts, how a state steps and whether a formula holds.
- * Everything behind (the explorer, traces, scenarios) uses this interface and never looks inside values.
+ * The interpreter's interface. A `Machine` computes a model's initial states, the steps from a state, and the values of
+ * formulas. The search, traces and scenarios use only this interface, and never look inside values.
  */
 import type { Expr, Model, Property, StepPattern } from "../../language/ir/index.ts";
 import type { Observer } from "./expressions/observer.ts";
@@ -19,62 +19,70 @@ import type {
 } from "./states/steps.ts";
 import type { Value } from "./values/values.ts";
 
-/** A model's states as those of the model that it refines. */
+/** Maps the states of a model to those of the abstract model that it refines. */
 export interface Image {
   /** The machine of the abstract model. */
   readonly machine: Machine;
-  /** What the mapping makes of a state: a state of the abstract machine. */
+  /** Applies the refinement mapping, giving a state of the abstract machine. */
   of(state: State): { readonly value: State } | { readonly failure: Failure };
-  /** The abstract action that comes nearest to leading from one abstract state to another; there is none without actions. */
+  /**
+   * Finds the abstract action that comes closest to leading from `before` to `after`. Undefined if there is no
+   * candidate.
+   */
   nearest(before: State, after: State): Approach | undefined;
 }
 
 export type Evaluation = { readonly value: boolean } | { readonly failure: Failure };
 
-/** Values of locals that are in force when a sub-expression is looked at. */
+/** The values of the locals in scope when a subexpression is evaluated, by id. */
 export type Bindings = ReadonlyMap<number, Value>;
 
 export interface Machine {
   readonly model: Model;
   /**
-   * Every initial state, without duplicates removed: each counts as a transition. `tell` hears now and then how many there
-   * are so far.
+   * Returns every initial state. Duplicates are kept, because each counts as a transition. `onProgress` is called
+   * periodically with the number found so far.
    */
   initialStates(tell?: (count: number) => void): {
     readonly states: readonly State[];
     readonly failures: readonly Failure[];
   };
-  /** By all actions, or as if there were only these. */
+  /** Computes the steps from a state, using all actions or only those given. */
   expand(state: State, actions?: Model["actions"]): Expansion;
-  /** The steps that fit what is known of one. */
+  /** Computes only the steps that match a partial description. */
   take(state: State, wanted: Wanted): Attempt;
-  /** What steps, one after the other, have changed of a state: to be done again to others. */
+  /** Records what a sequence of steps changed in a state, so that it can be applied to other states. */
   changes(before: State, steps: readonly Step[]): Changes;
-  /** Where they lead from a state in which everything is the same that they depend on. */
+  /**
+   * Applies recorded changes to a state. Everything that the steps depend on must be the same as in the original state.
+   */
   changed(state: State, changes: Changes): State;
-  /** Equal for equal states, different for different ones. */
+  /** Returns a string that is equal for two states exactly if they are equal. */
   key(state: State): string;
   /**
-   * The state with these values, by position in the model's variables and then by member, and with these envelopes by network:
-   * with repeats, those of a fifo's channel in the order of sending.
+   * Builds a state. `values` is indexed by variable, then by member. `envelopes` is indexed by network, repeats
+   * duplicates, and lists each FIFO channel in send order.
    */
   stateWith(values: readonly (readonly Value[])[], envelopes: readonly (readonly Envelope[])[]): State;
   /** Whether a state formula holds in `state`, or a step formula of `old` → `state`. */
   evaluate(formula: Expr, state: State, old?: State): Evaluation;
-  /** Any expression's value, for explanations; undefined when evaluating it fails. */
+  /** Evaluates any expression, for explanations. Undefined if the evaluation fails. */
   value(expression: Expr, state: State, old?: State, bindings?: Bindings, self?: string): Value | undefined;
-  /** The values that a binder's domain has, for explanations; in the order of the type. */
+  /** Lists the values of a binder's domain in the order of their type, for explanations. */
   items(domain: Expr, state: State, old?: State, bindings?: Bindings, self?: string): readonly Value[] | undefined;
-  /** Of a refinement: whether the step from `old` is one of the abstract model or changes nothing there; without `old`, its start. */
+  /**
+   * Evaluates a property. A refinement holds if the step from `old` maps to a step or a stutter of the abstract model,
+   * or without `old`, if `state` maps to an initial state.
+   */
   property(property: Property, state: State, old?: State): Evaluation;
-  /** How the states look to the model that a refinement is about. */
+  /** Returns the mapping to the abstract model of a refinement. */
   image(refinement: Property): Image;
-  /** From now on, somebody is told what is evaluated, executed and chosen; or nobody is. */
+  /** Sets or removes the observer that is notified of evaluations, executed statements and choices. */
   watch(observer: Observer | undefined): void;
-  /** Whether a step with this label is one that the pattern means. */
+  /** Whether a step with this label matches the pattern. */
   fits(pattern: StepPattern, label: Label): boolean;
-  /** Why each action has no step in `state`: one entry per instance that has none, capped at `most`. */
+  /** Explains why actions are disabled in `state`, with one entry per disabled instance, up to `maxEntries`. */
   blocked(state: State, most: number): readonly Blocked[];
-  /** The text of a value: `s1`, `{s1, s2}`, `Some(v1)`, `[{term: 1, value: v1}]`. */
+  /** Formats a value: `s1`, `{s1, s2}`, `Some(v1)`, `[{term: 1, value: v1}]`. */
   show(value: Value): string;
 }

@@ -1,4 +1,7 @@
-/** An object by itself, without a model: the statements of an operation run on the values of its fields. */
+/**
+ * Runs the operations of a sequential object outside any model, by executing their statements on the values of its
+ * fields.
+ */
 import type { Model, TypedObject, TypedOperation } from "../../language/ir/index.ts";
 import { execute } from "./actions/execute.ts";
 import { evaluatorOf } from "./evaluate.ts";
@@ -10,7 +13,7 @@ import { Universe } from "./states/universe.ts";
 import { hashWell } from "./values/hashing.ts";
 import type { Value } from "./values/values.ts";
 
-/** The fields afterwards, or why it can't be done. */
+/** The new field values and the result, or the reason why the operation is not allowed. */
 type Performed = { readonly fields: readonly Value[]; readonly result?: Value } | { readonly refusal: string };
 
 interface ObjectRunner {
@@ -21,9 +24,9 @@ interface ObjectRunner {
 
 export function createObjectRunner(object: TypedObject): ObjectRunner {
   hashWell();
-  // All results have one number, and so one slot: the last.
+  // All result variables share one id, and therefore one slot, which is the last.
   const results = object.operations.flatMap(({ result }) => result ?? []).slice(0, 1);
-  // An object is closed: its code asks a model for nothing but variables and the members of types.
+  // An object is self-contained: its code needs only variables and the members of types from a model.
   const universe = new Universe({
     processes: [],
     variables: [...object.fields, ...results],

@@ -1,7 +1,7 @@
 /**
- * Whether a model refines another one: each state has an image, the values that the mapping gives the variables of the
- * abstract model, and each step must change nothing there or be one of its steps. The abstract machine is asked once for
- * each abstract state; what it answers is kept as keys.
+ * Checks that a model refines another. The mapping gives each concrete state an image, which assigns values to the
+ * abstract model's variables. Each step must either leave the image unchanged or be a step of the abstract model. Each
+ * abstract state is expanded once, and the keys of its successors are cached.
  */
 import type { List } from "immutable";
 import { nearest } from "./actions/nearest.ts";
@@ -21,11 +21,11 @@ export class Refinement implements Image {
   readonly #evaluator: Evaluator;
   readonly #valuesOf: (state: State) => { readonly value: List<Value> } | { readonly failure: Failure };
   readonly #images = new WeakMap<State, Seen>();
-  /** By the key of an abstract state: the keys of the states that one step leads to. */
+  /** The keys of the successors of each abstract state, by its key. */
   readonly #followers = new Map<string, ReadonlySet<string>>();
   #initial: ReadonlySet<string> | undefined;
 
-  /** `evaluator`: of the abstract model. `valuesOf`: the values of its variables in a state of the concrete one. */
+  /** `evaluator` belongs to the abstract model. `valuesOf` computes the abstract variables from a concrete state. */
   constructor(
     machine: Machine,
     evaluator: Evaluator,

@@ -1,6 +1,6 @@
 /**
- * A machine as something that can be explored. The explorer has its own words for it (`Searchable` in its room), and this
- * room does not import them: the shapes agree.
+ * Adapts a machine to the search's `Searchable` interface. The types match structurally, so the interpreter does not
+ * import the search.
  */
 import type { Property } from "../../language/ir/index.ts";
 import type { Evaluation, Machine } from "./machine.ts";

@@ -1,12 +1,13 @@
 /**
- * Steps and messages in words: who did what (`r2`, `refuse(1)`), and what was on its way (`r2 ─Refuse→ coordinator`).
+ * Formats steps and messages: the actor (`r2`), the action (`refuse(1)`), and messages as arrows
+ * (`r2 ─Refuse→ coordinator`).
  */
 
 import { unreachable } from "../../../base/source/index.ts";
 import type { Envelope, Label } from "../../interpreter/index.ts";
 import type { Show } from "./show.ts";
 
-/** Whose step it was: a process, or the part of the environment that acts. */
+/** Returns the actor of a step: a process, or a part of the environment such as `network`. */
 export function actor(label: Label): string {
   if (label.self !== undefined) return label.self;
   switch (label.action.kind) {
@@ -33,19 +34,19 @@ export function actor(label: Label): string {
   }
 }
 
-/** `passToken(n2)`, `on Vote`, `elect q = s2`. */
+/** Formats an action with its parameters and picks: `passToken(n2)`, `on Vote`, `elect q = s2`. */
 export function actionText(label: Label, show: Show): string {
   const values = parameterTexts(label, show).join(", ");
   const picks = label.picks.map((pick) => ` ${pick.name} = ${show(pick.value, pick.type)}`).join(",");
   return `${label.action.name}${values === "" ? "" : `(${values})`}${picks}`;
 }
 
-/** Values of the parameters, in order. */
+/** Formats the parameter values, in order. */
 export function parameterTexts(label: Label, show: Show): readonly string[] {
   return label.parameters.map((parameter, index) => show(parameter.value, label.action.parameters[index]?.local.type));
 }
 
-/** `Vote` or `Vote{term: 1, grant: True}`. */
+/** Formats a message: `Vote` or `Vote{term: 1, grant: True}`. */
 export function messageText(envelope: Envelope, show: Show): string {
   const fields = envelope.message.fields.map((field, index) => {
     const value = envelope.fields.get(index);
@@ -54,7 +55,7 @@ export function messageText(envelope: Envelope, show: Show): string {
   return fields.length === 0 ? envelope.message.name : `${envelope.message.name}{${fields.join(", ")}}`;
 }
 
-/** `r2 ─Refuse→ coordinator`; several receivers of the same message share an arrow. */
+/** Formats a message as `r2 ─Refuse→ coordinator`. Several receivers of the same message share one arrow. */
 export function arrow(envelope: Envelope, receivers: readonly string[], show: Show): string {
   return `${envelope.from} ─${messageText(envelope, show)}→ ${receivers.join(", ")}`;
 }
@@ -65,7 +66,7 @@ export interface Dispatch {
   readonly text: string;
 }
 
-/** What went with a step: what it received, lost or duplicated, then what it sent. */
+/** Lists the messages of a step: first the one that it received, lost or duplicated, then those that it sent. */
 export function dispatches(
   label: Label,
   sent: readonly { readonly envelope: Envelope; readonly dropped: boolean }[],
@@ -77,7 +78,7 @@ export function dispatches(
     const text = messageText(envelope, show);
     if (label.action.kind === "loss") list.push({ kind: "lost", text: `lost ${arrow(envelope, [envelope.to], show)}` });
     else if (label.action.kind === "duplication") {
-      list.push({ kind: "duplicated", text: `doubled ${arrow(envelope, [envelope.to], show)}` });
+      list.push({ kind: "duplicated", text: `duplicated ${arrow(envelope, [envelope.to], show)}` });
     } else
       list.push({ kind: "received", text: `${label.forged ? "forged" : "received"} ${text} from ${envelope.from}` });
   }

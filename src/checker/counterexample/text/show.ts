@@ -1,6 +1,6 @@
 /**
- * Values as text, in the language's own syntax. A machine's `show` does that for everything except tuples, which it cannot
- * tell from sequences; where the type is known and holds tuples, the type leads the way.
+ * Formats values in the syntax of the language. `Machine.show` cannot distinguish tuples from sequences, so values
+ * whose type contains a tuple are formatted by type instead.
  */
 
 import type { Type } from "../../../language/ir/index.ts";
@@ -14,7 +14,7 @@ import {
   type Variant,
 } from "../../interpreter/index.ts";
 
-/** The text of a value, of its type where that is known. */
+/** Formats a value, using its type if given. */
 export type Show = (value: Value, type?: Type) => string;
 
 export function shower(machine: Machine): Show {
@@ -22,7 +22,9 @@ export function shower(machine: Machine): Show {
   return show;
 }
 
-/** Values as expressions of the language, in which a map is `{ [s1]: 1, [s2]: 0 }`. */
+/**
+ * Returns a formatter that writes values as valid expressions. For example, a map is written `{ [s1]: 1, [s2]: 0 }`.
+ */
 export function writer(machine: Machine): Show {
   const write: Show = (value, type) => {
     if (!type || !(["map", "tuple", "bag"] as const).some((kind) => holds(kind, type))) return machine.show(value);

@@ -1,8 +1,8 @@
 /**
- * Whether an order counts that members do not have: a loop over unordered members has to do the same in every order, and
- * the processes of a round must not see each other's changes. Where the text does not prove it (`ir/row-order.ts`), it is
- * checked where it happens, by running all orders and comparing everything that can be observed afterwards. What differs is
- * a model error.
+ * Checks that a step does not depend on the order of unordered members. A loop over them must have the same effect in
+ * every order, and the processes of a round must not see each other's changes. If static analysis (`row-order.ts` in
+ * the IR) cannot prove this, it is checked at run time by running the other orders and comparing the results. Any
+ * difference is a model error.
  */
 
 import type { Span } from "../../../base/source/index.ts";
@@ -14,17 +14,18 @@ import { Branch, type Flow, keyOf } from "../states/state.ts";
 
 interface Repetition<Row> {
   readonly rows: readonly Row[];
-  /** Whether all orders are run, or only the opposite one. */
+  /** Whether to run all orders, or only the reverse order. */
   readonly proof: Exclude<OrderProof, "text">;
   readonly run: (rows: readonly Row[], branch: Branch, scope: Scope) => Flow;
-  /** "the loop over Server". */
+  /** A description for error messages, such as "the loop over Server". */
   readonly what: string;
   readonly span: Span;
 }
 
 /**
- * Ends the branch with a model error if another order has other effects. What fails in all orders is left to the run itself;
- * what fails in some depends on names, also on those of a state that stands for others.
+ * Throws a model error if another order has different effects. A failure in every order is left for the real run to
+ * report. A failure in only some orders is an order error, because it depends on member names, which symmetry reduction
+ * may change.
  */
 export function checkCommutes<Row>(repetition: Repetition<Row>, scope: Scope, branch: Branch): void {
   const inOrder = (rows: readonly Row[]) => effects(repetition, rows, scope, branch);
@@ -34,12 +35,14 @@ export function checkCommutes<Row>(repetition: Repetition<Row>, scope: Scope, br
     const found = inOrder(order);
     if (sameItems(expected, found)) continue;
     const does =
-      expected.has(failed) === found.has(failed) ? "does something else in another order" : "fails in some orders only";
-    fail("order", `${what} ${does}, and its members have none`, span);
+      expected.has(failed) === found.has(failed)
+        ? "has a different effect in another order"
+        : "fails in some orders but not in others";
+    fail("order", `${what} ${does}, but its members are unordered`, span);
   }
 }
 
-/** All but the given one. */
+/** Yields all permutations of `rows` except the given order. */
 function* otherOrders<Row>(rows: readonly Row[]): Generator<readonly Row[]> {
   const arrange = function* (before: readonly Row[], left: readonly Row[]): Generator<readonly Row[]> {
     if (left.length === 0) yield before;
@@ -52,7 +55,7 @@ function* otherOrders<Row>(rows: readonly Row[]): Generator<readonly Row[]> {
 
 const failed = "failed";
 
-/** Every way in which the rows can end, as a text: the state, and how the list ended. */
+/** Returns every outcome of running the rows in this order, as a string of the control flow and the state's key. */
 function effects<Row>(
   repetition: Repetition<Row>,
   rows: readonly Row[],
@@ -60,7 +63,7 @@ function effects<Row>(
   from: Branch,
 ): ReadonlySet<string> {
   const found = new Set<string>();
-  // None of this is what the model does.
+  // These are trial runs, so the observer must not see them.
   const unobserved = { ...scope.evaluator, observer: undefined };
   everyWay((choices) => {
     const branch = new Branch(from, choices);

@@ -1,12 +1,15 @@
-/** Whether actions could be taken now, asked from inside an expression: `enabled(a)`, and ticks that wait for the urgent. */
+/**
+ * Tests from within an expression whether actions are enabled. It is used for `enabled(a)`, and for ticks, which wait
+ * for urgent actions.
+ */
 import type { Action } from "../../../language/ir/index.ts";
 import { Scope } from "../expressions/scope.ts";
 import { actors, eachInstance } from "./instances.ts";
 import { endings } from "./run.ts";
 
 /**
- * Whether some branch of one of these actions completes, for `self` or, without it, for anybody. Bounds do not disable:
- * what they cut counts as enabled.
+ * Whether some branch of one of these actions completes, for `self` or, if that is undefined, for any process. A step
+ * that a bound cuts counts as enabled.
  */
 export function someCompletes(
   actions: readonly Action[],
@@ -18,7 +21,7 @@ export function someCompletes(
   for (const action of actions) {
     for (const actor of actors(action)) {
       if (self !== undefined && actor !== undefined && actor !== self) continue;
-      // Names of their own: the expression that asks may be in the middle of one that uses the same defines.
+      // Use fresh locals, because the calling expression may be inside a define that the action also uses.
       const scope = new Scope(trying, view, { self: actor, memo });
       eachInstance(action, actor, scope, (instance, standing) => {
         if (found || standing.kind === "cut") found = true;

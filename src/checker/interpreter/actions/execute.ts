@@ -1,7 +1,7 @@
 /**
- * What statements mean: they run in order on a branch's copy of the state, as if everything were deterministic; where
- * there is a choice the branch's `choices` decide (see `choices.ts`). The result says how the list ended; a model error
- * or failed assertion is thrown.
+ * Executes statements in order on a branch's copy of the state. Execution is deterministic, because the branch's
+ * `choices` resolve each choice (see `choices.ts`). The result says how the statements ended. A model error or failed
+ * assertion is thrown.
  */
 import { type Set as ImmutableSet, List } from "immutable";
 import { spanText, unreachable } from "../../../base/source/index.ts";
@@ -18,7 +18,7 @@ import type { Branch, Flow } from "../states/state.ts";
 import type { CaseValue, Value } from "../values/values.ts";
 import { checkCommutes } from "./commute.ts";
 
-/** Runs statements; `scope.view` is `branch`, so that expressions see what was assigned before. */
+/** Runs statements. `scope.view` must be `branch`, so that expressions see earlier assignments. */
 export function execute(statements: readonly Stmt[], scope: Scope, branch: Branch): Flow {
   for (const statement of statements) {
     const flow = executeOne(statement, scope, branch);
@@ -72,7 +72,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
   }
 }
 
-/** The value of an expression whose `checked` node, if it has one, fails in the name of the place. */
+/** Evaluates a value to be stored. If its range check fails, the error names `target`. */
 function storedValue(value: Expr, place: string, scope: Scope): Value {
   return value.kind === "checked" ? store(value, place, scope) : evaluate(value, scope);
 }

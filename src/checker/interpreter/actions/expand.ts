@@ -1,6 +1,6 @@
 /**
- * Everything that can happen in a state: all instances in the order of the model's actions, members, parameters and
- * envelopes, and every branch of each that is ready.
+ * Computes all steps from a state. It runs every branch of every enabled instance, ordered by action, member,
+ * parameters and envelope.
  */
 import { type Action, isHandshake } from "../../../language/ir/index.ts";
 import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
@@ -60,23 +60,26 @@ export function stepOf(universe: Universe, instance: Instance, branch: Branch): 
 
 const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
 
-/** Faults do not hide a deadlock; what the environment owes does. */
+/**
+ * Whether this instance, if enabled, means that the state is not a deadlock. Faults do not count, but a restart or heal
+ * that is declared fair does.
+ */
 function countsAgainstDeadlock({ action, forged }: Instance): boolean {
   if (action.kind === "restart" || action.kind === "heal") return action.fair;
   return living.has(action.kind) && !forged;
 }
 
-/** Whether something is still to come: time that passes without changing anything is not. */
+/** Whether a step makes progress. A tick that changes nothing does not. */
 function movesOn(universe: Universe, state: StoredState, { kind }: Action, ending: Ending): boolean {
   if (kind !== "tick" || ending.kind !== "completed") return true;
   return keyOf(universe, state) !== keyOf(universe, ending.branch);
 }
 
-/** One entry for each instance without a step, with the reason, in the order of `expand`; `most` at most. */
+/** Returns the reason for each instance that has no step, in the order of `expand`, up to `maxEntries`. */
 export function blockedIn(evaluator: Evaluator, state: StoredState, most: number): readonly Blocked[] {
   const found: Blocked[] = [];
   for (const action of evaluator.universe.model.actions) {
-    // Why a handshake is not taken is said of its sender.
+    // A blocked handshake is reported for its sender.
     if (isHandshake(evaluator.universe.model, action.receives?.message)) continue;
     for (const self of actors(action)) {
       if (found.length >= most) return found;
@@ -98,18 +101,21 @@ type Reasons = Parameters<Parameters<typeof eachInstance>[3]>[1];
 
 function reasonOf(standing: Exclude<Reasons, { kind: "ready" }>): Refusal {
   if (standing.kind === "refused") return standing;
-  if (standing.kind === "cut") return { reason: "its bound cuts it here", span: standing.span };
+  if (standing.kind === "cut") return { reason: "it is cut by its bound", span: standing.span };
   return { reason: standing.failure.message, span: standing.failure.span };
 }
 
-/** Why a ready instance has no step: the first way that ends early. Undefined when some way completes. */
+/**
+ * Explains why an instance whose guard holds has no step, using the first branch that ends early. Undefined if some
+ * branch completes.
+ */
 function refusalOf(instance: Instance, scope: Scope): Refusal | undefined {
   let refusal: Refusal | undefined;
   let completes = false;
   endings(instance, scope, (ending) => {
     if (ending.kind === "completed") completes = true;
     else if (ending.kind === "blocked") refusal ??= ending.branch.blocked;
-    else if (ending.kind === "cut") refusal ??= { reason: "a bound cuts it here", span: instance.action.span };
+    else if (ending.kind === "cut") refusal ??= { reason: "it is cut by a bound", span: instance.action.span };
     else refusal ??= { reason: ending.failure.message, span: ending.failure.span };
   });
   return completes ? undefined : refusal;

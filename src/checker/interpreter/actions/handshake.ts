@@ -1,4 +1,7 @@
-/** The end of a step that has sent on a network of `capacity 0`: a handler of the receiver takes the message, or there is no step. */
+/**
+ * Completes a step that sent on a network with `capacity 0`. A handler of the receiver must accept the message in the
+ * same step, or the step is blocked.
+ */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { type Action, conjunctsOf, takersOf } from "../../../language/ir/index.ts";
@@ -21,7 +24,7 @@ export function shakeHands(action: Action, scope: Scope, branch: Branch): Flow {
 function receive(handler: Action, envelope: Envelope, scope: Scope, branch: Branch): Flow {
   const { receives, conditions, guard, bound, body } = handler;
   const refuse = (why: string, span: Span): Flow => {
-    branch.blocked = { reason: `${envelope.to} does not take ${envelope.message.name}: ${why}`, span };
+    branch.blocked = { reason: `${envelope.to} does not accept ${envelope.message.name}: ${why}`, span };
     return "blocked";
   };
   if (envelope.from === envelope.to) return refuse("it is the sender", handler.span);

@@ -1,8 +1,8 @@
 /**
- * Who could do what in a state: every instance of an action, that is a value for each parameter and for a handler an
- * envelope, with its standing: ready to run, refused (and why), cut by its bound, or failed while this was found out.
- * Conditions and the leading conjuncts of the guard that mention neither parameters nor the message are looked at first,
- * before there are any parameters: `when busy and …` costs nothing while nobody is busy.
+ * Enumerates the instances of an action in a state. An instance is a value for each parameter, plus an envelope for a
+ * handler. Its status is ready, refused (with a reason), cut by its bound, or failed with a model error. Conditions and
+ * leading guard conjuncts that mention neither the parameters nor the message are evaluated first, so `when busy and …`
+ * is cheap while `busy` is false.
  */
 import { Map as ImmutableMap, List } from "immutable";
 import { type Span, spanText } from "../../../base/source/index.ts";
@@ -22,7 +22,7 @@ export interface Instance {
   readonly self?: string;
   readonly parameters: readonly Named[];
   readonly envelope?: Envelope;
-  /** Where the envelope lies in its network; nowhere when it is forged. */
+  /** The index of the envelope in its network. Absent if it is forged. */
   readonly position?: number;
   readonly forged: boolean;
 }
@@ -33,18 +33,21 @@ export type Standing =
   | { readonly kind: "refused"; readonly reason: string; readonly span: Span; readonly formula?: Expr }
   | { readonly kind: "failed"; readonly failure: Failure };
 
-/** Called with the instance's names bound in `scope`, while it is its turn. */
+/** Called for each instance, with its parameters bound in `scope` for the duration of the call. */
 export type Visit = (instance: Instance, standing: Standing, scope: Scope) => void;
 
-/** All members that an action has instances for; one instance of nobody for actions of the model. */
+/** The members that can take an action. A global action has the single actor `undefined`. */
 export const actors = (action: Action): readonly (string | undefined)[] => action.process?.members ?? [undefined];
 
-/** What of an instance is known beforehand; unguarded: instances that are refused without their parameters are visited too. */
+/**
+ * Filters on the instances to visit. With `unguarded`, instances are enumerated even if a parameter-independent
+ * condition refuses them.
+ */
 type Known = Pick<Wanted, "parameters" | "envelope" | "forgeries"> & { readonly unguarded?: boolean };
 
 /**
- * Visits the instances of `action` for `self` in their order: parameters, then envelopes, then forged ones. With `known`,
- * only those that fit it.
+ * Visits the instances of `action` for `self` that match `known`, ordered by parameters, then by envelope, with forged
+ * envelopes last.
  */
 export function eachInstance(
   action: Action,
@@ -79,7 +82,7 @@ export function eachInstance(
   }
 }
 
-/** Values of the parameters; where some are known, no other values are tried for them. */
+/** Enumerates the parameter values. A parameter in `known` takes only that value. */
 function rowsOf(action: Action, scope: Scope, known: Known["parameters"]): readonly (readonly Value[])[] {
   const { parameters } = action;
   if (!known || known.size === 0) return assignments(parameters, undefined, scope);
@@ -151,17 +154,20 @@ function eachBefallen(subject: Instance, plan: Plan, scope: Scope, visit: Visit,
   if (!any) visit(subject, { kind: "refused", reason: "no message is in flight", span: action.span }, scope);
 }
 
-/** Everything that a sender may put into a message. */
+/** Enumerates all possible field values of a message. */
 export function contentsOf(message: Envelope["message"], universe: Universe): readonly (readonly Value[])[] {
   return combinations(message.fields.map((field) => universe.domain(field.type, message.span).items));
 }
 
-/** The fields of an envelope as a record, as code sees them. */
+/** Returns the fields of an envelope as the record that a handler sees. */
 export function contentOf({ message, fields }: Envelope): Value {
   return ImmutableMap(message.fields.map(({ name }, at) => [name, fields.get(at)!]));
 }
 
-/** A formula that must hold, and what to say when it does not; a guard speaks for itself. */
+/**
+ * A formula that must hold, and the reason to report if it does not. For a guard, the reason is built from its source
+ * text.
+ */
 interface Requirement {
   readonly formula: Expr;
   readonly blocked?: string;

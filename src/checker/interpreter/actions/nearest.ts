@@ -1,7 +1,7 @@
 /**
- * The action that comes nearest to leading from one state to another, although none does: what a refinement that fails has to
- * say. Actions that are refused are run all the same, to see where they would lead; the nearest agrees with the wanted
- * state in most variables, and of equals the one that can't be taken says more.
+ * Finds the action that comes closest to leading from one state to another, to explain a refinement violation. Disabled
+ * actions are run too, to see where they would lead. The closest action matches the wanted state in the most variables.
+ * In a tie, a disabled action wins, because its guard is the better explanation.
  */
 import { is } from "immutable";
 import { contributions } from "../expressions/contributions.ts";
@@ -40,7 +40,7 @@ export function nearest(evaluator: Evaluator, before: StoredState, after: Stored
   return best;
 }
 
-/** In how many variables two states differ. */
+/** Counts the slots in which two states differ. */
 function distanceOf(left: StoredState, right: StoredState): number {
   return left.slots.reduce<number>((sum, value, at) => sum + (is(value, right.slots[at]) ? 0 : 1), 0);
 }
@@ -56,7 +56,7 @@ function refusalOf(
       return { reason, span, values: formula ? contributions(formula, scope) : [] };
     }
     case "cut":
-      return { reason: "its bound cuts it here", span: standing.span, values: [] };
+      return { reason: "it is cut by its bound", span: standing.span, values: [] };
     case "failed": {
       const { message: reason, span, values } = standing.failure;
       return { reason, span, values };

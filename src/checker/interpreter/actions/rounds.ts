@@ -1,7 +1,8 @@
 /**
- * A synchronous round: every process that takes part runs its handlers against what was sent in the round before, and
- * what it sends is there in the next one. All do so at once: they are run one after the other, and it is a model error
- * if their order could be noticed. What a byzantine process sends is not stored; each receiver may find anything from it.
+ * Runs a synchronous round. Each participating process runs its handlers on the messages of the previous round, and
+ * what it sends is delivered in the next. The processes are conceptually simultaneous: they run in sequence, and it is
+ * a model error if the order is observable. Messages of Byzantine processes are not stored; instead, each receiver may
+ * get any message from them.
  */
 import { Map as ImmutableMap } from "immutable";
 import { assert } from "../../../base/source/index.ts";
@@ -15,13 +16,13 @@ import { checkCommutes } from "./commute.ts";
 import { execute } from "./execute.ts";
 import { contentOf, contentsOf } from "./instances.ts";
 
-/** A process in a round, with its handlers of this round. */
+/** A process that takes part in a round, with its handlers for that round. */
 interface Participant {
   readonly self: string;
   readonly handlers: readonly RoundHandler[];
 }
 
-/** Runs everybody's handlers; `scope.before` is the state before the round. */
+/** Runs the handlers of all participants. `scope.before` is the state before the round. */
 export function runRound(action: Action, scope: Scope, branch: Branch): Flow {
   const { universe, before } = scope;
   assert(before && action.rounds, "a round starts from a state and has handlers");
@@ -43,14 +44,14 @@ export function runRound(action: Action, scope: Scope, branch: Branch): Flow {
   return run(rows, branch, scope);
 }
 
-/** Members that run something in this round, in order. */
+/** Returns the members that have a handler for this round, in order. */
 function participants(
   rounds: readonly RoundHandler[],
   { evaluator, universe }: Scope,
   before: View,
 ): readonly Participant[] {
   const variable = universe.model.variables.find(({ role }) => role === "round");
-  assert(variable, "rounds are counted");
+  assert(variable, "a model with rounds must have a round counter");
   const round = before.slots[universe.slot(variable, undefined)];
   return universe.model.processes
     .flatMap(({ members }) => members)
@@ -66,7 +67,7 @@ function participants(
     });
 }
 
-/** One process' part: all its handlers whose guards hold, in the order in which they are declared. */
+/** Runs one process's handlers whose guards hold, in declaration order. */
 function takePart(
   { self, handlers }: Participant,
   before: View,
@@ -87,7 +88,7 @@ function takePart(
   return "next";
 }
 
-/** What `self` has received of `message`: an option for every possible sender. */
+/** Builds the inbox of `self` for `message`: a map from each possible sender to an option. */
 function inboxOf(message: Message, self: string, before: View, universe: Universe, branch: Branch): Value {
   const forgers = forgersOf(universe, before, message);
   const received = membersOf(message.from).map((from): [Value, Value] => {
@@ -100,7 +101,7 @@ function inboxOf(message: Message, self: string, before: View, universe: Univers
   return mapValue(ImmutableMap(received));
 }
 
-/** Nothing, or any message of its type: a choice of the byzantine sender, made for each receiver on its own. */
+/** Chooses what a Byzantine sender sends to one receiver: nothing, or any message of this type. */
 function forge(message: Message, from: string, to: string, universe: Universe, branch: Branch): Value {
   const contents = contentsOf(message, universe);
   const chosen = branch.choices.choose(contents.length + 1);

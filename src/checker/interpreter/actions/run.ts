@@ -1,4 +1,4 @@
-/** Running a ready instance: every way through its body, and how each of them ends. */
+/** Runs every branch through the body of an enabled instance, and reports how each one ends. */
 
 import { Scope } from "../expressions/scope.ts";
 import { everyWay } from "../states/choices.ts";
@@ -11,14 +11,17 @@ import { shakeHands } from "./handshake.ts";
 import type { Instance } from "./instances.ts";
 import { runRound } from "./rounds.ts";
 
-/** One way through a body. */
+/** The result of one branch through a body. */
 export type Ending =
   | { readonly kind: "completed"; readonly branch: Branch }
   | { readonly kind: "blocked"; readonly branch: Branch }
   | { readonly kind: "cut"; readonly branch: Branch }
   | { readonly kind: "failed"; readonly branch: Branch; readonly failure: Failure };
 
-/** Every ending of `instance`, whose names are bound in `scope`; a scope of the state before it. */
+/**
+ * Visits every ending of `instance`. `scope` must be for the state before the step, with the instance's parameters
+ * bound.
+ */
 export function endings(instance: Instance, scope: Scope, visit: (ending: Ending) => void): void {
   everyWay((choices) => {
     const branch = new Branch(scope.view, choices);
@@ -35,14 +38,14 @@ export function endings(instance: Instance, scope: Scope, visit: (ending: Ending
 }
 
 function runOnce({ action, envelope, position }: Instance, scope: Scope, branch: Branch): Flow {
-  // `enabled` may ask from the middle of a step, whose handshake is not this one's.
+  // `enabled` may be evaluated in the middle of a step, so clear that step's pending handshake.
   if (scope.evaluator.isTrial)
     for (const { id, handshake } of scope.universe.model.networks) if (handshake) branch.networks[id] = [];
   if (envelope && position !== undefined) {
     const network = networkOf(scope.universe.model, envelope.message);
     if (action.kind === "duplication") {
       if (!duplicate(network, branch, position)) {
-        branch.blocked = { reason: "there is no room for a copy", span: action.span };
+        branch.blocked = { reason: "the network has no capacity for a duplicate", span: action.span };
         return "blocked";
       }
     } else if (action.kind === "loss" || network.discipline !== "set") takeOut(network, branch, position);

@@ -1,6 +1,6 @@
 /**
- * One step that is known in part: who takes which action, perhaps with which parameters and which envelope. Only the
- * instances that fit are looked at, so that following a known run costs a fraction of expanding every state of it.
+ * Computes the steps that match a partial description: an action, and optionally the process, parameters and envelope.
+ * Only matching instances are run, so following a known trace is much cheaper than expanding each of its states.
  */
 import type { Action } from "../../../language/ir/index.ts";
 import { contributions } from "../expressions/contributions.ts";

@@ -1,6 +1,7 @@
 /**
- * Names that range over sets: quantifiers, comprehensions, `count` and `sum`, `choose`, and the rows of a `for` or `pick`.
- * Binders are taken from left to right, the last changes fastest; a later domain may mention earlier names.
+ * Evaluates constructs that bind names to the items of a set: quantifiers, comprehensions, `count`, `sum`, `choose`,
+ * and the rows of `for` and `pick`. Binders nest from left to right, so the last changes fastest and a later domain may
+ * mention earlier names.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { assert, spanText } from "../../../base/source/index.ts";
@@ -20,7 +21,7 @@ import { contributions } from "./contributions.ts";
 import { sumOf } from "./operators.ts";
 import { evaluate, evaluateNumber, holds, type Scope } from "./scope.ts";
 
-/** The values of a binder's domain in order; types and ranges need no set for it. */
+/** Lists the values of a binder's domain in order. For types and ranges, no set is built. */
 export function itemsOf(domain: Expr, scope: Scope): readonly Value[] {
   if (domain.kind === "domain") return scope.universe.domain(domain.of, domain.span).items;
   if (domain.kind === "range") return integersOf(domain, scope);
@@ -29,12 +30,12 @@ export function itemsOf(domain: Expr, scope: Scope): readonly Value[] {
 
 type RangeExpr = Extract<Expr, { kind: "range" }>;
 
-/** Of a range, unless its integers are too many to go through one by one. */
+/** Returns the start and length of a range. It is a model error if the range is too large to enumerate. */
 function extentOf(expr: RangeExpr, scope: Scope): { readonly low: number; readonly count: number } {
   const low = evaluateNumber(expr.low, scope);
   const count = evaluateNumber(expr.high, scope) - low + 1;
   if (count > mostValues)
-    fail("capacity", `${spanText(expr.span)} has ${count} values, too many to go through one by one`, expr.span, [
+    fail("capacity", `${spanText(expr.span)} has ${count} values, which is too many to enumerate`, expr.span, [
       ...contributions(expr.low, scope),
       ...contributions(expr.high, scope),
     ]);
@@ -48,7 +49,10 @@ export function integersOf(expr: RangeExpr, scope: Scope): readonly number[] {
   return integers;
 }
 
-/** Calls `visit` with the names bound to every assignment that satisfies `where`, until it returns true; whether it did. */
+/**
+ * Calls `visit` with the names bound to each assignment that satisfies `where`. Stops and returns true as soon as
+ * `visit` does.
+ */
 export function someAssignment(
   binders: readonly Binder[],
   where: Expr | undefined,
@@ -59,7 +63,7 @@ export function someAssignment(
   const binder = binders[from];
   if (!binder) return (!where || holds(where, scope)) && visit();
   if (binder.domain.kind === "range") {
-    // Not as a list: each of many nested binders would hold megabytes.
+    // Iterate without building a list, because each of many nested binders would hold megabytes.
     const { low, count } = extentOf(binder.domain, scope);
     for (let offset = 0; offset < count; offset++) {
       scope.locals.set(binder.local.id, low + offset);
@@ -74,7 +78,7 @@ export function someAssignment(
   return false;
 }
 
-/** The values of the binders' names in every assignment that satisfies `where`. */
+/** Returns the values of the binders for every assignment that satisfies `where`. */
 export function assignments(
   binders: readonly Binder[],
   where: Expr | undefined,
@@ -106,10 +110,13 @@ export function quantify(expr: Extract<Expr, { kind: "quantifier" }>, scope: Sco
   return !someAssignment(binders, undefined, scope, () => !holds(body, scope));
 }
 
-/** Of a type with so many values, fewer have been sent. */
+/** For a type with at least this many values, scanning the sent messages is faster than enumerating the type. */
 const manyValues = 256;
 
-/** `∃ x ∈ T: sent(M { f: x } from q) ∧ …` can hold only of what some M holds, unless q may forge it. */
+/**
+ * Narrows the domain of `∃ x ∈ T: sent(M { f: x } from q) ∧ …` to the values in sent messages. Undefined if the formula
+ * has another form, or if q may forge M.
+ */
 function sentWitnesses({ quantifier, binders, body }: Extract<Expr, { kind: "quantifier" }>, scope: Scope) {
   const first = body.kind === "logic" && body.operator === "and" ? body.operands[0]! : body;
   if (quantifier !== "exists" || binders.length !== 1 || first.kind !== "sent" || first.inFlight) return undefined;
@@ -137,7 +144,7 @@ function sentWitnesses({ quantifier, binders, body }: Extract<Expr, { kind: "qua
   return scope.universe.order.items(ImmutableSet(parcels.map(({ envelope }) => envelope.fields.get(at)!)));
 }
 
-/** `count` and `sum` go over assignments: equal values count as often as they occur. */
+/** Evaluates `count` and `sum`. They range over assignments, so equal values count once per occurrence. */
 export function total(expr: Extract<Expr, { kind: "aggregate" }>, scope: Scope): number {
   const { operator, value, binders, where } = expr;
   let count = 0;
@@ -153,20 +160,25 @@ export function total(expr: Extract<Expr, { kind: "aggregate" }>, scope: Scope):
   return operator === "sum" ? sumOf(summands, expr, scope) : count;
 }
 
-/** The one value like this; of values that have an order, the first. */
+/** Evaluates `choose`. It returns the first match if the values are ordered, and otherwise requires a unique match. */
 export function chooseWitness(expr: Extract<Expr, { kind: "choose" }>, scope: Scope): Value {
   const { local, domain } = expr.binder;
-  // The items of a sequence stand in an order of their own.
+  // A sequence orders its items, even if their type is unordered.
   const most = domain.type.kind === "seq" || !hasInterchangeable(local.type) ? 1 : 2;
   const found: Value[] = [];
   someAssignment([expr.binder], expr.where, scope, () => found.push(scope.locals.get(local.id)!) >= most);
   if (found.length === 0)
-    fail("missing", `nothing to choose: no ${local.name} like this`, expr.span, contributions(domain, scope));
+    fail(
+      "missing",
+      `nothing to choose: no ${local.name} satisfies the condition`,
+      expr.span,
+      contributions(domain, scope),
+    );
   if (found.length > 1) {
     const shown = found.map((value) => ({ text: local.name, value }));
     fail(
       "choose",
-      `both ${found.map(scope.universe.order.text).join(" and ")} could be chosen, and nothing tells them apart`,
+      `the choice is ambiguous: both ${found.map(scope.universe.order.text).join(" and ")} satisfy the condition, and they are unordered`,
       expr.span,
       shown,
     );
@@ -175,7 +187,7 @@ export function chooseWitness(expr: Extract<Expr, { kind: "choose" }>, scope: Sc
   return found[0]!;
 }
 
-/** A set, map or sequence that is described by a comprehension. */
+/** Evaluates a set, map or sequence comprehension. */
 export function tabulate(expr: Extract<Expr, { kind: "setOf" | "mapOf" | "sequenceOf" }>, scope: Scope): Value {
   if (expr.kind === "mapOf") return tabulateMap(expr, scope);
   const values: Value[] = [];
@@ -202,7 +214,7 @@ function tabulateMap(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Valu
   if (expr.type.kind === "map" && entries.size < cardinality(expr.type.key)) {
     const missing = scope.universe.domain(expr.type.key, expr.span).items.find((key) => !entries.has(key));
     if (missing !== undefined) {
-      // A literal has no one text for its keys.
+      // A map literal has no single key expression to quote.
       const key = expr.key.span === expr.span ? [] : [{ text: spanText(expr.key.span), value: missing }];
       fail("partial-map", `the map has no value for ${text(missing)}`, expr.span, key);
     }
