@@ -6,12 +6,12 @@
 import type { OperationLine } from "../../base/log/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { type ClientMove, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
-import type { Agenda } from "./agenda.ts";
+import type { Agenda } from "./eventQueue.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 
 interface Connection {
-  readonly agenda: Agenda;
+  readonly eventQueue: Agenda;
   readonly nodes: { readonly [kind: string]: readonly string[] };
   /** The nodes that clients can send requests to. */
   readonly everybody: readonly string[];
@@ -91,9 +91,9 @@ export class Clients {
   }
 
   private think(client: WorkloadClient): void {
-    const { agenda } = this.connection;
-    agenda.after(this.random.between(1, this.plan.leisure), () => {
-      if (agenda.now <= this.plan.calm && !client.isDone) this.carryOut(client, client.begin());
+    const { eventQueue } = this.connection;
+    eventQueue.after(this.random.between(1, this.plan.leisure), () => {
+      if (eventQueue.now <= this.plan.calm && !client.isDone) this.carryOut(client, client.begin());
     });
   }
 
@@ -107,7 +107,7 @@ export class Clients {
     this.waiting.set(client, wait);
     if (within === undefined) this.think(client);
     else
-      this.connection.agenda.after(within, () => {
+      this.connection.eventQueue.after(within, () => {
         if (this.waiting.get(client) === wait) this.carryOut(client, client.giveUp());
       });
   }

@@ -4,11 +4,11 @@
  */
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Outgoing, Self, TypedData } from "../protocol/runtime/index.ts";
-import type { Agenda } from "./agenda.ts";
+import type { Agenda } from "./eventQueue.ts";
 import { judged } from "./referee.ts";
 
 interface Connection {
-  readonly agenda: Agenda;
+  readonly eventQueue: Agenda;
   readonly everybody: readonly Self[];
   ask(outgoing: Outgoing): void;
 }
@@ -37,7 +37,7 @@ export class GoalSeeker {
     const node = meant[this.asked++ % meant.length];
     if (once && this.asked >= meant.length) this.goOn();
     if (node) this.connection.ask({ to: node.name, message: { ...(input as TypedData), from: "client" } });
-    this.connection.agenda.after(betweenRequests * this.scale, () => this.begin());
+    this.connection.eventQueue.after(betweenRequests * this.scale, () => this.begin());
   }
 
   /** Receives any message that no other client claims, since a request may name its own sender. */

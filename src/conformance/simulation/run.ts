@@ -168,7 +168,7 @@ class Simulation implements NodeWorld {
         this.log?.fault({ fault: "duplication", msg: viewOf(message, this.scene.protocol.messages) }),
     });
     const connection = {
-      agenda: this.agenda,
+      eventQueue: this.agenda,
       nodes: scene.nodes[0]?.me.nodes ?? {},
       everybody: this.nodes.map(({ name }) => name),
       ask: (outgoing: Outgoing) => this.ask(outgoing),
