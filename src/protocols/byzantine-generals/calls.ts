@@ -1,12 +1,15 @@
-/** OM(m) calls itself (§3). The calls are a tree, which each lieutenant fills with what he hears and folds into one order. */
+/**
+ * The tree of recursive calls of OM(m) (§3). Each lieutenant fills the tree with the values it receives and reduces it
+ * to one order.
+ */
 import type { Me } from "lockstep";
 import type { General } from "./model.ts";
 
 export type Order = "Attack" | "Retreat";
 type Name = General["name"];
-/** A call is known by the lieutenants who have passed its value on: none in OM(m), m of them in OM(0). */
+/** Identifies a recursive call by the lieutenants that relayed its value: none for OM(m), m for OM(0). */
 export type Call = readonly Name[];
-/** What a lieutenant has from the commander of each call, by `keyOf`. */
+/** The value that a lieutenant received from the commander of each call, indexed by `keyOf`. */
 export type Values = { readonly [call: string]: Order };
 
 export const keyOf = (call: Call): string => call.reduce((key, name) => `${key} via ${name}`, "order");
@@ -14,11 +17,11 @@ export const isInnermost = (call: Call, { parameters }: Me<General>): boolean =>
 export const commanderOf = (call: Call, { nodes }: Me<General>): Name => call.at(-1) ?? nodes.General[0]!;
 export const isCommander = (me: Me<General>): boolean => me.name === commanderOf([], me);
 
-/** The lieutenants of a call, but for himself. */
+/** The lieutenants of a call, excluding this node. */
 export const othersIn = (call: Call, me: Me<General>): readonly Name[] =>
   me.peers.filter((name) => name !== commanderOf([], me) && !call.includes(name));
 
-/** Those of which a lieutenant is one: OM(m), and all within it that others command. */
+/** The calls in which this node is a lieutenant: OM(m) and every nested call that another general commands. */
 export function callsOf(me: Me<General>): readonly Call[] {
   const calls: Call[] = [[]];
   for (const call of calls)
@@ -26,13 +29,14 @@ export function callsOf(me: Me<General>): readonly Call[] {
   return calls;
 }
 
-/** Whether it is one of those: a traitor may make up any. */
+/** Whether `call` is one of `callsOf(me)`. A traitor can send an arbitrary call. */
 export const takesPart = (call: Call, me: Me<General>): boolean =>
   call.length <= me.parameters.M && call.every((name, at) => othersIn(call.slice(0, at), me).includes(name));
 
 /**
- * The value that a lieutenant uses. OM(0), step (2): the one that he has from the commander. OM(m), step (3): the majority of that
- * one and of those that he has from the others by OM(m − 1).
+ * The value that a lieutenant uses for a call. In OM(0), step (2), it is the value received from the commander. In
+ * OM(m), step (3), it is the majority of that value and the values obtained from the other lieutenants through OM(m −
+ * 1).
  */
 export function resultOf(call: Call, values: Values, me: Me<General>): Order {
   const own = values[keyOf(call)]!;
@@ -40,6 +44,6 @@ export function resultOf(call: Call, values: Values, me: Me<General>): Order {
   return majority([own, ...othersIn(call, me).map((other) => resultOf([...call, other], values, me))]);
 }
 
-/** RETREAT if there is none. */
+/** The majority order, or RETREAT if there is no majority. */
 const majority = (orders: readonly Order[]): Order =>
   2 * orders.filter((order) => order === "Attack").length > orders.length ? "Attack" : "Retreat";

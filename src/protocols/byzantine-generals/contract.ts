@@ -1,4 +1,7 @@
-/** What a loyal general owes, and the model does not demand: to act at once, to ask and answer again, to keep his timers. */
+/**
+ * Postconditions for a loyal general that the model does not require: act immediately, retransmit, and keep the timers
+ * running.
+ */
 import { type Call, effectsOf, type Protocol } from "lockstep";
 import { callsOf, commanderOf, isCommander, isInnermost, keyOf, othersIn } from "./calls.ts";
 import type { State } from "./general.ts";
@@ -7,32 +10,32 @@ const isWaiting = ({ round, decision }: State): boolean => round > 0 && decision
 const lacking = ({ me, after }: Call) =>
   isWaiting(after) ? callsOf(me).filter((call) => !after.values[keyOf(call)]) : [];
 const sentIn = (call: Call, type: string) => effectsOf(call).sent.filter((message) => message.type === type);
-/** He has just begun to wait, or has come back to it. */
+/** Whether the general has just started waiting, or has resumed waiting after a restart. */
 const setsOut = ({ input, before, after }: Call): boolean =>
   input !== undefined && isWaiting(after) && (before.round === 0 || input.type === "restart");
 
 function unlike(found: readonly string[], owed: readonly string[]): string | undefined {
   if (found.length + owed.length === 0) return undefined;
   const [is, should] = [found, owed].map((list) => list.toSorted().join("; ") || "nothing");
-  return is === should ? undefined : `${is} in place of ${should}`;
+  return is === should ? undefined : `expected ${should}, got ${is}`;
 }
 
 export const contract: Protocol["contract"] = {
-  "rounds begin and end when he is told": ({ input, before, after }) => {
+  "rounds advance only on begin and endRound": ({ input, before, after }) => {
     if (!input) return undefined;
     const goesOn = input.type === "begin" ? before.round === 0 : input.type === "endRound" && isWaiting(before);
     return unlike([`round ${after.round}`], [`round ${before.round + Number(goesOn)}`]);
   },
 
-  "who waits for a value takes it": (call) => {
+  "an awaited value is accepted": (call) => {
     const { input, me } = call;
     if (input?.type !== "Oral" || input.from !== commanderOf(input.call, me) || call.after.values[keyOf(input.call)])
       return undefined;
-    return lacking(call).map(keyOf).includes(keyOf(input.call)) ? "he lacks it still" : undefined;
+    return lacking(call).map(keyOf).includes(keyOf(input.call)) ? "the value is still missing" : undefined;
   },
 
-  // The model does not see what traitors are told, and nobody knows who they are.
-  "a new value is passed on to all": (call) => {
+  // The model does not record messages sent to traitors, but a loyal general cannot know which generals are traitors.
+  "a new value is relayed to all other lieutenants": (call) => {
     const { me, input, steps, before, after } = call;
     if (steps.length === 0 || (input?.type !== "Oral" && input?.type !== "endRound")) return undefined;
     const news = callsOf(me).filter(
@@ -44,10 +47,12 @@ export const contract: Protocol["contract"] = {
     );
   },
 
-  "who has all values decides": (call) =>
-    call.steps.length > 0 && isWaiting(call.after) && lacking(call).length === 0 ? "he waits" : undefined,
+  "a lieutenant decides once it has all values": (call) =>
+    call.steps.length > 0 && isWaiting(call.after) && lacking(call).length === 0
+      ? "the lieutenant is still waiting"
+      : undefined,
 
-  "A1: who lacks a value asks for it": (call) => {
+  "A1: missing values are requested": (call) => {
     const debtors = call.input?.type === "remind" ? lacking(call).map((one) => commanderOf(one, call.me)) : [];
     return unlike(
       sentIn(call, "Listening").map(({ to }) => to),
@@ -55,7 +60,7 @@ export const contract: Protocol["contract"] = {
     );
   },
 
-  "A1: who is asked says it all again": (call) => {
+  "A1: values are resent on request": (call) => {
     const { input, me, after } = call;
     if (input?.type !== "Listening") return undefined;
     const asker = { ...me, name: input.from, peers: [me.name, ...me.peers.filter((name) => name !== input.from)] };
@@ -69,7 +74,7 @@ export const contract: Protocol["contract"] = {
     );
   },
 
-  "A3: timers run while he waits, and nobody else winds them": (call) => {
+  "A3: timers run while waiting, and other inputs do not reset them": (call) => {
     const owed = Object.entries({ endRound: "round", remind: "remind" }).filter(
       ([type]) => setsOut(call) || (isWaiting(call.after) && call.input?.type === type),
     );
@@ -80,7 +85,7 @@ export const contract: Protocol["contract"] = {
     );
   },
 
-  "a client hears his decision": (call) =>
+  "the decision is reported to a client on request": (call) =>
     unlike(
       sentIn(call, "report").map(({ to, decision }) => `${decision} to ${to}`),
       call.input?.type === "question" ? [`${call.after.decision} to ${call.input.from}`] : [],

@@ -1,6 +1,7 @@
 /**
- * A loyal general in OM(m) (Lamport, Shostak & Pease 1982, §3). All calls go on at once: he passes a value on as soon as he has it,
- * and decides as soon as he has all. Only a traitor's silence makes him wait for the end of a round.
+ * A loyal general in OM(m) (Lamport, Shostak & Pease 1982, §3). All recursive calls run concurrently: a lieutenant
+ * relays each value on receipt and decides as soon as it has every value. It waits for the end of a round only when a
+ * traitor stays silent.
  */
 import { type Me, type Process, type Rules, rules, type Turn } from "lockstep";
 import {
@@ -19,10 +20,10 @@ import {
 import type { General } from "./model.ts";
 
 export interface State {
-  /** 0 until he begins. What k lieutenants have passed on is due in round k + 1. */
+  /** 0 before `begin`. A value relayed by k lieutenants is due in round k + 1. */
   readonly round: number;
   readonly values: Values;
-  /** Of the commander: what he has ordered. */
+  /** For the commander, this is the order that it gave. */
   readonly decision: Order | null;
 }
 
@@ -37,8 +38,9 @@ type Turning = Turn<General, Own>;
 
 const oralMessages: Rules<General, Own> = {
   /**
-   * §6: time-outs count from a moment on which all agree. A client tells everybody when that is, since a traitor could start some
-   * clocks early. OM(m), step (1): the commander sends his value to every lieutenant.
+   * §6: timeouts are measured from an agreed start time. A client announces the start to every general, because a
+   * traitor could otherwise start some clocks early. OM(m), step (1): the commander sends its value to every
+   * lieutenant.
    */
   begin(turn, { order = "Retreat" }) {
     if (turn.state.round > 0) return;
@@ -51,14 +53,17 @@ const oralMessages: Rules<General, Own> = {
     }
   },
 
-  /** A2: he knows the sender, so nobody speaks for another. Of two values, the first counts: he may have passed it on. */
+  /**
+   * A2: the receiver knows the sender, so a traitor cannot impersonate another general. Only the first value for a call
+   * counts, because it may already have been relayed.
+   */
   Oral(turn, { from, call, order }) {
     const { state, me } = turn;
     if (!isWaiting(state) || state.values[keyOf(call)]) return;
     if (from === commanderOf(call, me) && takesPart(call, me)) hear(turn, [call], order);
   },
 
-  /** A3, step (2): what has not come by the end of its round is RETREAT. */
+  /** A3, step (2): a value that has not arrived by the end of its round defaults to RETREAT. */
   endRound(turn) {
     if (!isWaiting(turn.state)) return;
     const { round } = turn.state;
@@ -71,7 +76,10 @@ const oralMessages: Rules<General, Own> = {
   question: ({ state, send }, { from }) => send({ type: "report", to: from, decision: state.decision }),
 };
 
-/** A1 wants every message delivered, and networks lose some: who lacks one asks until he has it. */
+/**
+ * A1 assumes reliable delivery, but real networks lose messages, so a lieutenant requests each missing value until it
+ * arrives.
+ */
 const retransmission: Rules<General, Own> = {
   remind(turn) {
     if (!isWaiting(turn.state)) return;
@@ -89,10 +97,14 @@ const retransmission: Rules<General, Own> = {
 export const recover: Process<General, Own>["recover"] = (disk) => ({ round: 0, values: {}, decision: null, ...disk });
 export const step = rules<General, Own>({ ...oralMessages, ...retransmission });
 
-/** Step (2): he acts as the commander of OM(m − 1) with the value that he has got. Step (3), if it was the last one. */
+/**
+ * Step (2): records a value and relays it as the commander of OM(m − 1). If it was the last missing value, decides
+ * (step (3)).
+ */
 function hear(turn: Turning, calls: readonly Call[], order: Order): void {
   const values = { ...turn.state.values, ...Object.fromEntries(calls.map((call) => [keyOf(call), order])) };
-  // Before anybody is told: who forgets a value, and passes on another, is one traitor more.
+  // Persist before sending. A general that forgets a value and later relays a different one is effectively another
+  // traitor.
   turn.keep({ values });
   if (awaited(turn).length === 0) turn.keep({ decision: resultOf([], values, turn.me) });
   for (const call of calls) passOn(turn, call, turn.me.peers);
@@ -105,7 +117,7 @@ function passOn({ state, me, send }: Turning, call: Call, listeners: Me<General>
     if (listeners.includes(to)) send({ type: "Oral", to, call: [...call, me.name], order });
 }
 
-/** All that he has for them so far. */
+/** Sends `listeners` every value that this general has for them so far. */
 function tell(turn: Turning, listeners: Me<General>["peers"]): void {
   const { state, me, send } = turn;
   if (!isCommander(me)) for (const call of callsOf(me)) passOn(turn, call, listeners);

@@ -1,4 +1,7 @@
-/** The Byzantine generals (Lamport, Shostak & Pease, 1982): more than 3m of them obey one order, though m are traitors. */
+/**
+ * The Byzantine generals problem (Lamport, Shostak & Pease, 1982). With more than 3m generals, the loyal ones agree on
+ * an order despite m traitors.
+ */
 import type { Process, Protocol, Workload } from "lockstep";
 import type { Order } from "./calls.ts";
 import { contract } from "./contract.ts";
@@ -28,13 +31,16 @@ const general: Process<General, Own> = {
   },
 };
 
-/** Tells everybody to begin, and believes what most report: one of them at least is loyal. */
+/**
+ * Sends `begin` to every general and accepts the decision that a majority reports. A majority includes at least one
+ * loyal general.
+ */
 const workload: Workload = function* (_operation, { nodes: { General: generals = [] }, random }) {
   const begin = { type: "begin", order: random() < 0.5 ? "Attack" : "Retreat" };
   const reports = new Map<string, Order>();
   const asks = [
     ...[begin, { type: "question" }].flatMap((request) => generals.map((to) => ({ to, request, within: 5 }))),
-    // Each answer ends a wait.
+    // Each reply ends one wait, so wait once per general.
     ...generals.map(() => ({ within: 60 })),
   ];
   for (;;)
@@ -46,7 +52,7 @@ const workload: Workload = function* (_operation, { nodes: { General: generals =
     }
 };
 
-/** A decision of the loyal generals that differs from that of one of these. */
+/** Describes a disagreement between one of the generals in `names` and any other loyal general, if there is one. */
 function dissent(states: States, names: readonly string[]): string | undefined {
   const decided = [...states].filter(([, { decision }]) => decision);
   const one = decided.find(([name]) => names.includes(name));
@@ -56,7 +62,7 @@ function dissent(states: States, names: readonly string[]): string | undefined {
 
 const byzantineGenerals: Protocol = {
   model: OralMessages,
-  /** Three are too few to agree, and enough to take every step. */
+  /** Three generals are too few for agreement, but enough to exercise every step. */
   set: { Generals: 3 },
   runs: { Generals: 4 },
   processes: { General: general },
@@ -70,7 +76,10 @@ const byzantineGenerals: Protocol = {
     },
   },
   workload,
-  /** §6: a round outlasts the longest delay, the time that it takes to tell all to begin, and a reminder with its answer. */
+  /**
+   * §6: a round must be longer than the maximum delay, plus the time to send `begin` to every general, plus one
+   * retransmission round trip.
+   */
   waits: { round: [2000, 2000], remind: [400, 500] },
   longestDelay: 500,
   properties: () => ({

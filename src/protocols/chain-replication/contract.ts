@@ -1,4 +1,7 @@
-/** What is owed beside the model, which knows neither replies nor timers, and lets every message go unheard. */
+/**
+ * Postconditions that the model does not cover. The model has no replies or timers, and allows any message to be
+ * ignored.
+ */
 import { type Call, effectsOf } from "lockstep";
 import type { Update } from "./objects.ts";
 
@@ -6,11 +9,11 @@ const sends = (call: Call, type: string): number => effectsOf(call).sent.filter(
 const isEnd = ({ me, after }: Call, end: 0 | -1): boolean =>
   after.phase === "Serving" && after.chain.at(end) === me.name;
 
-/** Who is due which kind of answer. What replies say is judged by the clients' history. */
+/** The clients that must get a reply or a redirect. The content of replies is checked through the client history. */
 function answersDue(call: Call): readonly string[] {
   const { before, input, after } = call;
   const redirect = (client: string, end: number) => [
-    `${client}: ask ${after.phase === "Serving" ? after.chain.at(end) : null}`,
+    `${client}: redirect to ${after.phase === "Serving" ? after.chain.at(end) : null}`,
   ];
   if (input.type === "query") return isEnd(call, -1) ? [input.from] : redirect(input.from, -1);
   if (input.type === "update") {
@@ -24,29 +27,29 @@ function answersDue(call: Call): readonly string[] {
 }
 
 export const contract = {
-  "clients get a reply from the right end, and are redirected elsewhere": (call: Call) => {
+  "the correct end of the chain replies, and other servers redirect": (call: Call) => {
     if (!call.input) return undefined;
     const answers = effectsOf(call).sent.flatMap(({ type, to, server }) =>
-      type === "reply" ? [to] : type === "redirect" ? [`${to}: ask ${server}`] : [],
+      type === "reply" ? [to] : type === "redirect" ? [`${to}: redirect to ${server}`] : [],
     );
     if (effectsOf(call).sent.some(({ type, sequence }) => type === "reply" && !sequence))
-      return `${call.me.name} does not say what it replies to`;
+      return `${call.me.name} sends a reply without a sequence number`;
     const due = answersDue(call);
-    return `${answers}` === `${due}` ? undefined : `${call.me.name} answers [${answers}], and not [${due}]`;
+    return `${answers}` === `${due}` ? undefined : `${call.me.name} replies to [${answers}], expected [${due}]`;
   },
 
-  "nothing leaves before it is written": ({ me, steps }: Call) =>
-    steps.length > 1 ? `${me.name} sends before it has written` : undefined,
+  "state is persisted before messages are sent": ({ me, steps }: Call) =>
+    steps.length > 1 ? `${me.name} sends before it persists its state` : undefined,
 
-  "a failed server is taken out, unless it alone has the history": ({ input, after }: Call) => {
+  "a failed server is removed, unless it has the only copy of the history": ({ input, after }: Call) => {
     if (input?.type !== "notice") return undefined;
-    if (!(input.server in after.incarnations)) return "the master is not told who has failed";
+    if (!(input.server in after.incarnations)) return "the failure notice does not name a known server";
     if (!after.chain.includes(input.server)) return undefined;
     const complete = after.extending ? after.chain.slice(0, -1) : after.chain;
     return `${complete}` === input.server ? undefined : `${input.server} stays in the chain`;
   },
 
-  "what may be lost is sent again": (call: Call) => {
+  "messages that may be lost are retransmitted": (call: Call) => {
     const { me, before, input, after } = call;
     const isDue =
       me.name === "master"
@@ -54,20 +57,22 @@ export const contract = {
         : ["start", "restart", "repeat"].includes(input?.type);
     if (isDue && effectsOf(call).timers.length === 0) return `${me.name} starts no timer`;
     if (!isDue || after.phase !== "Serving") return undefined;
-    return sends(call, "Forward") === after.hist.length - after.acked ? undefined : `${me.name} does not repeat Sent`;
+    return sends(call, "Forward") === after.hist.length - after.acked
+      ? undefined
+      : `${me.name} does not resend the updates in Sent`;
   },
 
-  "an acknowledgement goes up the chain when it is news, or was lost": (call: Call) => {
+  "an acknowledgement is sent upstream when it is new or was lost": (call: Call) => {
     const { me, before, input, after } = call;
     if (!input || after.phase !== "Serving" || isEnd(call, 0) || after.acked === 0) return undefined;
     const isNews = ["acked", "epoch", "phase"].some((field) => after[field] !== before[field]);
     const wasLost = input.type === "Forward" && input.epoch === after.epoch && input.number <= after.acked;
     const count = sends(call, "Ack");
-    return count === Number(isNews || wasLost) ? undefined : `${me.name} acknowledges ${count} times`;
+    return count === Number(isNews || wasLost) ? undefined : `${me.name} sends ${count} acknowledgements`;
   },
 
-  "only what is new is written": (call: Call) =>
+  "only changed state is written to disk": (call: Call) =>
     effectsOf(call).written.some((fields) => Object.keys(fields).every((name) => fields[name] === call.before[name]))
-      ? `${call.me.name} writes what is written already`
+      ? `${call.me.name} rewrites unchanged state`
       : undefined,
 };

@@ -1,4 +1,4 @@
-/** Chain replication (van Renesse and Schneider, OSDI 2004): a linearizable key–value store on servers that are fail-stop. */
+/** Chain replication (van Renesse and Schneider, OSDI 2004): a linearizable key–value store on fail-stop servers. */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { master } from "./master.ts";
@@ -8,11 +8,11 @@ import { missing, properties } from "./properties.ts";
 import { type Answer, server } from "./server.ts";
 import { workload } from "./workload.ts";
 
-/** Executed a second time, it would fail. */
+/** A compare-and-set that would fail if it were executed twice. */
 const updateOf = (n: number): Update => ({ client: `c${n}`, sequence: 1, key: `k${n}`, expected: null, value: n });
 const requestOf = (n: number) => ({ type: "update", update: updateOf(n) });
 
-/** In lock-step every request comes to every server, any number of times. */
+/** Lock-step inputs. Any request can reach any server, any number of times. */
 const inputs = ({ name, parameters }: Me) => [
   ...Array.from({ length: parameters.Updates }, (_, at) => ({ ...requestOf(at + 1), from: "client" })),
   { type: "query", from: "client", sequence: 1, key: "k1" },

@@ -1,4 +1,7 @@
-/** The master (§3.1): it takes failed servers out of the chain, adds new ones, and tells each what the chain is. */
+/**
+ * The master (§3.1). It removes failed servers from the chain, adds new ones, and sends each server the current
+ * configuration.
+ */
 import { type Me, type Process, rules, type Turn } from "lockstep";
 import type { Master, Server } from "./model.ts";
 
@@ -24,7 +27,7 @@ export const master: Process<Master, Own> = {
       if (!state.chain.includes(server)) return;
       const chain = state.chain.filter((other) => other !== server);
       const extending = state.extending && server !== state.chain.at(-1);
-      // If nobody else has the history, the chain waits for this server's disk.
+      // If no other server has the history, keep this one in the chain and wait for it to restart.
       if (chain.length > (extending ? 1 : 0)) publish(turn, { epoch: state.epoch + 1, chain, extending });
     },
 
@@ -50,7 +53,9 @@ function publish(turn: Turn<Master, Own>, changes: Partial<Master["state"]>): vo
   announce(turn);
 }
 
-/** Again and again, since nobody acknowledges it. The first chain is known to all. */
+/**
+ * Sends the configuration periodically, because it is never acknowledged. Every server already knows the initial chain.
+ */
 function announce({ state: { incarnations, ...configuration }, send, later }: Turn<Master, Own>): void {
   if (configuration.epoch === 0) return;
   for (const to of configuration.chain)

@@ -1,20 +1,23 @@
-/** What a history makes of the objects (§2). Updates need not be idempotent, so each client's last one is remembered. */
+/**
+ * The object state that results from a history of updates (§2). Updates need not be idempotent, so each client's last
+ * update is recorded for deduplication.
+ */
 import { type PersistentMap, persistentMap } from "lockstep";
 
-/** A client numbers its requests 1, 2, …, and waits for each before the next. */
+/** A client numbers its requests 1, 2, …, and has one request outstanding at a time. */
 export interface Update {
   readonly client: string;
   readonly sequence: number;
   readonly key: string;
   readonly value: unknown;
-  /** If given, it writes only over this value. */
+  /** If present, the update is a compare-and-set against this value. */
   readonly expected?: unknown;
 }
 
 interface Session {
   readonly sequence: number;
   readonly result: boolean;
-  /** Its place in the history, from 1. */
+  /** The 1-based position of the update in the history. */
   readonly number: number;
 }
 
@@ -23,7 +26,7 @@ export interface Objects {
   readonly sessions: PersistentMap<string, Session>;
 }
 
-/** `before`: how many updates precede it. */
+/** Applies an update. `before` is the number of updates that precede it in the history. */
 export function apply({ values, sessions }: Objects, update: Update, before: number): Objects {
   const { client, sequence, key, value, expected } = update;
   const result = expected === undefined || expected === values.get(key, null);

@@ -1,10 +1,10 @@
-/** The paper's invariants (§3.1), and what the chain comes to, of all nodes together. */
+/** The paper's invariants (§3.1) and the liveness goal, stated over the states of all nodes. */
 import type { Master } from "./model.ts";
 import type { State } from "./server.ts";
 
 type States = ReadonlyMap<string, State & Master["state"]>;
 
-/** Looks at each server that is up and known to be complete, with the next such one. */
+/** Builds an invariant over each pair of consecutive servers that are up and known to have the full history. */
 const ofNeighbours = (holds: (earlier: State, later: State) => boolean, otherwise: string) => (states: States) => {
   const { chain = [], extending } = states.get("master") ?? {};
   const names = (extending ? chain.slice(0, -1) : chain).filter((name) => states.has(name));
@@ -16,11 +16,11 @@ export const properties = () => ({
   UpdatePropagation: ofNeighbours(
     ({ hist }, later) =>
       later.hist.every(({ client, sequence }, at) => hist[at]?.client === client && hist[at].sequence === sequence),
-    "has an update that its predecessor has not",
+    "has an update that its predecessor does not have",
   ),
   InprocessRequests: ofNeighbours(
     ({ acked }, { hist }) => acked <= hist.length,
-    "lacks an update that nobody will send again",
+    "is missing an update that will never be resent",
   ),
 });
 
@@ -30,7 +30,7 @@ export function missing(states: States): string | undefined {
   for (const [name, state] of states) {
     if (name === "master") continue;
     if (state.phase !== "Serving" || state.epoch !== epoch) return `${name} is not in the chain`;
-    if (state.acked < state.hist.length) return `${name} waits for an acknowledgement`;
+    if (state.acked < state.hist.length) return `${name} is waiting for an acknowledgement`;
   }
-  return extending ? `the master waits for ${chain.at(-1)}` : undefined;
+  return extending ? `the master is waiting for ${chain.at(-1)}` : undefined;
 }

@@ -1,17 +1,17 @@
-/** A server of the chain (§3): head, tail, both or neither, as the master has last said. */
+/** A chain server (§3). It is the head, the tail, both or neither, according to the master's latest configuration. */
 import { type Process, rules, type Turn } from "lockstep";
 import { foundersOf } from "./master.ts";
 import type { Server as Names } from "./model.ts";
 import { apply, type Objects, replay, type Update } from "./objects.ts";
 
-/** A query has fields here, and joining takes no input. */
+/** Differs from the model's inputs: `query` has fields, and `join` is not an input. */
 type Server = Omit<Names<Update>, "inputs"> & {
   readonly inputs: Exclude<Names<Update>["inputs"], { readonly type: "join" | "query" }>;
 };
 
 export type State = Server["state"] & {
   readonly objects: Objects;
-  /** How much of the history is in the copy for a new tail. What came later is forwarded. */
+  /** The length of the history prefix that is copied to a new tail. Later updates are forwarded. */
   readonly copied: number;
 };
 
@@ -44,7 +44,7 @@ export const server: Process<Server, Own> = {
         turn.send({ type: "reply", to: from, sequence, result: objects.values.get(key, null) });
     },
 
-    /** Update processing. If the tail's reply was lost, the head repeats it. */
+    /** Update processing. If the tail's reply was lost, the head replies to the retry. */
     update(turn, { update }) {
       const { chain, objects, acked } = turn.state;
       if (!serves(turn, chain[0]!, update.client)) return;
@@ -65,7 +65,7 @@ export const server: Process<Server, Own> = {
       acknowledge(turn);
     },
 
-    /** §3.1. The master repeats itself, and so the copy is repeated until it has arrived. */
+    /** §3.1. The master resends the configuration periodically, which also resends the copy until it arrives. */
     Configure(turn, { epoch, chain, extending, incarnation }) {
       const { state, me } = turn;
       if (incarnation !== state.incarnation || epoch < state.epoch) return;
@@ -90,7 +90,7 @@ export const server: Process<Server, Own> = {
       turn.send({ type: "Copied", to: "master", epoch });
     },
 
-    /** The chain may have gone on without it. */
+    /** The chain may have been reconfigured while this server was down, so it must rejoin. */
     restart(turn) {
       turn.keep({ incarnation: turn.state.incarnation + 1 });
       turn.update({ phase: "Outside" });
@@ -104,7 +104,7 @@ export const server: Process<Server, Own> = {
 
 const neighbour = ({ state: { chain }, me }: Turning, side: 1 | -1) => chain[chain.indexOf(me.name) + side];
 
-/** Whether it is this end of the chain. Otherwise the client is told who is, if that is known. */
+/** Returns whether this server is the given end of the chain. If not, redirects the client to that end, if known. */
 function serves({ state, me, send }: Turning, end: string, client: string): boolean {
   const server = state.phase === "Serving" ? end : null;
   if (server !== me.name) send({ type: "redirect", to: client, server });
@@ -118,7 +118,7 @@ function accept(turn: Turning, update: Update): void {
   passOn(turn, hist.length);
 }
 
-/** Reply generation: the updates after so many go to the successor, or are answered if there is none. */
+/** Reply generation: forwards all but the first `after` updates to the successor. The tail replies to them instead. */
 function passOn(turn: Turning, after: number): void {
   const { hist, epoch } = turn.state;
   const updates = hist.slice(after);
@@ -133,7 +133,7 @@ function passOn(turn: Turning, after: number): void {
   }
 }
 
-/** A client waits for its last update only. */
+/** A client only waits for its most recent update. */
 function reply({ state, send }: Turning, { client }: Update): void {
   const { sequence, result } = state.objects.sessions.get(client)!;
   send({ type: "reply", to: client, sequence, result });

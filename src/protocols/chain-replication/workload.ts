@@ -1,4 +1,4 @@
-/** A client. It asks any server, or the one that it is redirected to, and repeats its request until there is a reply (§2). */
+/** A client that sends its request to a random server, follows redirects, and retries until it gets a reply (§2). */
 import type { Client } from "lockstep";
 import type { Answer } from "./server.ts";
 
@@ -15,7 +15,7 @@ export function* workload({ kind, ...fields }: { readonly kind: string }, client
     const to: string = hint ?? nodes.Server![Math.floor(random() * nodes.Server!.length)]!;
     let answer: Answer | undefined = yield { to, request, within: 300 };
     hint = answer?.type === "redirect" ? answer.server : null;
-    // The chain is being mended.
+    // Repeated redirects mean that the chain is being reconfigured, so back off.
     if (answer?.type === "redirect" && tries > 0) answer = yield { within: 100 };
     while (answer?.type === "reply" && answer.sequence < sequence) answer = yield { within: 300 };
     if (answer?.type === "reply") return answer.result;

@@ -1,6 +1,7 @@
 /**
- * Conflict resolution (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types", SSS 2011): a register
- * that is written at any replica. The model's parameter `policy` says what becomes of writes that meet.
+ * Conflict resolution (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types", SSS 2011): a
+ * register that accepts writes at any replica. The model parameter `policy` selects how conflicting writes are
+ * resolved.
  */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
@@ -9,10 +10,13 @@ import { missing, properties } from "./properties.ts";
 import { type Payload, replica } from "./replica.ts";
 import { workload } from "./workload.ts";
 
-/** The model tells versions apart by who has written them when. */
+/** The model identifies a version by its writer and timestamp, and has no values. */
 const versions = (payload: Payload) => payload.versions.map(({ value: _, ...version }) => version);
 
-/** For lock-step: two writes, also late or twice, and a client who comes from another replica. */
+/**
+ * Lock-step inputs: two writes, which may be delayed or duplicated, and a read by a client that has used another
+ * replica.
+ */
 const inputs = ({ name, peers }: Me) => [
   ...[1, 2].map((sequence) => ({
     type: "write",

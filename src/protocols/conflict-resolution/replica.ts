@@ -1,28 +1,29 @@
 /**
- * A replica of a register: query, update and merge of a state-based object (Shapiro et al., §2.1). It answers without asking
- * anybody. Clients that tell it what they have seen get the session guarantees of Terry et al. (PDIS 1994, §4).
+ * A register replica with the query, update and merge methods of a state-based object (Shapiro et al., §2.1). It
+ * replies without contacting other replicas. Clients that send the version vector they last saw get the session
+ * guarantees of Terry et al. (PDIS 1994, §4).
  */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Replica } from "./model.ts";
 import { hasSeen, policies, resolve, type Version } from "./policies.ts";
 import { covers, join, type VersionVector } from "./version-vector.ts";
 
-/** What replicas send each other. */
+/** The state that replicas exchange. */
 export interface Payload {
   readonly versions: readonly Version[];
   readonly time: number;
-  /** Every write that has come here, also those that have lost. */
+  /** Covers every write that this replica has received, including discarded ones. */
   readonly clock: VersionVector;
 }
 
 export interface State extends Payload {
-  /** By client, the number of its last write here. */
+  /** The sequence number of each client's last write at this replica. */
   readonly sessions: { readonly [client: string]: number };
 }
 
 interface Request {
   readonly sequence: number;
-  /** The `clock` of the client's last answer. */
+  /** The `clock` from the last reply that the client received. */
   readonly seen?: VersionVector;
 }
 
@@ -31,7 +32,7 @@ export type Answer = { readonly sequence: number } & (
   | { readonly type: "behind" }
 );
 
-/** Versions have values here, which the model's have not. */
+/** Overrides the model's inputs and messages, because versions carry values here but not in the model. */
 type Names = Omit<Replica, "inputs" | "sends"> & { readonly inputs: never; readonly sends: never };
 
 interface Own {
@@ -61,7 +62,10 @@ export const replica: Process<Names, Own> = {
       else turn.send({ type: "behind", to: from, sequence });
     },
 
-    /** Update. A request that comes again is only answered: as a new write it would undo what others have written since. */
+    /**
+     * Update. A retried request is answered but not executed again, because it would overwrite later writes by other
+     * clients.
+     */
     write(turn, { from, sequence, seen = {}, value }) {
       const { state, me } = turn;
       if (!covers(state.clock, seen)) return turn.send({ type: "behind", to: from, sequence });
@@ -75,7 +79,7 @@ export const replica: Process<Names, Own> = {
       answer(turn, from, sequence);
     },
 
-    /** §2.2, eventual delivery: the whole state, again and again, so that nothing has to be acknowledged. */
+    /** §2.2, eventual delivery: the full state is sent periodically, so no acknowledgements are needed. */
     send(turn, { peer }) {
       const { versions, time, clock } = turn.state;
       if (versions.length > 0) turn.send({ type: "State", to: peer, versions, time, clock });
@@ -91,7 +95,7 @@ export const replica: Process<Names, Own> = {
   }),
 };
 
-/** §2.3: the least upper bound. A write that was seen before is here already, or has lost. */
+/** §2.3: computes the least upper bound. A write that was already seen is either still present or was discarded. */
 function merge(turn: Turning, theirs: Payload): void {
   const { versions, time, clock } = turn.state;
   const news = theirs.versions.filter((version) => !hasSeen(clock, version));

@@ -1,8 +1,8 @@
-/** Version vectors (Parker et al., IEEE TSE 1983): how many writes of each replica somebody has seen. */
+/** Version vectors (Parker et al., IEEE TSE 1983): for each replica, the number of its writes that have been seen. */
 
 export type VersionVector = { readonly [replica: string]: number };
 
-/** Whether all writes of `other` are among those of `vector`. */
+/** Whether `vector` includes every write in `other`. */
 export const covers = (vector: VersionVector, other: VersionVector): boolean =>
   Object.entries(other).every(([replica, count]) => count <= vector[replica]!);
 

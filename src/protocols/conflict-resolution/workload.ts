@@ -1,6 +1,6 @@
 /**
- * A client that writes and reads in turn, at any replica. Its history need not be linearizable, so it looks itself for what it
- * is promised: each answer knows of all that it has read and written.
+ * A client that alternates writes and reads at random replicas. Its history need not be linearizable, so it checks the
+ * session guarantees itself: each reply must reflect everything that the client has read or written.
  */
 import type { Client } from "lockstep";
 import type { Answer } from "./replica.ts";
@@ -18,8 +18,9 @@ export function* workload(_operation: unknown, { name, nodes, random }: Client) 
     const wish = sequence % 2 === 1 ? { type: "write", value: `${name}/${sequence}` } : { type: "read" };
     const answer: Answer | undefined = yield { to, request: { ...wish, sequence, seen }, within: 200 };
     if (answer?.type === "holds" && answer.sequence === sequence) {
-      if (!covers(answer.clock, seen)) throw new Error(`${name} is answered with less than it has seen`);
-      if (wish.value && covers(seen, answer.clock)) throw new Error(`${name} does not read its write`);
+      if (!covers(answer.clock, seen))
+        throw new Error(`${name} received a reply that is missing writes it has already seen`);
+      if (wish.value && covers(seen, answer.clock)) throw new Error(`${name} does not see its own write`);
       if (sequence++ === operations) return answer.values;
       seen = answer.clock;
     }

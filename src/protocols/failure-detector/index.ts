@@ -1,6 +1,6 @@
 /**
- * The heartbeat failure detector with timeouts that adapt (Chandra and Toueg, "Unreliable Failure Detectors for Reliable
- * Distributed Systems", JACM 1996, §9.1), for nodes that may come back.
+ * A heartbeat failure detector with adaptive timeouts (Chandra and Toueg, "Unreliable Failure Detectors for Reliable
+ * Distributed Systems", JACM 1996, §9.1), extended to nodes that can restart.
  */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
@@ -19,7 +19,7 @@ const shows = {
   epochs: ofEach(({ epoch }) => epoch),
 };
 
-/** For lock-step: one client waits, for the first node to trust its peers again. */
+/** Lock-step inputs. One client waits for the first node to trust its peers again. */
 const inputs = ({ name, peers, nodes }: Me) => [
   { type: "beat", from: name },
   { type: "watch", from: "client", ...(name === nodes.Node[0] && { known: peers }) },

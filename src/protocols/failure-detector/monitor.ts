@@ -1,30 +1,33 @@
 /**
- * The failure detector of one node (Chandra and Toueg, figure 10). Its clock is its own heartbeat: a node that was paused has not
- * counted the time in which it could not listen, and blames nobody for it.
+ * The failure detector of one node (Chandra and Toueg, figure 10). It measures time in its own heartbeat periods, so a
+ * node that was paused does not count the pause as silence of its peers.
  */
 import { isSame, type Process, rules, type Turn } from "lockstep";
 import type { Node } from "./model.ts";
 
 export interface Peer {
   readonly epoch: number;
-  /** How many beats it may be silent for. */
+  /** The number of heartbeat periods for which the peer may be silent. */
   readonly timeout: number;
-  /** How many of them are left. It is suspected when one more has passed, and then has none. */
+  /** The number of periods remaining. One period after this reaches 0, the peer is suspected and it becomes null. */
   readonly credit: number | null;
 }
 
 export interface State {
   readonly epoch: number;
-  /** Itself among them, never silent. */
+  /** Includes this node, which is never suspected. */
   readonly peers: { readonly [name: string]: Peer };
-  /** Clients who wait for the suspects to change. */
+  /** Clients that are waiting for the list of suspects to change. */
   readonly watchers: readonly string[];
 }
 
 export interface View {
   readonly type: "view";
   readonly suspects: readonly string[];
-  /** The first node that is not suspected. At last it is the same everywhere, and up: Ω (Chandra, Hadzilacos and Toueg). */
+  /**
+   * The first node that is not suspected. Eventually all nodes agree on a leader that is up: Ω (Chandra, Hadzilacos and
+   * Toueg).
+   */
   readonly leader: string;
 }
 
@@ -40,7 +43,7 @@ export const suspectsOf = ({ peers }: State): readonly string[] =>
   Object.keys(peers).filter((name) => peers[name]!.credit === null);
 
 export const monitor: Omit<Process<Node, Own>, "shows"> = {
-  /** Peers are watched from the start: one that crashes before its first heartbeat has to be suspected, too. */
+  /** Peers are monitored from the start, so that a peer that crashes before its first heartbeat is also suspected. */
   recover: ({ epoch = 0 }, { nodes, parameters: { Timeout } }) => ({
     epoch,
     peers: Object.fromEntries(nodes.Node.map((name) => [name, { epoch: 0, timeout: Timeout, credit: Timeout }])),
@@ -50,7 +53,7 @@ export const monitor: Omit<Process<Node, Own>, "shows"> = {
   step: rules<Node, Own>({
     start: awaitBeat,
 
-    /** On the disk before any heartbeat has it: peers ignore an epoch that goes back. */
+    /** Persist the new epoch before sending it in a heartbeat, because peers ignore an epoch that goes backwards. */
     restart(turn) {
       const epoch = turn.state.epoch + 1;
       turn.update({ epoch });
@@ -58,7 +61,10 @@ export const monitor: Omit<Process<Node, Own>, "shows"> = {
       awaitBeat(turn);
     },
 
-    /** Tasks 1 and 2. Suspects get heartbeats as well, or two nodes that suspect each other would do so for ever. */
+    /**
+     * Tasks 1 and 2. Suspected peers also get heartbeats; otherwise two nodes that suspect each other would do so
+     * forever.
+     */
     beat(turn) {
       const { state, me } = turn;
       turn.send({ type: "Heartbeat", to: me.peers, epoch: state.epoch });
@@ -75,7 +81,10 @@ export const monitor: Omit<Process<Node, Own>, "shows"> = {
       revise(turn, { [from]: { epoch, timeout, credit: timeout } });
     },
 
-    /** Answered as soon as the suspects are not the `known` ones: at once, without any. */
+    /**
+     * A long poll that is answered as soon as the suspects differ from `known`. Without `known`, it is answered
+     * immediately.
+     */
     watch(turn, { from, known }) {
       const { watchers } = turn.state;
       if (!isSame(known, suspectsOf(turn.state))) tell(turn, from);

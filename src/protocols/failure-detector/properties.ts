@@ -1,11 +1,11 @@
-/** Completeness and accuracy (§2.3), as far as a run that ends can show them. */
+/** Completeness and accuracy (§2.3), to the extent that a finite run can check them. */
 import type { Call } from "lockstep";
 import { type State, suspectsOf } from "./monitor.ts";
 
-/** Milliseconds between two beats. */
+/** Milliseconds between heartbeats. */
 export const period = 300;
 
-/** When nothing fails any more, exactly those are suspected who are down. */
+/** The liveness goal: once faults stop, a node is suspected if and only if it is down. */
 export function missing(states: ReadonlyMap<string, State>): string | undefined {
   for (const [name, state] of states)
     for (const peer of Object.keys(state.peers))
@@ -15,10 +15,18 @@ export function missing(states: ReadonlyMap<string, State>): string | undefined 
 }
 
 export function timing(now: () => number) {
-  /** By node and peer: the last heartbeat that counted, the node's beats since, and the suspicions that were wrong. */
+  /**
+   * For each node and peer: the last accepted heartbeat, the periods elapsed since then, and the number of false
+   * suspicions.
+   */
   const links = new Map<string, { epoch: number; at: number; beats: number; mistakes: number }>();
   return {
-    "a peer is suspected after its timeout, which each mistake makes longer": ({ me, before, input, after }: Call) => {
+    "a peer is suspected after its timeout, which grows with each false suspicion": ({
+      me,
+      before,
+      input,
+      after,
+    }: Call) => {
       const { Timeout, Longest } = me.parameters;
       for (const peer of me.peers) {
         const key = `${me.name} ${peer}`;

@@ -1,4 +1,4 @@
-/** An observer who waits until all nodes that answer it suspect exactly those that do not. */
+/** A client that waits until every responsive node suspects exactly the unresponsive nodes. */
 import type { Ask, Client } from "lockstep";
 import type { View } from "./monitor.ts";
 
@@ -14,7 +14,7 @@ function* watch(to: string, known?: Suspects): Generator<Ask, Suspects | undefin
 }
 
 export function* workload(_operation: unknown, { nodes }: Client) {
-  // All observers begin at one node, so that several wait there together.
+  // All clients start at the same node, so that it has several watchers at once.
   yield* watch(nodes.Node![0]!, []);
   for (let round = 0; round < mostRounds; round++) {
     const views = new Map<string, Suspects | undefined>();

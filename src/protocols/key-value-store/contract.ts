@@ -1,7 +1,7 @@
-/** What is owed beside the model, which knows neither the clients of a session nor timers. */
+/** Postconditions that the model does not cover. The model has no timers and no clients of a session. */
 import { type Call, effectsOf, isSame } from "lockstep";
 
-/** Why a session does not begin an operation, if it does not. */
+/** The reply that a session must send instead of starting the operation, if any. */
 function replyTo({ me, before, input: { type, from, number, key, value, replica } }: Call) {
   if (key === undefined || !me.nodes.Replica.includes(replica) || (type === "put" && value === undefined))
     return { type: "malformed", number };
@@ -18,17 +18,17 @@ function timersOf({ me, before, input, after }: Call): readonly string[] {
 }
 
 export const contract = {
-  "an operation is begun once, or else answered": (call: Call) => {
+  "an operation is either started once or answered immediately": (call: Call) => {
     const { me, input, after } = call;
     if (input?.type !== "get" && input?.type !== "put") return undefined;
     const due = replyTo(call);
-    if (!due) return after.request ? undefined : `${me.name} does not begin`;
+    if (!due) return after.request ? undefined : `${me.name} does not start the operation`;
     return isSame(effectsOf(call).sent, [{ ...due, to: input.from }])
       ? undefined
-      : `${me.name} does not answer ${due.type}`;
+      : `${me.name} does not reply with ${due.type}`;
   },
 
-  "a result is stored, and then told": (call: Call) => {
+  "a result is persisted before it is sent": (call: Call) => {
     const { me, before, input, after, steps } = call;
     if (!before?.request || after.request) return undefined;
     const { from: to, number } = before.caller;
@@ -36,23 +36,25 @@ export const contract = {
     const due = [{ ...before.clients, [to]: last }, [{ type: "done", to, ...last }]];
     return isSame([steps[0]!.store?.clients, effectsOf(call).sent], due)
       ? undefined
-      : `${me.name} does not store and tell the result of ${to}`;
+      : `${me.name} does not persist and send the result for ${to}`;
   },
 
-  "a session asks until it is answered, and for a get each replica in turn": (call: Call) => {
+  "a session retries until it gets a reply, and retries a get at the next replica": (call: Call) => {
     const { me, before, input, after } = call;
     if (!input || !after.request || (before.request && !["timeout", "restart"].includes(input.type))) return undefined;
     const { sent, timers } = effectsOf(call);
-    if (sent.length !== 1 || timers.length !== 1) return `${me.name} does not ask, now and later`;
+    if (sent.length !== 1 || timers.length !== 1)
+      return `${me.name} does not send exactly one request and start a retry timer`;
     const mustMove = input.type === "timeout" && after.request.value === null && me.nodes.Replica.length > 1;
-    return mustMove && sent[0]!.to === before.caller.replica ? `${me.name} asks the same replica again` : undefined;
+    return mustMove && sent[0]!.to === before.caller.replica ? `${me.name} retries at the same replica` : undefined;
   },
 
-  "a replica keeps gossiping, and looks at what waits when there are news": (call: Call) => {
+  "a replica keeps gossiping, and rechecks waiting requests when its state changes": (call: Call) => {
     if (!call.input || !call.after.waiting) return undefined;
     const { sent, timers } = effectsOf(call);
-    if (call.input.type === "gossip" && sent.length !== 1) return `${call.me.name} does not say once what it has`;
+    if (call.input.type === "gossip" && sent.length !== 1)
+      return `${call.me.name} does not send exactly one gossip message`;
     const [started, due] = [timers.map(({ peer, session, after }) => `${peer ?? session} ${after}`), timersOf(call)];
-    return `${started}` === `${due}` ? undefined : `${call.me.name} starts the timers [${started}], and not [${due}]`;
+    return `${started}` === `${due}` ? undefined : `${call.me.name} starts the timers [${started}], expected [${due}]`;
   },
 };

@@ -1,17 +1,20 @@
-/** What a replica makes of its log: the writes by origin, for anti-entropy, and the one that counts for each key. */
+/**
+ * The indexes that a replica builds from its log: writes by origin, for anti-entropy, and the winning write for each
+ * key.
+ */
 import { type PersistentMap, persistentMap } from "lockstep";
 import type { Replica } from "./model.ts";
 
 export type Write = Replica["state"]["log"][number];
 
-/** Terry et al., §5: so many of the writes that each replica has accepted. */
+/** A version vector (Terry et al., §5): for each replica, a count of the writes that originated there. */
 export type Vector = { readonly [replica: string]: number | undefined };
 
 export interface Database {
   readonly writes: { readonly [origin: string]: readonly Write[] };
   readonly clock: Vector;
   readonly latest: PersistentMap<unknown, Write>;
-  /** Lamport's: the greatest of all writes. */
+  /** Lamport clock: the highest timestamp of any write. */
   readonly time: number;
 }
 
@@ -24,14 +27,14 @@ export const covers = (vector: Vector, other: Vector): boolean =>
 export const join = (vector: Vector, other: Vector): Vector =>
   Object.fromEntries(Object.keys(vector).map((name) => [name, Math.max(vector[name]!, other[name]!)]));
 
-/** Its place among those of its origin, from 1. */
+/** The 1-based position of a write among the writes from its origin. */
 export const numberOf = ({ after, origin }: Write): number => after[origin]! + 1;
 
 export const has = (vector: Vector, write: Write): boolean => vector[write.origin]! >= numberOf(write);
 
 const rankOf = ({ origin }: Write): number => Number(origin.slice(1));
 
-/** WriteOrder, the same at all replicas: positive if the first is later. */
+/** WriteOrder, which is the same at all replicas. Returns a positive number if the first write is later. */
 export const compare = (one: Write, other: Write): number => one.time - other.time || rankOf(one) - rankOf(other);
 
 export const empty = (replicas: readonly string[]): Database => ({
@@ -52,7 +55,10 @@ export function withWrite({ writes, clock, latest, time }: Database, write: Writ
   };
 }
 
-/** The earliest that somebody lacks. What it depends on is earlier, so it can be applied at once. */
+/**
+ * The earliest write that is missing from `theirs`. Its dependencies are all earlier, so the receiver can apply it
+ * immediately.
+ */
 export const nextFor = ({ writes }: Database, theirs: Vector): Write | undefined =>
   Object.entries(writes)
     .flatMap(([origin, list]) => list[theirs[origin]!] ?? [])

@@ -1,6 +1,6 @@
 /**
- * A key–value store at the strong, causal or eventual `level` of its model, with the session guarantees of Terry et al.
- * ("Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994).
+ * A key–value store with strong, causal or eventual consistency (the model parameter `level`) and the session
+ * guarantees of Terry et al. ("Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994).
  */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
@@ -18,7 +18,9 @@ const replicaInputs = ({ name: from, peers, nodes }: Me) => [
 const put = (replica: string) => ({ type: "put", value: "v1", replica });
 const get = (replica: string) => ({ type: "get", replica });
 
-/** For lock-step: one session moves between replicas; of several, one writes while the others read. */
+/**
+ * Lock-step operations. A single session moves between replicas. With several sessions, one writes and the others read.
+ */
 function operationsOf({ name, peers, nodes }: Me) {
   if (peers.length > 0) return [name === "s1" ? put("r1") : get("r1")];
   const other = nodes.Replica.at(-1);
@@ -26,7 +28,7 @@ function operationsOf({ name, peers, nodes }: Me) {
   return [put("r1"), get(other), put(other), get("r1"), put("r1"), ...malformed];
 }
 
-/** Each may come late, twice or never. */
+/** Each request may be delayed, duplicated or lost. */
 const sessionInputs = (me: Me) => [
   ...operationsOf(me).map((operation, at) => ({ key: "k1", ...operation, from: "client", number: at + 1 })),
   { type: "timeout", from: me.name },

@@ -1,42 +1,42 @@
-/** Mistakes that people make in replicated stores. Sections are those of Terry et al. */
+/** Planted bugs for the replicated key–value store. Section numbers refer to Terry et al. */
 
 export const mistakes = {
-  "a session forgets what it has written": {
+  "a session does not record its own writes": {
     rule: "§3.1: read your writes",
     edits: [["session.ts", "numberOf(write!)", "0"]],
     shows: "s1.writeVector",
   },
-  "a get does not follow earlier gets": {
+  "a get is not ordered after earlier gets": {
     rule: "§3.2: monotonic reads",
     edits: [["session.ts", "turn.me.parameters.MR", "false"]],
     shows: "s1.request",
     search: 2,
   },
-  "a put does not follow earlier gets": {
+  "a put is not ordered after earlier gets": {
     rule: "§3.3: writes follow reads",
     edits: [["session.ts", "turn.me.parameters.WFR", "false"]],
     shows: "s1.request",
     search: 2,
   },
-  "a put does not follow earlier puts": {
+  "a put is not ordered after earlier puts": {
     rule: "§3.4: monotonic writes",
     edits: [["session.ts", "turn.me.parameters.MW", "false"]],
     shows: "s1.request",
     search: 1,
   },
   "a replica serves a session that is ahead of it": {
-    rule: "§4: a server has to be up to date enough",
+    rule: "§4: a server must be sufficiently up to date",
     edits: [["replica.ts", " || !covers(turn.state.clock, request.needs)", ""]],
     shows: "r2.waiting",
     search: 1,
   },
-  "a write is not ordered after those that are there": {
+  "a new write is not ordered after the replica's existing writes": {
     rule: "§4, C1",
     edits: [["replica.ts", "state.time + 1", "state.clock[me.name]! + 1"]],
     shows: "r2.log",
     search: 1,
   },
-  "a write is applied before what it depends on": {
+  "a write is applied before its dependencies": {
     rule: "§4, C2",
     edits: [["replica.ts", " || !covers(turn.state.clock, write.after)", ""]],
     shows: "r2.log",
@@ -48,19 +48,19 @@ export const mistakes = {
     shows: "r2.log",
     search: 4,
   },
-  "a strong put is answered at once": {
-    rule: "strong: nobody is told of a write that a replica lacks",
+  "a strong put is acknowledged immediately": {
+    rule: "strong consistency: a write is visible only after every replica has it",
     edits: [["replica.ts", "if (write && turn.me", "if (write && !request.value && turn.me"]],
     shows: "r1.waiting",
     search: 3,
   },
-  "a strong get tells of a write that is under way": {
-    rule: "strong: nobody is told of a write that a replica lacks",
+  "a strong get returns a write that is still being replicated": {
+    rule: "strong consistency: a write is visible only after every replica has it",
     edits: [["replica.ts", "if (write && turn.me", "if (write && request.value && turn.me"]],
     shows: "r1.waiting",
     search: 3,
   },
-  "a get goes without the token of the session's own put": {
+  "a get omits the session token from the session's own put": {
     link: "https://github.com/Azure/azure-sdk-for-rust/issues/4625",
     edits: [["session.ts", "turn.me.parameters.RYW", "false"]],
     shows: "s1.request",
