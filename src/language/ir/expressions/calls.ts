@@ -1,4 +1,4 @@
-/** Calls: constructors with arguments, defines, and the built-in functions. */
+/** Lowers calls to constructors, definitions and built-in functions. */
 
 import { closest, didYouMean, habitAdvice, type Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
@@ -24,7 +24,7 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   const { callee, span } = node;
   if (callee.kind === "field") return memberCall(context, scope, node, callee);
   if (callee.kind !== "name") {
-    context.report("not-callable", callee.span, "only names can be called", { expected: "f(x)" });
+    context.report("not-callable", callee.span, "only a named function can be called", { expected: "f(x)" });
     return context.poison(span);
   }
   const { name } = callee;
@@ -52,12 +52,12 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
     });
     return { kind: "construct", caseIndex: found.index, arguments: values, type: found.type, span };
   }
-  // Not among `builtins`, whose names are reserved: a model's own `inFlight` takes precedence.
+  // `inFlight` is not in `builtins`, whose names are reserved, so that a model's own `inFlight` takes precedence.
   if (name === "inFlight") return inFlightCall(context, scope, node);
   const known = [...scope.names.defines.keys(), ...Object.keys(builtins), "inFlight", ...scope.names.cases.keys()];
   const near = closest(name, known);
   const advice = didYouMean(near, callee.span) ?? habitAdvice(callee.span, "value");
-  context.report("unknown-name", callee.span, `there is no function \`${name}\``, advice);
+  context.report("unknown-name", callee.span, `unknown function \`${name}\``, advice);
   for (const argument of node.arguments) expression(context, scope, argument);
   return context.poison(span);
 }
@@ -69,19 +69,19 @@ function memberCall(context: Context, scope: Scope, node: Call, callee: Extract<
   const define = kind && scope.names.processDefines.get(kind)?.get(callee.field.text);
   if (define) return defineExpression(context, scope, define, owner, node.arguments, node.span);
   if (owner.type.kind !== "never")
-    context.report("not-callable", callee.span, `\`${callee.field.text}\` can't be called`, {
-      expected: "a define of the process",
+    context.report("not-callable", callee.span, `\`${callee.field.text}\` is not callable`, {
+      expected: "a definition of the process",
     });
   return context.poison(node.span);
 }
 
 type BuiltIn = (context: Context, scope: Scope, node: Call) => Expr;
 
-/** A function of one argument, whose result type follows from the argument's. */
+/** A built-in function of one argument, whose result type is computed from the argument's type. */
 function one(name: Builtin, accepts: (type: Type) => boolean, wanted: string, result: (type: Type) => Type): BuiltIn {
   return (context, scope, node) => {
     const [only] = node.arguments;
-    if (!only || node.arguments.length > 1) return wrongCount(context, node, `one: ${wanted}`);
+    if (!only || node.arguments.length > 1) return wrongCount(context, node, `one argument: ${wanted}`);
     const value = expression(context, scope, only);
     if (value.type.kind === "never") return context.poison(node.span);
     if (!accepts(value.type)) {
@@ -105,7 +105,7 @@ function absolute(type: Type): Type {
   return integer(type.low <= 0 && type.high >= 0 ? 0 : Math.min(Math.abs(type.low), Math.abs(type.high)), most);
 }
 
-/** `min` and `max`: of two integers or more, or of a set of integers. */
+/** `min` or `max` of two or more integers, or of a set of integers. */
 function extreme(name: "min" | "max"): BuiltIn {
   return (context, scope, node) => {
     const [first, ...rest] = node.arguments;
@@ -114,7 +114,7 @@ function extreme(name: "min" | "max"): BuiltIn {
       const value = expression(context, scope, first);
       if (value.type.kind === "never") return context.poison(node.span);
       if (value.type.kind !== "set" || (value.type.item.kind !== "int" && value.type.item.kind !== "never")) {
-        mismatchKind(context, value, "two integers or more, or a set of integers");
+        mismatchKind(context, value, "two or more integers, or a set of integers");
         return context.poison(node.span);
       }
       return { kind: "builtin", name, arguments: [value], type: value.type.item, span: node.span };
@@ -149,7 +149,7 @@ const index: BuiltIn = (context, scope, node) => {
   const { type } = member;
   if (type.kind === "never") return context.poison(node.span);
   if (!isOrderedType(type)) {
-    context.report("unordered", member.span, "the members of this type have no numbers", {
+    context.report("unordered", member.span, "the members of this type are unordered, so they have no index", {
       expected: "a member of a type declared `ordered`",
     });
     return context.poison(node.span);
@@ -195,7 +195,7 @@ const old: BuiltIn = (context, scope, node) => {
   if (!only || node.arguments.length > 1) return wrongCount(context, node, "old(e)");
   if (scope.usage) scope.usage.old = true;
   if (!scope.old) {
-    context.report("old-outside-step", node.span, "`old` has a meaning only where there is a step", {
+    context.report("old-outside-step", node.span, "`old` cannot be used here, because there is no previous state", {
       hint: "use it in actions, step invariants and step axioms",
     });
   }
@@ -203,7 +203,10 @@ const old: BuiltIn = (context, scope, node) => {
   return { kind: "old", operand, type: operand.type, span: node.span };
 };
 
-/** Functions of one process that the environment answers: also of a whole type, as the set of those for which it holds. */
+/**
+ * A predicate on a process that queries the environment, such as `up`. Applied to a set of processes, it returns the
+ * subset for which it holds.
+ */
 function about(answer: (context: Context, scope: Scope, process: Expr, span: Span) => Expr): BuiltIn {
   return (context, scope, node) => {
     const [only] = node.arguments;
@@ -224,24 +227,26 @@ function about(answer: (context: Context, scope: Scope, process: Expr, span: Spa
   };
 }
 
-/** The history that a call names first; undefined after a mistake, here or in its declaration. */
+/** The history named by the first argument. Undefined if that argument or the history's declaration has an error. */
 function historyIn(context: Context, { names }: Scope, node: Call): HistoryEntry | undefined {
   const [first = node] = node.arguments;
   if (first.kind === "name" && names.histories.has(first.name)) return names.histories.get(first.name);
-  context.report("unknown-name", first.span, "this is no history", {
+  context.report("unknown-name", first.span, "this is not the name of a history", {
     expected: [...names.histories.keys()].join(", ") || "a declared `history`",
   });
   return undefined;
 }
 
-/** Some way explains it. Without its monitor it is false, so that nothing can hold by an oversight. */
+/**
+ * True if the monitor has at least one candidate linearization. Without a monitor it is false, so that no property can
+ * hold by accident.
+ */
 const linearizable: BuiltIn = (context, scope, node) => {
   const { span } = node;
   if (node.arguments.length !== 1) return wrongCount(context, node, "a history");
   const entry = historyIn(context, scope, node);
   if (!entry) return context.poison(span);
-  if (!scope.ghosts)
-    context.report("ghost-read", span, "only properties and ghosts know whether a history is linearizable");
+  if (!scope.ghosts) context.report("ghost-read", span, "`linearizable` can be used only in properties and ghosts");
   if (scope.usage) scope.usage.ghosts = true;
   const { monitor, history } = entry;
   const domain: Expr = monitor
@@ -270,8 +275,8 @@ const idle: BuiltIn = (context, scope, node) => {
 const taken: BuiltIn = (context, scope, node) => {
   if (node.arguments.length === 0) return wrongCount(context, node, "taken(action)");
   if (!scope.temporal)
-    context.report("temporal", node.span, "`taken` speaks about behaviours, not about one state", {
-      hint: "write it in a `property` or an `axiom`",
+    context.report("temporal", node.span, "`taken` is a temporal operator and cannot be used in a state formula", {
+      hint: "use it in a `property` or an `axiom`",
     });
   if (scope.usage) scope.usage.temporal = true;
   const references = node.arguments.map((argument) => actionReference(context, scope, argument));
@@ -290,11 +295,11 @@ const canReach: BuiltIn = (context, scope, node) => {
   const [goal] = node.arguments;
   if (!goal || node.arguments.length > 1) return wrongCount(context, node, "canReach(P)");
   if (!scope.reaching)
-    context.report("temporal", node.span, "`canReach` speaks about what comes after a state", {
-      hint: "write it in an `invariant`, a `property` or an axiom",
+    context.report("temporal", node.span, "`canReach` depends on future states and cannot be used here", {
+      hint: "use it in an `invariant`, a `property` or an `axiom`",
     });
   if (scope.usage) scope.usage.reaching = true;
-  // Whether P is so can be seen in one state.
+  // The goal must not contain temporal operators.
   const operands = [condition(context, { ...scope, temporal: false, reaching: true, old: false }, goal)];
   return { kind: "temporal", operator: "canReach", operands, type: bool, span: node.span };
 };
@@ -343,5 +348,5 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   canReach,
 } satisfies Record<string, BuiltIn>);
 
-/** The names of all built-in functions; declarations can't take them. */
+/** The names of all built-in functions, which declarations cannot reuse. */
 export const builtinNames: ReadonlySet<string> = new Set(Object.keys(builtins));

@@ -1,4 +1,4 @@
-/** Sets, maps, sequences, counts and sums over everything that some names range over. */
+/** Lowers set, map and sequence comprehensions, and the aggregates `count` and `sum`. */
 import type { Comprehension, Expression } from "../../syntax/tree.ts";
 import type { Binder, Expr } from "../model/model.ts";
 import { cardinality, sizeOf } from "../model/type-facts.ts";
@@ -34,7 +34,8 @@ export function comprehensionExpression(
     }
     case "mapOf": {
       const hint = expected?.kind === "map" ? expected : undefined;
-      // `[k]:` is the key k, as everywhere: no map has just the sequences of one item for keys.
+      // `[k]:` means the key k, as in a map literal. This is unambiguous, because no key type consists only of
+      // one-element sequences.
       const written = node.key.kind === "sequence" && node.key.items.length === 1 ? node.key.items[0]! : node.key;
       const key = expression(context, inner, written, hint?.key);
       const value = expression(context, inner, node.value, hint?.value);
@@ -62,7 +63,7 @@ export function comprehensionExpression(
   }
 }
 
-/** At most how many assignments the binders have. */
+/** An upper bound on the number of value combinations of the binders. */
 function most(binders: readonly Binder[]): number {
   return binders.reduce(
     (product, { domain: { type }, local }) =>
@@ -100,11 +101,13 @@ export function aggregateExpression(
   const { binders, inner, where } = ranged(context, scope, node.comprehension);
   const times = most(binders);
   if (node.operator === "count") {
-    // `count(e for x in S where P)` counts assignments too: the value does not matter, but it must have a meaning.
+    // `count(e for x in S where P)` also counts combinations. The value of `e` is unused, but it must type-check.
     if (node.value) expression(context, inner, node.value);
     return { kind: "aggregate", operator: "count", binders, where, type: integer(0, times), span };
   }
-  const value = node.value ? typed(context, inner, node.value, integer(0, 0), "what is summed") : context.poison(span);
+  const value = node.value
+    ? typed(context, inner, node.value, integer(0, 0), "the summed expression")
+    : context.poison(span);
   const item = value.type.kind === "int" ? value.type : integer(0, 0);
   const type = integer(Math.min(0, scaled(item.low, times)), Math.max(0, scaled(item.high, times)));
   return { kind: "aggregate", operator: "sum", value, binders, where, type, span };

@@ -1,4 +1,6 @@
-/** Defines: elaborated once, when first used; recursion and forbidden reads are told where they are written. */
+/**
+ * Lowers definitions, each once, at its first use. Reports recursion, and reads that are not allowed at the call site.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Define, Expr, Local } from "../model/model.ts";
@@ -13,12 +15,12 @@ import { coerce, expression, typed } from "./expected.ts";
 import { reportInFlightOutsideProperty } from "./messages.ts";
 import { howToShare } from "./sharing.ts";
 
-/** The define behind `entry`, elaborated; undefined when it is in the middle of that (it calls itself). */
+/** The lowered definition of `entry`. Undefined if it is still being lowered, which means that it is recursive. */
 export function elaborateDefine(context: Context, names: Names, entry: DefineEntry, span: Span): Define | undefined {
   const { node } = entry;
   if (entry.state === "busy") {
-    context.report("recursion", span, `\`${node.name.text}\` is defined by itself`, {
-      hint: "definitions do not recurse: use a quantifier, a comprehension or `for`",
+    context.report("recursion", span, `\`${node.name.text}\` is defined in terms of itself`, {
+      hint: "definitions cannot be recursive; use a quantifier, a comprehension or `for`",
     });
     return undefined;
   }
@@ -83,12 +85,18 @@ export function defineExpression(
   const { indices } = scope.names;
   const parameters = define.parameters.slice(0, define.parameters.length - indices.length);
   if (nodes.length !== parameters.length) {
-    context.report("argument-count", span, `\`${name}\` takes ${parameters.length} arguments, not ${nodes.length}`, {
-      expected: `${name}(${parameters.map((parameter) => parameter.name).join(", ")})`,
-    });
+    context.report(
+      "argument-count",
+      span,
+      `\`${name}\` takes ${parameters.length} arguments, but got ${nodes.length}`,
+      {
+        expected: `${name}(${parameters.map((parameter) => parameter.name).join(", ")})`,
+      },
+    );
     return context.poison(span);
   }
-  // What a theory's define depends on through the theory's symbols is handed on, so that a define has no other names.
+  // A theory's definition may depend on the mapping's bound variables. Pass them as extra arguments, so that it has no
+  // free variables.
   const handedOn = indices.map((local): Expr => ({ kind: "local", local, type: local.type, span }));
   const values = [...nodes.map((node, i) => argument(context, scope, node, parameters[i])), ...handedOn];
   const self: Expr | undefined =
@@ -96,7 +104,7 @@ export function defineExpression(
   return { kind: "apply", define, self, arguments: values, type: define.body.type, span };
 }
 
-/** Integers are passed as they are; values with a size are checked like a store. */
+/** Lowers an argument. Integers are passed unchecked; values with a capacity are checked as in an assignment. */
 export function argument(context: Context, scope: Scope, node: Expression, parameter: Local | undefined): Expr {
   if (!parameter) return context.poison(node.span);
   const value = typed(context, scope, node, parameter.type, `the argument \`${parameter.name}\``);
@@ -118,19 +126,23 @@ function checkUsage(context: Context, scope: Scope, entry: DefineEntry, owner: E
   if (readsOthers?.role === "control" && scope.reads === "own") {
     context.deprecate(privateTask(span, name, readsOthers));
   } else if (readsOthers && scope.reads === "own") {
-    context.report("private-field", span, `\`${name}\` reads fields of other processes, which code can't`, {
-      hint: `use it in properties only, or ${howToShare(readsOthers)}`,
+    context.report("private-field", span, `\`${name}\` reads fields of other processes, which is not allowed in code`, {
+      hint: `use it only in properties, or ${howToShare(readsOthers)}`,
     });
   }
   if (usage.ghosts && !scope.ghosts)
-    context.report("ghost-read", span, `\`${name}\` reads a ghost: only properties and ghosts may`);
+    context.report("ghost-read", span, `\`${name}\` reads a ghost, which only properties and ghosts may do`);
   if (usage.inFlight && !scope.inFlight) reportInFlightOutsideProperty(context, span, `\`${name}\``);
   if (usage.old && !scope.old)
-    context.report("old-outside-step", span, `\`${name}\` uses \`old\`, which has a meaning in steps only`);
+    context.report("old-outside-step", span, `\`${name}\` uses \`old\`, but there is no previous state here`);
   if (usage.temporal && !scope.temporal)
-    context.report("temporal", span, `\`${name}\` speaks about behaviours, not about one state`);
+    context.report("temporal", span, `\`${name}\` is a temporal formula and cannot be used in a state formula`);
   if (usage.reaching && !scope.reaching)
-    context.report("temporal", span, `\`${name}\` speaks about what can be reached, not about one state`);
+    context.report(
+      "temporal",
+      span,
+      `\`${name}\` uses \`canReach\`, which depends on future states and cannot be used here`,
+    );
   if (!scope.usage) return;
   scope.usage.ghosts ||= usage.ghosts;
   scope.usage.inFlight ||= usage.inFlight;

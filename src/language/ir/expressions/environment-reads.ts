@@ -1,4 +1,7 @@
-/** What expressions can ask about the environment: who is up, paused, byzantine or cut off, and which timers run. */
+/**
+ * Lowers queries about the environment: whether a process is up, paused, Byzantine or partitioned, and whether a timer
+ * is running.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { comparison, conjunctionOf, domainOf, isIn, literalOf, negation, readOf } from "../model/builders.ts";
@@ -8,7 +11,7 @@ import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { expression } from "./expected.ts";
 
-/** Whether `process` is up, paused or byzantine; what no fault can change is a constant. */
+/** Whether `process` is up, paused or Byzantine. This is a constant if no fault can change it. */
 export function membership(
   _context: Context,
   scope: Scope,
@@ -30,22 +33,25 @@ export function membership(
   };
   const [only] = kinds;
   if (only && kinds.length === 1) return answer(only);
-  // A process of one of several kinds: ask the table of the kind that it has.
+  // The process may be of several types, so dispatch on its actual type.
   return kinds.reduceRight<Expr>((otherwise, kind) => {
     const condition = isIn(process, domainOf({ kind: "process", kinds: [kind] }, span), span);
     return { kind: "if", condition, then: answer(kind), otherwise, type: bool, span };
   }, usual);
 }
 
-/** Not byzantine. Under crashes, being correct means staying up for ever, which no single state shows. */
+/**
+ * `correct(p)`, which means not Byzantine. With crashes it would mean staying up forever, which is not a state
+ * predicate, so it is an error.
+ */
 export function correct(context: Context, scope: Scope, process: Expr, span: Span): Expr {
   if (scope.names.hidden.crashes) {
     context.report(
       "correct-under-crashes",
       span,
-      "under crashes, `correct` is no state formula: a process is correct when it stays up for ever",
+      "`correct` is not a state formula when processes can crash, because it means staying up forever",
       {
-        hint: "say `up(p)` for now, or `◇ □ up(p)` in a property",
+        hint: "use `up(p)` for the current state, or `◇ □ up(p)` in a property",
       },
     );
   }
@@ -53,8 +59,8 @@ export function correct(context: Context, scope: Scope, process: Expr, span: Spa
 }
 
 /**
- * `partitioned()`: a partition stands; `partitioned(p)`: and p is among those whom it separates; `partitioned(p, q)`: it
- * separates p from q.
+ * `partitioned()`: a partition exists. `partitioned(p)`: it also applies to p. `partitioned(p, q)`: it separates p from
+ * q.
  */
 export function partitioned(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
   const { span } = node;
@@ -71,7 +77,7 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   return conjunctionOf([isIn(first, of, span), isIn(second, of, span), apart], span);
 }
 
-/** `running(t)`: started and not yet at 0; `expired(t)`: at 0. */
+/** `running(t)`: the timer is started and has not reached 0. `expired(t)`: it has reached 0. */
 export function timerState(
   state: "running" | "expired",
 ): (context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>) => Expr {
@@ -80,7 +86,7 @@ export function timerState(
     const timer = only && expression(context, scope, only);
     if (timer?.kind !== "read" || timer.variable.role !== "timer") {
       if (timer?.type.kind !== "never")
-        context.report("type-mismatch", only?.span ?? node.span, `\`${state}\` is asked of a timer`, {
+        context.report("type-mismatch", only?.span ?? node.span, `the argument of \`${state}\` must be a timer`, {
           expected: "a field declared `timer`",
         });
       return context.poison(node.span);

@@ -1,6 +1,7 @@
 /**
- * An expression with what is expected of it. Every form lowers its parts with these functions: `expression` goes by way of
- * the context, so that nobody here needs to know the other forms.
+ * Helpers for lowering an expression against an expected type, and for reporting mismatches. Every expression form
+ * lowers its operands with these. `expression` dispatches through the context, which avoids import cycles between the
+ * forms.
  */
 import { type Guidance, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
@@ -12,7 +13,7 @@ import type { Scope } from "../names/scope.ts";
 import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
 import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
 
-/** The typed form of `node` in `scope`; `expected` is what its surroundings would like it to be. */
+/** Lowers `node` in `scope`. `expected` is a hint for type inference and is not enforced. */
 export function expression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
   const result = context.lowerExpression(context, scope, node, expected);
   context.listener?.expression(node, result.type, expected);
@@ -20,17 +21,22 @@ export function expression(context: Context, scope: Scope, node: Expression, exp
   return result;
 }
 
-/** What a mistake has made lowering pass over is of interest to a listener: in `f(msg.` an argument is still missing. */
+/**
+ * Lowers expressions that were skipped because of an error, so that a listener still gets their types. An editor needs
+ * this for incomplete code such as `f(msg.`.
+ */
 export function typeSkipped(context: Context, scope: Scope, nodes: readonly Expression[]): void {
   for (const node of nodes) if (context.listener?.hasHeardOf(node) === false) expression(context, scope, node);
 }
 
-/** An expression that must be a Bool. */
+/** Lowers an expression that must be a Bool. */
 export function condition(context: Context, scope: Scope, node: Expression): Expr {
-  return typed(context, scope, node, bool, "a condition");
+  return typed(context, scope, node, bool, "the condition");
 }
 
-/** An expression that must be of a type, ranges aside. `what` names its place in the message. */
+/**
+ * Lowers an expression that must be compatible with `type`, ignoring ranges. `what` describes it in the error message.
+ */
 export function typed(context: Context, scope: Scope, node: Expression, type: Type, what: string, prefix = ""): Expr {
   const result = expression(context, scope, node, type);
   if (!context.fits(type, result.type)) {
@@ -40,10 +46,10 @@ export function typed(context: Context, scope: Scope, node: Expression, type: Ty
   return result;
 }
 
-/** `prefix` is what a replacement of `found` must begin with. */
+/** Reports a type mismatch. `prefix` is prepended to any suggested replacement of `found`. */
 export function mismatch(context: Context, found: Expr, expected: Type, what: string, prefix = ""): void {
   context.report("type-mismatch", found.span, `${what} has the wrong type`, {
-    // Operands of arithmetic are expected to be integers, whichever.
+    // Arithmetic accepts any integer, so do not show the placeholder range.
     expected: showType(expected, expected.kind !== "int" || expected.high > expected.low),
     found: `${showType(found.type, false)}: \`${shorten(spanText(found.span))}\``,
     ...(missingSomeHint(found, expected, prefix) ?? optionAsValueHint(found, expected)),
@@ -52,7 +58,7 @@ export function mismatch(context: Context, found: Expr, expected: Type, what: st
 
 export function mismatchKind(context: Context, found: Expr, expected: string, guidance?: Guidance): void {
   if (found.type.kind === "never") return;
-  context.report("type-mismatch", found.span, "this has the wrong type", {
+  context.report("type-mismatch", found.span, "this expression has the wrong type", {
     expected,
     found: `${showType(found.type, false)}: \`${shorten(spanText(found.span))}\``,
     ...guidance,
@@ -61,25 +67,28 @@ export function mismatchKind(context: Context, found: Expr, expected: string, gu
 
 const shorten = (text: string) => (text.length > 60 ? `${text.slice(0, 57)}…` : text).replace(/\s+/g, " ");
 
-/** Reports when two expressions that stand side by side can't have a common type. */
+/** Checks that two expressions have a common type, and reports an error if not. */
 export function meet(context: Context, left: Expr, right: Expr, what: string, span: Span, needsOrder = false): boolean {
   if (context.fits(left.type, right.type)) return true;
-  // Options have no order, so `Some(…)` would not help there.
+  // Options are not ordered, so suggesting `Some(…)` would not help.
   const hintFor = needsOrder ? optionAsValueHint : missingSomeHint;
   const guidance = hintFor(right, left.type) ?? hintFor(left, right.type);
   const [one, other] = [showType(left.type, false), showType(right.type, false)];
   context.report("type-mismatch", span, `${what} have different types`, {
-    expected: `two of one type; left: ${one}`,
+    expected: `the same type on both sides; left: ${one}`,
     found: `right: ${other}`,
     ...guidance,
     ...(one === other && {
-      hint: `two types are called so, in two models or places: say which value is which, \`match x { A: B, … }\``,
+      hint: `these are different types with the same name; convert between them with \`match x { A: B, … }\``,
     }),
   });
   return false;
 }
 
-/** Two expressions that must be alike: the one whose type is known gives the other its context. */
+/**
+ * Lowers two expressions that must have a common type. The one whose type is known provides the expected type for the
+ * other.
+ */
 export function pair(
   context: Context,
   scope: Scope,
@@ -91,7 +100,7 @@ export function pair(
     const second = expression(context, scope, right);
     return [expression(context, scope, left, second.type.kind === "never" ? undefined : second.type), second];
   }
-  // `{a, a}` is a bag where the other side is one.
+  // `{a, a}` is a bag if the other side is a bag.
   if (!expected && isSetLiteral(left) && isPlace(right)) {
     const second = expression(context, scope, right);
     return [expression(context, scope, left, second.type.kind === "bag" ? second.type : undefined), second];
@@ -102,7 +111,7 @@ export function pair(
   return [first, expression(context, scope, right, expected ?? (first.type.kind === "never" ? undefined : first.type))];
 }
 
-/** Expressions that must all be alike, and the type that has them all. */
+/** Lowers expressions that must have a common type, and returns them with that type. */
 export function itemList(
   context: Context,
   scope: Scope,
@@ -123,7 +132,10 @@ export function itemList(
   return { items, type };
 }
 
-/** Stores `value` in a place of type `type`: what may lie outside is checked when it happens. */
+/**
+ * Converts `value` for storage as `type`. Unless it is known to fit, it is wrapped in a run-time range and capacity
+ * check.
+ */
 export function coerce(context: Context, value: Expr, type: Type, what: string, fits: boolean): Expr {
   if (!context.fits(type, value.type)) {
     mismatch(context, value, type, what);
@@ -132,8 +144,8 @@ export function coerce(context: Context, value: Expr, type: Type, what: string, 
   return fits ? value : { kind: "checked", operand: value, type, span: value.span };
 }
 
-/** Reports a call with too many or too few arguments. */
+/** Reports a call with the wrong number of arguments. */
 export function wrongCount(context: Context, node: Extract<Expression, { kind: "call" }>, expected: string): Expr {
-  context.report("argument-count", node.span, `wrong number of arguments: ${node.arguments.length}`, { expected });
+  context.report("argument-count", node.span, `wrong number of arguments (got ${node.arguments.length})`, { expected });
   return context.poison(node.span);
 }

@@ -1,7 +1,8 @@
 /**
- * Expressions: a syntax tree in a scope becomes a typed expression. Types flow both ways: what is expected by the context
- * decides between constructors of the same name and gives `{}`, `[]` and `None` their item type; everything else is
- * inferred from below. A mistake is reported once and leaves a `never` expression behind, which fits everywhere.
+ * Lowers syntax tree expressions to typed expressions.
+ * Type inference is bidirectional. The expected type selects among constructors with the same name, and gives `{}`,
+ * `[]` and `None` their element type; everything else is inferred bottom-up. An error is reported once and produces an
+ * expression of type `never`, which is compatible with every type.
  */
 import { unreachable } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
@@ -22,7 +23,7 @@ import { nameExpression } from "./name-expressions.ts";
 import { binaryExpression, unaryExpression } from "./operators.ts";
 import { caseOf, lowerMatch } from "./patterns.ts";
 
-/** The typed form of `node`; what forms have it made of, they lower through the context, which brings this function. */
+/** Lowers `node` by dispatching on its kind. The individual forms call back to this function through the context. */
 export function lowerExpression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
   const { span } = node;
   switch (node.kind) {
@@ -79,15 +80,15 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
     }
     case "set": {
       const hint = expected?.kind === "set" || expected?.kind === "bag" ? expected.item : undefined;
-      const { items, type } = itemList(context, scope, node.items, hint, "the items of a set");
-      // `{a, a, b}` is a bag where one is expected, and a set everywhere else.
+      const { items, type } = itemList(context, scope, node.items, hint, "this set element");
+      // `{a, a, b}` is a bag if a bag is expected, and otherwise a set.
       if (expected?.kind === "bag")
         return { kind: "set", items, type: { kind: "bag", item: type, max: items.length }, span };
       return { kind: "set", items, type: { kind: "set", item: type }, span };
     }
     case "sequence": {
       const hint = expected?.kind === "seq" ? expected.item : undefined;
-      const { items, type } = itemList(context, scope, node.items, hint, "the items of a sequence");
+      const { items, type } = itemList(context, scope, node.items, hint, "this sequence element");
       return { kind: "sequence", items, type: { kind: "seq", item: type, max: items.length }, span };
     }
     case "record": {
@@ -142,7 +143,7 @@ function matchExpression(
     body: ({ value }, inner) => {
       const body = expression(context, inner, value, expected ?? (type.kind === "never" ? undefined : type));
       if (context.fits(type, body.type)) type = join(type, body.type);
-      else mismatch(context, body, type, "the arms of a `match`");
+      else mismatch(context, body, type, "this `match` arm");
       return body;
     },
     match: (subject, arms): Expr => ({ kind: "match", subject, arms, type, span: node.span }),
@@ -155,12 +156,15 @@ function isExpression(context: Context, scope: Scope, node: Extract<Expression, 
   return { kind: "is", operand, caseIndex: caseIndex ?? 0, type: bool, span: node.span };
 }
 
-/** `p at b`: the control of the task of p's kind that has a step b stands there. All tasks have `done`. */
+/**
+ * `p at b`: whether p's task that has a step b is at that step. Every task has `done`, so `p at done` means that all
+ * are done.
+ */
 function atExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "at" }>): Expr {
   const owner = expression(context, scope, node.operand);
   const kind = owner.type.kind === "process" && owner.type.kinds.length === 1 ? owner.type.kinds[0] : undefined;
   if (!kind) {
-    mismatchKind(context, owner, "a process of one kind");
+    mismatchKind(context, owner, "a process of a single type");
     return context.poison(node.span);
   }
   const stands: Expr[] = [];
@@ -173,8 +177,8 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
       const own = owner.kind === "self";
       if (scope.usage) scope.usage[own ? "ownPrivate" : "otherPrivate"] ??= variable;
       if (!own && scope.reads === "own")
-        context.report("private-field", node.span, "code can't see where another process stands", {
-          hint: `declare it \`shared task ${variable.name}\``,
+        context.report("private-field", node.span, "code cannot read the task step of another process", {
+          hint: `declare it as \`shared task ${variable.name}\``,
         });
     }
     const read: Expr = { kind: "read", variable, owner, type: variable.type, span: node.span };

@@ -1,6 +1,7 @@
 /**
- * `{ [Red]: 3, [Green]: 5 }` becomes a comprehension over its pairs. It must have as many entries as there are keys: then a
- * key that comes twice leaves another one out, which a comprehension notices when it runs.
+ * Lowers a map literal such as `{ [Red]: 3, [Green]: 5 }` to a comprehension over its entries. It must have exactly as
+ * many entries as the key type has values. A duplicate key then leaves another key missing, which the comprehension
+ * detects at run time.
  */
 import { type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
@@ -27,14 +28,14 @@ export function mapLiteral(
       scope,
       entries.map((entry) => entry[side]),
       hint?.[side],
-      `a ${side} of a map`,
+      `this map ${side}`,
     );
   const mistakes = context.diagnostics.length;
   const [keys, values] = [column("key"), column("value")];
   const key = hint?.key ?? keys.type;
   const pair: Type = { kind: "tuple", items: [key, values.type] };
   const items = keys.items.map((item, at): Expr => {
-    const fitting = coerce(context, item, key, "a key of a map", includes(key, item.type));
+    const fitting = coerce(context, item, key, "this map key", includes(key, item.type));
     return { kind: "tuple", items: [fitting, values.items[at]!], type: pair, span };
   });
   if (context.diagnostics.length === mistakes) checkKeys(context, keys.items, key, span);
@@ -52,7 +53,7 @@ export function mapLiteral(
   };
 }
 
-/** The key as people read it, if it is the same in all states. */
+/** The key formatted for a message, if it is a constant. */
 function constantKey(key: Expr): string | undefined {
   if (key.type.kind === "int" && key.type.low === key.type.high) return String(key.type.low);
   return isConstant(key)
@@ -64,7 +65,7 @@ function constantKey(key: Expr): string | undefined {
 
 function checkKeys(context: Context, keys: readonly Expr[], type: Type, span: Span): void {
   const report = (at: Span, message: string) =>
-    context.report("partial-map", at, message, { expected: `each value of ${showType(type)} once` });
+    context.report("partial-map", at, message, { expected: `each value of ${showType(type)} exactly once` });
   const given = new Set<string | undefined>();
   for (const key of keys) {
     const text = constantKey(key);
@@ -72,7 +73,7 @@ function checkKeys(context: Context, keys: readonly Expr[], type: Type, span: Sp
     if (given.has(text) || !includes(type, key.type)) {
       report(
         key.span,
-        given.has(text) ? `the key ${text} comes twice` : `\`${spanText(key.span)}\` is no key of this map`,
+        given.has(text) ? `duplicate key ${text}` : `\`${spanText(key.span)}\` is not a key of this map`,
       );
       return;
     }

@@ -1,4 +1,4 @@
-/** Messages in expressions and statements: their fields, `sent(…)`, `inFlight(…)` and `inbox(M)`. */
+/** Lowers message values and the message queries `sent(…)`, `inFlight(…)` and `inbox(M)`. */
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression, MessageValue } from "../../syntax/tree.ts";
 import type { Expr, Message } from "../model/model.ts";
@@ -15,13 +15,13 @@ export function findMessage(context: Context, scope: Scope, value: MessageValue)
   context.report(
     "unknown-name",
     value.name.span,
-    `there is no message \`${value.name.text}\``,
+    `unknown message \`${value.name.text}\``,
     didYouMean(near, value.name.span),
   );
   return undefined;
 }
 
-/** The fields that are given, in the message's order; unknown and repeated ones are told. */
+/** Lowers the given fields, in the message's declaration order. Reports unknown and duplicate fields. */
 export function messageFields(
   context: Context,
   scope: Scope,
@@ -50,7 +50,7 @@ export function messageFields(
   return fields;
 }
 
-/** All fields of a message that is sent; missing ones are told. */
+/** Lowers the fields of a message that is sent, and reports any that are missing. */
 export function completeFields(context: Context, scope: Scope, message: Message, value: MessageValue): Expr[] {
   const fields = messageFields(context, scope, message, value);
   const missing = message.fields.filter((_, i) => !fields[i]).map((field) => field.name);
@@ -58,7 +58,7 @@ export function completeFields(context: Context, scope: Scope, message: Message,
     context.report(
       "missing-field",
       value.span,
-      `${message.name} lacks ${missing.map((name) => `\`${name}\``).join(", ")}`,
+      `${message.name} is missing ${missing.map((name) => `\`${name}\``).join(", ")}`,
       {
         expected: `${message.name} { ${message.fields.map((field) => field.name).join(", ")} }`,
       },
@@ -78,10 +78,12 @@ export function sentExpression(context: Context, scope: Scope, node: Extract<Exp
     context.report(
       "sent-needs-set",
       span,
-      `\`sent\` remembers what was sent: ${message.name} must travel on a \`network set\``,
+      `\`sent\` requires ${message.name} to be on a \`network set\`, which keeps every sent message`,
       scope.inFlight
-        ? { hint: `to ask whether it is in the network now, write \`${spanText(span).replace("sent", "inFlight")}\`` }
-        : { hint: "remember in a field what this process has sent or received; properties can use `inFlight(…)`" },
+        ? {
+            hint: `to test whether it is currently in the network, write \`${spanText(span).replace("sent", "inFlight")}\``,
+          }
+        : { hint: "record what this process has sent or received in a field; properties can use `inFlight(…)`" },
     );
   }
   // No message in flight has a field outside its type, so asking for such a value is false, not a model error.
@@ -93,11 +95,11 @@ export function sentExpression(context: Context, scope: Scope, node: Extract<Exp
   return { kind: "sent", ...(node.inFlight && { inFlight: true }), message, fields, from, to, type: bool, span };
 }
 
-/** `inFlight(M)`, which the parser leaves as a call, in a model that has no function of that name. */
+/** Lowers `inFlight(M)`, which is parsed as a call, if the model does not define its own `inFlight`. */
 export function inFlightCall(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
   const [only] = node.arguments;
   if (only?.kind !== "name" || node.arguments.length > 1) {
-    context.report("argument-count", node.span, "`inFlight` takes one message, by its name", {
+    context.report("argument-count", node.span, "`inFlight` takes a single message name", {
       expected: "inFlight(M { field: e } from p to q)",
     });
     return context.poison(node.span);
@@ -108,11 +110,11 @@ export function inFlightCall(context: Context, scope: Scope, node: Extract<Expre
 
 export function reportInFlightOutsideProperty(context: Context, span: Span, subject: string): void {
   context.report("in-flight-read", span, `${subject} inspects the network, which only properties may do`, {
-    hint: "a process knows only what it has sent and received: keep that in a field",
+    hint: "a process can see only the messages that it sends and receives; record them in a field",
   });
 }
 
-/** The record that a received message is: `msg`, and an item of an inbox. */
+/** The record type of a received message, used for `msg` and for inbox entries. */
 export const receivedType = (message: Message): Type => ({ kind: "record", fields: message.fields });
 
 export function inboxExpression(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
@@ -125,7 +127,7 @@ export function inboxExpression(context: Context, scope: Scope, node: Extract<Ex
   });
   if (!message) return context.poison(node.span);
   if (!scope.inbox) {
-    context.report("inbox-outside-round", node.span, "`inbox` has a meaning in `on round` only");
+    context.report("inbox-outside-round", node.span, "`inbox` is allowed only in `on round`");
     return context.poison(node.span);
   }
   scope.inbox.add(message);
@@ -133,14 +135,14 @@ export function inboxExpression(context: Context, scope: Scope, node: Extract<Ex
   return { kind: "inbox", message, type, span: node.span };
 }
 
-/** The receivers of a message, an expression for a process or a set of them. */
+/** Lowers the destination of a message, which is a process or a set of processes. */
 export function receivers(context: Context, scope: Scope, message: Message, node: Expression): Expr {
   const to = expression(context, scope, node, message.to);
   const one = to.type.kind === "process" || to.type.kind === "never";
   const many = to.type.kind === "set" && (to.type.item.kind === "process" || to.type.item.kind === "never");
   const type = to.type.kind === "set" ? to.type.item : to.type;
   if ((!one && !many) || !includes(message.to, type)) {
-    context.report("type-mismatch", to.span, `${message.name} can't be sent there`, {
+    context.report("type-mismatch", to.span, `${message.name} cannot be sent to this destination`, {
       expected: message.to.kinds.map((kind) => kind.name).join(" or "),
     });
   }

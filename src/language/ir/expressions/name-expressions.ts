@@ -1,6 +1,6 @@
 /**
- * What a bare name means, in this order: a local; a field or define of the process whose code it is; state, parameters
- * and defines of the model; a member; a constructor; a type as the set of its values.
+ * Resolves a bare name, trying in order: a local; a field or definition of the current process; a top-level variable,
+ * parameter or definition; a member; a constructor; and a type, which denotes the set of its values.
  */
 import { closest, didYouMean, type Guidance, habitAdvice, replace, type Span } from "../../../base/source/index.ts";
 import { literalOf, localOf } from "../model/builders.ts";
@@ -45,7 +45,7 @@ export function nameExpression(context: Context, scope: Scope, name: string, spa
   return context.poison(span);
 }
 
-/** A type's name as a set of its values. */
+/** Resolves a type name that is used as the set of its values. */
 function typeOf(scope: Scope, name: string, span: Span): Type | undefined {
   if (name === "Bool") return bool;
   return scope.names.resolve({ text: name, span });
@@ -67,18 +67,18 @@ function unknown(context: Context, scope: Scope, name: string, span: Span): void
   ]);
   const elsewhere = [...scope.names.fields].find(([, fields]) => fields.has(name))?.[0];
   const advice = elsewhere
-    ? { hint: `\`${name}\` is a field of ${elsewhere.name}: write \`p.${name}\` for some p of it` }
+    ? { hint: `\`${name}\` is a field of ${elsewhere.name}; write \`p.${name}\`, where p is a process of that type` }
     : (numberedMember(scope, name, span) ?? didYouMean(near, span) ?? habitAdvice(span, "value"));
   context.report("unknown-name", span, `\`${name}\` is not declared`, advice);
 }
 
-/** `as n[1..3]` looks as if there were an `n[i]`. */
+/** A hint for `n[i]`, which the declaration `as n[1..3]` makes look valid. */
 function numberedMember({ names }: Scope, prefix: string, span: Span): Guidance | undefined {
   const type = names.members.get(`${prefix}1`);
   if (!type || span.source.text[span.end] !== "[") return undefined;
   const { name } = type.kind === "process" ? type.kinds[0]! : type;
   return {
-    hint: `the member with a number is \`${name}[i]\`, the number of a member \`index(p)\``,
+    hint: `write \`${name}[i]\` for the member with index i, and \`index(p)\` for the index of a member`,
     fix: replace(span, name),
   };
 }
@@ -91,19 +91,19 @@ const selfOf = (kind: ProcessKind, span: Span): Expr => ({
 
 function selfExpression(context: Context, scope: Scope, span: Span): Expr {
   if (scope.self) return selfOf(scope.self, span);
-  context.report("no-self", span, "`self` has no meaning outside a process");
+  context.report("no-self", span, "`self` can be used only inside a process");
   return context.poison(span);
 }
 
-/** Reads a variable, if the scope may. */
+/** Lowers a read of a variable, and checks that the scope allows it. */
 export function variableExpression(context: Context, scope: Scope, variable: Variable, span: Span, owner?: Expr): Expr {
   const { usage } = scope;
   usage?.variables.add(variable);
   if (variable.storage === "ghost") {
     if (usage) usage.ghosts = true;
     if (!scope.ghosts) {
-      context.report("ghost-read", span, `\`${variable.name}\` is a ghost: only properties and ghosts read it`, {
-        hint: "make it a field if the protocol needs it",
+      context.report("ghost-read", span, `\`${variable.name}\` is a ghost, so only properties and ghosts can read it`, {
+        hint: "make it an ordinary field if the protocol depends on it",
       });
     }
   } else if (variable.process && variable.storage !== "shared") {
@@ -111,7 +111,7 @@ export function variableExpression(context: Context, scope: Scope, variable: Var
     const whose = own ? "ownPrivate" : "otherPrivate";
     if (usage) usage[whose] = worstPrivate(usage[whose], variable);
     if (!own && scope.reads === "own") {
-      context.report("private-field", span, `code can't read \`${variable.name}\` of another process`, {
+      context.report("private-field", span, `code cannot read \`${variable.name}\` of another process`, {
         hint: `send it in a message, or ${howToShare(variable)}`,
       });
     }
@@ -129,16 +129,19 @@ function memberExpression(context: Context, scope: Scope, name: string, type: Ty
     context.report(
       "unordered",
       span,
-      `\`${name}\` names one member of ${declared}, whose members are interchangeable`,
+      `\`${name}\` refers to a specific member of ${declared}, whose members are interchangeable`,
       {
-        hint: `declare ${declared} \`ordered\` if its members differ`,
+        hint: `declare ${declared} \`ordered\` if its members need to be distinguished`,
       },
     );
   }
   return { kind: "member", name, type, span };
 }
 
-/** A case without arguments: of the expected type if it has one of that name, else of the only type that has. */
+/**
+ * Lowers a constructor with no arguments. It belongs to the expected type if that has such a case, and otherwise to the
+ * only type that does.
+ */
 function nullaryCase(context: Context, scope: Scope, name: string, span: Span, expected?: Type): Expr | undefined {
   if (name === "None") {
     const item = expected?.kind === "option" ? expected.item : never;
@@ -148,13 +151,13 @@ function nullaryCase(context: Context, scope: Scope, name: string, span: Span, e
   if (found === undefined || found === "ambiguous") return found && context.poison(span);
   if (found.type.cases[found.index]?.fields.length) {
     const fields = found.type.cases[found.index]?.fields.map((field) => field.name).join(", ");
-    context.report("argument-count", span, `\`${name}\` needs its arguments`, { expected: `${name}(${fields})` });
+    context.report("argument-count", span, `\`${name}\` requires arguments`, { expected: `${name}(${fields})` });
     return context.poison(span);
   }
   return { kind: "construct", caseIndex: found.index, arguments: [], type: found.type, span };
 }
 
-/** The variant that `name` is a case of. */
+/** Finds the variant type that has a case `name`. */
 export function findCase(
   context: Context,
   scope: Scope,
@@ -175,9 +178,9 @@ export function findCase(
   context.report(
     "ambiguous-case",
     span,
-    `\`${name}\` is a case of ${candidates.map((type) => type.name).join(" and of ")}`,
+    `\`${name}\` is ambiguous, because it is a case of ${candidates.map((type) => type.name).join(" and of ")}`,
     {
-      hint: "give the context a type: `let x: T = …`",
+      hint: "add a type annotation: `let x: T = …`",
     },
   );
   return "ambiguous";

@@ -1,18 +1,20 @@
-/** Expressions whose type hangs on their surroundings, and how to tell before types are known. */
+/** Syntactic tests for expressions whose type depends on the expected type. */
 import type { Expression } from "../../syntax/tree.ts";
 import type { Scope } from "../names/scope.ts";
 
-/** `{a, b}`: a set, or a bag where one is expected. */
+/** Whether `node` is `{a, b}`, which is a set unless a bag is expected. */
 export function isSetLiteral(node: Expression): boolean {
   return node.kind === "paren" ? isSetLiteral(node.inner) : node.kind === "set";
 }
 
-/** Whether the expression reads something whose type is declared, so that it needs no context. */
+/** Whether `node` reads something with a declared type, and so needs no expected type. */
 export function isPlace(node: Expression): boolean {
   return node.kind === "paren" ? isPlace(node.inner) : ["name", "field", "index"].includes(node.kind);
 }
 
-/** Whether the expression's type hangs on its context: `None`, `{}`, a constructor that two types share. */
+/**
+ * Whether the type of `node` depends on the expected type, as for `None`, `{}`, or a constructor shared by two types.
+ */
 export function isOpen(scope: Scope, node: Expression): boolean {
   switch (node.kind) {
     case "paren":

@@ -1,4 +1,6 @@
-/** Operators: what they take, and the interval or item type of their result. */
+/**
+ * Lowers unary and binary operators: checks the operand types, and computes the range or element type of the result.
+ */
 import { replace, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { ArithmeticOperator, ComparisonOperator, Expr, TemporalOperator } from "../model/model.ts";
@@ -47,8 +49,8 @@ export function binaryExpression(context: Context, scope: Scope, node: Binary, e
       return { kind: "setOperation", operator: node.operator, left, right, type, span };
     }
     case "..": {
-      const low = typed(context, scope, node.left, integer(0, 0), "the lower end of a range");
-      const high = typed(context, scope, node.right, integer(0, 0), "the upper end of a range");
+      const low = typed(context, scope, node.left, integer(0, 0), "the lower bound of the range");
+      const high = typed(context, scope, node.right, integer(0, 0), "the upper bound of the range");
       const item =
         low.type.kind === "int" && high.type.kind === "int"
           ? integer(low.type.low, Math.max(low.type.low, high.type.high))
@@ -73,7 +75,7 @@ function comparison(context: Context, scope: Scope, node: Binary, operator: Comp
         context.report(
           "unordered",
           side.span,
-          `\`${node.symbol}\` needs an order, and ${showType(side.type, false)} has none`,
+          `\`${node.symbol}\` cannot be applied to ${showType(side.type, false)}, which is not ordered`,
           {
             expected: "integers, or members of a type declared `ordered`",
           },
@@ -110,8 +112,8 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
     return context.poison(span);
   }
   if (!context.fits(left.type, right.type.item)) {
-    context.report("type-mismatch", span, `the two sides of \`${node.symbol}\` do not fit`, {
-      expected: `on the left an item of the right: ${showType(right.type.item, false)}`,
+    context.report("type-mismatch", span, `the two sides of \`${node.symbol}\` have incompatible types`, {
+      expected: `an element of the right side: ${showType(right.type.item, false)}`,
       found: showType(left.type, false),
       ...(missingSomeHint(left, right.type.item) ??
         (right.kind === "set" ? missingSomeHint(right, { kind: "set", item: left.type }) : undefined) ??
@@ -143,7 +145,7 @@ function unionType(left: Type, right: Type): Type {
   return left.kind === "never" ? right : left;
 }
 
-/** Of two integers, or of two sequences. */
+/** `+`, which adds integers or concatenates sequences. */
 function plus(context: Context, scope: Scope, node: Binary, expected?: Type): Expr {
   const { span } = node;
   const sides = pair(context, scope, node.left, node.right, expected?.kind === "seq" ? expected : undefined);
@@ -167,8 +169,8 @@ function concatenation(context: Context, left: Expr, right: Expr, span: Span): E
   const item = isItemOf(left, right) ? right : isItemOf(right, left) ? left : undefined;
   if (!item) meet(context, left, right, "the two sides of `+`", span);
   else if (item.type.kind !== "never")
-    context.report("type-mismatch", item.span, "`+` joins two sequences, and this is an item", {
-      hint: `one item is \`[${spanText(item.span)}]\``,
+    context.report("type-mismatch", item.span, "`+` concatenates two sequences, but this is a single element", {
+      hint: `write \`[${spanText(item.span)}]\` for a sequence of one element`,
       fix: replace(item.span, `[${spanText(item.span)}]`),
     });
   return context.poison(span);
@@ -182,7 +184,7 @@ function arithmetic(context: Context, scope: Scope, node: Binary, operator: Arit
   return { kind: "arithmetic", operator, left, right, type: interval(operator, left.type, right.type), span };
 }
 
-/** The bounds of the result, from those of the operands; infinite where they are. */
+/** Computes the range of the result by interval arithmetic. Infinite bounds propagate. */
 export function interval(operator: ArithmeticOperator, left: Type, right: Type): Type {
   if (left.kind !== "int" || right.kind !== "int") return never;
   const corners = (apply: (a: number, b: number) => number) => {
@@ -232,7 +234,7 @@ export function unaryExpression(context: Context, scope: Scope, node: Extract<Ex
   }
 }
 
-/** A temporal operator: its operands are checked, its meaning belongs to `property`. */
+/** Type-checks a temporal operator. It is translated to a temporal formula later, when properties are lowered. */
 function temporal(
   context: Context,
   scope: Scope,
@@ -242,8 +244,8 @@ function temporal(
   operands: readonly Expression[],
 ): Expr {
   if (!scope.temporal) {
-    context.report("temporal", span, `\`${symbol}\` speaks about behaviours, not about one state`, {
-      hint: "write it in a `property` or an `axiom`",
+    context.report("temporal", span, `\`${symbol}\` is a temporal operator and cannot be used in a state formula`, {
+      hint: "use it in a `property` or an `axiom`",
     });
   }
   if (scope.usage) scope.usage.temporal = true;

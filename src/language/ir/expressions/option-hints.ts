@@ -1,4 +1,4 @@
-/** Hints for a type error that comes from a missing `Some(…)`, or from an option that is used as its value. */
+/** Hints for type errors caused by a missing `Some(…)`, or by using an option as if it were its value. */
 import { type Guidance, replace, spanText } from "../../../base/source/index.ts";
 import type { Expr } from "../model/model.ts";
 import { compatible } from "../model/relations.ts";
@@ -7,35 +7,38 @@ import { fieldNamed, type Type } from "../model/types.ts";
 const oneLine = ({ span }: Expr): string => spanText(span).replace(/\s+/g, " ");
 const maxQuotedLength = 40;
 
-/** For `found` where `expected` is wanted. `prefix` is written before the replacement: `value: ` for the short form of a field. */
+/**
+ * The hint if `found` would match `expected` with `Some(…)` added. `prefix` is prepended to the replacement, such as
+ * `value: ` for a shorthand field.
+ */
 export function missingSomeHint(found: Expr, expected: Type, prefix = ""): Guidance | undefined {
   const bare = unwrappedPart(found, expected);
   if (bare) {
     const shown = oneLine(bare).length <= maxQuotedLength ? oneLine(bare) : "…";
     return {
-      hint: `an option is expected here: write \`${prefix}Some(${shown})\``,
+      hint: `an option is expected here; write \`${prefix}Some(${shown})\``,
       fix: replace(bare.span, `${prefix}Some(${spanText(bare.span)})`),
     };
   }
   return lacksSome(found.type, expected)
-    ? { hint: "options are expected inside this value: wrap each such part in `Some(…)`" }
+    ? { hint: "the elements of this value must be options; wrap each in `Some(…)`" }
     : undefined;
 }
 
-/** For an option where its value is wanted. */
+/** The hint for an option that is used where its value is expected. */
 export function optionAsValueHint(found: Expr, expected: Type): Guidance | undefined {
   if (found.type.kind !== "option" || !compatible(found.type.item, expected)) return undefined;
   if (found.kind === "construct")
-    return { hint: "an option and a plain value do not mix: write the value as `Some(…)`" };
+    return { hint: "an option cannot be combined with a plain value; wrap the value in `Some(…)`" };
   const option = oneLine(found).length <= maxQuotedLength && !oneLine(found).includes(" ") ? oneLine(found) : "(…)";
-  return { hint: `this is an option: \`${option}.value\` is its value, where \`${option} ≠ None\`` };
+  return { hint: `this is an option; use \`${option}.value\` after checking that \`${option} ≠ None\`` };
 }
 
-/** The first written part of `found` that would fit if it were wrapped in `Some`. */
+/** The first subexpression of `found` that would have the right type if wrapped in `Some`. */
 function unwrappedPart(found: Expr, expected: Type): Expr | undefined {
   if (compatible(found.type, expected)) return undefined;
   if (expected.kind === "option" && compatible(expected.item, found.type)) return found;
-  // A parameter's value is written elsewhere.
+  // An inlined parameter value is located elsewhere in the source, so it cannot be fixed here.
   const isWrittenHere = ({ span }: Expr) =>
     span.source === found.span.source && span.start >= found.span.start && span.end <= found.span.end;
   for (const [part, type] of expectedParts(found, expected)) {

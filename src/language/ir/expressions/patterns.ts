@@ -1,6 +1,7 @@
 /**
- * Patterns of `match`, in expressions and statements. Nested ones become a decision tree: matches in matches, each of which
- * asks for the case of one part of the subject. What the tree leaves open is missing; an arm that it never takes is needless.
+ * Compiles the patterns of `match` expressions and statements to a decision tree of nested matches, each of which tests
+ * the case of one part of the subject. An uncovered branch means that the match is not exhaustive, and an arm that no
+ * branch reaches is unreachable.
  */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Expression, Name, Pattern } from "../../syntax/tree.ts";
@@ -14,10 +15,10 @@ import { bindHidden, declareLocal, type Scope } from "../names/scope.ts";
 import { capitalizedName, isUnnested, redundantArm, type Arm as WrittenArm } from "../program/legacy.ts";
 import { expression, mismatchKind } from "./expected.ts";
 
-/** The subject, or an argument of a case of a part. It has one local for all arms, whatever they call it. */
+/** The subject, or a constructor argument nested in it. All arms share one local for it, whatever name they bind. */
 interface Part {
   readonly value: Expr;
-  /** By case and position: the arguments that some pattern speaks of. */
+  /** The arguments that some pattern refers to, by case and position. */
   readonly arguments: (Argument | undefined)[][];
 }
 
@@ -25,7 +26,7 @@ interface Argument extends Part {
   readonly local: Local;
 }
 
-/** Which case each of some parts is; outer parts come first. */
+/** The case of each tested part, outer parts first. */
 type Cases = ReadonlyMap<Part, number>;
 
 interface Row<Body> {
@@ -34,7 +35,7 @@ interface Row<Body> {
   readonly span: Span;
 }
 
-/** How expressions, or statements, are made. `match` is called when all bodies are there. */
+/** Builds either expressions or statements. `match` is called after all arm bodies have been built. */
 interface Builder<Arm, Body> {
   readonly body: (arm: Arm, scope: Scope) => Body;
   readonly match: (subject: Expr, arms: readonly MatchArm<Body>[]) => Body;
@@ -61,23 +62,28 @@ export function lowerMatch<Arm extends WrittenArm, Body>(
       .slice(0, 6)
       .map((known) => `\`${patternText(subject, known)}\``)
       .join(", ");
-    context.report("match-cases", node.span, `missing: ${missing}${open.length > 6 ? ", …" : ""}`, {
-      hint: "a `match` needs an arm for each value, or `_` for the rest",
-    });
+    context.report(
+      "match-cases",
+      node.span,
+      `non-exhaustive \`match\`: missing ${missing}${open.length > 6 ? ", …" : ""}`,
+      {
+        hint: "add an arm for each missing case, or `_` for all remaining cases",
+      },
+    );
   }
   for (const [at, row] of rows.entries()) {
     if (taken.has(row)) continue;
     if (mayBeLegacy && rows.every(({ wanted }) => wanted.size <= 1)) context.deprecate(redundantArm(node.arms, at));
     else
-      context.report("match-cases", row.span, "nothing is left for this arm", {
-        hint: "the first pattern that fits counts: remove this one, or move it up",
+      context.report("match-cases", row.span, "unreachable `match` arm", {
+        hint: "earlier arms match all of its values; remove it or move it up",
       });
   }
-  // Also where nothing is asked of the subject, it is evaluated.
+  // The subject must be evaluated even if no pattern tests it.
   return first.wanted.size === 0 ? undecided() : tree;
 }
 
-/** What a pattern asks of the subject, and the scope with its names. */
+/** Returns the cases that a pattern requires, and the scope with its bindings. */
 function readPattern(context: Context, scope: Scope, subject: Part, arm: WrittenArm, mayBeLegacy: boolean) {
   const wanted = new Map<Part, number>();
   let inner = scope;
@@ -90,7 +96,7 @@ function readPattern(context: Context, scope: Scope, subject: Part, arm: Written
       context.report(
         "argument-count",
         span,
-        `\`${name.text}\` has ${types.length} arguments, the pattern has ${given.length}`,
+        `\`${name.text}\` has ${types.length} arguments, but the pattern has ${given.length}`,
       );
     isWrong ||= caseIndex === undefined || isMiscounted;
     const known = caseIndex === undefined ? [] : (part.arguments[caseIndex] ?? types.map(() => undefined));
@@ -122,8 +128,9 @@ function readPattern(context: Context, scope: Scope, subject: Part, arm: Written
       readCase(part, pattern);
       return;
     }
-    if (!isWrong) unknownCase(context, type, name, "a new name in a pattern begins with a small letter");
-    // Whatever was meant, the arm may use these names without more messages.
+    if (!isWrong)
+      unknownCase(context, type, name, "to bind a variable in a pattern, start its name with a lowercase letter");
+    // Bind the names anyway, to avoid follow-on errors in the arm.
     if (!pattern.arguments) inner = bindHidden(inner, name.text, context.local(name.text, never));
     readCase({ value: context.poison(name.span), arguments: [] }, pattern);
   };
@@ -161,7 +168,8 @@ function decisionTree<Body>(all: readonly Row<Body>[], match: Builder<never, Bod
       }),
     );
     const rest = caseNames(part).flatMap((_name, at) => (named.has(at) ? [] : [at]));
-    // The other cases are alike to all rows; only where they are missing is each of them told.
+    // No pattern distinguishes the remaining cases, so one subtree is enough. Visit each only if they are uncovered and
+    // must be reported.
     const [body] = (rows.every(({ wanted }) => wanted.has(part)) ? rest : rest.slice(0, 1)).map(below);
     return match(part.value, body === undefined ? arms : [...arms, { binds: [], body }]);
   };
@@ -170,7 +178,7 @@ function decisionTree<Body>(all: readonly Row<Body>[], match: Builder<never, Bod
 
 const caseNames = ({ value }: Part): readonly string[] => [...(placesOfCases(value.type)?.keys() ?? [])];
 
-/** `Some(Inside(_))`. */
+/** Formats an uncovered pattern, such as `Some(Inside(_))`. */
 function patternText(part: Part | undefined, known: Cases): string {
   const caseIndex = part && known.get(part);
   if (!part || caseIndex === undefined) return "_";
@@ -187,7 +195,7 @@ function argumentTypes(type: Type, caseIndex: number | undefined): readonly Type
   return [];
 }
 
-/** The index of a case by name in the operand's type; reported when there is none. */
+/** The index of the case `name` in the operand's type. Reports an error if there is none. */
 export function caseOf(context: Context, operand: Expr, name: Name): number | undefined {
   const { type } = operand;
   context.listener?.case(name.span, type);

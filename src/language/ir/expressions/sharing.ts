@@ -1,9 +1,9 @@
-/** The advice of `private-field`: the edit that lets other processes use a field. */
+/** Builds the hint of the `private-field` rule, which says how to make a field accessible to other processes. */
 import type { Variable } from "../model/model.ts";
 
-/** `shared` takes the place of `durable` or `volatile`; it is not added to them. */
+/** Suggests replacing `durable` or `volatile` with `shared`, since the keywords cannot be combined. */
 export function howToShare({ name, role, storage }: Variable): string {
   const rest = role === "timer" ? `timer ${name}` : name;
-  const crash = storage === "volatile" ? " (it then survives a crash)" : "";
+  const crash = storage === "volatile" ? " (it will then survive a crash)" : "";
   return `replace \`${storage} ${rest}\` with \`shared ${rest}\`${crash}`;
 }

@@ -1,6 +1,7 @@
 /**
- * Histories are written out as hidden variables before any code is looked at: for each client whether an operation is open, which
- * `idle` asks, and the ghosts of a monitor. `code/operations.ts` makes the statements that change them.
+ * Declares the hidden variables of histories before any code is lowered: a pending flag for each client, which `idle`
+ * reads, and the ghost variables of the linearizability monitor. `code/operations.ts` generates the statements that
+ * update them.
  */
 import { type HistoryDeclaration, nodesIn, type Statement, type Unit } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
@@ -18,11 +19,16 @@ import { typeObject } from "./object.ts";
 import { performOf, signatureOf } from "./perform.ts";
 import { Terms } from "./terms.ts";
 
-/** Of what an object holds, and of its calls and results: beyond it, somebody has forgotten to say how large they get. */
+/**
+ * The limit on the number of object states, calls and results. A model that exceeds it has probably not bounded them.
+ */
 const mostValues = 2 ** 48;
 const mostClients = 2 ** 16;
 
-/** The hidden variables, numbered from `firstId`. `unmonitored`: histories whose `linearizable` nobody will look at. */
+/**
+ * Returns the hidden variables, numbered from `firstId`. `unmonitored` lists the histories that need no monitor,
+ * because no checked property uses their `linearizable`.
+ */
 export function declareHistories(
   context: Context,
   program: Program,
@@ -55,19 +61,24 @@ export function declareHistories(
     const name = node.name.text;
     const mistakes = context.diagnostics.length;
     const by = names.resolve(node.by);
-    if (!by) context.report("unknown-name", node.by.span, `there is no process or type \`${node.by.text}\``);
+    if (!by) context.report("unknown-name", node.by.span, `unknown process or type \`${node.by.text}\``);
     else if (cardinality(by) > mostClients)
-      context.report("too-many-members", node.by.span, `a history has at most ${mostClients} clients`);
+      context.report("too-many-members", node.by.span, `a history can have at most ${mostClients} clients`);
     const whole = by && objectOfHistory(context, program, unit, names, node);
     if (!by || !whole || context.diagnostics.length > mistakes) return undefined;
     const object = invokedPart(whole, name, unit);
     const signature = signatureOf(object);
     const { holds, call, effect } = signature;
     if (!context.largeSets && [holds, call, effect].some((type) => cardinality(type) > mostValues)) {
-      context.report("object", span, `too many histories of \`${object.name}\`: it needs small ranges and capacities`, {
-        hint: "the parameters of an object's file are set like this: `with { Capacity = 2 }`",
-        related: [{ span: object.span, message: "the object" }],
-      });
+      context.report(
+        "object",
+        span,
+        `\`${object.name}\` has too many possible states, calls or results; use smaller ranges and capacities`,
+        {
+          hint: "set the object's parameters with a clause such as `with { Capacity = 2 }`",
+          related: [{ span: object.span, message: "the object is declared here" }],
+        },
+      );
       return undefined;
     }
     const terms = new Terms(context, span);
@@ -87,7 +98,7 @@ export function declareHistories(
     };
     const pending = add("pending", name, literalOf(false, span), by);
     const said = settingsOfHistory(node).get("ways");
-    const room = said && Math.max(1, constantSize(context, names, said, "the number of ways") ?? 1);
+    const room = said && Math.max(1, constantSize(context, names, said, "the `ways` setting") ?? 1);
     const monitor = unmonitored.includes(name)
       ? undefined
       : monitorOf(terms, history, signature, by, room, (part, ...rest) => add("monitor", `${name}.${part}`, ...rest));
@@ -99,13 +110,13 @@ export function declareHistories(
     if (names.histories.has(node.name.text)) declaredTwice(context, node.name);
     names.histories.set(node.name.text, declareHistory(node));
   }
-  // Mistakes in an object that nothing uses are mistakes all the same.
+  // Type-check unused objects too, so that their errors are reported.
   for (const { node } of objectsIn([unit]))
     if (!nodes.some(({ object }) => object.text === node.name.text)) typeObject(context, names, node);
   return variables;
 }
 
-/** Operations that nobody invokes would only make states larger. */
+/** Removes the operations that are never invoked, which would only make states larger. */
 function invokedPart(object: TypedObject, history: string, unit: Unit): TypedObject {
   const invoked = (nodesIn(unit.declarations) as readonly Statement[]).flatMap((node) =>
     node.kind === "invoke" && node.history.text === history ? [node.operation.text] : [],
