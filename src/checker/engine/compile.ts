@@ -277,7 +277,7 @@ function stateProperty(unit: Compilation, places: Places, property: Property, po
   const { past } = statesOf(unit, places);
   const { builder } = routine;
   const words = routine.local();
-  const remembered = (code: () => Code): Code => [
+  const memoized = (code: () => Code): Code => [
     local.set(words, select(global.get(runtime.parent), global.get(runtime.tail), i32.eq(local.get(0), past))),
     remembering(routine, [{ cells: scope.state, words: local.get(words) }], unit.remembered, () =>
       routine.trying(code, [call(runtime.failed, i32.const(position)), ret()]),
@@ -285,7 +285,7 @@ function stateProperty(unit: Compilation, places: Places, property: Property, po
   ];
   if (property.kind === "invariant") {
     const violated = [call(runtime.violated, i32.const(position)), ret()];
-    routine.finish(remembered(() => when(i32.eqz(holds(property.formula, scope)), violated)));
+    routine.finish(memoized(() => when(i32.eqz(holds(property.formula, scope)), violated)));
     return builder.index;
   }
   const known = unit.module.global("i32");
@@ -293,7 +293,7 @@ function stateProperty(unit: Compilation, places: Places, property: Property, po
   routine.finish(
     when(
       i32.eqz(global.get(known)),
-      remembered(() => when(holds(property.formula, scope), reached)),
+      memoized(() => when(holds(property.formula, scope), reached)),
     ),
   );
   return builder.index;

@@ -1,6 +1,8 @@
 /**
- * Nondeterminism by running again, as in the interpreter: a body asks `choose` where there are several ways on, and is run
- * once for every sequence of answers, in lexicographic order. The answers of the present run lie in memory.
+ * Implements nondeterminism by re-execution, as the interpreter does. A body calls `choose` at each choice point, and
+ * runs once for every sequence of answers, in lexicographic order. The current sequence is a stack in memory:
+ *
+ *     | answer 0 | alternatives 0 | answer 1 | alternatives 1 | ...      one cell each
  */
 import { type Action, blocksOf, type Model, type Stmt, takersOf } from "../../../language/ir/index.ts";
 import type { Address } from "../code/representation.ts";
@@ -12,7 +14,7 @@ export class Choices {
   readonly #routine: Routine;
   readonly #memory: Address;
   readonly #most: number;
-  /** Locals: how many answers are taken in this run, and how many are known. */
+  /** Locals: the number of answers consumed in this run, and the number on the stack. */
   readonly #position: number;
   readonly #known: number;
 
@@ -24,17 +26,20 @@ export class Choices {
     this.#known = routine.local();
   }
 
-  /** A pair (at, of) of cells. */
+  /** The address of a stack entry. */
   #entry(index: Code): Address {
     return { base: i32.add(this.#memory.base, i32.shl(index, i32.const(3))), offset: this.#memory.offset };
   }
 
-  /** Whether the next answer is known already from the run before. */
+  /** Whether the next answer is already on the stack from the previous run. */
   get isKnown(): Code {
     return i32.ltS(local.get(this.#position), local.get(this.#known));
   }
 
-  /** Sets `answer` to one of `of` ways; `of` is evaluated only when the choice is new, and must not be 0. */
+  /**
+   * Sets the local `answer` to one of `of` alternatives. `of` is evaluated only for a new choice point and must not be
+   * 0.
+   */
   choose(answer: number, of: Code): Code {
     const entry = this.#entry(local.get(this.#position));
     return [
@@ -77,7 +82,7 @@ export class Choices {
   }
 }
 
-/** Whether running the action may involve choices. */
+/** Whether running the action may reach a choice point. */
 export function hasChoices(action: Action, model: Model): boolean {
   const { byzantine } = model;
   const forged = (action.rounds ?? []).some(({ reads }) =>

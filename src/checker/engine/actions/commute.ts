@@ -1,7 +1,7 @@
 /**
- * Whether the order of rows could be noticed where members have none. Where the text proves that it cannot, nothing is
- * generated; elsewhere the rows are run in other orders from the same state, and everything that can be observed is
- * compared.
+ * Checks at run time that the effect of a loop or round over unordered members does not depend on the order of its
+ * rows. If static analysis proves this, no code is generated. Otherwise the rows are run in other orders from the same
+ * state, and all observable results are compared.
  */
 import type { OrderProof } from "../../../language/ir/index.ts";
 import { type Address, addressCode, offsetBy } from "../code/representation.ts";
@@ -17,13 +17,16 @@ const outcome = { next: 1, leave: 2, cut: 3, failed: 4 } as const;
 
 interface Repetition {
   readonly run: (rowAt: RowAt, flow: Flow) => Code;
-  /** How many rows there are, repeatable. */
+  /** Repeatable code for the number of rows. */
   readonly count: Code;
   readonly proof: Exclude<OrderProof, "text">;
   readonly chooses: boolean;
 }
 
-/** Fails if another order has other effects. What fails in all of them is left to the run itself. */
+/**
+ * Generates code that fails if some other order has different effects. A failure that occurs in every order is left to
+ * the real execution.
+ */
 export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition): Code {
   const { routine } = scope;
   const { plan } = routine.unit;
@@ -35,7 +38,10 @@ export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition):
   const restore = (from: Address): Code => copyCells(present, from, plan.cellCount);
 
   const most = chooses ? plan.room.ways : 1;
-  /** What the first order ends in, and what another one does. */
+  /**
+   * Two tables of outcomes, one for the first order and one for the current order. An entry is an outcome code followed
+   * by the state's cells.
+   */
   const tables = routine.temporary(2 * width * most);
   const expected: Endings = { table: tables, count: routine.local() };
   const into = routine.local();
@@ -64,7 +70,7 @@ export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition):
       when(local.get(ended), [
         when(i32.geS(local.get(found.count), i32.const(most)), routine.needRoom("ways")),
         local.set(base, i32.add(local.get(into), i32.mul(local.get(found.count), i32.const(4 * width)))),
-        // Of a cut or failed way nothing else counts: it is the same as any other of its kind.
+        // The state after a cut or failed branch is irrelevant, so all such outcomes of one kind are equal.
         when(i32.geS(local.get(ended), i32.const(outcome.cut)), restore(start)),
         i32.store(local.get(base), local.get(ended)),
         save({ base: local.get(base), offset: 4 }),
@@ -92,13 +98,13 @@ export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition):
   return [save(start), orders, restore(start)];
 }
 
-/** What the ways end in, each once; `count` is a local. */
+/** A set of distinct outcomes. `count` is the index of a local. */
 interface Endings {
   readonly table: Address;
   readonly count: number;
 }
 
-/** Sets the local `found` to whether the list has the entry. */
+/** Sets the local `found` to whether the list contains the entry. */
 function isKnown(scope: Scope, entry: Address, list: Endings, width: number, found: number): Code {
   const done = new Label("known");
   return [

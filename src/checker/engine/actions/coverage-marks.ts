@@ -1,6 +1,7 @@
 /**
- * Coverage marks in generated code: a byte of the private area for each, set to 1 when it is seen and never cleared. What
- * implications are about is looked at like a `reachable`: in every state, until it was true once.
+ * Generates the code for coverage marks. Each mark is a byte in the private area that is set to 1 when it is hit and
+ * never cleared. The antecedent of an implication is treated like a `reachable` property: it is evaluated in every
+ * state until it has been true once.
  */
 import type { CoverageMarks, ImplicationMark } from "../../../language/ir/index.ts";
 import { holds } from "../code/evaluate.ts";
@@ -8,7 +9,7 @@ import type { Compilation, Routine, Scope } from "../code/routine.ts";
 import { type Code, call, global, i32 } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 
-/** A mark is seen; nothing where nobody takes note. */
+/** Generates code that sets a mark, or no code if coverage is off. */
 export function see({ marks, runtime }: Compilation, mark: (marks: CoverageMarks) => number | undefined): Code {
   const number = marks && mark(marks.marks);
   if (!marks || number === undefined) return [];
@@ -16,8 +17,8 @@ export function see({ marks, runtime }: Compilation, mark: (marks: CoverageMarks
 }
 
 /**
- * Code that looks at what these implications are about, as long as one of them was never seen. `scopeOf`: of the function
- * that looks, which has `parameters`; `passed` is what it is called with.
+ * Generates code that evaluates the antecedents of these implications while any of them has not yet been true.
+ * `makeRoutine` creates the function that evaluates them, and `passed` holds its arguments.
  */
 export function lookAtImplications(
   unit: Compilation,
@@ -38,7 +39,7 @@ export function lookAtImplications(
     const isSeen = i32.load8u(i32.const(0), address);
     return when(
       i32.eqz(isSeen),
-      // What has no value is not true.
+      // A formula that fails to evaluate counts as false.
       formulas.map((formula) =>
         routine.trying(() => when(i32.eqz(isSeen), when(holds(formula, { ...scope, names: new Map() }), seen)), []),
       ),

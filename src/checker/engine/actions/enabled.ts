@@ -1,4 +1,7 @@
-/** Whether actions could be taken now, asked from inside an expression: one function for each action that is asked about. */
+/**
+ * Compiles `enabled`, which asks from within an expression whether actions could be taken. Each queried action gets its
+ * own function.
+ */
 import type { Action, Expr } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { Routine, type Scope } from "../code/routine.ts";
@@ -10,8 +13,8 @@ import { eachInstance } from "./instances.ts";
 import { runInstance } from "./run.ts";
 
 /**
- * Whether some branch of one of these actions completes, for `process` or, without it, for anybody. Bounds do not disable:
- * what they cut counts as enabled.
+ * Generates code that tests whether some branch of one of the actions completes, for `process` or, if it is undefined,
+ * for any member. A branch that a bound cuts off counts as enabled.
  */
 export function someCompletes(actions: readonly Action[], process: Expr | undefined, scope: Scope): Code {
   const { routine } = scope;
@@ -25,7 +28,7 @@ export function someCompletes(actions: readonly Action[], process: Expr | undefi
   return [who?.before ?? [], some];
 }
 
-/** (state, member or −1) → 0 or 1. */
+/** Generates a function (state, member or −1) → 0 or 1. */
 function enabledFunction(action: Action, { unit }: Routine): number {
   const name = `enabled ${action.id}`;
   const known = unit.functions.get(name);
@@ -39,7 +42,7 @@ function enabledFunction(action: Action, { unit }: Routine): number {
     const state = local.get(0);
     const names: Scope["names"] = new Map();
     const scope: Scope = { routine, state, past: state, changes: false, names, trial: true };
-    // It may be asked from the middle of a step, whose handshake is not this one's.
+    // The query may occur in the middle of a step. Remove that step's pending handshake from the trial state.
     const withoutOffers = unit.plan.networks.map((plan) =>
       plan.kind === "slots" && plan.network.handshake
         ? takeFromSlot({ ...scope, state: local.get(base) }, plan, i32.const(0))

@@ -1,4 +1,4 @@
-/** What statements are compiled with: where they end early. */
+/** The control-flow context for compiling statements: the labels to jump to when they end early. */
 import type { Label } from "../wasm/structure.ts";
 import type { Choices } from "./choices.ts";
 
@@ -6,8 +6,8 @@ export interface Flow {
   readonly blocked: Label;
   readonly cut: Label;
   readonly leave: Label;
-  /** Absent where nothing is chosen. */
+  /** Absent if the statements have no choice points. */
   readonly choices?: Choices;
-  /** What runs does not happen: it is run to find something out. */
+  /** Set for a trial execution, whose effects are discarded. */
   readonly trial?: boolean;
 }

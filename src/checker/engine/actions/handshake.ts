@@ -1,4 +1,7 @@
-/** The end of a step that has sent on a network of `capacity 0`, in generated code: as `checker/interpreter/actions/handshake.ts`. */
+/**
+ * Generates the end of a step that has sent on a `capacity 0` (rendezvous) network. Mirrors
+ * `checker/interpreter/actions/handshake.ts`.
+ */
 
 import { assert } from "../../../base/source/index.ts";
 import { type Action, conjunctsOf, type Takers, takersOf } from "../../../language/ir/index.ts";
@@ -23,11 +26,11 @@ export function shakeHands(action: Action, scope: Scope, flow: Flow): Code {
   );
 }
 
-/** Goes on behind its code only if the envelope is not for these. */
+/** Offers the pending envelope to these receivers. Falls through only if it is not addressed to them. */
 function offerTo({ message, process, handlers }: Takers, scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const plan = planOf(routine, message);
-  assert(plan.kind === "slots", "a handshake waits in a slot");
+  assert(plan.kind === "slots", "a pending handshake is stored in a slot");
   const [from, to, chosen] = [routine.local(), routine.local(), routine.local()];
   const receiver: Scope = { ...scope, self: local.get(to), selfNumber: undefined };
   const member = i32.sub(local.get(to), i32.const(routine.unit.shapes.firstOf(process)));

@@ -1,7 +1,7 @@
 /**
- * Who could do what, in generated code: loops over the members, parameters and envelopes of an action, in the
- * interpreter's order. Conditions and the leading conjuncts of the guard that mention neither parameters nor the message
- * are looked at first, before there are any parameters.
+ * Generates the loops over an action's instances (its members, parameters and envelopes), in the interpreter's order.
+ * Conditions and leading guard conjuncts that mention neither the parameters nor the message are evaluated first,
+ * outside the loops.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -36,7 +36,7 @@ import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { isWorthRepeating } from "./sizes.ts";
 
-/** Where the envelope of an instance lies in its network. */
+/** The position of an instance's envelope in its network. */
 export type Origin =
   | { readonly kind: "slot"; readonly plan: SlotsPlan; readonly position: Code; readonly at: Address }
   | { readonly kind: "bit"; readonly plan: Extract<NetworkPlan, { kind: "bits" }>; readonly index: Code }
@@ -48,15 +48,18 @@ export interface Instance {
 }
 
 interface Visitor {
-  /** A branch is cut before it starts. */
+  /** Code for a branch that a bound cuts off before it starts. */
   readonly cut: (instance: Instance, scope: Scope) => Code;
-  /** Finding out whether it is enabled failed. */
+  /** Code for a failure while evaluating whether the instance is enabled. */
   readonly failed: (instance: Instance) => Code;
-  /** It can be run now; the code is entered once for every such instance. */
+  /** Code for an enabled instance. It runs once per instance. */
   readonly ready: (instance: Instance, scope: Scope) => Code;
 }
 
-/** Code for all instances; `scope` is of the state before the step. `only`: of this member, or of all when it is negative. */
+/**
+ * Generates code that visits all instances. `scope` refers to the state before the step. `only` selects one member, or
+ * all if it is negative.
+ */
 export function eachInstance(action: Action, scope: Scope, visitor: Visitor, only?: Code): Code {
   const kind = action.process;
   if (!kind) return instancesOf(action, scope, visitor);
@@ -96,15 +99,15 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
   ]);
 }
 
-/** Whether nothing can fail while parameters and messages are gone through. */
+/** Whether enumerating the parameters and messages cannot fail. */
 function isFree({ parameters, receives }: Action, scope: Scope): boolean {
   if (parameters.some(({ domain }) => canFail(domain))) return false;
   return !receives || !mayForge(receives.message, scope) || canForgeAll(scope.routine, receives.message);
 }
 
 /**
- * Which requirements come before there are parameters, and which after. `isFree`: also those come before that stand behind
- * others, if it makes no difference because none of them can fail.
+ * Splits the requirements into those evaluated before the parameters are bound (`early`) and after (`late`). With
+ * `isInfallible`, later conjuncts are hoisted too, if nothing that they overtake can fail.
  */
 export function planGuards(
   { parameters, receives, conditions, guard }: Action,
@@ -146,7 +149,7 @@ function judge(action: Action, late: readonly Expr[], instance: Instance, scope:
   return block(skip, [test, settle(action, scope), visitor.ready(instance, scope)]);
 }
 
-/** Parameters that were not needed in memory so far are put there. */
+/** Materializes the parameters that have not been needed in memory so far. */
 function settle({ parameters }: Action, { names }: Scope): Code {
   return parameters.map(({ local: name }) => {
     const value = names.get(name.id);
@@ -178,7 +181,7 @@ function eachDelivery(action: Action, late: readonly Expr[], scope: Scope, visit
   return [inFlight, byzantine ? when(i32.eqz(byzantine), failing) : failing];
 }
 
-/** Envelopes of a message to `self` that can be received now. */
+/** Visits the envelopes of a message that `self` can receive now. */
 function eachEnvelopeTo(
   message: Message,
   self: Code,
@@ -243,7 +246,7 @@ function eachEnvelopeTo(
   ];
 }
 
-/** Whether a slot is the first with its code, or on a fifo at the head of its channel. */
+/** Whether a slot is deliverable: the first of its equal envelopes or, on a FIFO network, the head of its channel. */
 function isNext(plan: SlotsPlan, at: Address, position: Code): Code {
   const { discipline } = plan.network;
   if (discipline === "set") return i32.const(1);
@@ -256,7 +259,7 @@ function isNext(plan: SlotsPlan, at: Address, position: Code): Code {
   return i32.or(i32.eqz(position), isOther(plan, at));
 }
 
-/** Whether a slot's code differs from that of the slot before it. */
+/** Whether a slot's code differs from the previous slot's. */
 function isOther(plan: SlotsPlan, at: Address): Code {
   const base = i32.sub(at.base, i32.const(4 * plan.width));
   return Array.from({ length: plan.width }, (_none, cell) =>
@@ -264,7 +267,7 @@ function isOther(plan: SlotsPlan, at: Address): Code {
   ).reduce((sum, differs) => i32.or(sum, differs));
 }
 
-/** Envelopes that could be lost or doubled, one of every kind. */
+/** Visits each distinct envelope that can be lost or duplicated. */
 function eachBefallen(action: Action, late: readonly Expr[], scope: Scope, visitor: Visitor): Code {
   const { routine } = scope;
   const befalls = action.befalls ?? [];

@@ -1,6 +1,6 @@
 /**
- * The orders in which rows are run to find out whether their order counts: all of them, or, where these are too many, the
- * given one and its opposite.
+ * Enumerates the orders in which rows are run to test whether the order matters: all permutations or, if there are too
+ * many, the given order and its reverse.
  */
 import { mostComparedRows, type OrderProof } from "../../../language/ir/index.ts";
 import type { Routine } from "../code/routine.ts";
@@ -8,12 +8,12 @@ import { countedLoop } from "../code/values.ts";
 import { type Code, i32, local, select } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop } from "../wasm/structure.ts";
 
-/** The number of the row that stands at a position. */
+/** Maps a position to the index of the row at that position. */
 export type RowAt = (position: Code) => Code;
 
 export const asTheyCome: RowAt = (position) => position;
 
-/** Runs `body` for every order; the first, with number 0, is the given one. `rows`: how many there are, repeatable. */
+/** Runs `body` for each order. Order 0 is the given one. `rows` is repeatable code for the number of rows. */
 export function eachOrder(
   routine: Routine,
   rows: Code,
@@ -30,7 +30,8 @@ export function eachOrder(
   const [number, rest, other, row] = [routine.local(), routine.local(), routine.local(), routine.local()];
   const cell = (position: Code): Code => i32.add(list.base, i32.shl(position, i32.const(2)));
   const rowAt: RowAt = (position) => i32.load(cell(position), list.offset);
-  // The first row changes places with one of all, the second with one of the rest, and so on, as the digits of the number say.
+  // Decode the order number as a factorial-base Fisher–Yates shuffle: swap the first row with any row, the second with
+  // any of the rest, and so on.
   const arrange = [
     local.set(rest, local.get(number)),
     countedLoop(routine, i32.const(0), rows, (at) => i32.store(cell(at), at, list.offset)),

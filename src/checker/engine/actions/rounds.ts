@@ -1,6 +1,6 @@
 /**
- * A synchronous round in generated code: the processes that take part run their handlers one after the other against what
- * was sent in the round before, and it is a failure if their order could be noticed.
+ * Generates a synchronous round. The participating processes run their handlers in turn on the messages sent in the
+ * previous round. It is a failure if the result depends on their order.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -30,7 +30,7 @@ import type { Flow } from "./flow.ts";
 import { asTheyCome, type RowAt } from "./orders.ts";
 import { execute } from "./statements.ts";
 
-/** `scope` is of the working copy. */
+/** `scope` refers to the working copy of the state. */
 export function runRound(action: Action, scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const { plan } = routine.unit;
@@ -56,7 +56,7 @@ export function runRound(action: Action, scope: Scope, flow: Flow): Code {
   return [clear, check, run(asTheyCome, flow)];
 }
 
-/** Runs the body of the kind to which the member with this number belongs; members are numbered from the first kind's on. */
+/** Runs `body` for the process type of member number `row`. Members are numbered consecutively across `kinds`. */
 function memberInRow(
   kinds: readonly ProcessKind[],
   row: number,
@@ -77,7 +77,7 @@ function memberInRow(
   });
 }
 
-/** One process' part: all its handlers of this round whose guards hold, in the order in which they are declared. */
+/** Generates one process's part: all its handlers for this round whose guards hold, in declaration order. */
 function takePart(kind: ProcessKind, rounds: readonly RoundHandler[], scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const handlers = rounds.filter(({ process }) => process === kind);
@@ -118,16 +118,19 @@ function isRound({ index }: RoundHandler, past: Scope): Code {
   if (!index) return i32.const(1);
   const { routine } = past;
   const variable = routine.unit.model.variables.find(({ role }) => role === "round");
-  assert(variable, "rounds are counted");
+  assert(variable, "the model has a round counter");
   const { at } = variableAt(variable, undefined, past);
   return equalValues(routine, evaluate(index, past), scalar(variable.type, i32.load(at.base, at.offset)));
 }
 
-/** What `self` has received of `message`: for every possible sender an option; what byzantine ones send is a choice. */
+/**
+ * Builds the inbox of `self` for a message: a map from each possible sender to an optional content. What a Byzantine
+ * sender sent is a nondeterministic choice.
+ */
 function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: Code; readonly value: Value } {
   const { routine, self } = past;
   const { shapes } = routine.unit;
-  assert(self, "an inbox is somebody's");
+  assert(self, "an inbox belongs to a process");
   const content = contentType(message);
   const type = { kind: "map", key: message.from, value: { kind: "option", item: content } } as const;
   const cells = shapes.cells(type);
@@ -139,7 +142,7 @@ function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: 
   const copied = [before, copyCells(place, at, cells)];
   const forged = eachForger(message, past, (from) => {
     const { choices } = flow;
-    assert(choices, "forging is a choice");
+    assert(choices, "forging needs a choice stack");
     const [answer, row] = [routine.local(), routine.local()];
     const option: Address = { base: local.get(row), offset: place.offset };
     const made = contentFromOrdinal(routine, message, answer);
@@ -156,7 +159,7 @@ function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: 
         [
           local.set(answer, i32.sub(local.get(answer), i32.const(1))),
           made.before,
-          // Numbers that stand for no content are no choice: the interpreter does not know them.
+          // Skip ordinals that encode no valid content, because the interpreter does not enumerate them.
           dense ? [] : jumpIf(i32.eqz(isProper(routine, made.value)), flow.blocked),
           put(option, i32.const(1)),
           write(routine, inside, made.value),
@@ -165,7 +168,7 @@ function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: 
       ),
     ];
   });
-  assert(planOf(routine, message).kind === "channels", "inboxes are of rounds");
+  assert(planOf(routine, message).kind === "channels", "only round messages have inboxes");
   if (cells !== 1) return { before: [copied, forged], value: stored(type, place) };
   return {
     before: [copied, forged, local.set(held, i32.load(place.base, place.offset))],

@@ -1,4 +1,4 @@
-/** The assignments of some names, listed in memory before anything is done with the first of them. */
+/** Collects all assignments of some binders into a table in memory (one row each) before the first is used. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Binder, Expr } from "../../../language/ir/index.ts";
@@ -13,9 +13,9 @@ import { asTheyCome, type RowAt } from "./orders.ts";
 
 interface Rows {
   readonly collect: Code;
-  /** How many there are, after `collect`. */
+  /** The number of rows, valid after `collect`. */
   readonly count: Code;
-  /** Runs the body for every row, with the names bound. */
+  /** Runs the body for each row, with the binders bound. */
   readonly each: (body: () => Code, rowAt?: RowAt) => Code;
 }
 

@@ -1,4 +1,4 @@
-/** Running a ready instance in generated code: every way through its body, and what becomes of each. */
+/** Generates the execution of an enabled instance: every branch through its body, and the handling of each outcome. */
 import type { Action } from "../../../language/ir/index.ts";
 import type { Scope } from "../code/routine.ts";
 import { touchNetwork } from "../code/touched.ts";
@@ -15,18 +15,18 @@ import type { Instance, Origin } from "./instances.ts";
 import { runRound } from "./rounds.ts";
 import { execute } from "./statements.ts";
 
-/** What becomes of one way through the body. */
+/** The code for each stage and outcome of a branch. */
 interface Endings {
-  /** Runs before each way: the working copy is made equal to the state before. */
+  /** Runs before each branch, to make the working copy equal to the previous state. */
   readonly start: Code;
   readonly completed: Code;
   readonly cut: Code;
   readonly failed: Code;
-  /** Runs after each way. */
+  /** Runs after each branch. */
   readonly end: Code;
 }
 
-/** `scope` is of the working copy, with the state before the step as its past. */
+/** `scope` refers to the working copy, and its `past` to the state before the step. */
 export function runInstance(action: Action, instance: Instance, scope: Scope, endings: () => Endings): Code {
   const { routine } = scope;
   const { model } = routine.unit;
@@ -61,7 +61,7 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, en
   return choices ? choices.everyWay(way) : way;
 }
 
-/** What happens to the envelope before the body runs: it is received, lost or doubled. */
+/** Receives, loses or duplicates the envelope, before the body runs. */
 function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const network = networkOf(origin, scope);
@@ -73,7 +73,7 @@ function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): 
       if (!doubles) return takeFromSlot(scope, origin.plan, origin.position);
       const [message] = origin.plan.messages;
       if (!message) return [];
-      // Only the code counts: whether there is room depends on its ends.
+      // Only the envelope's code is needed, because the capacity check depends on its sender and receiver alone.
       const cell = routine.local();
       const bare = {
         message,

@@ -1,4 +1,4 @@
-/** `send`: one envelope to each receiver, as far as the network has room. */
+/** Compiles `send`: one envelope per receiver, subject to the network's capacity. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Expr, Message, Stmt } from "../../../language/ir/index.ts";
@@ -61,7 +61,10 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
   ];
 }
 
-/** What is dropped when there is not enough room for all: any of them, one way for every choice. */
+/**
+ * Sends on a network that drops messages when full. If not all envelopes fit, there is one branch for each choice of
+ * which to drop.
+ */
 function sendOrDrop(
   capacity: number,
   each: (body: (receiver: Value) => Code) => Code,
@@ -71,7 +74,7 @@ function sendOrDrop(
 ): Code {
   const { routine } = scope;
   const { choices } = flow;
-  assert(choices, "dropping is a choice");
+  assert(choices, "dropping needs a choice stack");
   const [left, room, answer] = [routine.local(), routine.local(), routine.local()];
   const takesRoom = (item: Parcel): Code =>
     planOf(routine, item.envelope.message).network.discipline === "set" ? i32.eqz(isThere(scope, item)) : i32.const(1);
@@ -110,7 +113,7 @@ function sendOrDrop(
   ];
 }
 
-/** The fields as the record that the message's content is; what does not fit is a failure. */
+/** Builds the message's content record from its fields. A value that is out of range is a failure. */
 function contentOf(
   message: Message,
   fields: readonly Expr[],
@@ -126,14 +129,14 @@ function contentOf(
   const before = values.map((value) => value.before);
   if (shapes.isScalar(type)) {
     const only = values.find(({ value }) => shapes.cells(value.type) === 1);
-    assert(only, "one cell is some field's");
+    assert(only, "a one-cell record has a one-cell field");
     const held = hold(routine, scalar(type, cellOf(only.value)));
     return { before: [before, held.before], value: held.value };
   }
   const at = routine.temporary(shapes.cells(type));
   const writes = values.map(({ value }, position) => {
     const field = message.fields[position];
-    assert(field, "as many values as fields");
+    assert(field, "each value has a field");
     return convertInto(routine, offsetBy(at, 4 * shapes.fieldOffset(type, field.name).offset), value, field.type);
   });
   return { before: [before, writes], value: stored(type, at) };

@@ -1,10 +1,10 @@
 /**
- * How much code an action becomes, roughly. Small ones are generated once for each member, with everything at fixed
- * places; large ones are a loop over the members.
+ * Estimates the code size of an action. Small actions are unrolled per member, which gives constant addresses; large
+ * ones loop over the members.
  */
 import { type Action, conjunctsOf, type Define, type Expr, partsOf, type Stmt } from "../../../language/ir/index.ts";
 
-/** Nodes, over all members. */
+/** The unrolling budget, in IR nodes over all members. */
 const mostNodes = 1600;
 
 export function isWorthRepeating(action: Action, members: number): boolean {
@@ -55,7 +55,7 @@ function sizeOfStatement(statement: Stmt): number {
       return all([statement.subject]) + statement.arms.reduce((sum, arm) => sum + sizeOfStatements(arm.body), 0);
     case "for":
     case "pick":
-      // A pick goes through its domain twice, and a loop may be tried in other orders first.
+      // A `pick` enumerates its domain twice, and a loop may first be run in other orders.
       return (
         2 * all([...statement.binders.map(({ domain }) => domain), statement.where]) +
         2 * sizeOfStatements(statement.body)

@@ -1,6 +1,7 @@
 /**
- * Statements as code that changes the working copy of the state. Where a list of statements can end early, it jumps: to
- * `blocked` (this branch does not exist), `cut` (a bound), `leave` (the end of the procedure or step), or it fails.
+ * Compiles statements to code that updates the working copy of the state. A statement list that ends early either fails
+ * or jumps to `blocked` (the branch does not exist), `cut` (a bound cut it off) or `leave` (the end of the procedure or
+ * step).
  */
 
 import { assert, unreachable } from "../../../base/source/index.ts";
@@ -109,7 +110,7 @@ function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, flow: F
   return [check, rows.collect, rows.each(() => execute(body, scope, flow))];
 }
 
-/** Fails if the order of the rows could be noticed where members have none. */
+/** Generates code that fails if the result of a loop over unordered members depends on their order. */
 function checkCommutes(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, flow: Flow): Code {
   const { model } = scope.routine.unit;
   const proof = proofOfLoop(statement, model);
@@ -122,7 +123,7 @@ function checkCommutes(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, 
   return [rows.collect, when(i32.gtS(rows.count, i32.const(1)), compared)];
 }
 
-/** Whether the items of a domain are fixed before the first of them is used. */
+/** Whether a domain's items are all determined before the first one is used. */
 function isSnapshot(domain: Expr, at: number): boolean {
   if (domain.kind === "domain") return true;
   if (domain.kind === "setOf") return false;
@@ -133,7 +134,7 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Fl
   const { routine } = scope;
   const { shapes } = routine.unit;
   const { binders, where } = statement;
-  assert(flow.choices, "a pick is a choice");
+  assert(flow.choices, "a pick needs a choice stack");
   const [ways, chosen, at] = [routine.local(), routine.local(), routine.local()];
   const found = new Label("picked");
   const counting = eachAssignment(binders, where, scope, () => local.set(ways, i32.add(local.get(ways), i32.const(1))));
@@ -177,7 +178,7 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Fl
   ];
 }
 
-/** Notes that a pick has a way on, or several. */
+/** Sets the coverage marks for a `pick`: that it had a candidate, and that it had several. */
 function seePick(statement: Extract<Stmt, { kind: "pick" }>, ways: number, { unit }: Routine): Code {
   const several = see(unit, ({ picks }) => picks.get(statement)?.several);
   const reached = see(unit, ({ picks }) => picks.get(statement)?.reached);

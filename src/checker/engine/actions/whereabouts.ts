@@ -1,6 +1,8 @@
 /**
- * Actions that wait at one place each: steps of tasks, and all whose guards begin with `phase = Idle` or `pc = 7`. Of hundreds, one
- * or two can happen in a state. So it is noted at which places somebody is, and actions of other places are not looked at.
+ * Dispatches actions by program counter. Steps of tasks, and actions whose guard begins with a test such as
+ * `phase = Idle` or `pc = 7`, can run only when a variable has one particular value. Of hundreds of such actions,
+ * typically one or two are enabled in a state. The generated code first builds a bitmap of the values that occur, and
+ * skips the actions for all other values.
  */
 import { type Action, canFail, type Expr, type Variable } from "../../../language/ir/index.ts";
 import type { Routine } from "../code/routine.ts";
@@ -10,23 +12,23 @@ import { type Code, call, i32, local } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { planGuards } from "./instances.ts";
 
-/** A value that a variable has to have. */
+/** A requirement that a variable has a particular value. */
 interface Place {
   readonly variable: Variable;
   readonly value: number;
 }
 
-/** A function of the module, for an action. */
+/** An action and the index of its function. */
 interface Compiled {
   readonly action: Action;
   readonly index: number;
 }
 
-/** With fewer actions at places of one variable, looking at them costs less than noting places. */
+/** With fewer actions keyed on one variable, testing each guard is cheaper than building the bitmap. */
 const fewActions = 12;
 const mostPlaces = 2 ** 16;
 
-/** Calls all actions that can happen in the state at `state`, in their order. */
+/** Generates calls, in order, to all actions that may be enabled in `state`. */
 export function callActions(routine: Routine, actions: readonly Compiled[], state: Code): Code {
   const places = new Map(actions.map(({ action }) => [action, placeOf(action)]));
   const noted = new Map<Variable, Notes>();
@@ -60,7 +62,7 @@ export function callActions(routine: Routine, actions: readonly Compiled[], stat
   return [all.map((notes) => notes.note()), code, all.map((notes) => notes.forget())];
 }
 
-/** Bits in memory, one for each value of a variable: whether it, or that of some member, has it. */
+/** A bitmap in memory with one bit per value of a variable, set if the variable has that value for some member. */
 class Notes {
   readonly #routine: Routine;
   readonly #variable: Variable;
@@ -98,7 +100,7 @@ class Notes {
 
   forget = (): Code => this.#each((value) => i32.store(wordAt(value), i32.const(0), this.#bits));
 
-  /** Runs `body` with the value that the variable has, or that each member's has, from 0. */
+  /** Runs `body` with the variable's value for each member, offset to start at 0. */
   #each(body: (value: Code) => Code): Code {
     const { plan } = this.#routine.unit;
     const { cell, stride } = plan.variables.get(this.#variable) ?? { cell: 0, stride: 0 };
@@ -112,7 +114,7 @@ class Notes {
 
 const wordAt = (bit: Code): Code => i32.shl(i32.shrU(bit, i32.const(5)), i32.const(2));
 
-/** The numbers that a variable's first cell can have. */
+/** The range of values of a variable's first cell. */
 function valuesOf({ type }: Variable): { readonly low: number; readonly count: number } {
   switch (type.kind) {
     case "int":
@@ -126,7 +128,7 @@ function valuesOf({ type }: Variable): { readonly low: number; readonly count: n
   }
 }
 
-/** Where somebody has to be before anything else of an action is looked at that could fail. */
+/** Finds a required variable value that the action tests before anything that could fail. */
 function placeOf(action: Action): Place | undefined {
   for (const formula of planGuards(action).early) {
     const place = placeIn(formula);
@@ -143,7 +145,7 @@ function placeIn(formula: Expr): Place | undefined {
   return placed(left, constantOf(right)) ?? placed(right, constantOf(left));
 }
 
-/** What the first cell of a value is that is written down. */
+/** Returns the first cell of a constant expression, if it is one. */
 function constantOf(expr: Expr): number | undefined {
   if (expr.kind === "literal" && typeof expr.value === "number") return expr.value;
   return expr.kind === "construct" && expr.arguments.length === 0 ? expr.caseIndex : undefined;

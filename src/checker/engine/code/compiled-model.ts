@@ -1,170 +1,211 @@
 /**
- * The border between the two halves of the engine, both inside one WebAssembly module: the *compiled model* (what a state
- * is in memory, what can happen in it, which properties hold) and the *search runtime* (what becomes of the successors).
- * Each half declares its functions first and hands the other their indices; here are the names for them.
+ * The interface between the two halves of the engine, which share one WebAssembly module. The *compiled model* defines
+ * the state's layout, its steps and its properties. The *search runtime* decides what happens to successors. Each half
+ * declares its functions first and passes their indices to the other.
  *
- * A state has two forms. *Words*: packed, `layout.wordCount` words of 32 bits, equal for equal states only; what is
- * hashed and kept. *Cells*: one i32 per scalar, at fixed offsets; what generated code reads and writes. Every instance
- * has two buffers of cells in its private area: `cur`, the state that is expanded, and `next`, which outside of a branch
- * is equal to `cur`.
+ * A state has two forms:
+ *
+ * - *Words*: the packed form, `layout.wordCount` 32-bit words. It is canonical, and is what gets hashed and stored.
+ * - *Cells*: the unpacked form, one i32 per scalar at a fixed offset. Generated code reads and writes cells.
+ *
+ * Each instance has two cell buffers in its private area:
+ *
+ *     parent (words) --unpack--> cur  (cells)   the state being expanded
+ *                           \--> next (cells)   working copy; equals cur between branches
+ *     tail (words)   <--pack---- next           the successor, at the time of `emit`
  */
 import type { Expr, Model, Property, Sort, StepClasses } from "../../../language/ir/index.ts";
 import type { Layout } from "../layout/layout.ts";
 import type { ModuleBuilder } from "../wasm/module.ts";
 
-/** What the compiled model needs of the search: indices of globals and functions of the same module. */
+/** What the compiled model needs from the search runtime: indices of globals and functions in the same module. */
 export interface Runtime {
-  /** Address of every instance's private area, `CompiledModel.privateBytes` long, a multiple of 16; zeros at first. */
+  /**
+   * The address of the private area, a multiple of 16. The area is `CompiledModel.privateBytes` long and initially
+   * zero.
+   */
   readonly frame: number;
-  /** Global, i32: where `expand` writes the words of the next successor, just before it calls `emit`. */
+  /** An i32 global: the address at which `expand` writes a successor's words just before it calls `emit`. */
   readonly tail: number;
-  /** Global, i32: where the words of the state that is expanded are; `unpack` was called with it. */
+  /** An i32 global: the address of the words of the state being expanded, as passed to `unpack`. */
   readonly parent: number;
   /**
-   * (action: i32) → (): a branch of that action has completed. The successor's words are at `tail`, its cells in `next`,
-   * the state before it in `cur`. Calls come in the order of the interpreter's steps. May move `tail`; must not change cells.
+   * (action: i32) → (). Called when a branch of the action completes, in the order of the interpreter's steps. The
+   * successor's words are at `tail`, its cells are in `next`, and the previous state is in `cur`. It may advance `tail`
+   * but must not change any cells.
    */
   readonly emit: number;
   /**
-   * (action: i32) → (): a branch of that action, or finding out whether it is enabled, failed. With `actions.length`: the
-   * model's `terminal` formulas failed (in a state without a step). What failed, the interpreter can say.
+   * (action: i32) → (). Called when a branch of the action, or its guard, fails. `actions.length` means that a
+   * `terminal` formula failed in a state with no step. The interpreter works out the details.
    */
   readonly fail: number;
-  /** Global, i32: before `fail` and `failed`, where in the code it happened. One place of the model may have several sites. */
+  /**
+   * An i32 global: the failure site, set before `fail` and `failed` are called. One source location may have several
+   * sites.
+   */
   readonly site: number;
-  /** () → (): nothing counts against a deadlock, and no `terminal` formula holds. */
+  /** () → (). Called when no step rules out a deadlock and no `terminal` formula holds. */
   readonly deadlock: number;
-  /** (property: i32) → (): an invariant does not hold at `check`'s state, or a step invariant not of `checkStep`'s step. */
+  /** (property: i32) → (). Called when an invariant is false in `check`, or a step invariant in `checkStep`. */
   readonly violated: number;
-  /** (property: i32) → (): a `reachable` holds at `check`'s state; called once for each and instance. */
+  /**
+   * (property: i32) → (). Called when a `reachable` property is true in `check`, at most once per property and
+   * instance.
+   */
   readonly reached: number;
-  /** (property: i32) → (): evaluating a property failed. */
+  /** (property: i32) → (). Called when evaluating a property fails. */
   readonly failed: number;
-  /** (property: i32) → (): a step has other images before and after, perhaps for the first time; they lie in `images`. */
+  /**
+   * (property: i32) → (). Called when a step changes the abstract state and the pair is not cached. Both images are at
+   * the address in `images`.
+   */
   readonly image: number;
-  /** Whether `image` is also called for a pair that it has heard of lately. */
+  /** Call `image` even for pairs that were reported recently. */
   readonly everyImage?: boolean;
   /**
-   * (slots: i32) → (): there is not enough room, for the envelopes of this network or for what `layout/room.ts` numbers. The
-   * branch is dropped: everything found so far is void, and the model is to be compiled again with more of these `slots`.
+   * (capacityId: i32) → (). Called on a capacity overflow, of a network's slots or of another buffer (see
+   * `layout/capacities.ts`). The branch is dropped, all results so far are invalid, and the model must be recompiled
+   * with a larger capacity.
    */
   readonly crowded: number;
-  /** For graphs of steps: what is told of each step beyond its target. */
+  /** Present if steps are labelled for a state graph. */
   readonly labels?: StepLabels;
 }
 
 export interface StepLabels {
   readonly classes: StepClasses;
-  /** Global, i32: before `emit` and `cut`, the number of the step's label. */
+  /** An i32 global: the step's label, set before `emit` and `cut` are called. */
   readonly label: number;
-  /** () → (): a step was cut by a bound. */
+  /** () → (). Called when a bound cuts off a step. */
   readonly cut: number;
 }
 
 export interface CompileOptions {
-  /** Positions of the properties that are looked at; all when absent. */
+  /** The indices of the properties to check (default: all). */
   readonly properties?: readonly number[];
-  /** Members that may be renamed: successors are to be made representatives of their images. */
+  /** The sets of symmetric members. If present, successors are reduced by symmetry. */
   readonly sorts?: readonly Sort[];
-  /** Whether it is wanted which renaming has made a representative. */
+  /** Whether to report the permutation that produced each representative. */
   readonly tellsRenaming?: boolean;
-  /** How many answers of each property are remembered at most. Without it each is asked about everything. */
+  /** The maximum number of cached results per property. If absent, nothing is memoized. */
   readonly remembered?: number;
-  /** Whether states are compared, and not their fingerprints. */
+  /** Whether full states are compared instead of fingerprints. */
   readonly exact?: boolean;
-  /** Whether coverage marks are noted. */
+  /** Whether to record coverage marks. */
   readonly marks?: boolean;
-  /** Predicates of states that `atoms` evaluates. */
+  /** The state predicates that the `atoms` function evaluates. */
   readonly atoms?: readonly Expr[];
-  /** Refinements whose images `atoms` writes behind the predicates. */
+  /** The refinements whose images the `atoms` function writes after the atom bits. */
   readonly refinements?: readonly Property[];
-  /** An expression of any type whose value in a state is wanted. */
+  /** An expression of any type for the `observe` function to evaluate. */
   readonly observed?: Expr;
 }
 
-/** The compiled half: indices of functions and globals, and what there is to know about memory. */
+/** The compiled model: indices of its functions and globals, and its memory layout. */
 export interface CompiledModel {
   readonly layout: Layout;
-  /** Size of an instance's private area in bytes, a multiple of 16. */
+  /** The size of the private area in bytes, a multiple of 16. */
   readonly privateBytes: number;
-  /** Where `cur` and `next` lie in the private area, in bytes. */
+  /** The byte offsets of `cur` and `next` in the private area. */
   readonly curOffset: number;
   readonly nextOffset: number;
-  /** (words: i32) → (): words to cells, into `cur` and `next`. */
+  /** (words: i32) → (). Unpacks a state into both `cur` and `next`. */
   readonly unpack: number;
-  /** () → (): everything that can happen in `cur`, in the interpreter's order: `emit`, `fail`, `crowded`, `deadlock`. */
+  /** () → (). Runs all steps of `cur` in the interpreter's order, calling `emit`, `fail`, `crowded` and `deadlock`. */
   readonly expand: number;
-  /** (cells: i32) → (): invariants and reachables in the state whose cells are there (`frame` + an offset above). */
+  /**
+   * (cells: i32) → (). Checks invariants and `reachable` properties. `cells` is `frame` plus `curOffset` or
+   * `nextOffset`.
+   */
   readonly check: number;
-  /** () → (): step invariants of the step from `cur` to `next`. */
+  /** () → (). Checks the step properties on the step from `cur` to `next`. */
   readonly checkStep: number;
-  /** (cells: i32) → i32: 1 inside the constraints, 0 outside, 2 when evaluating them failed. Undefined without constraints. */
+  /**
+   * (cells: i32) → i32. Returns 1 if the constraints hold, 0 if not, or 2 if evaluation fails. Undefined if the model
+   * has no constraints.
+   */
   readonly inside: number | undefined;
-  /** Whether there is anything to call `check` and `checkStep` for. */
+  /** Whether `check` and `checkStep`, respectively, need to be called. */
   readonly hasStateProperties: boolean;
   readonly hasStepProperties: boolean;
-  /** Global, i64: how many branches were cut so far. */
+  /** An i64 global: the number of branches cut off so far. */
   readonly cut: number;
-  /** Where coverage marks are noted in the private area: a byte for each. */
+  /** The location of the coverage marks in the private area, one byte each. */
   readonly marks: { readonly offset: number; readonly count: number } | undefined;
-  /** By action: the words of a successor that may differ from those of the state before, ascending. */
+  /** For each action, the indices of the words that it may change, in ascending order. */
   readonly touched: readonly (readonly number[])[];
-  /** By action: () → (), what `expand` does for this action alone. */
+  /** For each action, a function () → () that does its part of `expand`. */
   readonly actions: readonly number[];
-  /** (cells: i32, address: i32) → 0, or 1 when one has no value: the predicates of the options, as bits of words from there on. */
+  /**
+   * (cells: i32, address: i32) → 0, or 1 if an atom fails to evaluate. Writes the atoms as a bit vector at `address`.
+   */
   readonly atoms: number | undefined;
-  /** With `tellsRenaming`: the same without predicates, so that only the images for refinements are written. */
+  /** With `reportsRenaming`: like `atoms`, but writes only the refinement images. */
   readonly mapped?: number;
-  /** (cells: i32) → 0, or 1 when what is `observed` has no value; the value is left at the address. */
+  /** (cells: i32) → 0, or 1 if the observed expression fails to evaluate. Leaves the value at `address`. */
   readonly observe?: { readonly index: number; readonly address: number; readonly cells: number };
-  /** What has to stand in the private area before anything is called. */
+  /** Data that must be copied to the private area before any function is called. */
   readonly tables: readonly { readonly offset: number; readonly values: readonly number[] }[];
-  /** By property that is looked at: what `check` (of states: (cells) → ()) or `checkStep` does for it alone. */
+  /**
+   * For each checked property, the function that does its part of `check`, (cells) → (), or of `checkStep`, () → ().
+   */
   readonly properties: ReadonlyMap<number, number>;
-  /** By refinement that is looked at: where the images of the last step lie. */
+  /** For each checked refinement, where the images of the last step are stored. */
   readonly images: ReadonlyMap<number, ImagePlace>;
-  /** With `sorts`, one of these two: makes the successor at `tail`, whose cells are in `next`, the representative of its images; … */
+  /**
+   * With `sorts`, either this or `orbits` is present. This one replaces a successor with its orbit's representative.
+   */
   readonly representatives?: Representatives;
-  /** … or knows a fingerprint that is the same for all its images. */
+  /** Computes a fingerprint that is equal for all states of an orbit. */
   readonly orbits?: OrbitFingerprint;
-  /** With `sorts`: global, i32, not 0 once it showed who was asked first (`quantify`). */
+  /** With `sorts`: an i32 global, nonzero once a result may have depended on the order of members (see `quantify`). */
   readonly orderShows?: number;
 }
 
-/** Two images behind each other in the private area: of the state before a step, and of the one after it. */
+/** Two adjacent images in the private area: of the states before and after a step. */
 export interface ImagePlace {
   readonly offset: number;
-  /** Of the abstract model: images are packed like its states. */
+  /** The abstract model's layout, in which images are packed. */
   readonly layout: Layout;
 }
 
-/** What a search over orbits calls that keeps states as they are. */
+/** Symmetry reduction by a permutation-invariant fingerprint. States are stored unchanged. */
 export interface OrbitFingerprint {
-  /** (keys: i32) → i64: of the successor at `tail`, whose cells are in `next`, the halves of two sums. */
+  /**
+   * (keys: i32) → i64. Returns the fingerprint (the high halves of two sums) of the successor at `tail`, whose cells
+   * are in `next`.
+   */
   readonly index: number;
-  /** How many keys there have to be. */
+  /** The number of random keys required. */
   readonly keyCount: number;
 }
 
-/** What a search over orbits calls that keeps representatives. */
+/** Symmetry reduction by canonicalization. Only representatives are stored. */
 export interface Representatives {
-  /** () → (): the words at `tail`, whose cells are in `next`, become those of the representative. */
+  /** () → (). Replaces the words at `tail`, whose cells are in `next`, with those of the representative. */
   readonly index: number;
-  /** Global, i32: not 0 when some state had too many images to be compared; then orbits may have several representatives. */
+  /**
+   * An i32 global, nonzero if some state had too many images to compare. An orbit may then have several
+   * representatives.
+   */
   readonly gaveUp: number | undefined;
   readonly renaming?: ToldRenaming;
 }
 
 export interface ToldRenaming {
-  /** The address of a word for each member: the number of its image. Members that stay where they are may not be written. */
+  /**
+   * The address of the permutation: one word per member, holding the number of its image. Entries for fixed members may
+   * be left unwritten.
+   */
   readonly list: number;
-  /** By number; empty for processes of other kinds. */
+  /** The member names by number. Empty for processes that are not symmetric. */
   readonly names: readonly string[];
-  /** () → (): the words at `tail`, whose cells are in `next`, become those of their image under the list. */
+  /** () → (). Applies the permutation to the words at `tail`, whose cells are in `next`. */
   readonly apply: number;
 }
 
-/** Adds the model's functions to `module`. `runtime`'s functions are declared there already. */
+/** Adds the model's functions to `module`, in which the runtime's functions must already be declared. */
 export type Compile = (
   model: Model,
   layout: Layout,

@@ -1,7 +1,6 @@
 /**
- * The value of an expression, for whoever has one. An expression is made of expressions of any form: if each form imported the
- * others, all would be one knot. So they ask the unit, which is given the one function that knows all forms
- * (`expressions/forms.ts`).
+ * Compiles an expression. The modules for the different forms of expression are mutually recursive, so to avoid an
+ * import cycle they all call through the compilation unit, which holds the dispatcher from `expressions/forms.ts`.
  */
 import type { Expr } from "../../../language/ir/index.ts";
 import type { Code } from "../wasm/instructions.ts";
@@ -11,5 +10,5 @@ import { cellOf } from "./values.ts";
 
 export const evaluate = (expr: Expr, scope: Scope): Value => scope.routine.unit.evaluate(expr, scope);
 
-/** A condition as code that leaves 0 or 1. */
+/** Compiles a condition to code that leaves 0 or 1 on the stack. */
 export const holds = (expr: Expr, scope: Scope): Code => cellOf(evaluate(expr, scope));

@@ -1,21 +1,24 @@
 /**
- * Random 64-bit keys of sums over the words of a state, *word × key*: multilinear hashes (Lemire and Kaser, "Strongly universal
- * string hashing is fast", 2014). The high halves of two such sums with keys of their own are equal for two different states with
- * probability 2⁻⁶⁴ over the choice of the keys, whatever the states are.
+ * Random 64-bit keys for multilinear hashing, the sum of word × key over a state's words (Lemire and Kaser, "Strongly
+ * universal string hashing is fast", 2014). A fingerprint is the high halves of two such sums with independent keys.
+ * For any two different states, the probability of a collision over the choice of keys is 2⁻⁶⁴. The keys are
+ * interleaved:
+ *
+ *     | word 0, sum 0 | word 0, sum 1 | word 1, sum 0 | ... | constant, sum 0 | constant, sum 1 |
  */
 import { type Code, i64 } from "../wasm/instructions.ts";
 
-/** For a state of `wordCount` words: two keys for each, then two that are added. */
+/** The number of keys for a state: two per word, plus two additive constants. */
 export const keyCount = (wordCount: number): number => 2 * wordCount + 2;
 
-/** Of the key of a word in one of the two sums, from the first one on; of the number that is added, behind the last word. */
+/** The byte offset of a word's key in sum 0 or 1. `word = wordCount` gives the additive constant. */
 export const keyOffset = (word: number, sum: number): number => (word * 2 + sum) * 8;
 
-/** What counts of two sums: the high half of each. */
+/** Combines the high halves of two sums into a 64-bit fingerprint. */
 export const halvesOf = (first: Code, second: Code): Code =>
   i64.or(i64.and(first, i64.const(0xffffffff00000000n)), i64.shrU(second, i64.const(32)));
 
-/** So many random keys, always the same for a seed (SplitMix64; Steele, Lea and Flood, 2014). */
+/** Generates keys deterministically from a seed, with SplitMix64 (Steele, Lea and Flood, 2014). */
 export function randomKeys(count: number, seed: number): BigUint64Array<ArrayBuffer> {
   const keys = new BigUint64Array(count);
   let state = BigInt.asUintN(64, BigInt(seed) * 0xd1342543de82ef95n + 0x2545f4914f6cdd1dn);

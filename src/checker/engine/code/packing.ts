@@ -1,4 +1,4 @@
-/** Cells to words and back, in generated code. */
+/** Generates the code that packs cells into words and unpacks them again. */
 import type { BitField, Plan } from "../layout/plan.ts";
 import { type Code, i32, i64, local, v128 } from "../wasm/instructions.ts";
 import type { Routine } from "./routine.ts";
@@ -12,8 +12,9 @@ function byWord(plan: Plan): readonly (readonly BitField[])[] {
 }
 
 /**
- * By the first of four neighbouring words, the first of four neighbouring cells that are nothing but these words: codes of envelopes
- * that fill more than half of a word, above all. They are copied together.
+ * Finds runs of four words that each hold exactly one unshifted cell, for four consecutive cells, so that they can be
+ * copied with one SIMD move. These are mostly envelope codes wider than half a word. Maps the first word of each run to
+ * its first cell.
  */
 function copiesOf(words: readonly (readonly BitField[])[]): ReadonlyMap<number, number> {
   const cells = words.map(([field, ...others]) =>
@@ -29,7 +30,7 @@ function copiesOf(words: readonly (readonly BitField[])[]): ReadonlyMap<number, 
   return copies;
 }
 
-/** Cells of a state, each where its bits belong in their word. */
+/** Loads cells and shifts each to its position in its word. */
 const fieldsOf = (fields: readonly BitField[], state: Code): readonly Code[] =>
   fields
     .filter(({ bits }) => bits > 0)
@@ -39,7 +40,7 @@ const fieldsOf = (fields: readonly BitField[], state: Code): readonly Code[] =>
       return shift === 0 ? value : i32.shl(value, i32.const(shift));
     });
 
-/** The words of a state of which nothing is there but some cells; those that are 0 for sure are left out. */
+/** Packs only the given cells, leaving all other bits zero. Words that are certainly zero are omitted. */
 export function wordsWith(plan: Plan, cells: ReadonlySet<number>, state: Code): ReadonlyMap<number, Code> {
   const words = byWord(plan).map((fields, word) => {
     const parts = fieldsOf(
@@ -55,7 +56,7 @@ export function wordsWith(plan: Plan, cells: ReadonlySet<number>, state: Code): 
   );
 }
 
-/** By word, the bits of some cells. */
+/** Returns, for each word, the mask of the bits that the given cells occupy. */
 export function masksOf(plan: Plan, cells: ReadonlySet<number>): ReadonlyMap<number, number> {
   const masks = new Map<number, number>();
   for (const { cell, bits, word, shift } of plan.bits)
@@ -63,14 +64,16 @@ export function masksOf(plan: Plan, cells: ReadonlySet<number>): ReadonlyMap<num
   return masks;
 }
 
-/** The words in which some of the cells lie. */
+/** Returns the indices of the words that contain any of the given cells, in ascending order. */
 export function wordsOf(plan: Plan, cells: ReadonlySet<number>): readonly number[] {
   return [...new Set(plan.bits.filter(({ cell }) => cells.has(cell)).map(({ word }) => word))].sort(
     (left, right) => left - right,
   );
 }
 
-/** Packs a state that differs from its parent in some cells only: the other bits are the parent's. */
+/**
+ * Packs a state that differs from its parent only in the `touched` cells. All other bits are copied from the parent.
+ */
 export function packWords(plan: Plan, state: Code, words: Code, parent: Code, touched: ReadonlySet<number>): Code {
   const kept: number[] = [];
   const all = byWord(plan);
@@ -101,7 +104,7 @@ export function packWords(plan: Plan, state: Code, words: Code, parent: Code, to
   return [copyWords(words, parent, kept), copies, packed];
 }
 
-/** Writes the cells of both buffers. */
+/** Unpacks words into both cell buffers. */
 export function unpackWords(routine: Routine, plan: Plan, words: Code, cur: Code, next: Code): Code {
   const found = routine.local();
   const value = routine.local();
@@ -133,7 +136,7 @@ export function unpackWords(routine: Routine, plan: Plan, words: Code, cur: Code
   return [together, single];
 }
 
-/** Copies words that stay as they are. */
+/** Copies unchanged words, two at a time where possible. */
 function copyWords(to: Code, from: Code, words: readonly number[]): Code {
   const code: Code[] = [];
   for (let at = 0; at < words.length; at++) {

@@ -1,30 +1,30 @@
 /**
- * What generated code reads of a state, noted while it is generated: two states that agree in it are the same to that code.
- * Notes are taken where a state's cells are reached: variables (`access.ts`), messages (`sent.ts`), what is enabled
- * (`enabled.ts`).
+ * The read set of a piece of generated code, collected during generation. The code behaves identically in two states
+ * that agree on its read set. Reads are recorded wherever cells are accessed: variables (`access.ts`), messages
+ * (`sent.ts`) and `enabled` (`enabled.ts`).
  */
 import type { Message, Variable } from "../../../language/ir/index.ts";
 import { cellsOfNetwork, cellsOfVariable, type NetworkPlan, type Plan, type SlotsPlan } from "../layout/plan.ts";
 
 export class Reads {
   readonly #plan: Plan;
-  /** Of each cell, which bits. */
+  /** The mask of the bits read, by cell. */
   readonly #cells = new Map<number, number>();
   readonly #inSlots = new Map<SlotsPlan, Set<Message>>();
-  /** It may read whatever there is. */
+  /** Whether the code may read any part of the state. */
   everything = false;
 
   constructor(plan: Plan) {
     this.#plan = plan;
   }
 
-  /** A variable: of one member, by its position in the process, or of all. */
+  /** Adds a variable of one member (by its index in the process type) or of all members. */
   addVariable(variable: Variable, member?: number): void {
     const members = member === undefined ? (variable.process?.members.keys() ?? [0]) : [member];
     for (const each of members) this.#addCells(cellsOfVariable(this.#plan, variable, each));
   }
 
-  /** All envelopes with this message. */
+  /** Adds all envelopes of a message. */
   addMessage(message: Message, network: NetworkPlan): void {
     if (network.kind === "slots") {
       const known = this.#inSlots.get(network) ?? new Set();
@@ -39,7 +39,7 @@ export class Reads {
     }
   }
 
-  /** Whatever else was read of the same state. */
+  /** Merges another read set for the same state. */
   add(others: Reads): void {
     for (const [cell, bits] of others.#cells) this.#addBits(cell, bits);
     for (const [network, messages] of others.#inSlots) for (const each of messages) this.addMessage(each, network);
@@ -54,26 +54,26 @@ export class Reads {
     this.#cells.set(cell, (this.#cells.get(cell) ?? 0) | bits);
   }
 
-  /** By cell, which bits of it are read; messages in slots are not among them. */
+  /** The mask of the bits read, by cell. Excludes messages in slots. */
   get cells(): ReadonlyMap<number, number> {
     return this.#cells;
   }
 
-  /** By word, which bits of it are read; messages in slots are not among them. */
+  /** The mask of the bits read, by packed word. Excludes messages in slots. */
   get words(): ReadonlyMap<number, number> {
     const words = new Map<number, number>();
     for (const { cell, low, bits, word, shift } of this.#plan.bits) {
       const read = this.#cells.get(cell);
       if (read === undefined || bits === 0) continue;
       const all = bits >= 32 ? -1 : 2 ** bits - 1;
-      // A difference from something has no bits of its own.
+      // A cell that is packed as an offset from `low` has no bitwise correspondence, so all its bits count.
       const some = low === 0 ? all & read : all;
       if (some !== 0) words.set(word, (words.get(word) ?? 0) | (some << shift));
     }
     return words;
   }
 
-  /** By network with slots, the messages that are looked for. */
+  /** For each slot network, the messages that are read. */
   get inSlots(): ReadonlyMap<SlotsPlan, ReadonlySet<Message>> {
     return this.#inSlots;
   }

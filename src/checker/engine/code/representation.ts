@@ -1,11 +1,11 @@
 /**
- * How a value is represented while code is generated: one of one cell as code that leaves it on the stack, any other as the
- * place in memory where its cells lie.
+ * The compile-time representation of values. A one-cell value is code that leaves it on the stack; any other value is
+ * the address of its cells.
  */
 import type { Type } from "../../../language/ir/index.ts";
 import { type Code, i32 } from "../wasm/instructions.ts";
 
-/** Where cells lie: a repeatable piece of code plus a number of bytes. */
+/** The address of some cells: repeatable code for the base, plus a constant byte offset. */
 export interface Address {
   readonly base: Code;
   readonly offset: number;
@@ -20,21 +20,21 @@ export type Value = Scalar | Stored;
 export interface Scalar {
   readonly form: "scalar";
   readonly type: Type;
-  /** Leaves the value; evaluated once, unless `repeatable`. */
+  /** Code that leaves the value on the stack. It may be emitted only once, unless `repeatable` is set. */
   readonly code: Code;
   readonly repeatable: boolean;
-  /** When it is known. */
+  /** The value, if it is known at compile time. */
   readonly constant?: number;
 }
 
 export interface Stored {
   readonly form: "stored";
   readonly type: Type;
-  /** To be executed once, before the cells are read. */
+  /** Code that must run once before the cells are read. */
   readonly before: Code;
   readonly at: Address;
-  /** The cells may change while the value is in use. */
+  /** Whether the cells may change while the value is in use. */
   readonly changes: boolean;
-  /** Its number among the values of its type, when that is known without looking at the cells; repeatable. */
+  /** Repeatable code for the value's ordinal within its type, if that is available without reading the cells. */
   readonly ordinal?: Code;
 }

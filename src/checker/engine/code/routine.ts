@@ -1,7 +1,7 @@
 /**
- * A function of the module while its code is generated, and the place where an expression is compiled in it. Temporary
- * values have fixed places in the instance's private area: nothing in the language recurses, so no function is ever
- * active twice, and no stack is needed.
+ * `Routine` is a WebAssembly function under construction, and `Scope` is the context in which an expression is
+ * compiled. Temporaries have fixed addresses in the instance's private area. The language has no recursion, so no
+ * function is ever active twice and no stack is needed.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -16,31 +16,31 @@ import type { Runtime } from "./compiled-model.ts";
 import type { Reads } from "./reads.ts";
 import type { Address, Value } from "./representation.ts";
 
-/** What the code of an action can change: see `touched.ts`. */
+/** The write set of an action's code (see `touched.ts`). */
 export interface Touched {
   readonly cells: Set<number>;
   readonly own: Set<Variable>;
 }
 
-/** Which coverage marks there are, and where they are noted. */
+/** The coverage marks and their location. */
 interface MarkPlace {
   readonly marks: CoverageMarks;
-  /** In the private area. */
+  /** The byte offset in the private area. */
   readonly offset: number;
 }
 
-/** A definition that takes long: see `remembered/definitions.ts`. */
+/** An expensive definition, compiled as a memoized function (see `remembered/definitions.ts`). */
 export interface DefinitionFunction {
-  /** (state, past, self, a cell or an address for each argument) → 1 where it has no value, else 0. */
+  /** (state, past, self, one cell or address per argument) → 1 if evaluation fails, otherwise 0. */
   readonly index: number;
   readonly type: Value["type"];
-  /** Where it leaves its value. */
+  /** The address at which the function leaves its result. */
   readonly answer: Address;
   readonly fails: boolean;
   readonly reads: { readonly state: Reads; readonly past: Reads };
 }
 
-/** What all functions of a compiled model share. */
+/** State shared by all functions of a compiled model. */
 export interface Compilation {
   readonly model: Model;
   readonly shapes: Shapes;
@@ -49,27 +49,30 @@ export interface Compilation {
   readonly runtime: Runtime;
   readonly area: Area;
   readonly sites: Sites;
-  /** The value of an expression of any form: see `evaluate.ts`. */
+  /** Compiles an expression of any form (see `evaluate.ts`). */
   readonly evaluate: (expr: Expr, scope: Scope) => Value;
-  /** What `enabled` asks about actions, which are made of expressions themselves: see `actions/enabled.ts`. */
+  /**
+   * Compiles `enabled`. Passed in to avoid an import cycle, since actions contain expressions (see
+   * `actions/enabled.ts`).
+   */
   readonly someCompletes: (actions: readonly Action[], process: Expr | undefined, scope: Scope) => Code;
-  /** How many answers of each property are remembered at most; undefined where none are. */
+  /** The maximum number of cached results per property, or undefined if memoization is off. */
   readonly remembered: number | undefined;
-  /** Absent where nobody takes note. */
+  /** Absent if coverage is not recorded. */
   readonly marks?: MarkPlace;
-  /** Global, i64: branches that were cut. */
+  /** An i64 global: the number of branches cut off. */
   readonly cut: number;
-  /** Global, i32, where members stand for each other: not 0 once asking one of them failed. */
+  /** With symmetry reduction: an i32 global, nonzero once a quantifier's body has failed for some symmetric member. */
   readonly orderShows: number | undefined;
-  /** Functions made on demand, by name: their indices. */
+  /** The indices of functions generated on demand, by name. */
   readonly functions: Map<string, number>;
-  /** By definition, and how it is asked; undefined where it can't be a function. */
+  /** Keyed by definition and call signature. Undefined if the definition cannot be compiled as a function. */
   readonly definitions: Map<string, DefinitionFunction | undefined>;
-  /** Bodies that wait to be generated. */
+  /** Function bodies that are still to be generated. */
   readonly waiting: (() => void)[];
 }
 
-/** The instance's private area: places are handed out and never taken back. */
+/** A bump allocator for the instance's private area. Nothing is ever freed. */
 export class Area {
   #next = 0;
   take(bytes: number): number {
@@ -82,7 +85,7 @@ export class Area {
   }
 }
 
-/** The places in generated code where it can fail, numbered from 1. */
+/** Numbers the points at which generated code can fail, starting at 1. */
 export class Sites {
   #last = 0;
   take(): number {
@@ -96,11 +99,14 @@ export class Routine {
   readonly builder: FunctionBuilder;
   readonly #outermost = new Label("failing");
   #failing = this.#outermost;
-  /** Of what is compiled now, whether a quantifier ends when its answer is known (`quantify`). */
+  /**
+   * For the code being compiled: whether quantifiers evaluate all members or stop once the result is known (see
+   * `quantify`).
+   */
   asking: "all" | "some" | undefined;
-  /** Whether anything in it can fail beyond what `trying` catches. */
+  /** Whether the function can fail outside any `trying` block. */
   fails = false;
-  /** By the address of a state's cells, what the code reads of it. Absent where nobody takes notes. */
+  /** The read set of each state, keyed by the code for its address. Undefined if reads are not being recorded. */
   reads: ReadonlyMap<Code, Reads> | undefined;
 
   constructor(unit: Compilation, builder: FunctionBuilder) {
@@ -112,45 +118,45 @@ export class Routine {
     return this.builder.local(type);
   }
 
-  /** Room for `cells` cells in the private area. */
+  /** Allocates `cells` cells in the private area. */
   temporary(cells: number): Address {
     return this.at(this.unit.area.take(4 * cells));
   }
 
-  /** Where to note what is read of the state whose cells lie at an address. */
+  /** Returns the read set for the state at this address, if reads are being recorded. */
   readsOf(state: Code): Reads | undefined {
     const reads = this.reads?.get(state);
-    assert(reads || !this.reads, "who takes notes knows all states that are read");
+    assert(reads || !this.reads, "every state that is read has a read set");
     return reads;
   }
 
-  /** What the statements compiled so far may change. */
+  /** The write set of the statements compiled so far. */
   touched: Touched = { cells: new Set(), own: new Set() };
 
-  /** A place of the private area. */
+  /** Returns the address of an offset in the private area. */
   at(offset: number): Address {
     return { base: i32.const(0), offset: this.unit.runtime.frame + offset };
   }
 
-  /** Ends the evaluation: something is asked for that does not exist, or does not fit. Each call is a site of its own. */
+  /** Generates a failure, such as a missing key or an out-of-range value. Each call creates a new site. */
   fail(): Code {
     const { runtime, sites } = this.unit;
     return [global.set(runtime.site, i32.const(sites.take())), this.failAgain()];
   }
 
-  /** The same after a function has failed, which has said where. */
+  /** Propagates the failure of a called function, which has already set the site. */
   failAgain(): Code {
     if (this.#failing === this.#outermost) this.fails = true;
     return jump(this.#failing);
   }
 
-  /** There is not enough room: the branch ends, and what was found so far is void. */
+  /** Generates a capacity overflow. It ends the branch and invalidates all results so far. */
   needRoom(name: RoomFor): Code {
     const { runtime, model } = this.unit;
     return [call(runtime.crowded, i32.const(roomNumber(model, name))), this.fail()];
   }
 
-  /** Code whose failures are caught: `failed` runs after one. */
+  /** Generates `body` with a failure handler: `failed` runs if it fails. */
   trying(body: () => Code, failed: Code): Code {
     const outer = this.#failing;
     const [label, done] = [new Label("failing"), new Label("tried")];
@@ -160,28 +166,28 @@ export class Routine {
     return block(done, [block(label, [code, jump(done)]), failed]);
   }
 
-  /** Sets the function's body; `failed` runs after a failure and must leave the function. */
+  /** Sets the function's body. `failed` runs after an uncaught failure and must return from the function. */
   finish(body: Code, failed: Code = []): void {
     const inside: Code = this.fails ? [block(this.#outermost, [body, 0x0f]), failed, 0x00] : [body];
     this.builder.body = resolve(inside);
   }
 }
 
-/** Where an expression is compiled: the state that it reads, the one before the step, and what names stand for. */
+/** The context for compiling an expression: the state that it reads, the state before the step, and the bound names. */
 export interface Scope {
   readonly routine: Routine;
-  /** Address of the cells that are read. */
+  /** The address of the state's cells. */
   readonly state: Code;
   readonly past: Code;
-  /** Whether the state's cells change while values of them are in use. */
+  /** Whether the state's cells may change while values read from them are in use. */
   readonly changes: boolean;
   readonly self?: Code;
-  /** The member whose action this is; not set inside a round, which is everybody's. */
+  /** The member that performs the action. Not set in a round, in which all members act. */
   readonly actor?: Code;
-  /** When it is known which member `self` is. */
+  /** The number of `self`, if it is known at compile time. */
   readonly selfNumber?: number;
   readonly names: Map<number, Value>;
-  /** Something is tried out that does not happen: nothing of it is a coverage mark. */
+  /** Set for a trial execution, which sets no coverage marks. */
   readonly trial?: boolean;
   readonly inboxes?: ReadonlyMap<Message, Value>;
 }
