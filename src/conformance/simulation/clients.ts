@@ -6,7 +6,7 @@
 import type { OperationLine } from "../../base/log/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { type ClientMove, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
-import type { Agenda } from "./eventQueue.ts";
+import type { Agenda } from "./agenda.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 

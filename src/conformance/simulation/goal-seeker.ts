@@ -4,7 +4,7 @@
  */
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Outgoing, Self, TypedData } from "../protocol/runtime/index.ts";
-import type { Agenda } from "./eventQueue.ts";
+import type { Agenda } from "./agenda.ts";
 import { judged } from "./referee.ts";
 
 interface Connection {
