@@ -1,4 +1,7 @@
-/** The page that `--html` writes: results beside the texts of their models, with no checker and no network. */
+/**
+ * The standalone report that `--html` writes: results next to the model's source, with no checker and no network
+ * access.
+ */
 
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
@@ -17,7 +20,7 @@ const { results, files, colours }: PageData = JSON.parse(document.getElementById
 const paths = Object.keys(files);
 const reader = createReader();
 const shown = signal<Pane>("result");
-/** The lines that are in view, and with them the file: a model may be built on others. */
+/** The lines in view. They also determine the file shown, since a model may span several files. */
 const place = signal<LineRange>();
 
 const isHere = (lines?: LineRange): boolean => paths.includes(lines?.path ?? "");
@@ -84,7 +87,7 @@ effect(() => {
 });
 effect(() => {
   const address = `#${reader.address.value}`;
-  // Browsers refuse as many changes as a key makes that is held down.
+  // Debounced, because browsers throttle history updates when a key is held down.
   const timer = setTimeout(() => history.replaceState(null, "", address), 100);
   return () => clearTimeout(timer);
 });

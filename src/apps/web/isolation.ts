@@ -1,4 +1,7 @@
-/** A service worker that adds the headers which a plain file server does not send. It keeps nothing. */
+/**
+ * A service worker that adds the cross-origin isolation headers that a plain static host does not send. It caches
+ * nothing.
+ */
 import { isolationHeaders } from "../../output/view/index.ts";
 
 interface FetchEvent extends Event {
@@ -6,7 +9,7 @@ interface FetchEvent extends Event {
   respondWith(response: Promise<Response>): void;
 }
 
-/** Other pages may lie in this folder and below it, and would no longer load what they take from elsewhere. */
+/** Isolate only our own files. Other pages in or below this folder could no longer load cross-origin resources. */
 const ours = ["./", "index.html", "worker.js", "thread.js"].map((name) => new URL(name, location.href).pathname);
 
 async function isolated(request: Request): Promise<Response> {

@@ -1,4 +1,4 @@
-/** The playground. The worker has its first check before anything is drawn. */
+/** Entry point of the playground. The first check is sent to the worker before anything is rendered. */
 
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
@@ -31,7 +31,7 @@ async function start(worker: StartedWorker, site: Site): Promise<void> {
   const address = createAddress(workspace, live);
   await address.begin(guardAgainstCrashes(live.isWorking));
 
-  // Other workers must not take the processor from it, unless it is slow anyway.
+  // Other workers start after the first verdict, or after a second, so that they do not compete with it for the CPU.
   const firstVerdict = new Promise<void>((resolve) => {
     live.isWorking.subscribe((isWorking) => isWorking || resolve());
     setTimeout(resolve, 1000);
@@ -63,7 +63,7 @@ async function start(worker: StartedWorker, site: Site): Promise<void> {
 function fail({ message }: Error): void {
   render(
     <main class="failure">
-      <h1>Lockstep can't start</h1>
+      <h1>Lockstep failed to start</h1>
       <p>{message}</p>
     </main>,
     document.body,

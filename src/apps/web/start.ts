@@ -1,4 +1,7 @@
-/** What the browser runs first. The worker and the files are on their way while the large rest is loaded, and before that keeps the window busy. */
+/**
+ * The first script that the browser runs. It starts the worker and fetches the files before the large main bundle loads
+ * and blocks the main thread.
+ */
 import { fetchSite } from "./host/site.ts";
 import { startService } from "./host/workers.ts";
 

@@ -1,10 +1,13 @@
-/** A thread of a search: its first message says what to do; then orders come and reports go. */
+/**
+ * Entry point of a search thread. The first message sets up the task; each later message is a command, which gets one
+ * reply.
+ */
 import { beginTask } from "../../checker/explore/index.ts";
 
 self.onmessage = ({ data: task }) => {
   const carryOut = beginTask(task);
   self.onmessage = async ({ data: order }) => postMessage(await carryOut(order));
 };
-// Of neither would the search hear, and wait for ever.
+// Report these as errors. Otherwise the search would never hear of them and would wait forever.
 self.onunhandledrejection = ({ reason }) => reportError(reason);
-self.onmessageerror = () => reportError(new Error("a message could not be read"));
+self.onmessageerror = () => reportError(new Error("cannot deserialize a message"));

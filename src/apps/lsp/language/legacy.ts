@@ -1,6 +1,6 @@
 /**
- * What `fmt` does about the deprecated forms that need names and types: it applies their fixes, and renames what has a
- * deprecated name. Deprecated syntax is gone before that, because the parser rewrites it.
+ * The part of `fmt` that rewrites deprecated forms for which it needs names and types: it applies their fixes and
+ * renames deprecated names. The parser has already rewritten deprecated syntax.
  */
 
 import {
@@ -17,22 +17,22 @@ import { asRenamable, renameIn } from "./rename.ts";
 import { SpecWorkspace } from "./workspace.ts";
 
 export interface Modernized {
-  /** In the order in which they were given; the same objects where there was nothing to rewrite. */
+  /** In input order. A source that needed no rewriting is the same object. */
   readonly sources: readonly Source[];
   readonly renamed: readonly { readonly path: string; readonly from: string; readonly to: string }[];
-  /** What is left for the author. */
+  /** Deprecations that must be fixed by hand. */
   readonly remaining: readonly Diagnostic[];
 }
 
-/** Each rewrites one form. What is left after that many is reported, and a second `fmt` continues. */
+/** Each round rewrites one form. Any that remain after this many are reported, and running `fmt` again continues. */
 const maxRounds = 500;
 
-/** `given` must be free of syntax errors. Only they are changed; a name is changed in all of them that use it. */
+/** `given` must have no syntax errors. Only these sources are changed, and a rename is applied in all of them. */
 export function modernizeSources(given: readonly Source[], library: Library): Modernized {
   const renamed: Modernized["renamed"][number][] = [];
   const found = deprecationsIn(given, library);
   if (found.length === 0) return { sources: given, renamed, remaining: [] };
-  // Edits need spans that match the text, which those of rewritten syntax do not.
+  // Reprint first: edits need spans that match the text, and the spans of rewritten syntax do not.
   let sources = given.map((source) => {
     const file = parse(source).value;
     return file?.deprecations ? { ...source, text: print(file) } : source;
@@ -66,7 +66,7 @@ function deprecationsIn(sources: readonly Source[], library: Library): readonly 
   return [...all.values()];
 }
 
-/** Those of the first deprecated form that can be rewritten. */
+/** Returns the edits for the first deprecated form that can be rewritten. */
 function nextEdits(
   deprecations: readonly Deprecation[],
   sources: readonly Source[],
@@ -94,7 +94,9 @@ function nextEdits(
   return [];
 }
 
-/** Some names that `source` does not have: one may turn out to be reserved, or to be taken in another file. */
+/**
+ * Returns several names that `source` does not use, because one may turn out to be reserved or taken in another file.
+ */
 function freeNames(wanted: string, source: Source): readonly string[] {
   const taken = new Set(wordsOfText(source.text));
   const names: string[] = [];

@@ -1,4 +1,4 @@
-/** What a file declares, as it is written, and what of it can be run. */
+/** Computes a file's outline (its declarations as written) and its code lenses (the runnable items). */
 import type { Span } from "../../../base/source/index.ts";
 import type { Declaration, Edit, File, TaskStep, VariantEdit } from "../../../language/syntax/index.ts";
 import type { Lens, OutlineItem, SymbolKind } from "./answers.ts";

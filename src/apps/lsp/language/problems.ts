@@ -1,4 +1,4 @@
-/** Diagnostics as an editor shows them: all in the file at hand. */
+/** Converts diagnostics to editor problems, all located in the current file. */
 
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
@@ -24,7 +24,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
   const problem = (diagnostic: Diagnostic, severity: Problem["severity"]): Problem => {
     const { rule, span, message, expected, found, hint, related = [], fix } = diagnostic;
     const far = span?.source.path === source.path ? undefined : span;
-    // A variant is blamed for the change that breaks its base's text.
+    // For an error in a base model, point to the variant's edit that caused it.
     const here = far
       ? (related.find((one) => one.span.source.path === source.path)?.span ?? useOf(far.source.path))
       : span;
@@ -50,7 +50,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
 
   const unreadable = [...used].flatMap(([path, loaded]): Diagnostic[] =>
     loaded && !loaded.file
-      ? [{ rule: "unreadable-file", span: useOf(path), message: `no theory or model can be read in \`${path}\`` }]
+      ? [{ rule: "unreadable-file", span: useOf(path), message: `cannot read any theory or model in \`${path}\`` }]
       : [],
   );
   const errors = [...unreadable, ...mistakes].map((one) => problem(one, "error"));

@@ -1,4 +1,7 @@
-/** The edits that give symbols other names. What was meant without being said is said now, and lists keep their columns. */
+/**
+ * Computes the text edits for a rename. Mappings that were implied by equal names become explicit, and aligned `∧` and
+ * `∨` lists keep their columns.
+ */
 import {
   before,
   behind,
@@ -14,10 +17,10 @@ import type { Namesake } from "./resolve-claims.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
 import { placeKey } from "./ties.ts";
 
-/** The new name of what stands at a place, if it gets one. */
+/** Returns the new name for a location key, or undefined if it is not renamed. */
 type NewNames = (key: string) => string | undefined;
 
-/** Those of one file, in order; `namesakes` may be of any. */
+/** Returns the sorted edits for one file. The implicit mappings may come from any file. */
 export function renamingEdits(
   analysis: FileAnalysis,
   namesakes: readonly Namesake[],
@@ -28,7 +31,7 @@ export function renamingEdits(
   return [...indentations(analysis, edits), ...edits].sort((a, b) => a.span.start - b.span.start).reduce(joined, []);
 }
 
-/** Editors differ about the order of two edits at one place. */
+/** Merges edits at the same position, because editors disagree about their order. */
 function joined(edits: SourceEdit[], { span, text }: SourceEdit): SourceEdit[] {
   const last = edits.at(-1)?.span.start === span.start ? edits.pop() : undefined;
   edits.push({ span, text: (last?.text ?? "") + text });
@@ -38,7 +41,7 @@ function joined(edits: SourceEdit[], { span, text }: SourceEdit): SourceEdit[] {
 function words({ occurrences }: FileAnalysis, newName: NewNames): readonly SourceEdit[] {
   const written = (one: NameOccurrence) => {
     const name = one.symbol && newName(occurrenceKey(one));
-    // A member keeps its number.
+    // A member such as `s1` keeps its number.
     return name ? name + spanText(one.span).slice(one.symbol?.name.length) : spanText(one.span);
   };
   const edits = new Map<number, SourceEdit>();
@@ -50,14 +53,14 @@ function words({ occurrences }: FileAnalysis, newName: NewNames): readonly Sourc
   return [...edits.values()].filter(({ span, text }) => text !== spanText(span));
 }
 
-/** A variant has the namesakes of what it inherits once more. */
+/** Removes duplicates: a variant repeats the implicit mappings that it inherits. */
 export const distinctNamesakes = (analyses: Iterable<FileAnalysis>): readonly Namesake[] => [
   ...new Map(
     [...analyses].flatMap(({ namesakes }) => namesakes.map((one) => [placeKey(one.node.span) + one.theirs.text, one])),
   ).values(),
 ];
 
-/** `theirs = ours`, if they are no longer called alike. */
+/** Returns the explicit entry `theirs = ours` if the two names differ after the rename. */
 export function entryFor({ node, theirs, ours }: Namesake, newName: NewNames): string | undefined {
   const renamed = ({ text, span }: Name) => newName(placeKey(span)) ?? text;
   const isImplied =
@@ -81,7 +84,7 @@ function spelledOut(namesakes: readonly Namesake[], newName: NewNames): readonly
   });
 }
 
-/** Where the first `∧` of a list moves, the lines below it move as far. */
+/** If the first `∧` of an aligned list moves, shifts the following lines by the same amount. */
 function indentations({ file, source }: FileAnalysis, edits: readonly SourceEdit[]): readonly SourceEdit[] {
   const starts = lineStarts(source);
   const lineOf = (offset: number) => positionAt(source, offset).line - 1;

@@ -1,4 +1,7 @@
-/** Renaming is tried before it is offered: the edited files must have no new mistake, and the name no other places than before. */
+/**
+ * Renames a symbol, and verifies the result before returning it: the edited files must have no new errors, and the name
+ * must have the same occurrences as before.
+ */
 import { applyEdits, type SourceEdit, type Span, spanText } from "../../../base/source/index.ts";
 import { lexemesOf } from "../../../language/syntax/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
@@ -13,12 +16,14 @@ type Renamable = NameOccurrence & { readonly symbol: SpecSymbol };
 
 const isSpecialCheck = ({ role }: SpecSymbol, name: string) =>
   role === "check" && (name === "default" || name === "deep");
-const special = (name: string): Declined => ({ refused: `The name \`${name}\` decides when a check is run.` });
+const special = (name: string): Declined => ({
+  refused: `The name \`${name}\` is special: it determines when a check runs.`,
+});
 
 export function asRenamable(occurrence: NameOccurrence | undefined): Renamable | Declined {
-  if (!occurrence) return { refused: "There is no name here, or its declaration has a mistake." };
+  if (!occurrence) return { refused: "There is no name here, or its declaration has an error." };
   const { symbol, span } = occurrence;
-  if (!symbol) return { refused: `It is not known what \`${spanText(span)}\` means here.` };
+  if (!symbol) return { refused: `Cannot resolve \`${spanText(span)}\`.` };
   if (!symbol.span) return { refused: `\`${symbol.name}\` is built in.` };
   return isSpecialCheck(symbol, symbol.name) ? special(symbol.name) : { ...occurrence, symbol };
 }
@@ -32,20 +37,22 @@ export function renameIn(
   const { symbol } = occurrence;
   const [word] = lexemesOf(name);
   if (word?.text !== name || (word.kind !== "name" && word.kind !== "keyword") || name === "_")
-    return { refused: `\`${name}\` is no name: one begins with a letter, and has letters, digits and \`_\`.` };
+    return {
+      refused: `\`${name}\` is not a valid name. A name starts with a letter and contains only letters, digits and \`_\`.`,
+    };
   if (isSpecialCheck(symbol, name)) return special(name);
   const key = occurrenceKey(occurrence);
   const places = workspace.tiedTo(key);
   const analyses = [...workspace.analyses.values()];
   const doubt = analyses.map((analysis) => doubtfulPlace(analysis, symbol, name)).find(Boolean);
-  if (doubt) return { refused: `A mistake hides what is meant at ${fileAndLine(doubt)}: mend it first.` };
+  if (doubt) return { refused: `An error prevents resolving the name at ${fileAndLine(doubt)}. Fix it first.` };
 
   const newName = (other: string) => (workspace.ties.root(other) === workspace.ties.root(key) ? name : undefined);
   const namesakes = distinctNamesakes(analyses);
   const edits = analyses.flatMap((analysis) => renamingEdits(analysis, namesakes, newName));
   const foreign = edits.find(({ span }) => !mayChange(span.source.path));
   if (foreign)
-    return { refused: `\`${symbol.name}\` also stands at ${fileAndLine(foreign.span)}, outside the workspace.` };
+    return { refused: `\`${symbol.name}\` also occurs at ${fileAndLine(foreign.span)}, outside the workspace.` };
 
   const editsOf = (path: string) => edits.filter(({ span }) => span.source.path === path);
   const sources = [...workspace.sources.values()].map(({ path, text }) => ({
@@ -59,7 +66,7 @@ export function renameIn(
     const added = now.find(({ rule }) => count(now, rule) > count(mistakes, rule));
     if (added)
       return {
-        refused: `\`${name}\` would be a mistake${added.span ? ` at ${fileAndLine(added.span)}` : ""}: ${(added.rule === "syntax" && added.hint) || added.message}.`,
+        refused: `\`${name}\` would cause an error${added.span ? ` at ${fileAndLine(added.span)}` : ""}: ${(added.rule === "syntax" && added.hint) || added.message}.`,
       };
   }
   const spelledOut = namesakes.filter((one) => entryFor(one, newName)).length;
@@ -69,11 +76,14 @@ export function renameIn(
     declared &&
     after.tiedTo(occurrenceKey(declared)).length === places.length + spelledOut &&
     distinctNamesakes(after.analyses.values()).length === namesakes.length - spelledOut;
-  if (!isSame) return { refused: `\`${name}\` has a meaning already, which would be confused with this one.` };
+  if (!isSame) return { refused: `\`${name}\` would conflict with an existing name.` };
   return { edits: edits.map(({ span, text }) => ({ ...fileRange(span), text })) };
 }
 
-/** Where either name may stand without having been understood. Which records meet is known of well-typed files only. */
+/**
+ * Returns a location where the old or new name may occur unresolved. Fields and cases can be resolved reliably only in
+ * files without errors.
+ */
 function doubtfulPlace(
   { source, file, occurrences, mistakes }: FileAnalysis,
   { name: old, role }: SpecSymbol,
@@ -81,7 +91,9 @@ function doubtfulPlace(
 ): Span | undefined {
   if (mistakes.length === 0) return undefined;
   if (role === "field" || role === "case" || !file) return source.text.includes(old) ? mistakes[0]?.span : undefined;
-  const unknown = [...(file.skippedNames ?? []), ...occurrences.filter(({ symbol }) => !symbol)].map(({ span }) => span);
+  const unknown = [...(file.skippedNames ?? []), ...occurrences.filter(({ symbol }) => !symbol)].map(
+    ({ span }) => span,
+  );
   return unknown.find((span) =>
     [old, name].includes(role === "members" ? spanText(span).replace(/\d+$/, "") : spanText(span)),
   );

@@ -1,4 +1,4 @@
-/** The names in what is asked of a model: fairness, mappings, histories, faults, checks and scenarios. */
+/** Resolves the names in a model's specification: fairness, mappings, histories, faults, checks and scenarios. */
 import {
   type CheckDeclaration,
   type Expression,
@@ -28,7 +28,7 @@ import {
   withRole,
 } from "./symbols.ts";
 
-/** `theirs = ours`, which the `with` of `node` means without saying it. */
+/** A mapping entry `theirs = ours` that the `with` clause of `node` omits, because equal names imply it. */
 export interface Namesake {
   readonly node: MappingDeclaration | HistoryDeclaration;
   readonly theirs: Name;
@@ -42,7 +42,7 @@ export class ClaimResolver extends StatementResolver {
   readonly namesakes: Namesake[] = [];
 
   protected inside(process: SpecSymbol | undefined): LexicalScope {
-    // A field called `self` (deprecated) is reached only as `p.self`.
+    // A field named `self` (deprecated) is accessible only as `p.self`.
     const own = withRole(process?.parts, "variable", "timer", "define").filter(({ name }) => name !== "self");
     return { process, values: [...own, ...builtIn.self, ...this.top.values] };
   }
@@ -55,7 +55,7 @@ export class ClaimResolver extends StatementResolver {
       .flatMap((atom) => {
         const process = atom.kind !== "deliver" && atom.process && this.refer(atom.process, processes);
         if (atom.kind !== "name") return this.referToAll(atom.message, this.messages);
-        // A process wins over an action of the same name.
+        // A process takes precedence over an action of the same name.
         const actions = all.filter(({ name }) => !symbolNamed(processes, name, "process"));
         const own = process ? actionsAmong(process.parts) : [...processes, ...actions, ...builtIn.model];
         return this.referToAll(atom.name, [...own, ...builtIn.steps]).flatMap((one) =>
@@ -90,7 +90,7 @@ export class ClaimResolver extends StatementResolver {
       const process = symbolNamed(this.symbols, said?.kind === "name" ? said.name : name.text, "process");
       this.expressions(part ? this.inside(process) : scope, value);
     }
-    // Where a type of ours stands for one of theirs, their text calls its members by our names.
+    // If one of our types maps to one of theirs, their text refers to its members by our names.
     const named = namesIn(other?.declarations.filter(({ kind }) => kind !== "run")).flatMap((name) => [
       name,
       name.replace(/\d+$/, "#"),
@@ -127,7 +127,7 @@ export class ClaimResolver extends StatementResolver {
       const text = node.kind === "history" && theirs.text === "Client" ? node.by.text : theirs.text;
       const span = withRole(this.symbols, "type", "process", "param").find(({ name }) => name === text)?.span;
       if (span) this.namesakes.push({ node, theirs, ours: { text, span } });
-      // Variants stand for each other only as long as their cases are called alike.
+      // Two variant types correspond only while their cases have the same names.
       const declaration = symbolNamed(symbols, theirs.text, "type")?.node;
       if (type && declaration && "definition" in declaration && declaration.definition)
         for (const value of valuesOfTypeNode(declaration.definition)) this.facts.case(value.span!, type);
@@ -168,13 +168,13 @@ export class ClaimResolver extends StatementResolver {
     for (const name of named) this.refer(name, this.properties());
   }
 
-  /** No lowering sees both values side by side. */
+  /** Links the type of a setting's value with that of its target, since no lowering sees both. */
   private set(symbol: SpecSymbol | undefined, { value }: Setting): void {
     const [own, given] = [symbol?.typeAt, value.span].map((at) => at && this.facts.types.get(at));
     if (own && given) this.facts.met(own, given);
   }
 
-  /** A refinement is a property that is called like the other model. */
+  /** Returns all properties that a check can name. A refinement is a property named after the other model. */
   private properties(): SpecSymbols {
     const { theories, models } = this.program;
     const borrowed = this.whole.declarations.flatMap((node) => {
@@ -197,7 +197,7 @@ export class ClaimResolver extends StatementResolver {
     }
   }
 
-  /** This and the next give the names that the step's code picks. */
+  /** `actionStep` and `handlerStep` return the names that the step's code binds with `pick`. */
   private actionStep(target: Extract<RunTarget, { kind: "action" }>): SpecSymbols {
     const processes = withRole(this.symbols, "process");
     const processOf = (member?: SpecSymbol) => processes.find(({ typeAt }) => typeAt === member?.span);

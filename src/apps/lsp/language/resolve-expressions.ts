@@ -1,6 +1,7 @@
 /**
- * The names in types and expressions. For each it is said what could stand in its place: what is called so is its
- * meaning, and all of them are its completions. Scopes are read off the tree; whatever depends on types is the elaborator's.
+ * Resolves the names in types and expressions. For each name it lists the candidates that are valid in that position:
+ * the one with a matching name is its symbol, and all of them are its completions. Scopes come from the syntax tree;
+ * anything that depends on types comes from the elaborator.
  */
 
 import { type Span, unreachable } from "../../../base/source/index.ts";
@@ -34,10 +35,10 @@ import {
 } from "./symbols.ts";
 import { placeKey } from "./ties.ts";
 
-/** A name in a text. */
+/** An occurrence of a name in a file. */
 export interface NameOccurrence {
   readonly span: Span;
-  /** Absent where it means nothing, or nobody knows what. */
+  /** Absent if the name is undefined or cannot be resolved. */
   readonly symbol?: SpecSymbol;
   readonly declares: boolean;
   readonly candidates: SpecSymbols;
@@ -47,7 +48,7 @@ export interface NameOccurrence {
 export const occurrenceKey = ({ span, symbol }: NameOccurrence): string => placeKey(span, symbol?.role === "field");
 
 export interface LexicalScope {
-  /** The innermost first. */
+  /** Innermost first. */
   readonly values: SpecSymbols;
   readonly process?: SpecSymbol;
   readonly steps?: SpecSymbols;
@@ -71,7 +72,7 @@ export class ExpressionResolver {
     this.messages = withRole(this.symbols, "message");
     this.types = [...withRole(this.symbols, "type", "process"), ...builtIn.bool];
     const hasRounds = whole.declarations.some((node) => node.kind === "network" && node.discipline === "synchronous");
-    // In the order in which they win, where a deprecated name hides another.
+    // In order of precedence, for the deprecated case in which one name shadows another.
     const own = [
       ...withRole(this.symbols, "variable", "timer", "define", "param"),
       ...withRole(this.symbols, "member", "members", "case"),
@@ -94,7 +95,7 @@ export class ExpressionResolver {
     return symbol;
   }
 
-  /** Where one name means all that are called so. */
+  /** Resolves a name that refers to all candidates with that name. */
   protected referToAll(name: Name, candidates: SpecSymbols): SpecSymbols {
     this.refer(name, candidates);
     const all = candidates.filter((one) => one.name === name.text);
@@ -106,7 +107,7 @@ export class ExpressionResolver {
     if (span) this.facts.ties.tie(placeKey(place, role === "field"), placeKey(span, role === "field"));
   }
 
-  /** `s4` is a member of `s[1..N]` also where only another configuration has it. */
+  /** `s4` resolves to a member of `s[1..N]` even if it exists only in another configuration. */
   private member(text: string, candidates: SpecSymbols): SpecSymbol | undefined {
     const alike = withRole(candidates, "members").filter(
       ({ name }) => text.startsWith(name) && /^\d+$/.test(text.slice(name.length)),
@@ -171,7 +172,7 @@ export class ExpressionResolver {
     for (const node of nodes) if (node) for (const part of this.expression(scope, node)) this.expressions(scope, part);
   }
 
-  /** Gives the parts that are left to be resolved, in the same scope. */
+  /** Resolves one expression node, and returns the subexpressions that remain to be resolved in the same scope. */
   private expression(scope: LexicalScope, node: Expression): readonly (Expression | undefined)[] {
     const { types, expected } = this.facts;
     switch (node.kind) {
@@ -251,7 +252,10 @@ export class ExpressionResolver {
     }
   }
 
-  /** Several types may have a case of one name, and one may be another unit's. */
+  /**
+   * Resolves a value. A case is looked up in its own type, because several types, possibly of other units, may have a
+   * case with that name.
+   */
   private value(name: Name, values: SpecSymbols): SpecSymbol | undefined {
     const owner = this.facts.owners.get(name.span);
     return this.refer(name, owner ? caseSymbols(owner) : values);

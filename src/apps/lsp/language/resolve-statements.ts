@@ -1,4 +1,4 @@
-/** The names in statements. */
+/** Resolves the names in statements. */
 import { unreachable } from "../../../base/source/index.ts";
 import type { Block, Statement } from "../../../language/syntax/index.ts";
 import { builtIn } from "./glossary.ts";
@@ -15,7 +15,7 @@ export class StatementResolver extends ExpressionResolver {
     return [...withRole(process?.parts, "procedure"), ...withRole(this.symbols, "procedure")];
   }
 
-  /** Gives the scope of the next one. */
+  /** Resolves a statement, and returns the scope for the next one. */
   private statement(scope: LexicalScope, node: Statement): LexicalScope {
     switch (node.kind) {
       case "let":
@@ -29,7 +29,7 @@ export class StatementResolver extends ExpressionResolver {
         return node.body ? scope : inner;
       }
       case "assign":
-        // One word may yet become a call, or `p.field`.
+        // A single word that is still being typed may become a call or `p.field`.
         if (node.place.kind !== "name") this.expressions(scope, node.place);
         else
           this.refer(asName(node.place), [

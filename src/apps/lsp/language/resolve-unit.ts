@@ -1,4 +1,4 @@
-/** The names in declarations, and in what a variant says about its base. */
+/** Resolves the names in declarations and in a variant's edits of its base. */
 import { unreachable } from "../../../base/source/index.ts";
 import type {
   Declaration,
@@ -25,7 +25,10 @@ import {
 } from "./symbols.ts";
 
 export class UnitResolver extends ClaimResolver {
-  /** `declarations`: those of `written` after its edits. What it inherits may mean something else than in the base. */
+  /**
+   * `declarations` are those of `written` after its edits are applied. An inherited name may resolve differently than
+   * in the base.
+   */
   unit(written: Unit, declarations: readonly Declaration[]): this {
     this.declare(unitSymbol(written));
     for (const node of declarations) this.declaration(this.top, node);
@@ -150,7 +153,7 @@ export class UnitResolver extends ClaimResolver {
     return event.from ? this.bind(inner, event.from) : inner;
   }
 
-  /** `base`: what the base declares where these edits stand. */
+  /** `base` lists the base's symbols in the scope that these edits apply to. */
   private edits(edits: readonly (VariantEdit | Edit<TaskStep>)[], base: SpecSymbols, messages: SpecSymbols): void {
     const declared = base.filter(({ node, role }) => node && role !== "check" && role !== "run");
     for (const edit of edits) {
@@ -162,7 +165,7 @@ export class UnitResolver extends ClaimResolver {
         const parts =
           this.refer(edit.name, withRole(declared, edit.kind === "open task" ? "task" : "process"))?.parts ?? [];
         this.edits(edit.edits, parts, messages);
-        // A task that only gets new steps is written like a new one.
+        // A task that only gains steps is written like a new task.
         for (const node of edit.kind === "open process" ? edit.body : [])
           if (node.kind === "task" && symbolNamed(parts, node.name.text, "task"))
             this.refer(node.name, withRole(parts, "task"));

@@ -1,4 +1,4 @@
-/** A unit without most of its code and claims: enough to give some part of it its types, in a fraction of the time. */
+/** Strips a unit of most code and properties, keeping just enough to type-check selected declarations quickly. */
 import { type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
 import type { Declaration, Unit } from "../../../language/syntax/index.ts";
 
@@ -11,7 +11,7 @@ export function skeletonOf(unit: Unit, isWanted: (node: Declaration) => boolean)
   );
   const kept = new Set(all.filter((node) => node.kind === "process" || always.has(node.kind) || isWanted(node)));
   const optional = all.filter(({ kind }) => ifMentioned.has(kind));
-  // The set grows while it is gone through.
+  // The set grows during the iteration.
   for (const node of kept) {
     const words = wordsIn(node.kind === "process" ? node.range?.span : node.span);
     for (const other of optional) if ("name" in other && words.has(other.name.text)) kept.add(other);

@@ -1,4 +1,4 @@
-/** What a name can mean, and all that a unit declares. */
+/** Symbols (the things that a name can refer to), and the symbols that a unit declares. */
 
 import type { Span } from "../../../base/source/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
@@ -14,7 +14,7 @@ import {
 import type { SymbolKind } from "./answers.ts";
 import { fieldsOfType } from "./facts.ts";
 
-/** The roles that the language tells apart, and what editors call them. `members` is the `s` of `s[1..3]`. */
+/** Maps the language's symbol roles to the kinds shown in editors. `members` is the `s` of `s[1..3]`. */
 export const kindOfRole = {
   model: "unit",
   theory: "unit",
@@ -48,15 +48,15 @@ export type SymbolRole = keyof typeof kindOfRole;
 export interface SpecSymbol {
   readonly name: string;
   readonly role: SymbolRole;
-  /** Of the name that declares it; what is built in has none. */
+  /** The span of the declaring name; absent for built-ins. */
   readonly span?: Span;
   readonly node?: Declaration | Unit | TaskStep | ObjectDeclaration["operations"][number];
-  /** Its type, or the place whose type it has. */
+  /** Its type, or in `typeAt` the span whose type it has. */
   readonly type?: Type;
   readonly typeAt?: Span;
-  /** Of a process, a task, an object or a message. */
+  /** The members of a process, task, object or message. */
   readonly parts?: SpecSymbols;
-  /** Of what is built in. */
+  /** The syntax and description of a built-in. */
   readonly usage?: string;
   readonly doc?: string;
 }
@@ -76,17 +76,17 @@ export const withRole = (symbols: SpecSymbols | undefined, ...roles: SymbolRole[
 export const symbolNamed = (symbols: SpecSymbols | undefined, text: string | undefined, role: SymbolRole) =>
   symbols?.find((one) => one.name === text && one.role === role);
 
-/** With the steps of tasks. */
+/** Returns the actions among `symbols`, including the steps of tasks. */
 export const actionsAmong = (symbols: SpecSymbols | undefined): SpecSymbols =>
   withRole(symbols, "action", "task").flatMap((one) => one.parts ?? one);
 
 export const unitSymbol = (node: Unit): SpecSymbol => symbolAt(node.name, node.kind, { node });
 
-/** What stands at the top of a unit, with the cases and members of all its types. */
+/** Returns a unit's top-level symbols, including the cases and members of all its types. */
 export const symbolsOfUnit = (unit: Unit | undefined): SpecSymbols =>
   unit?.declarations.flatMap((node) => [...declaredSymbol(node), ...valuesDeclaredIn(node)]) ?? [];
 
-/** None, where the declaration has no name. */
+/** Returns the symbol of a declaration, or an empty list if it has no name. */
 export function declaredSymbol(node: Declaration): SpecSymbols {
   if (!("name" in node)) return [];
   const own = (role: SymbolRole, more?: Partial<SpecSymbol>) => [symbolAt(node.name, role, { node, ...more })];

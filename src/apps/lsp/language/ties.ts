@@ -1,14 +1,17 @@
-/** Places at which one name stands, and can only be changed together: disjoint sets. */
+/** A union-find structure over source locations that must be renamed together. */
 import type { Span } from "../../../base/source/index.ts";
 
-/** A field has a key of its own, because in `Vote { term }` one word is a field and a value. */
+/**
+ * Returns the key of a location. Fields have separate keys, because in `Vote { term }` one word is both a field and a
+ * value.
+ */
 export const placeKey = ({ source, start }: Span, isField = false): string =>
   `${start}${isField ? "." : " "}${source.path}`;
 
 export class Ties {
   private readonly parents = new Map<string, string>();
 
-  /** The same key for all places that are tied. */
+  /** Returns the representative key of the set that contains `key`. */
   root(key: string): string {
     let root = key;
     for (let parent = this.parents.get(root); parent; parent = this.parents.get(root)) root = parent;
@@ -21,7 +24,7 @@ export class Ties {
     if (first !== second) this.parents.set(first, second);
   }
 
-  /** The paths of the places that are tied to `key`. */
+  /** Returns the paths of the files that have a location in the same set as `key`. */
   filesOf(key: string): Set<string> {
     const root = this.root(key);
     const tied = [...this.parents.keys()].filter((other) => this.root(other) === root);

@@ -1,4 +1,4 @@
-/** Files that may use each other, for questions about all places of a name. Each is analysed when it turns out to matter. */
+/** A set of files that may use each other, for finding all occurrences of a name. Each file is analyzed lazily. */
 
 import type { Phase, Source } from "../../../base/source/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
@@ -8,21 +8,21 @@ import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
 import { Ties } from "./ties.ts";
 
 export class SpecWorkspace implements Library {
-  /** Those that were given, and all that they use. */
+  /** The given sources and everything they use. */
   readonly sources: ReadonlyMap<string, Source>;
   readonly analyses = new Map<string, FileAnalysis>();
   readonly ties = new Ties();
   private readonly users = new Map<string, string[]>();
   private readonly trees = new Map<string, Phase<File>>();
 
-  /** Of two sources with one path the later counts. */
+  /** If two sources have the same path, the later one wins. */
   constructor(
     given: readonly Source[],
     readonly library: Library,
   ) {
     const sources = new Map(given.map((source) => [source.path, source]));
     for (const { path, text } of sources.values()) {
-      // Without parsing: a `use` too many, from a comment, does no harm.
+      // A regular expression is enough here: a false match in a comment is harmless.
       for (const [, use = ""] of text.matchAll(/\buse\s*"([^"\n]*)"/g)) {
         const target = library.resolve(use, path);
         this.users.set(target, [...(this.users.get(target) ?? []), path]);
@@ -60,7 +60,10 @@ export class SpecWorkspace implements Library {
     return analysis;
   }
 
-  /** All occurrences that are tied to `key`. Files that use theirs are analysed too, if they contain `word`. */
+  /**
+   * Returns all occurrences that must be renamed together with `key`. Files that use their files are analyzed too, if
+   * they contain `word`.
+   */
   tiedTo(key: string, word = ""): readonly NameOccurrence[] {
     for (let known = -1; known < this.analyses.size; ) {
       known = this.analyses.size;

@@ -1,4 +1,4 @@
-/** The browser's address holds model, check and step; and what an address says is opened. */
+/** Keeps the URL in sync with the open model, check and step, and opens whatever a URL describes. */
 import { computed, effect } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
 import { linkVersion, packTexts, readLink, unpackTexts, versionProblem, writeLink } from "./link.ts";
@@ -7,7 +7,7 @@ import { tab } from "./tab.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
 const firstExample = "examples/replica.spec";
-/** Milliseconds. Browsers refuse as many changes as a key makes that is held down. */
+/** Debounce delay in milliseconds. Browsers throttle history updates when a key is held down. */
 const delay = 150;
 
 export function createAddress(workspace: OpenFiles, live: LiveCheck) {
@@ -19,10 +19,13 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   const needsText = computed(() => model.value.project !== siteProject || live.paths.value.some(workspace.isEdited));
   const fragment = async (withText: boolean) =>
     writeLink({ ...place.value, v: linkVersion, text: withText ? await packed.value : "" });
-  /** As it was last read or written here. */
+  /** The URL fragment as last read or written here. */
   let known = "";
 
-  /** What this tab had open is no stranger's. Its texts are the drafts, which may be newer than the address. */
+  /**
+   * Returns the model that this tab already had open. It is trusted, unlike a link, and its drafts may be newer than
+   * the URL.
+   */
   function ownModel(isReload: boolean): OpenModel | undefined {
     const { href, model: own } = tab.get("address") ?? {};
     if (!own || !(isReload || href === location.href)) return undefined;
@@ -46,19 +49,19 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
     const openFirst = (instead = notice) =>
       live.open({ project: siteProject, path }, { target: config, notice: instead });
     const refuse = (why: string) =>
-      openFirst({ title: "This link can't be opened", detail: `${why} ${path} is open instead.` });
+      openFirst({ title: "This link cannot be opened", detail: `${why} Opened ${path} instead.` });
     if (own) live.open(own, { target, at, notice });
     else if (typeof texts === "string") refuse(texts);
     else if (file === undefined) openFirst();
     else if (texts) live.open(workspace.addLink({ path: file, files: texts }), { target, at });
     else if (workspace.siteFiles.value.has(file))
       live.open({ project: siteProject, path: file }, { target, at, notice });
-    else refuse("It has no text, and names no model of this site.");
+    else refuse("It contains no model text and does not name a model of this site.");
   }
 
   function keepUp(): () => void {
     let isCurrent = true;
-    // Where drafts are not kept, the address is all that a reload has.
+    // If drafts cannot be stored, a reload must restore the text from the URL.
     const own = workspace.areKept.value || !needsText.value ? model.value : undefined;
     const next = fragment(needsText.value);
     const timer = setTimeout(async () => {
@@ -75,14 +78,14 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   }
 
   return {
-    /** `notice`: why the first model is not to be checked unasked. */
+    /** If `notice` is given, it is shown instead of checking the first model automatically. */
     async begin(notice?: NoVerdict): Promise<void> {
       addEventListener("hashchange", () => follow());
       const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
       await follow(notice, navigation?.type === "reload");
       effect(keepUp);
     },
-    /** Always with the text: the site's files may change, the link must not. */
+    /** Returns a permalink. It always includes the text, so it stays valid when the site's files change. */
     link: async (): Promise<string> => new URL(await fragment(true), location.href).href,
   };
 }

@@ -1,4 +1,4 @@
-/** The bar: which model, which of its checks, and what can be handed on. */
+/** The top bar: the model and check selectors, and the buttons for sharing. */
 import { CopyButton, ThemeButton } from "../controls/buttons.tsx";
 import { PictureButton } from "../controls/picture.tsx";
 import { pictureOf } from "../result/run-picture.tsx";
@@ -84,7 +84,7 @@ function Targets({ live }: PageSession) {
   return <Select label="Check or scenario" entries={entries} chosen={key} onChoose={live.choose} />;
 }
 
-/** One button for both, which keeps the focus. */
+/** One button for both Check and Stop, so that it keeps the focus. */
 const CheckButton = ({ live }: PageSession) => (
   <button
     type="button"

@@ -1,25 +1,31 @@
-/** What was typed, kept in the browser from key to key, and the same in all its tabs. */
+/** Stores unsaved edits in localStorage on every keystroke, and keeps them in sync across tabs. */
 import { signal } from "@preact/signals";
 
 export interface Draft {
-  /** The text that was edited. When the file no longer has it, the file wins, and the draft can be restored. */
+  /**
+   * The file text that the draft is based on. If the file has changed since, the file wins and the draft can be
+   * restored.
+   */
   readonly base: string;
   readonly text: string;
-  /** Edits that were reverted, or overtaken by the file. */
+  /** Edits that were reverted, or superseded by a change of the file. */
   readonly aside?: string;
 }
 
-/** The site's files, or those of one link. They are kept apart: a stranger's text never gets into a model of one's own. */
+/**
+ * The site's files, or the files of one link. They are separate, so that untrusted text from a link never ends up in
+ * the user's own model.
+ */
 export interface Project {
   readonly link?: { readonly path: string; readonly files: readonly (readonly [string, string])[] };
   readonly drafts: readonly (readonly [string, Draft])[];
 }
 
 export function createDrafts() {
-  // A host may have several sites.
+  // One origin may serve several sites.
   const prefix = `lockstep ${new URL(".", location.href).pathname} `;
   const projects = signal<ReadonlyMap<string, Project>>(new Map());
-  /** False where the browser's storage is full or forbidden. */
+  /** False if localStorage is full or blocked. */
   const areKept = signal(true);
   const remember = (id: string, project: Project) => (projects.value = new Map(projects.peek()).set(id, project));
 

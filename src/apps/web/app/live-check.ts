@@ -1,4 +1,4 @@
-/** The verdict follows the text: what is checked when, and what stands there meanwhile. */
+/** Rechecks the model as the user types. It decides what is checked and when, and what is displayed in the meantime. */
 import { batch, computed, effect, signal, untracked } from "@preact/signals";
 import type { CheckClient, StartedCheck } from "../checking/check-client.ts";
 import { Terminated } from "../checking/connection.ts";
@@ -8,23 +8,23 @@ import { createExplorer } from "../space/explorer.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
 export const limitsOfLinks = { maxTime: 30, memory: 256 * 2 ** 20 };
-/** Milliseconds: without a key before a check starts, and of a check before it shows. */
+/** In milliseconds: the pause in typing before a check starts, and how long a check runs before progress is shown. */
 const delays = { typing: 250, progress: 300 };
 
-/** How the open model may run. It is never stored: a reload asks again. */
+/** Whether the open model may run, and with which limits. It is never stored, so a reload asks again. */
 type Permission = "none" | "limited" | "full";
 
 export interface OpenOptions {
   readonly target?: string;
-  /** Where the reader goes in the first result. */
+  /** The position to show in the first result. */
   readonly at?: string;
-  /** Why even a model of one's own is not checked at once. */
+  /** If given, it is shown instead of checking the model automatically, even for the user's own model. */
   readonly notice?: NoVerdict;
 }
 
 const fromLink: NoVerdict = {
-  title: "This model came with a link",
-  detail: `It runs in this browser when you say so, for ${limitsOfLinks.maxTime} seconds at most, with ${limitsOfLinks.memory / 2 ** 20} MB for its search.`,
+  title: "This model was opened from a link",
+  detail: `It does not run until you start it. The check runs in this browser, limited to ${limitsOfLinks.maxTime} seconds and ${limitsOfLinks.memory / 2 ** 20} MB of memory for the search.`,
 };
 
 const failure = (error: Error): CheckAnswer => ({
@@ -32,7 +32,7 @@ const failure = (error: Error): CheckAnswer => ({
     error instanceof Terminated
       ? { title: "No verdict", detail: error.message }
       : {
-          title: "This is an error of Lockstep",
+          title: "Internal error in Lockstep",
           detail: `Please report it, with a link to the model: ${error.message}`,
         },
 });
@@ -47,18 +47,18 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
   const wantedPlace = signal<string>();
   const survey = signal<FileSurvey>();
   const notice = signal<NoVerdict>();
-  /** The check whose answer is waited for. */
+  /** The check that is in progress. */
   const running = signal<StartedCheck>();
   const progress = signal("");
-  /** The check whose result the reader has, and the texts that its lines are about. */
+  /** The check whose result is displayed, and the texts that its line numbers refer to. */
   const shown = signal<{ check: StartedCheck; model: OpenModel; files: Texts; hasSpace: boolean }>();
   const isTyping = signal(false);
   const isWorking = computed(() => running.value !== undefined || Boolean(shown.value?.check.longCalls.value));
   const isSlow = signal(false);
-  /** The result or notice that stands there is about another model. */
+  /** Whether the displayed result or notice belongs to a previously opened model. */
   let isLeftOver = false;
   let latest: StartedCheck | undefined;
-  /** Those of the last check, or of the one that waits for the keys to pause. */
+  /** The texts of the last check, or of the one that is waiting for a pause in typing. */
   let checkedFiles: Texts | undefined;
   let keyPause: ReturnType<typeof setTimeout> | undefined;
 
@@ -103,7 +103,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     if (isUncounted)
       askAtLength((service, id) => service.count(id)).then(
         (actions) => actions && shown.value?.check === check && reader.show([{ ...result, actions }], oracleOf),
-        () => {}, // the verdict stands without them
+        () => {}, // the verdict is valid without the counts
       );
   }
 
@@ -126,7 +126,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
         command: workspace.site.peek().command,
       };
       const check = client.start(order, shown.value?.check.id ?? 0, (news) => {
-        // News has a channel of its own, and may come after the answer.
+        // Progress messages use a separate channel and may arrive after the result.
         if (check !== latest) return;
         if ("survey" in news) survey.value = news.survey;
         else progress.value = news.progress;
@@ -140,7 +140,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
         .then((answer) => running.value === check && batch(() => present(check, files, answer)));
     });
 
-  /** Checks now, because somebody asks for it. */
+  /** Starts a check at the user's request. */
   const run = (allowed?: Permission): void =>
     batch(() => {
       if (permission.value === "none") {
@@ -178,7 +178,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     keyPause = setTimeout(start, delays.typing);
   });
 
-  // Once progress shows, it stays from key to key, until there is an answer.
+  // Once progress is shown, keep it visible across keystrokes until there is a result.
   effect(() => {
     if (!isWorking.value && !isTyping.value) isSlow.value = false;
     if (!isWorking.value) return;
@@ -195,7 +195,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     client.stop();
     if (!isTyping.value) return;
     cancel();
-    notice.value = { title: "No verdict", detail: "The text as it is now was not checked." };
+    notice.value = { title: "No verdict", detail: "The current text has not been checked." };
   }
 
   return {
@@ -209,9 +209,9 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     shown,
     isWorking,
     isSlow,
-    /** In place of the verdict's second line. */
+    /** Replaces the second line of the verdict. */
     status: computed(() => (isSlow.value && (running.value || isTyping.value) ? progress.value : undefined)),
-    /** The reader's address and the explorer's, also while there is no result to be at. */
+    /** The position in the result and the state explorer. While there is no result, it is the requested position. */
     place: computed(() =>
       shown.value?.model === workspace.model.value
         ? [reader.address.value, explorer.address.value].filter(Boolean).join("/")
