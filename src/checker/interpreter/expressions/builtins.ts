@@ -1,4 +1,4 @@
-/** The functions that the language brings along. Their arguments are evaluated already. */
+/** Implements the built-in functions. Their arguments are already evaluated. */
 import { Set as ImmutableSet, List } from "immutable";
 import { assert, InternalError, spanText, unreachable } from "../../../base/source/index.ts";
 import { bitwise, type Expr } from "../../../language/ir/index.ts";
@@ -23,7 +23,7 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
       if (numbers.length === 0)
         fail(
           "missing",
-          `${spanText(expr.span)} does not exist: the set is empty`,
+          `${spanText(expr.span)} is undefined, because the set is empty`,
           expr.span,
           contributions(expr, scope),
         );
@@ -62,7 +62,7 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
         bitwise(expr.name, first as number, second as number) ??
         fail(
           "range",
-          `${spanText(expr.span)} does not exist: ${expr.name} takes integers from 0 up`,
+          `${spanText(expr.span)} is undefined, because ${expr.name} requires non-negative integers`,
           expr.span,
           contributions(expr, scope),
         )
@@ -85,7 +85,7 @@ function indexOf(list: List<Value>, item: Value, expr: BuiltinCall, scope: Scope
   const [q, x] = expr.arguments.map(({ span }) => spanText(span));
   fail(
     "missing",
-    `${spanText(expr.span)} does not exist: ask \`${x} ∈ ${q}\` first`,
+    `${spanText(expr.span)} is undefined, because the item is not in the sequence; check \`${x} ∈ ${q}\` first`,
     expr.span,
     contributions(expr, scope),
   );
@@ -94,7 +94,7 @@ function indexOf(list: List<Value>, item: Value, expr: BuiltinCall, scope: Scope
 function failEmpty(expr: BuiltinCall, scope: Scope): never {
   fail(
     "missing",
-    `${spanText(expr.span)} does not exist: the sequence is empty`,
+    `${spanText(expr.span)} is undefined, because the sequence is empty`,
     expr.span,
     contributions(expr, scope),
   );
@@ -112,7 +112,7 @@ function subsetsOf(set: ImmutableSet<Value>, expr: BuiltinCall, scope: Scope): I
   if (set.size > 20)
     fail(
       "capacity",
-      `${spanText(expr.span)}: a set of ${set.size} has too many subsets`,
+      `${spanText(expr.span)}: a set of ${set.size} items has too many subsets`,
       expr.span,
       contributions(expr, scope),
     );
@@ -144,10 +144,10 @@ function add(collection: Value, item: Value): Value {
   if (collection instanceof MapOrBag) {
     return bagValue(collection.entries.update(item, 0, (count) => (count as number) + 1));
   }
-  throw new InternalError("only collections grow");
+  throw new InternalError("an item can be added only to a collection");
 }
 
-/** Without the item; of a bag or sequence one of it. What is not there can be removed. */
+/** Removes one occurrence of an item. Removing an absent item is not an error. */
 function removeFrom(collection: Value, item: Value): Value {
   if (ImmutableSet.isSet(collection)) return collection.remove(item);
   if (List.isList(collection)) {
@@ -158,5 +158,5 @@ function removeFrom(collection: Value, item: Value): Value {
     const count = collection.entries.get(item, 0) as number;
     return bagValue(count > 1 ? collection.entries.set(item, count - 1) : collection.entries.delete(item));
   }
-  throw new InternalError("only collections shrink");
+  throw new InternalError("an item can be removed only from a collection");
 }

@@ -1,4 +1,4 @@
-/** What is stored has to fit its type: where it does not, that is a model error in the name of the place. */
+/** Checks that a stored value fits its type. If it does not, the model error names the target of the assignment. */
 import type { Expr } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { misfit } from "../values/domains.ts";
@@ -6,7 +6,7 @@ import type { Value } from "../values/values.ts";
 import { contributions } from "./contributions.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
-/** The value of a `checked` node, or a model error in the name of `place`, where it was to be stored. */
+/** Evaluates a `checked` node. `target` names where the value is being stored, for the error message. */
 export function store(expr: Extract<Expr, { kind: "checked" }>, place: string, scope: Scope): Value {
   const value = evaluate(expr.operand, scope);
   requireFit(value, expr, place, scope);

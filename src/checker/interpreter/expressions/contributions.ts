@@ -1,11 +1,11 @@
-/** The values that went into an expression that failed, for people to read. */
+/** Collects the values of the parts of a failed expression, to show with the error. */
 
 import { spanText } from "../../../base/source/index.ts";
 import { type Expr, isTooLargeToBuild, partsOf } from "../../../language/ir/index.ts";
 import { attempt, type ShownValue } from "../states/failure.ts";
 import { evaluate, Scope } from "./scope.ts";
 
-/** How many values are shown with a failure. */
+/** The maximum number of values shown with a failure. */
 const mostShown = 6;
 
 const binding = new Set<Expr["kind"]>([
@@ -20,7 +20,7 @@ const binding = new Set<Expr["kind"]>([
 ]);
 const leaves = new Set<Expr["kind"]>(["local", "read", "field", "index", "valueOf", "caseField", "apply", "self"]);
 
-/** The expression itself and the names in it, each with its value; what can't be evaluated is left out. */
+/** Returns the values of the expression and of the names in it, omitting any that cannot be evaluated. */
 export function contributions(expr: Expr, scope: Scope): readonly ShownValue[] {
   if (scope.evaluator.isExplaining) return [];
   const explaining = new Scope({ ...scope.evaluator, observer: undefined, isExplaining: true }, scope.view, scope);

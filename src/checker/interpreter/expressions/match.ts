@@ -1,9 +1,9 @@
-/** Cases told apart: an expression and a statement `match` in the same way. */
+/** Selects the arm of a `match`, for both expressions and statements. */
 import { InternalError } from "../../../base/source/index.ts";
 import type { CaseValue } from "../values/values.ts";
 import type { Scope } from "./scope.ts";
 
-/** The body of the arm that takes `subject`, with its names bound. */
+/** Returns the body of the arm that matches `subject`, after binding its pattern variables. */
 export function matchArm<T>(
   arms: readonly {
     readonly caseIndex?: number;

@@ -1,4 +1,7 @@
-/** `∈`, `∉` and `⊆`, without building the sets that are tested by their structure (`language/ir/model/membership.ts`). */
+/**
+ * Evaluates `∈`, `∉` and `⊆` without building sets whose membership can be tested structurally (see
+ * `language/ir/model/membership.ts`).
+ */
 import { Set as ImmutableSet, type List } from "immutable";
 import {
   type Expr,
@@ -27,14 +30,17 @@ export function isSubset(expr: Extract<Expr, { kind: "setOperation" }>, scope: S
   return allPass(items, testOf(right, scope));
 }
 
-/** Every item is tested: whether a test fails must not depend on the order of the items. */
+/** Tests every item without short-circuiting, so that a model error does not depend on the order of the items. */
 function allPass(set: Value, test: MembershipTest): boolean {
   let result = true;
   for (const item of set as ImmutableSet<Value>) if (!test(item)) result = false;
   return result;
 }
 
-/** Evaluates the operands of the collection at once, so that they fail as they would if it were built. */
+/**
+ * Returns a membership test. The collection's operands are evaluated eagerly, so that they fail as they would if it
+ * were built.
+ */
 function testOf(collection: Expr, scope: Scope): MembershipTest {
   if (collection.kind === "set") {
     const items = collection.items.map((item) => evaluate(item, scope));
@@ -57,7 +63,9 @@ function operandTest(set: Expr, scope: Scope): MembershipTest {
   return testOf(set, scope);
 }
 
-/** For coverage, a set that was tested counts as evaluated. Observers look only at truth values. */
+/**
+ * For coverage, a set that was tested counts as evaluated. Observers use only Boolean values, so an empty set will do.
+ */
 const noteEvaluated = (set: Expr, { evaluator }: Scope): void => evaluator.observer?.evaluated(set, ImmutableSet());
 
 function builtTest(collection: Expr, scope: Scope): MembershipTest {
@@ -99,7 +107,7 @@ function structuralTest(set: Expr, scope: Scope): MembershipTest | undefined {
   }
 }
 
-/** Undefined where the set is small enough to be built. */
+/** Returns a membership test for a comprehension, or undefined if the set is small enough to build. */
 function comprehensionTest(set: SetComprehension, scope: Scope): MembershipTest | undefined {
   const { candidate, hasShape, parts, isSmall } = inverseOf(set);
   if (isSmall && holds(isSmall, scope)) return undefined;

@@ -1,4 +1,4 @@
-/** Arithmetic, comparison and what sets and bags can do. */
+/** Implements the arithmetic, comparison, set and bag operators. */
 import type { Set as ImmutableSet } from "immutable";
 import { Set as SetOf } from "immutable";
 import { InternalError, spanText, unreachable } from "../../../base/source/index.ts";
@@ -21,30 +21,25 @@ export function calculate(
   scope: Scope,
 ): number {
   if (right === 0 && (expr.operator === "div" || expr.operator === "mod")) {
-    fail(
-      "division",
-      `${spanText(expr.right.span)} is 0: nothing can be divided by it`,
-      expr.span,
-      contributions(expr, scope),
-    );
+    fail("division", `division by zero: ${spanText(expr.right.span)} is 0`, expr.span, contributions(expr, scope));
   }
   return requireInteger(operate(expr.operator, left, right), expr, scope);
 }
 
-/** Integers beyond 2^53 would not be exact: there are none. */
+/** Fails with a model error unless the result is a safe integer. Larger integers would lose precision. */
 export function requireInteger(result: number, expr: Expr, scope: Scope): number {
   if (!Number.isSafeInteger(result))
-    fail("range", `${spanText(expr.span)} is too large a number`, expr.span, contributions(expr, scope));
+    fail("range", `integer overflow: ${spanText(expr.span)} is too large`, expr.span, contributions(expr, scope));
   return result + 0; // never −0
 }
 
-/** Those above and below 0 are added apart: whether a sum becomes too large must not depend on the order of its summands. */
+/** Adds positive and negative terms separately, so that overflow does not depend on their order. */
 export function sumOf(summands: readonly number[], expr: Expr, scope: Scope): number {
   const add = (sum: number, summand: number) => requireInteger(sum + summand, expr, scope);
   return summands.filter((one) => one > 0).reduce(add, 0) + summands.filter((one) => one < 0).reduce(add, 0);
 }
 
-/** Division and remainder are Euclid's: the remainder is never negative. */
+/** Division is Euclidean, so the remainder is never negative. */
 function operate(operator: ArithmeticOperator, left: number, right: number): number {
   switch (operator) {
     case "+":
@@ -84,7 +79,7 @@ export function compareBy(operator: ComparisonOperator, left: Value, right: Valu
 
 export function combine(operator: Exclude<SetOperator, "in" | "notin">, left: Value, right: Value): Value {
   if (left instanceof MapOrBag && right instanceof MapOrBag) return combineBags(operator, left, right);
-  if (!SetOf.isSet(left) || !SetOf.isSet(right)) throw new InternalError(`${operator} of no sets`);
+  if (!SetOf.isSet(left) || !SetOf.isSet(right)) throw new InternalError(`the operands of ${operator} are not sets`);
   const [mine, others] = [left as ImmutableSet<Value>, right as ImmutableSet<Value>];
   switch (operator) {
     case "subset":
@@ -100,7 +95,7 @@ export function combine(operator: Exclude<SetOperator, "in" | "notin">, left: Va
   }
 }
 
-/** Bags count: union adds, minus takes away, intersect keeps the smaller multiplicity. */
+/** On bags, `union` adds multiplicities, `minus` subtracts them, and `intersect` takes the minimum. */
 function combineBags(operator: Exclude<SetOperator, "in" | "notin">, left: MapOrBag, right: MapOrBag): Value {
   const inLeft = (item: Value) => left.entries.get(item, 0) as number;
   const inRight = (item: Value) => right.entries.get(item, 0) as number;

@@ -1,6 +1,6 @@
 /**
- * Parts of values: a record's field, an item of a sequence or map, a slice, and a copy with one part changed. Reading or
- * changing what is not there is a model error.
+ * Reads and updates parts of values: record fields, items of sequences and maps, and slices. Accessing a part that does
+ * not exist is a model error.
  */
 import { type Map as ImmutableMap, List } from "immutable";
 import { assert, InternalError, type Span, spanText } from "../../../base/source/index.ts";
@@ -19,19 +19,19 @@ export function fieldOf(value: Value, name: string): Value {
 export function caseFieldOf(expr: Extract<Expr, { kind: "caseField" }>, scope: Scope): Value {
   const { operand, name } = expr;
   const value = evaluate(operand, scope) as CaseValue;
-  assert(operand.type.kind === "variant", "variants have cases");
+  assert(operand.type.kind === "variant", "only variants have case fields");
   const position = operand.type.cases[value.index]!.fields.findIndex((field) => field.name === name);
   if (position < 0)
     fail(
       "missing",
-      `${spanText(operand.span)} is ${value.tag}: it has no ${name}`,
+      `${spanText(operand.span)} is ${value.tag}, which has no field ${name}`,
       expr.span,
       contributions(expr, scope),
     );
   return value.arguments.get(position)!;
 }
 
-/** `collection[index]`, where `expr` is that expression. */
+/** Evaluates `collection[index]`. `expr` is that expression, for error messages. */
 export function at(collection: Value, index: Value, expr: Expr, scope: Scope): Value {
   if (collection instanceof MapOrBag && collection.kind === "bag") return collection.entries.get(index, 0);
   return item(collection, index, expr.span, () => contributions(expr, scope), scope);
@@ -42,25 +42,25 @@ function item(collection: Value, index: Value, span: Span, values: () => readonl
   if (collection instanceof MapOrBag) {
     const value = collection.entries.get(index);
     if (value === undefined)
-      fail("missing", `${spanText(span)} does not exist: ${text(index)} is no key`, span, values());
+      fail("missing", `${spanText(span)} does not exist: ${text(index)} is not a key of the map`, span, values());
     return value;
   }
   const list = collection as List<Value>;
   const position = index as number;
   if (position < 1 || position > list.size) {
-    const length = list.size === 0 ? "it is empty" : `it has 1..${list.size}`;
-    fail("missing", `${spanText(span)} does not exist: there is no item ${position}, ${length}`, span, values());
+    const length = list.size === 0 ? "the sequence is empty" : `the valid indices are 1..${list.size}`;
+    fail("missing", `${spanText(span)} does not exist: the index is ${position}, but ${length}`, span, values());
   }
   return list.get(position - 1)!;
 }
 
-/** Items low..high from 1, clipped to what is there. */
+/** Returns the items `low..high` (1-based, inclusive), clamped to the sequence. */
 export function slice(sequence: Value, low: number, high: number): Value {
   const start = Math.max(1, low);
   return (sequence as List<Value>).slice(start - 1, Math.max(start - 1, high));
 }
 
-/** A copy of `value` whose part at `path` is `part`. */
+/** Returns a copy of `value` with the part at `path` replaced by `part`. */
 export function change(value: Value, path: readonly PathStep[], part: Value, scope: Scope): Value {
   const [step, ...rest] = path;
   if (!step) return part;

@@ -1,12 +1,12 @@
 /**
- * Defines are pure, so their values are remembered while a state is looked at: a property that asks for `decided[p]` of
- * every p computes the map `decided` once.
+ * Memoizes defines, which are pure, within one state. For example, a property that reads `decided[p]` for every p
+ * computes the map `decided` only once.
  */
 import { type Define, type Expr, partsOf } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
-/** The define's value in `scope`: what is remembered of it, with its parameters bound to `values`. */
+/** Evaluates a define whose parameters are already bound to `values`, using the memo table if possible. */
 export function recall(define: Define, values: readonly Value[], scope: Scope): Value {
   if (!scope.memo || scope.inboxes || (scope.before && mentionsPast(define))) return evaluate(define.body, scope);
   let name = scope.self ?? "";
@@ -29,7 +29,7 @@ export function recall(define: Define, values: readonly Value[], scope: Scope): 
 
 const past = new WeakMap<Define, boolean>();
 
-/** Whether a define reads the state before the step: then it is about two states. */
+/** Whether a define reads the state before the step. If so, its value depends on two states. */
 function mentionsPast(define: Define): boolean {
   let answer = past.get(define);
   if (answer === undefined) {

@@ -1,9 +1,9 @@
 /**
- * Where an expression is evaluated: the state that it reads, the state before the step (`old`), who `self` is, what the
- * names stand for, and in a round what was received. Names are unique in a model, so one table holds them all.
+ * The context in which an expression is evaluated: the current state, the state before the step (`old`), `self`, the
+ * locals, and in a round, the inboxes. Local ids are unique within a model, so one table holds them all.
  *
- * A scope also carries the evaluator, because the language is recursive: expressions consist of expressions, and `enabled`
- * even runs actions. A form of expression evaluates its parts with `evaluate` from here, and imports no other form.
+ * A scope also carries the evaluator, because evaluation is recursive, and `enabled` even runs actions. Each kind of
+ * expression evaluates its operands with the `evaluate` of this file, which avoids import cycles.
  */
 import type { Define, Expr, Message } from "../../../language/ir/index.ts";
 import type { View } from "../states/state.ts";
@@ -12,21 +12,21 @@ import type { Value } from "../values/values.ts";
 import type { Observer } from "./observer.ts";
 
 /**
- * What evaluates the expressions of a model. Scopes hand it on to those that are made from them; where something is
- * different for a while, they get a changed copy.
+ * Evaluates the expressions of a model. Derived scopes share it. To change a setting temporarily, create a scope with a
+ * modified copy.
  */
 export interface Evaluator {
   readonly universe: Universe;
-  /** Knows every form of expression: `evaluate.ts`. */
+  /** Evaluates any kind of expression. It is implemented in `evaluate.ts`. */
   readonly compute: (expr: Expr, scope: Scope) => Value;
   readonly observer: Observer | undefined;
-  /** Whether something is tried out that does not happen. */
+  /** Whether actions are only being tried, as for `enabled`, rather than taken. */
   readonly isTrial: boolean;
-  /** Whether a failure is being explained: what fails meanwhile is not, or explaining would never end. */
+  /** Whether a failure is being explained. Nested failures are not explained, which prevents infinite recursion. */
   readonly isExplaining: boolean;
 }
 
-/** Values of defines in one state, by the member that they are about and their arguments. */
+/** Memoized values of defines in one state, keyed by `self` and the arguments. */
 export type Memo = Map<Define, Map<string, Value>>;
 
 type Parts = Partial<Pick<Scope, "before" | "self" | "locals" | "inboxes" | "memo" | "pastMemo">>;
@@ -38,11 +38,11 @@ export class Scope {
   readonly before: View | undefined;
   readonly self: string | undefined;
   readonly locals: Map<number, Value>;
-  /** In a round: what `self` has received of each message. */
+  /** In a round: the inbox of `self` for each message type. */
   readonly inboxes: ReadonlyMap<Message, Value> | undefined;
-  /** What is known of `view`, if it does not change. */
+  /** The memo table of `view`. Absent if the view is mutable. */
   readonly memo: Memo | undefined;
-  /** What is known of `before`. */
+  /** The memo table of `before`. */
   readonly pastMemo: Memo | undefined;
 
   constructor(evaluator: Evaluator, view: View, parts: Parts = {}) {
@@ -57,21 +57,21 @@ export class Scope {
     this.pastMemo = parts.pastMemo;
   }
 
-  /** The same place, seen by another member. */
+  /** Returns this scope with a different `self`. */
   as(self: string | undefined): Scope {
     if (self === this.self) return this;
     const { before, locals, inboxes, memo, pastMemo } = this;
     return new Scope(this.evaluator, this.view, { before, self, locals, inboxes, memo, pastMemo });
   }
 
-  /** The same place, with a copy of the table of names: what is bound there stays bound. */
+  /** Returns this scope with a private copy of the locals, so that later bindings elsewhere do not overwrite them. */
   withOwnLocals(): Scope {
     const { before, self, inboxes, memo, pastMemo } = this;
     const locals = new Map(this.locals);
     return new Scope(this.evaluator, this.view, { before, self, locals, inboxes, memo, pastMemo });
   }
 
-  /** The state before the step. Outside of steps that is the state itself. */
+  /** Returns the scope of the state before the step, or this scope if there is no step. */
   past(): Scope {
     if (!this.before) return this;
     const { self, locals, inboxes, pastMemo } = this;
@@ -79,7 +79,7 @@ export class Scope {
   }
 }
 
-/** The value of an expression; throws a `ModelFailure` where the model is at fault. */
+/** Evaluates an expression. Throws a `ModelFailure` on a model error. */
 export function evaluate(expr: Expr, scope: Scope): Value {
   const { evaluator } = scope;
   const value = evaluator.compute(expr, scope);

@@ -1,7 +1,7 @@
 /**
- * The parts of a state that formulas have read, as a tree of inputs of the dependency graph: a variable, an item or field of
- * it, its length, the outcome of comparing it with some value. When an entry is appended to a log, the cells of the older
- * entries keep their values, and nothing that read only those is evaluated again.
+ * Represents the parts of a state that formulas have read as a tree of inputs to the dependency graph: a variable, one
+ * of its items or fields, its length, or the result of comparing it with a value. When an entry is appended to a log,
+ * the cells of the older entries keep their values, so nothing that read only those is re-evaluated.
  */
 import { equal, type Value } from "../values/values.ts";
 import { type Graph, Source } from "./graph.ts";
@@ -20,7 +20,7 @@ export class Cell extends Source {
     this.#argument = argument;
   }
 
-  /** The cell of a part. `key` is equal for equal arguments only. */
+  /** Returns the cell for a part, creating it if needed. `key` must be equal only for equal arguments. */
   part(graph: Graph, project: Projection, argument: Value, key: unknown = argument): Cell {
     const known = this.#parts?.get(project)?.get(key);
     if (known) return known;
@@ -31,7 +31,7 @@ export class Cell extends Source {
     return cell;
   }
 
-  /** Takes the value of the next state, and returns the number of cells that were visited. */
+  /** Updates the cell and its parts to the next state's value, and returns the number of cells visited. */
   assign(graph: Graph, value: Value | undefined): number {
     const before = this.value;
     if (value === before) return 1;

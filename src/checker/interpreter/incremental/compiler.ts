@@ -1,6 +1,6 @@
 /**
- * Compiles formulas to closures that record what they read and cache what is expensive. Only frequent and looping forms have
- * code of their own. All other forms, and all errors, are left to the interpreter.
+ * Compiles formulas to closures that record what they read and cache expensive results. Only common and looping kinds
+ * of expression are compiled. All others, and all errors, are delegated to the interpreter.
  */
 import type { Set as ImmutableSet } from "immutable";
 import { type Binder, type Expr, inverseOf, isTestedByStructure, partsOf } from "../../../language/ir/index.ts";
@@ -28,17 +28,20 @@ export class Compiler implements Context {
   readonly meter: Meter;
   readonly present: TrackedState;
   readonly past: TrackedState;
-  /** Whether a set may be built where the interpreter only tests an item. That can fail for an item that it would not visit. */
+  /**
+   * Whether a set may be built where the interpreter only tests membership. Building can fail on an item that the
+   * interpreter would never visit.
+   */
   mayBuildSets = true;
-  /** Whether any compiled code does so. */
+  /** Whether any compiled code builds such a set. */
   buildsSets = false;
   readonly #interpreter: Evaluator;
-  /** The interpreter's helpers come back through it for the values of operands. */
+  /** The evaluator through which the interpreter's helpers call back into compiled code for their operands. */
   readonly #evaluator: Evaluator;
   readonly #locals = new Map<number, Value>();
   readonly #flags = new Map<number, LocalFlag>();
   readonly #compiled = new Map<Expr, Code>();
-  /** Operands that an interpreted operation has to go through: their size counts as work. */
+  /** Operands that an interpreted operation iterates over. Their size counts as work. */
   readonly #traversed = new Set<Expr>();
   readonly #formulas = new Map<Expr, Memo<Value>>();
 
@@ -54,7 +57,7 @@ export class Compiler implements Context {
 
   readonly exactKey = (value: Value): unknown => (typeof value === "object" ? this.universe.order.text(value) : value);
 
-  /** The value of a formula without free locals, in the present state or, with `isStep`, in the step that led to it. */
+  /** Evaluates a formula without free locals in the current state or, with `isStep`, in the step that led to it. */
   evaluate(formula: Expr, isStep: boolean): Value {
     const memo = this.#formulas.get(formula) ?? new Memo(this, inputsOf(formula), this.compile(formula), 0);
     this.#formulas.set(formula, memo);
@@ -62,7 +65,7 @@ export class Compiler implements Context {
     return memo.get(this.#scope(isStep));
   }
 
-  /** The same, if it is known without any evaluation. */
+  /** Like `evaluate`, but returns undefined unless an up-to-date result is cached. */
   cached(formula: Expr, isStep: boolean): Value | undefined {
     return this.#formulas.get(formula)?.peek(this.#scope(isStep));
   }
@@ -311,5 +314,5 @@ function traversesOperands(expr: Expr): boolean {
   }
 }
 
-/** Whether looking for a cached result may be cheaper than evaluating. */
+/** Whether a cache lookup may be cheaper than evaluating the expression. */
 const isExpensive = (expr: Expr): boolean => "binders" in expr || expr.kind === "choose" || traversesOperands(expr);

@@ -1,4 +1,6 @@
-/** What the parts of the formula compiler share. Each form compiles its operands through the context. */
+/**
+ * The context shared by the parts of the formula compiler. Each kind of expression compiles its operands through it.
+ */
 import type { Expr } from "../../../language/ir/index.ts";
 import type { Scope } from "../expressions/scope.ts";
 import type { Universe } from "../states/universe.ts";

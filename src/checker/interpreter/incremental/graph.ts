@@ -1,7 +1,7 @@
 /**
- * The dependency graph of incremental evaluation. A change of an input marks everything above it as suspect. When the result
- * of a suspect computation is needed, its sources are brought up to date in the order in which it read them, and it runs again
- * only if one of them has really changed.
+ * The dependency graph of incremental evaluation. A change to an input marks all of its transitive dependents as
+ * suspect. When the result of a suspect computation is needed, its sources are brought up to date in the order in which
+ * it read them, and it reruns only if one of them actually changed.
  */
 
 /** Something that a computation can read: a part of the state, or the result of another computation. */
@@ -43,7 +43,7 @@ export class Graph {
   size = 0;
   #revision = 1;
   #mark = 0;
-  /** What the computations under way have read so far, the innermost last. */
+  /** The sources that the running computations have read so far, with the innermost computation last. */
   readonly #reads: Source[] = [];
   /** Where the reads of the innermost computation begin. */
   #start = 0;
@@ -63,7 +63,7 @@ export class Graph {
     this.size += sourceSize + 2 * items;
   }
 
-  /** To be called before the inputs of the next state are changed. */
+  /** Starts a new revision. Call it before changing the inputs for the next state. */
   nextRevision(): void {
     this.#revision += 1;
   }
@@ -81,7 +81,7 @@ export class Graph {
     this.#compactReads();
   }
 
-  /** Starts recording the reads of a computation. The result is to be passed to `keep` or `inline`. */
+  /** Starts recording the reads of a computation. Pass the result to `keep` or `inline`. */
   enter(): number {
     const outer = this.#start;
     this.#start = this.#reads.length;
@@ -111,7 +111,7 @@ export class Graph {
     computation.verifiedAt = this.#revision;
   }
 
-  /** An input has a new value. */
+  /** Records that an input has a new value. */
   change(source: Source): void {
     source.changedAt = this.#revision;
     this.#suspect(source);
@@ -131,7 +131,9 @@ export class Graph {
     this.keep(computation, outer);
   }
 
-  /** A long loop that caches nothing reads the same few sources over and over. */
+  /**
+   * Deduplicates the reads periodically, because a long loop that caches nothing reads the same few sources repeatedly.
+   */
   #compactReads(): void {
     if (this.#reads.length - this.#start <= this.#maxReads) return;
     this.#deduplicate(this.#reads, this.#start);

@@ -1,7 +1,7 @@
-/** What the value of an expression can depend on: its free locals, and the state. */
+/** Computes what the value of an expression can depend on: its free locals, and the state. */
 import { type Binder, type Expr, partsOf } from "../../../language/ir/index.ts";
 
-/** A free local, or the field of one that is all that is used of it: `entry.term`. */
+/** A use of a free local. If only one field is used, as in `entry.term`, `fields` is the path to it. */
 export interface LocalUse {
   readonly id: number;
   readonly fields: readonly string[];
@@ -9,7 +9,7 @@ export interface LocalUse {
 
 export interface Inputs {
   readonly locals: readonly LocalUse[];
-  /** Decides only where caching pays off: actual reads are recorded as they happen. */
+  /** Used only to decide where caching is worthwhile. Actual reads are recorded at run time. */
   readonly readsState: boolean;
   readonly readsPast: boolean;
 }

@@ -18,7 +18,7 @@ export type Items = readonly Value[];
 
 export const noItems: Items = [];
 
-/** What is done for each assignment of the bound variables. The items that it produces are concatenated. */
+/** The code to run for each assignment of the bound variables. The items that it produces are concatenated. */
 export interface LoopBody {
   readonly code: Code<Items>;
   readonly inputs: Inputs;
@@ -26,7 +26,10 @@ export interface LoopBody {
   readonly stopsEarly: boolean;
 }
 
-/** The outermost loop is not cached as a whole: the caller caches what it makes of the items. */
+/**
+ * Compiles nested loops. The outermost one is not cached as a whole, because the caller caches the result that it
+ * builds from the items.
+ */
 export function compileLoops(context: Context, binders: readonly Binder[], body: LoopBody): Code<Items> {
   const [outermost, ...inner] = binders;
   if (!outermost) return body.code;
@@ -91,7 +94,7 @@ function compileExtent(context: Context, range: Extract<Expr, { kind: "range" }>
   const high = context.compile(range.high) as Code<number>;
   return (scope) => {
     const extent = [low(scope), high(scope)] as const;
-    // The interpreter refuses so long a range, with its own error.
+    // Let the interpreter report its error for a range that is too long.
     if (extent[1] - extent[0] + 1 > mostValues) integersOf(range, scope);
     return extent;
   };
@@ -117,7 +120,7 @@ function compileBlocks(
   const visit = (scope: Scope, first: number, last: number): Items =>
     last - first < blockSize ? scanBlock(scope, first, last) : split(scope, first, last);
   const memo = new Memo(context, inputs, visit, Math.min(minWork, blockSize));
-  // Where the end of the domain moves, an incomplete block at the end would not be asked for again.
+  // If the end of the domain moves, a partial last block would never be reused, so it is not cached.
   const hasFixedEnd = !inputsOf(domain).readsState && inputsOf(domain).locals.length === 0;
   const split = (scope: Scope, first: number, last: number): Items => {
     let width = blockSize;

@@ -1,4 +1,7 @@
-/** Caches the results of one piece of compiled code, by the values of its free locals, for as long as what it read is unchanged. */
+/**
+ * Caches the results of a piece of compiled code, keyed by the values of its free locals. An entry stays valid as long
+ * as everything that it read is unchanged.
+ */
 import { fieldOf } from "../expressions/paths.ts";
 import type { Scope } from "../expressions/scope.ts";
 import { equal, type Value } from "../values/values.ts";
@@ -94,13 +97,13 @@ export class Memo<T extends Result> {
     return result;
   }
 
-  /** The result of code that is no block, if it is cached and up to date. */
+  /** Returns the cached result if it is up to date. Not for blocks of loops. */
   peek(scope: Scope): T | undefined {
     const known = this.#table(scope, false)?.get(0) as Entry<T> | undefined;
     return known?.status === "clean" ? known.result : undefined;
   }
 
-  /** Runs with the locals that the entry was made for: it may be verified from anywhere. */
+  /** Reruns an entry with its original locals, because verification can start from any scope. */
   rerun(entry: Entry<T>): boolean {
     const { locals } = entry.scope;
     const bind = (values: readonly (Value | undefined)[]) => {

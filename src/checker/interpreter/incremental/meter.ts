@@ -1,6 +1,6 @@
 /** Counts the work of incremental evaluation, in expressions evaluated and items visited, and enforces a limit on it. */
 
-/** The evaluation under way has exceeded its limit. */
+/** Thrown when an evaluation exceeds its work limit. */
 export class WorkExceeded extends Error {}
 
 const workBetweenCheckpoints = 4096;

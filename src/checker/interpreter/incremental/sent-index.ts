@@ -1,6 +1,6 @@
 /**
- * The envelopes of one message in a `set` network, indexed for `sent(…)`. Each query walks down a trie, one field per level. A
- * query that fails depends only on the trie node at which it stopped, and has not needed its remaining fields.
+ * Indexes the envelopes of one message type in a `set` network for `sent(…)`. Each query walks down a trie, one field
+ * per level. A failed query depends only on the trie node at which it stopped, and does not read its remaining fields.
  */
 import type { Parcel } from "../states/state.ts";
 import type { Envelope } from "../states/steps.ts";
@@ -12,7 +12,7 @@ export class TrieNode extends Source {
   readonly children = new Map<unknown, TrieNode>();
 }
 
-/** Equal for equal values of one type, and only for those. */
+/** Maps values of one type to keys that are equal exactly if the values are. */
 export type ExactKey = (value: Value) => unknown;
 
 /** A column is the position of a field; the sender and the receiver follow the fields. */
@@ -35,7 +35,7 @@ export class SentIndex {
     this.parcels = parcels;
   }
 
-  /** The root of the trie whose levels are these columns, of which there is at least one. */
+  /** Returns the root of the trie that has one level for each of `columns`, which must not be empty. */
   trie(columns: readonly number[]): TrieNode {
     let root = this.#tries.get(columns);
     if (!root) {
@@ -46,7 +46,7 @@ export class SentIndex {
     return root;
   }
 
-  /** Takes the parcels of the next state, which are sorted like the present ones. */
+  /** Updates the index to the parcels of the next state, which must be in the same sort order as the current ones. */
   assign(parcels: readonly Parcel[]): void {
     const before = this.parcels;
     const added: Envelope[] = [];

@@ -14,8 +14,8 @@ export function compileSent(context: Context, expr: Extract<Expr, { kind: "sent"
   if (expr.inFlight || given.length === 0 || networkOf(universe.model, message).discipline !== "set")
     return interpreted;
 
-  // Other expressions may fail, so they are always evaluated. Locals are read only when the walk gets to them, the outer
-  // ones first: a loop whose variable is not read ends at once.
+  // Operands other than locals may fail, so they are always evaluated. Locals are read only when the walk reaches them,
+  // outermost first, because a loop whose variable is never read can end at once.
   const computed = given.filter(({ part }) => part.kind !== "local");
   const idOf = ({ part }: (typeof given)[number]) => (part.kind === "local" ? part.local.id : 0);
   const locals = given.filter(({ part }) => part.kind === "local").sort((a, b) => idOf(a) - idOf(b));

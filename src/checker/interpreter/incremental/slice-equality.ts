@@ -11,7 +11,7 @@ type Comparison = Extract<Expr, { kind: "compare" }>;
 /** No other local has this id. Rewritten comparisons do not nest, so they can share it. */
 const positionId = -1000;
 
-/** Sequences that can be read once for each position at little cost. */
+/** Whether a sequence expression is cheap enough to re-evaluate for each position. */
 const isCheap = (expr: Expr): boolean =>
   expr.kind === "local" ||
   (expr.kind === "read" && (!expr.owner || ["local", "self", "member"].includes(expr.owner.kind))) ||

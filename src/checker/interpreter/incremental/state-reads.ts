@@ -8,7 +8,7 @@ import { type Code, type Context, itemCount } from "./context.ts";
 import { inputsOf } from "./inputs.ts";
 import type { TrackedState } from "./tracked-state.ts";
 
-/** Undefined where the interpreter fails. */
+/** Indexes a collection. Undefined where the interpreter would fail. */
 export const itemAt: Projection = (collection, index) => {
   if (collection instanceof MapOrBag)
     return collection.entries.get(index) ?? (collection.kind === "bag" ? 0 : undefined);
@@ -30,7 +30,7 @@ const orderTests: Partial<Record<ComparisonOperator, readonly [Projection, boole
   "<=": [isAbove, false],
 };
 
-/** Undefined if the expression is no part of a variable, and no test of one. */
+/** Returns undefined unless the expression is a part of a variable, or a test of such a part. */
 export function compileStateRead(context: Context, expr: Expr): Code | undefined {
   if (expr.kind === "compare") return compileOrderTest(context, expr);
   if (expr.kind === "setOperation") return compileMembership(context, expr);
@@ -45,7 +45,7 @@ export function compileStateRead(context: Context, expr: Expr): Code | undefined
   };
 }
 
-/** Finds the cell of a part that exists, and otherwise fails as the interpreter does. */
+/** Compiles code that finds the cell of a part. If the part does not exist, the code fails as the interpreter would. */
 function compilePath(context: Context, expr: Expr): Code<Cell> | undefined {
   const { graph, universe, exactKey } = context;
   const partOf = (whole: Expr, project: Projection, argumentOf: () => Code): Code<Cell> | undefined => {
@@ -94,7 +94,10 @@ function compilePath(context: Context, expr: Expr): Code<Cell> | undefined {
   }
 }
 
-/** A counter that grows by one changes `i ≤ counter` for one `i` only. */
+/**
+ * Tracks the outcome of an ordering test instead of the value. Incrementing a counter then invalidates `i ≤ counter`
+ * for only one `i`.
+ */
 function compileOrderTest(context: Context, { operator, left, right }: Extract<Expr, { kind: "compare" }>) {
   const test = orderTests[operator];
   if (!test || left.type.kind !== "int" || inputsOf(left).readsState === inputsOf(right).readsState) return undefined;
@@ -109,7 +112,7 @@ function compileMembership(context: Context, { operator, left, right }: Extract<
   return compileTest(context, right, left, has, operator === "in", "argument first");
 }
 
-/** `order` is that of the source text, which decides the error when both operands fail. */
+/** `order` is the order of the operands in the source, which determines the error if both fail. */
 function compileTest(
   context: Context,
   path: Expr,

@@ -10,10 +10,10 @@ import { type Graph, Source } from "./graph.ts";
 import { type ExactKey, SentIndex } from "./sent-index.ts";
 
 export class TrackedState implements View {
-  /** Reading it directly records nothing. */
+  /** The underlying state. Reading it directly records nothing. */
   state: View;
   readonly slots: readonly Value[];
-  /** By slot. */
+  /** Indexed by slot. */
   readonly cells: readonly Cell[];
   readonly #graph: Graph;
   readonly #keyOf: ExactKey;
@@ -46,7 +46,7 @@ export class TrackedState implements View {
     return index.parcels;
   }
 
-  /** For a message whose network is a set. */
+  /** Returns the index of a message type, whose network must be a set. */
   sent(message: Message): SentIndex {
     let index = this.#indexes.get(message);
     if (!index) {

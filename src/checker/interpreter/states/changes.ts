@@ -1,7 +1,7 @@
 /**
- * What steps have changed, to be done again to other states: where everything is the same that the steps depend on, they lead to
- * the same. That is far cheaper than to execute them, and the values are the same objects. Whoever asks for it knows what steps
- * depend on.
+ * Records the changes that steps made, so that they can be applied to other states. If everything that the steps depend
+ * on is the same there, the result is the same as executing them, but much cheaper, and it shares the value objects.
+ * The caller is responsible for knowing what the steps depend on.
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Value } from "../values/values.ts";
@@ -12,17 +12,20 @@ import type { Universe } from "./universe.ts";
 
 export interface Changes {
   readonly slots: readonly (readonly [slot: number, value: Value])[];
-  /** In their order. */
+  /** Messages taken and sent, in order. */
   readonly parcels: readonly (readonly [what: "taken" | "sent", parcel: Parcel])[];
 }
 
 export function changesOf(universe: Universe, before: StoredState, steps: readonly Step[]): Changes {
   const after = steps.at(-1)?.target ?? before;
-  assert(after instanceof StoredState, "a state of another machine");
+  assert(after instanceof StoredState, "the state must come from the interpreter");
   const parcels = steps.flatMap(({ label, sent }): Changes["parcels"] => {
     const { action, envelope, forged } = label;
     const isTaken = envelope && !forged && networkOf(universe.model, envelope.message).discipline !== "set";
-    assert(!envelope || action.kind === "handler" || action.kind === "loss", `${action.name} is no step of a process`);
+    assert(
+      !envelope || action.kind === "handler" || action.kind === "loss",
+      `${action.name} is not a step of a process`,
+    );
     return [
       ...(isTaken ? [["taken", parcelOf(universe, envelope)] as const] : []),
       ...sent.filter(({ dropped }) => !dropped).map((one) => ["sent", parcelOf(universe, one.envelope)] as const),
@@ -41,7 +44,7 @@ export function changed(universe: Universe, state: StoredState, { slots, parcels
     if (what === "sent") insert(universe, network, into, item, network.span);
     else {
       const position = into.networks[network.id]!.findIndex(({ text }) => text === item.text);
-      assert(position >= 0, "only what is in flight can be taken");
+      assert(position >= 0, "a message must be in flight to be taken");
       takeOut(network, into, position);
     }
   }

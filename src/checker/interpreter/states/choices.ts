@@ -1,27 +1,30 @@
 /**
- * Nondeterminism by running again: a body is run as if it were deterministic, and asks `choose` whenever there are several
- * ways on. `everyWay` runs it once for every sequence of answers, in lexicographic order. So statements need no copies of
- * the state at each choice, and no continuation: they read as they are written.
+ * Implements nondeterminism by re-execution. A body runs as if it were deterministic, and calls `choose` whenever there
+ * are several alternatives. `forEachBranch` runs it once for every sequence of answers, in lexicographic order.
+ * Statements therefore need neither continuations nor a copy of the state at each choice.
  */
 import { assert } from "../../../base/source/index.ts";
 
 export class Choices {
   readonly #taken: { at: number; readonly of: number; readonly ways?: readonly unknown[] }[] = [];
   #position = 0;
-  /** The first choice that differs from the run before; everything that happens before it has happened before. */
+  /** The position of the first choice that differs from the previous run. Everything before it repeats that run. */
   #changed = 0;
 
-  /** One of `of` ways, by number. */
+  /** Returns the index of one of `of` alternatives. */
   choose(of: number): number {
-    assert(of > 0, "a choice without a way on");
+    assert(of > 0, "a choice needs at least one alternative");
     if (of === 1) return 0;
     if (this.#position === this.#taken.length) this.#taken.push({ at: 0, of });
     const choice = this.#taken[this.#position++]!;
-    assert(choice.of === of, "a run is not repeatable");
+    assert(choice.of === of, "re-running a body must repeat the same choices");
     return choice.at;
   }
 
-  /** One of the ways that `list` makes, or none when there is none: listed once, and not again by the runs that come after. */
+  /**
+   * Returns one of the alternatives from `list`, or undefined if there are none. The list is computed once and reused
+   * by later runs.
+   */
   among<T>(list: () => readonly T[]): T | undefined {
     const known = this.#taken[this.#position]?.ways as readonly T[] | undefined;
     if (known) return known[this.#taken[this.#position++]!.at];
@@ -30,12 +33,12 @@ export class Choices {
     return ways[0];
   }
 
-  /** Whether this run has left the path of the run before. */
+  /** Whether this run has diverged from the previous one. */
   get fresh(): boolean {
     return this.#position >= this.#changed;
   }
 
-  /** Turns to the next sequence of answers, if there is one. */
+  /** Moves to the next sequence of answers. Returns false if there is none. */
   advance(): boolean {
     let last = this.#taken.pop();
     while (last && last.at === last.of - 1) last = this.#taken.pop();
@@ -47,7 +50,7 @@ export class Choices {
   }
 }
 
-/** Runs `run` once for every way through its choices. */
+/** Calls `run` once for every sequence of choices. */
 export function everyWay(run: (choices: Choices) => void): void {
   const choices = new Choices();
   do run(choices);

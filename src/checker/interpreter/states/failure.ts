@@ -1,6 +1,7 @@
 /**
- * How a branch fails. Inside this room a failure is thrown, so that evaluating stays a plain function from expressions
- * to values; at its border it is caught and becomes the `Failure` of an expansion or an evaluation.
+ * Model errors and failed assertions. Inside the interpreter they are thrown, so that evaluation remains a plain
+ * function from expressions to values. At its boundary they are caught, and become the `Failure` of an expansion or an
+ * evaluation.
  */
 
 import type { Span } from "../../../base/source/index.ts";
@@ -8,7 +9,7 @@ import type { Type } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 import type { Failure } from "./steps.ts";
 
-/** A model error or a failed assertion on its way out. */
+/** The exception that carries a model error or a failed assertion. */
 export class ModelFailure extends Error {
   override readonly name = "ModelFailure";
   readonly failure: Failure;
@@ -21,12 +22,12 @@ export class ModelFailure extends Error {
 
 type Rule = Exclude<Failure["rule"], "assertion">;
 
-/** Ends the branch with a model error. What the message quotes from the source may stand on several lines there. */
+/** Throws a model error. Line breaks in quoted source text are collapsed. */
 export function fail(rule: Rule, message: string, span: Span, values: Failure["values"] = []): never {
   throw new ModelFailure({ kind: "error", rule, message: message.replace(/\s*\n\s*/g, " "), span, values });
 }
 
-/** What `compute` returns, or the failure that it ran into. */
+/** Runs `compute`, and returns its value or the failure that it threw. */
 export function attempt<T>(compute: () => T): { readonly value: T } | { readonly failure: Failure } {
   try {
     return { value: compute() };
