@@ -44,7 +44,7 @@ export function createTraceLog(header: HeaderLine, write: (line: string) => void
   put(header);
   return {
     events(node, events, seen, ts) {
-      // A message that changes nothing is heard of all the same: the node's next event comes after it.
+      // Even a message that changes nothing is causally before the node's next event.
       if (keepsClocks && seen) clocks.set(node, mergeClocks(clockOf(node), seen));
       for (const event of events) {
         const i = countOf(node) + 1;
@@ -69,14 +69,14 @@ export function createTraceLog(header: HeaderLine, write: (line: string) => void
   };
 }
 
-/** The least clock that is not before either. */
+/** Returns the pointwise maximum of two vector clocks. */
 export function mergeClocks(one: VectorClock, other: VectorClock): VectorClock {
   const merged: Record<string, number> = { ...one };
   for (const [node, count] of Object.entries(other)) merged[node] = Math.max(merged[node] ?? 0, count);
   return merged;
 }
 
-/** `i` stands before the longer fields, where people look for it. */
+/** Inserts `i` before the longer fields, where it is easy to see. */
 function placeFault<Fault extends { readonly fault: string; readonly node: string }>(fault: Fault, i: number) {
   const { fault: kind, node, ...rest } = fault;
   return { fault: kind, node, i, ...rest };
