@@ -1,4 +1,4 @@
-/** Where user code has called an intercepted function, from the stack. */
+/** Finds the location in user code from which an intercepted function was called. */
 import { builtin } from "./builtins.ts";
 
 export interface CallSite {
@@ -44,7 +44,7 @@ export function siteOf(frame: NodeJS.CallSite | undefined): CallSite {
   return { file: shortPath(file), ...(line === null ? {} : { line }) };
 }
 
-/** Relative to the working directory, if the file is inside it. */
+/** Makes a path relative to the working directory, if the file is inside it. */
 function shortPath(file: string): string {
   const path = file.startsWith("file:") ? (builtin("node:url")?.fileURLToPath(file) ?? file) : file;
   const folder = process.cwd();

@@ -20,7 +20,7 @@ export function hookCaptured(
     const message = `\`${holder}\` holds \`${name}\`, a ${kind}, where its calls cannot be checked: pass its values in as part of an input`;
     observer.warnings.set(`${name} ${holder}`, { message, call: name });
   }
-  // Of the variables, those that are imports have a hook while the hooks are installed.
+  // Variables that are imports already refer to a hook while the hooks are installed, so filter them out.
   const isCaptured = ({ holder, name, value }: Capture) =>
     inspector.internalsOf(holder as AnyFunction).scopes.some(({ object }) => object[name] === value);
   const variables = captures.filter(({ isVariable }) => isVariable);

@@ -1,11 +1,11 @@
 /**
- * A text of data that keeps everything code can observe and `dataText` leaves out: the order of keys and members, fields that are
- * `undefined`, holes, -0, prototypes, symbol keys, and which parts are the same object.
+ * Serializes data with everything that code can observe but `dataText` omits: the order of keys and members,
+ * `undefined` fields, holes, -0, prototypes, symbol keys, and aliasing.
  */
 import { isPersistentMap, isPlain } from "../../protocol/runtime/index.ts";
 
 interface ExactOptions {
-  /** Whether it matters which parts are the same object (default true). */
+  /** Whether to record aliasing (default true). */
   readonly aliases?: boolean;
   /** Objects that the code also holds outside its state, and so can recognise with `===`. */
   readonly constants?: ReadonlyMap<object, number> | undefined;
@@ -14,10 +14,10 @@ interface ExactOptions {
 /** The JSON that a child program wrote for an object, where `JSON.parse` has lost some of it. */
 export const sourceTexts = new WeakMap<object, string>();
 
-/** Data that are deeper contain themselves, which `dataText` reports. */
+/** Deeper data is assumed to be cyclic, which `dataText` reports. */
 const maxDepth = 110;
 
-/** Never throws for data that are not plain: `dataText` decides what is. */
+/** Never throws for non-plain data; rejecting that is left to `dataText`. */
 export function exactText(data: unknown, { aliases = true, constants }: ExactOptions = {}): string {
   const seen = new Map<object, number>();
   let depth = 0;

@@ -32,7 +32,10 @@ const maxSettlingTurns = 100;
 type Callback = (...given: never[]) => unknown;
 type Table = { readonly [name: string]: Callback | undefined };
 
-/** `inspects`: whether to watch variables of modules and closures too. Call this before any function of the definition. */
+/**
+ * Wraps a definition. With `inspects`, module and closure variables are watched too. Call this before any function of
+ * the definition.
+ */
 export function guardProtocol<Definition extends Omit<Protocol, "model">>(
   protocol: Definition,
   { inspects = false }: { readonly inspects?: boolean } = {},
@@ -76,9 +79,9 @@ export function restoreGlobals(): void {
 function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definition, observer: Observer): Definition {
   const prober = new Prober();
 
-  /** Only refuses promises and generators. */
+  /** Rejects promises and generators, and checks nothing else. */
   const synchronous = <Fn extends Callback>(fn: Fn, name: string, self: unknown): Fn => {
-    const what = `what \`${name}\` returns`;
+    const what = `the return value of \`${name}\``;
     return ((...given) => {
       const result: unknown = Reflect.apply(fn, self, given);
       refuseDeferred(result, what);
@@ -101,7 +104,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
       return prober.call(() => call(...given), `\`${name}\``, describe);
     }) as typeof fn;
   };
-  /** The members of `owner` with these names, wrapped. */
+  /** Wraps the named members of `owner`. */
   const members = (owner: object, names: readonly string[], wrap: typeof synchronous, prefix = ""): Table =>
     Object.fromEntries(
       names.flatMap((name) => {
@@ -116,7 +119,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
         return table ? [[name, inheriting(table, members(table, Object.keys(table), pure, `${name}.`))]] : [];
       }),
     );
-  /** `properties` and `timing` make rules that may remember, so these are never repeated. */
+  /** `properties` and `timing` create rules that may be stateful, so calls to those rules are never repeated. */
   const factory: typeof synchronous = (fn, name, self) => {
     const make = synchronous(fn, name, self);
     return ((...given) => {

@@ -14,9 +14,9 @@ import { type PrivateField, type Reachable, variablesIn } from "./reachable.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 export interface RepeatableCall {
-  /** Throws `NoFunction`, with `why`, if the answer is not the first one. */
+  /** Repeats the call. Throws, with `why` as the reason, if the result differs from the first one. */
   again(why?: string): void;
-  /** Runs what has always run before this call, and may initialise a module. */
+  /** Runs the code that always precedes this call and may initialise a module. */
   readonly start?: (() => void) | undefined;
 }
 
@@ -32,24 +32,24 @@ interface Change {
   readonly name: string;
   readonly first: unknown;
   readonly latest: unknown;
-  /** The functions that name it. */
+  /** The functions that refer to it. */
   readonly holders: AnyFunction[];
-  /** Of a private field. */
+  /** Set for a private field. */
   readonly field?: PrivateField;
   cell?: Cell;
 }
 
 const maxCalls = 50_000;
-/** Values that are written back, for all calls together. */
+/** The maximum number of values to write back, across all calls. */
 const maxResetWork = 20_000_000;
 /** Reading a `WeakMap` takes the inspector, which is slow. */
 const maxWeakResets = 200;
 const maxCounterCalls = 500;
-/** A counter is moved on to the next multiple of each of these, in turn. */
+/** A counter is advanced to the next multiple of each of these, in turn. */
 const roundNumbers = [1e3, 2 ** 16, 1e6, 2 ** 31, 1e10];
 
 export class HiddenState {
-  /** The objects that were there before the first call, numbered. */
+  /** Numbers the objects that existed before the first call. */
   readonly constants: ReadonlyMap<object, number>;
   private readonly inspector: Inspector;
   private readonly reachable: Reachable;
@@ -101,7 +101,9 @@ export class HiddenState {
     }
   }
 
-  /** Scopes have no identity, so variables count as one if their names, their values and the names beside them agree. */
+  /**
+   * Scopes have no identity, so two variables are considered the same if their names, values and sibling names agree.
+   */
   private changedVariables(): readonly Change[] {
     const byScope = new Map<string, Change[]>();
     for (const [fn, before] of this.reachable.variables) {
@@ -160,7 +162,7 @@ export class HiddenState {
     reset: (resetsWeak: boolean) => void,
   ): void {
     const names = [...changes.map(({ name }) => name), ...objects.map((one) => this.reachable.objects.get(one)!)];
-    const why = `${dependsOn(names)}; the second answer is that of a newly loaded module`;
+    const why = `${dependsOn(names)}; the second result is from a freshly loaded module`;
     const work = objects.reduce((sum, { size }) => sum + size, 1);
     const weak = objects.filter(({ isWeak }) => isWeak).length;
     // Variables may belong together with a weak collection, as a counter does that numbers its keys.
@@ -178,7 +180,7 @@ export class HiddenState {
       else {
         const details = problem instanceof Complaint ? problem.details : [];
         const message = problem instanceof Error ? problem.message : String(problem);
-        throw new NoFunction(`${message}, where the same call has succeeded before`, [
+        throw new NoFunction(`${message}, although the same call succeeded earlier`, [
           ...details,
           `why    ${dependsOn(names)}`,
         ]);
@@ -186,7 +188,10 @@ export class HiddenState {
     }
   }
 
-  /** A number that moves on each time the same calls are repeated gets arbitrarily far in a node that runs for long. */
+  /**
+   * Tests large counter values: a number that grows whenever the same calls are repeated becomes arbitrarily large in a
+   * long-running node.
+   */
   private checkCounters(cells: readonly Cell[]): void {
     const numbers = cells.filter((cell) => Number.isSafeInteger(cell.get()));
     if (numbers.length === 0) return;
@@ -222,12 +227,12 @@ export class HiddenState {
   }
 
   private warn(names: readonly string[]): void {
-    const message = `the code changes ${listed(names)} outside of its state, which could not be reset completely, and may depend on it`;
+    const message = `the code changes ${listed(names)} outside its state and may depend on it; it could not be fully reset to check this`;
     this.observer.warnings.set("hidden state", { message, call: names[0]! });
   }
 }
 
-/** Only ever further, as the counter itself goes: code may rely on not seeing a value twice. */
+/** Only moves the counter in its own direction, because code may rely on never seeing a value twice. */
 function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): void {
   // For `++count` and for `count++`.
   for (const round of roundNumbers)
@@ -237,7 +242,7 @@ function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): vo
         cell.set(value);
         try {
           again(
-            `it depends on \`${cell.name}\`, a counter outside of its state; the second answer is that with ${value}`,
+            `it depends on \`${cell.name}\`, a counter outside its state; the second result is with the counter at ${value}`,
           );
         } catch (problem) {
           if (problem instanceof NoFunction) throw problem;
@@ -262,11 +267,14 @@ function listed(names: readonly string[]): string {
   return `${shown.slice(0, 4).join(", ")}${shown.length > 4 ? ", …" : ""}`;
 }
 
-const dependsOn = (names: readonly string[]): string => `it keeps ${listed(names)} outside of its state`;
+const dependsOn = (names: readonly string[]): string => `it keeps ${listed(names)} outside its state`;
 
 let pendingRestore: (() => void) | undefined;
 
-/** Also for a check that was terminated from outside, which skips `finally`. */
+/**
+ * Restores the state that a check has modified. Also call it after a check was terminated from outside, which skips
+ * `finally`.
+ */
 export function restoreHiddenState(): void {
   pendingRestore?.();
   pendingRestore = undefined;

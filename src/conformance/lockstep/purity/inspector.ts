@@ -1,4 +1,7 @@
-/** What JavaScript hides from a program and V8's inspector shows: the variables of a closure, bound functions, private fields. */
+/**
+ * Uses V8's inspector to access what JavaScript hides from a program: closure variables, bound functions and private
+ * fields.
+ */
 import type { Debugger, Runtime, Session } from "node:inspector";
 import { builtin } from "./builtins.ts";
 import type { AnyFunction } from "./interception.ts";
@@ -14,14 +17,14 @@ export interface Internals {
   readonly scopes: readonly Scope[];
   /** The global object that the function sees. */
   readonly realm?: typeof globalThis;
-  /** Of a bound function. */
+  /** Set for a bound function. */
   readonly bound?: { readonly target: AnyFunction; readonly self: unknown; readonly given: readonly unknown[] };
 }
 
 /** A function that has just been entered. */
 export interface Entry {
   evaluate(expression: string): unknown;
-  /** Also of a `const`. Does nothing unless the variable has the value `expected`. */
+  /** Sets a variable, even a `const`. Does nothing unless its current value is `expected`. */
   replace(name: string, expected: unknown, value: object): void;
 }
 
@@ -61,7 +64,7 @@ export class Inspector {
     const objectId = this.boxIdIn(globalThis, "Runtime.evaluate", {});
     if (objectId === undefined) {
       this.close();
-      throw new Error("this program runs in another context than its inspector");
+      throw new Error("this program runs in a different context from its inspector");
     }
     this.boxId = objectId;
     this.session.on("Debugger.paused", ({ params }) => this.paused(params));
@@ -90,7 +93,7 @@ export class Inspector {
     return privateProperties.flatMap(({ name, value }) => (value ? [[name, this.valueOf(value)] as const] : []));
   }
 
-  /** Of a `WeakMap`, or of a `WeakSet`, whose members are their own keys. */
+  /** Returns the entries of a `WeakMap` or `WeakSet`. The members of a set are their own keys. */
   weakEntriesOf(collection: object): readonly (readonly [unknown, unknown])[] {
     const list = this.propertiesOf(collection).internalProperties?.find(({ name }) => name === "[[Entries]]");
     const entries = (this.valueOf(list?.value) ?? []) as readonly { key?: unknown; value: unknown }[];

@@ -12,19 +12,19 @@ import { currentSources, type Readings, type Source } from "./sources.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
 
-/** What is intercepted for one definition, and what was found. */
+/** The interception settings and findings for one definition. */
 export class Observer {
-  /** By call site. */
+  /** Warnings, keyed by call site. */
   readonly warnings = new Map<string, CodeWarning>();
   /** Whether named imports of Node's modules must be hooked too, which is slow. */
   hooksImports = false;
   /** Properties of the user's objects that hold a source, as in `const clock = { now: Date.now }`. */
   readonly captured: Source[] = [];
-  /** What a promise from the code was rejected with because it used a turn after its rule had returned. */
+  /** The error with which a promise from the code was rejected for using a turn after its rule had returned. */
   lateUse: Error | undefined;
 }
 
-/** The user code that is running. */
+/** The observer of the user code that is currently running. */
 let running: Observer | undefined;
 /** The probe that is running. */
 let readings: Readings | undefined;
@@ -57,7 +57,7 @@ export function observed<Result>(observer: Observer, call: () => Result): Result
   }
 }
 
-/** The code has been warned of, and a rejection must not end the process. */
+/** Handles a rejection so that it does not end the process. A warning about the promise has already been recorded. */
 function watchRejection(promise: Promise<unknown>, observer: Observer): void {
   promise.catch((problem: unknown) => {
     if (isLateUse(problem)) observer.lateUse ??= problem;
@@ -88,7 +88,7 @@ export function sourceCalls<Result>(call: () => Result): { result: Result; calls
   return { result, calls: reads };
 }
 
-/** Also for code that was terminated from outside, which skips `finally`. */
+/** Removes all hooks. Also call it after code was terminated from outside, which skips `finally`. */
 export function removeHooks(): void {
   running = undefined;
   readings = undefined;
@@ -124,7 +124,7 @@ function uninstall(): void {
   installed = undefined;
 }
 
-/** Returns how to undo it, unless there is nothing to undo. */
+/** Replaces a source with its hook. Returns a function that undoes this, or none if nothing was replaced. */
 function replace(source: Source): readonly (() => void)[] {
   const { owner, key } = source;
   const original: unknown = Reflect.get(owner, key);
@@ -193,13 +193,13 @@ function dateTraps(source: Source): ProxyHandler<AnyFunction> {
 /** The definition may come from another copy of this package, so the symbol is a global one. */
 const programCall = Symbol.for("lockstep.programCall");
 
-/** Marks a function that asks a child program. Its clocks and variables are Lockstep's own, and are not watched. */
+/** Marks a function that calls a child program. Its clocks and variables are Lockstep's own, and are not watched. */
 export const asProgramCall = <Fn extends AnyFunction>(fn: Fn): Fn =>
   Object.assign(((...given) => unobserved(() => fn(...given))) as Fn, { [programCall]: true });
 
 export const isProgramCall = (fn: AnyFunction): boolean => programCall in fn;
 
-/** One source may be implemented with another. */
+/** Suspends observation, because one source may be implemented in terms of another. */
 function unobserved<Result>(call: () => Result): Result {
   const outer = running;
   running = undefined;
@@ -210,7 +210,7 @@ function unobserved<Result>(call: () => Result): Result {
   }
 }
 
-/** Notes the call, and returns whether it comes from user code. */
+/** Records a warning for the call, and returns whether it comes from user code. */
 function record(
   { name, kind }: { readonly name: string; readonly kind: keyof typeof advices },
   isTimer: boolean,

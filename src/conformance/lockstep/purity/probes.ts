@@ -31,7 +31,10 @@ const randoms = [0, almostOne, 0.5, 0, almostOne, 0.25, 0.75, 1e-9];
 const strides = [0, 0, 1, year, 0, hour, second, 0];
 
 const probeCount = 64;
-/** So many calls get every probe. Later ones get the extremes and a few others in turn, or code that logs the time would be slow. */
+/**
+ * The number of calls that get every probe. Later calls get the extremes and a rotating subset, because code that logs
+ * the time would otherwise be slow to check.
+ */
 const maxFullyProbed = 500;
 const extraProbes = 4;
 
@@ -46,7 +49,7 @@ function probeAt(index: number): Probe {
   };
 }
 
-/** Code may wait for a deadline or draw until it likes a number, so the readings do not stay the same for ever. */
+/** Readings eventually change, because code may wait for a deadline or redraw until it gets an acceptable number. */
 function readingsOf({ time, stride, random, alternates }: Probe): Readings {
   let [reads, draws, seed] = [0, 0, 1];
   return {
@@ -63,8 +66,8 @@ export class Prober {
   private probed = 0;
 
   /**
-   * The result of `call`. Throws if a probe gives another one. `subject`: who is called; `describe`: the call, for the error;
-   * `isSame`: equality of results, if it is not that of their exact texts.
+   * Returns the result of `call`, and throws if a probe yields a different one. `subject` and `describe` name the
+   * function and the call in the error. `isSame` compares results; the default compares their exact texts.
    */
   call<Result>(
     call: () => Result,
@@ -89,7 +92,7 @@ export class Prober {
       const other = outcomeOf(probe);
       if (other === undefined) continue;
       const names = [...new Set(calls.map(({ call: name }) => `\`${name}()\``))].join(" or ");
-      throw new NoFunction(`${subject} is no function: its result depends on ${names}`, [
+      throw new NoFunction(`${subject} is not deterministic: its result depends on ${names}`, [
         `call   ${describe()}`,
         `first  ${resultText(result)}`,
         `then   ${other}`,

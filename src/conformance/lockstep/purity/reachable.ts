@@ -1,6 +1,7 @@
 /**
- * Everything that the user's functions can reach without their arguments: the variables that they name in enclosing scopes, the
- * objects and functions in those, and so on. Breadth first, so that the limits cut off large libraries and not the user's code.
+ * Finds everything that the user's functions can reach other than through their arguments: the variables that they use
+ * in enclosing scopes, the objects and functions in those, and so on. The traversal is breadth-first, so that the
+ * limits cut off large libraries rather than the user's code.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -13,14 +14,14 @@ import { Snapshot } from "./snapshot.ts";
 import { currentSources, type Source } from "./sources.ts";
 
 const maxFunctions = 500;
-/** Properties and entries of all objects together. */
+/** The maximum total number of properties and entries. */
 const maxValues = 200_000;
 
 /** A variable of an enclosing scope that a function names. */
 export interface Variable {
   readonly name: string;
   readonly value: unknown;
-  /** The place of its scope among those of the function. */
+  /** The index of its scope in the function's scope chain. */
   readonly depth: number;
 }
 
@@ -36,7 +37,7 @@ export interface Capture {
 
 export interface PrivateField {
   readonly owner: object;
-  /** With its `#`. */
+  /** The field name, including the `#`. */
   readonly key: string;
   readonly name: string;
   readonly value: unknown;
@@ -47,7 +48,7 @@ export class Reachable {
   /** With the name by which each object was first found. */
   readonly objects = new Map<Snapshot, string>();
   readonly captures: Capture[] = [];
-  /** The sources of code that runs with another global object than Lockstep does. */
+  /** The sources used by code that runs with a different global object from Lockstep's. */
   readonly otherRealms: Source[] = [];
   readonly privateFields: PrivateField[] = [];
   /** Private fields that hold a source, as in `#now = Date.now`. */
@@ -61,11 +62,11 @@ export class Reachable {
   /** Includes Lockstep's own functions and the runtime's objects, whose state must never be reset. */
   private readonly seen = new Set<unknown>([persistentMap, isSame, effectsOf]);
   private readonly queue: (readonly [value: object, name: string])[] = [];
-  /** Of the global object and of compiled modules, only the properties that the code names. */
+  /** For the global object and compiled modules: the properties that the code refers to. Only these are tracked. */
   private readonly sharedProperties = new Map<object, Set<string>>();
   private size = 0;
 
-  /** `roots`: by name. */
+  /** `roots` maps names to the values from which to start. */
   constructor(inspector: Inspector, roots: object) {
     this.inspector = inspector;
     this.addRealm(globalThis);
@@ -195,7 +196,7 @@ export class Reachable {
   }
 }
 
-/** Each name from the innermost scope that has it. */
+/** Resolves each name in the innermost scope that declares it. */
 export function variablesIn(scopes: readonly Scope[], names: Iterable<string>): readonly Variable[] {
   return [...names].flatMap((name) => {
     const depth = scopes.findIndex(({ object }) => Object.hasOwn(object, name));

@@ -1,4 +1,4 @@
-/** The contents of one object, without those of the objects in it, so that changes can be noticed and undone. */
+/** A shallow snapshot of one object, used to detect and undo changes. */
 
 import { builtin } from "./builtins.ts";
 import type { Inspector } from "./inspector.ts";
@@ -9,13 +9,13 @@ export class Snapshot {
   readonly object: object;
   /** Data properties only: a getter is never called. */
   readonly properties = new Map<string | symbol, unknown>();
-  /** Of a `Map` or a `Set`, weak or not. */
+  /** The entries of a `Map`, `Set`, `WeakMap` or `WeakSet`. */
   readonly entries: readonly (readonly [unknown, unknown])[];
   private readonly bytes: Uint8Array | undefined;
   private readonly inspector: Inspector;
   private readonly only: readonly string[] | undefined;
 
-  /** `only`: the properties that count, if not all do. */
+  /** `only` restricts the snapshot to these properties. */
   constructor(object: object, inspector: Inspector, only?: readonly string[]) {
     this.object = object;
     this.inspector = inspector;
@@ -37,7 +37,7 @@ export class Snapshot {
     return this.properties.size + this.entries.length + (this.bytes?.length ?? 0) / 64;
   }
 
-  /** Of the same object, now. */
+  /** Takes a new snapshot of the same object. */
   retake(): Snapshot {
     return new Snapshot(this.object, this.inspector, this.only);
   }

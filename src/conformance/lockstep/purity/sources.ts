@@ -12,7 +12,7 @@ export interface Readings {
 type Substitute = (readings: Readings, given: readonly unknown[]) => unknown;
 
 export interface Source {
-  /** As users write it. */
+  /** The name as it appears in user code. */
   readonly name: string;
   readonly kind: "clock" | "random source" | "timer";
   /** The object that has the function, and its key there. */
@@ -85,7 +85,10 @@ class InertTimer {
 const nothing: Substitute = () => undefined;
 const pending: Substitute = () => new Promise(() => {});
 
-/** As they are now: a test may install fake timers at any time. `realm`: the global object, of which Jest has one for each test file. */
+/**
+ * Returns the sources that are currently installed; a test may install fake timers at any time. `realm` is the global
+ * object, of which Jest has one per test file.
+ */
 export function currentSources(realm: typeof globalThis = globalThis): readonly Source[] {
   const sources: Source[] = [];
   const add = (kind: Source["kind"], owner: object | undefined, prefix: string, table: Record<string, Substitute>) => {

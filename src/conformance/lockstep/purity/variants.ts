@@ -13,8 +13,8 @@ import { dataText } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
 
 /**
- * Variants beyond the first of each class, in one domain, and the length of their texts. The limit on product states does not
- * count them, so beyond these the domain becomes exact, where it does.
+ * Limits per domain on the number of variants beyond the first of each class, and on their total text length. The
+ * product state limit does not count variants, so beyond these limits the domain becomes exact, which makes them count.
  */
 const maxVariants = 100_000;
 const maxVariantText = 30_000_000;
@@ -64,7 +64,7 @@ export class Variants {
     for (const { of } of given) if (of.variants.length > 1) of.domain.makeExact();
   }
 
-  /** Runs them on the variants that they have not seen yet, and so on with the variants that this produces. */
+  /** Runs the uses on the variants that they have not seen yet, and repeats for any variants that this produces. */
   run(uses: readonly Use[]): void {
     for (const use of uses) this.pending.add(use);
     if (this.isRunning) return;
@@ -129,7 +129,9 @@ export class Domain {
     this.all = all;
   }
 
-  /** Notes that the data occur. `what` they are, for the complaint about data that are not plain. */
+  /**
+   * Records that the data occurs, and returns its variant. `what` describes the data in the error if it is not plain.
+   */
   variantOf(data: unknown, what: string): Variant {
     if (typeof data !== "object" || data === null) return this.find(data, what);
     const known = this.byObject.get(data);
