@@ -1,7 +1,7 @@
 /**
- * What the code of an action can change: only that is restored after a branch, and only its words are packed again. Cells
- * are known by number where the owner is; of the process' own variables only which they are, when `self` is a number that
- * is known when the code runs.
+ * Tracks the write set of an action's code. Only those cells are restored after a branch, and only their words are
+ * repacked. If a variable's owner is a compile-time constant, the exact cells are recorded. If the owner is the acting
+ * member, which is known only at run time, just the variable is recorded.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -24,7 +24,7 @@ export function touch(variable: Variable, owner: Value | undefined, scope: Scope
 
 export function touchNetwork({ touched, unit }: Routine, network: Network): void {
   const plan = unit.plan.networks[network.id];
-  assert(plan, "every network has a place");
+  assert(plan, "every network has a layout");
   for (const cell of cellsOfNetwork(unit.plan, plan)) touched.cells.add(cell);
 }
 
@@ -32,7 +32,7 @@ function addMember(plan: Plan, cells: Set<number>, variable: Variable, member: n
   for (const cell of cellsOfVariable(plan, variable, member)) cells.add(cell);
 }
 
-/** All cells that may have changed, whoever `self` is. */
+/** Returns all cells that may have changed, for any value of `self`. */
 export function allCells(plan: Plan, touched: Touched): ReadonlySet<number> {
   const cells = new Set(touched.cells);
   for (const variable of touched.own) {
@@ -41,7 +41,7 @@ export function allCells(plan: Plan, touched: Touched): ReadonlySet<number> {
   return cells;
 }
 
-/** Makes what was touched equal to `from` again. */
+/** Generates code that copies the touched cells from `from` to `to`. */
 export function restore(routine: Routine, touched: Touched, to: Code, from: Code, self: Code | undefined): Code {
   const { plan, shapes } = routine.unit;
   const code = runsOf([...touched.cells]).map(({ first, count }) =>
@@ -49,9 +49,9 @@ export function restore(routine: Routine, touched: Touched, to: Code, from: Code
   );
   const [some] = touched.own;
   if (!some?.process) return code;
-  assert(self, "somebody's own");
+  assert(self, "per-process variables need `self`");
   const place = plan.variables.get(some);
-  assert(place, "every variable has a place");
+  assert(place, "every variable has a layout");
   const distance = routine.local();
   const own = [...touched.own].flatMap((variable) => {
     const start = plan.variables.get(variable)?.cell ?? 0;
@@ -71,7 +71,7 @@ export function restore(routine: Routine, touched: Touched, to: Code, from: Code
   ];
 }
 
-/** Neighbouring cells together. */
+/** Groups cells into runs of consecutive indices. */
 function runsOf(cells: readonly number[]): readonly { readonly first: number; readonly count: number }[] {
   const runs: { first: number; count: number }[] = [];
   for (const cell of [...new Set(cells)].sort((left, right) => left - right)) {

@@ -1,6 +1,6 @@
 /**
- * Values in generated code. A value of one cell is a piece of code that leaves it on the stack; any other lies in memory.
- * Everything here is the same for all types: reading, writing, copying, equality.
+ * Operations that are common to values of all types: reading, writing, copying and comparing cells. A one-cell value is
+ * code that leaves it on the stack; any other value is in memory.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -39,19 +39,19 @@ export const truth = (code: Code): Value => scalar(boolean, code);
 export const load = ({ base, offset }: Address): Code => i32.load(base, offset);
 export const put = ({ base, offset }: Address, value: Code): Code => i32.store(base, value, offset);
 
-/** The one cell of a value. */
+/** Returns code for the single cell of a value. */
 export function cellOf(value: Value): Code {
-  assert(!isWide(value.type), "an integer of two cells is not one of one");
+  assert(!isWide(value.type), "a wide integer does not fit in one cell");
   return value.form === "scalar" ? value.code : [value.before, load(value.at)];
 }
 
-/** The value, after other code has run. */
+/** Prepends code to the evaluation of a value. */
 export function after(before: Code, value: Value): Value {
   if (value.form === "stored") return { ...value, before: [before, value.before] };
   return scalar(value.type, [before, value.code]);
 }
 
-/** The value as something that can be read several times, after `before` has run. */
+/** Makes a value repeatable ("held"): once `before` has run, the returned value can be read any number of times. */
 export function hold(routine: Routine, value: Value): { readonly before: Code; readonly value: Value } {
   if (value.form === "stored") {
     if (routine.unit.shapes.isScalar(value.type)) return hold(routine, scalar(value.type, cellOf(value)));
@@ -62,7 +62,7 @@ export function hold(routine: Routine, value: Value): { readonly before: Code; r
   return { before: local.set(index, value.code), value: fromLocal(value.type, index) };
 }
 
-/** As `hold`, and later changes of the state do not show in it. */
+/** Like `hold`, but also copies the value if later changes to the state could affect it. */
 export function keep(routine: Routine, value: Value): { readonly before: Code; readonly value: Value } {
   const held = hold(routine, value);
   if (held.value.form === "scalar" || !held.value.changes) return held;
@@ -71,7 +71,7 @@ export function keep(routine: Routine, value: Value): { readonly before: Code; r
   return { before: [held.before, copyCells(at, held.value.at, cells)], value: stored(value.type, at) };
 }
 
-/** Part of a value that is held: the cells from `offset` on. */
+/** Returns the part of a held value that starts at cell `offset`. */
 export function part(routine: Routine, value: Value, type: Type, offset: number): Value {
   const { shapes } = routine.unit;
   if (value.form === "scalar") {
@@ -83,7 +83,7 @@ export function part(routine: Routine, value: Value, type: Type, offset: number)
   return stored(type, at, value.before, value.changes);
 }
 
-/** Up to this many cells are copied or compared one after the other. */
+/** Copies and comparisons of up to this many cells are unrolled. */
 const fewCells = 96;
 
 export function copyCells(to: Address, from: Address, cells: number): Code {
@@ -111,7 +111,7 @@ export function clearCells(to: Address, cells: number): Code {
   return code;
 }
 
-/** Whether the cells are the same. */
+/** Generates code that tests two cell ranges for equality. */
 export function sameCells(routine: Routine, left: Address, right: Address, cells: number): Code {
   if (cells === 0) return i32.const(1);
   if (cells === 1) return i32.eq(load(left), load(right));
@@ -140,16 +140,16 @@ export function sameCells(routine: Routine, left: Address, right: Address, cells
   ];
 }
 
-/** Writes a value of exactly the representation that the place has. */
+/** Generates code that stores a value whose representation exactly matches the destination's. */
 export function write(routine: Routine, to: Address, value: Value): Code {
   const cells = routine.unit.shapes.cells(value.type);
   if (cells === 0) return value.form === "stored" ? value.before : [];
   if (cells === 1) return put(to, cellOf(value));
-  assert(value.form === "stored", "several cells lie in memory");
+  assert(value.form === "stored", "a multi-cell value is in memory");
   return [value.before, copyCells(to, value.at, cells)];
 }
 
-/** The value with all cells 0. */
+/** Returns the value of a type whose cells are all 0. */
 export function zero(routine: Routine, type: Type): Value {
   const cells = routine.unit.shapes.cells(type);
   if (cells === 1) return constant(type, 0);
@@ -157,7 +157,7 @@ export function zero(routine: Routine, type: Type): Value {
   return stored(type, at, clearCells(at, cells));
 }
 
-/** `for (index = from; index < to; index += 1) body`. */
+/** Generates `for (index = from; index < to; index += 1) body`. */
 export function countedLoop(routine: Routine, from: Code, to: Code, body: (index: Code) => Code): Code {
   const index = routine.local();
   const end = routine.local();

@@ -1,4 +1,4 @@
-/** Parts of values in generated code: variables, fields, items of maps and sequences, slices, copies with parts changed. */
+/** Compiles access to parts of values: variables, fields, items of maps and sequences, slices, and `with` updates. */
 
 import { assert } from "../../../base/source/index.ts";
 import { type Expr, type PathStep, type Type, type Variable, widenAt } from "../../../language/ir/index.ts";
@@ -14,7 +14,7 @@ import { multiplicity } from "../values/sets.ts";
 import { type Code, i32, local, memory, select } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 
-/** Where a variable of `owner` lies; `before` computes it. */
+/** Returns the address of a variable of `owner`. `before` must run first. */
 export function variableAt(
   variable: Variable,
   owner: Value | undefined,
@@ -23,7 +23,7 @@ export function variableAt(
   const { routine } = scope;
   const { plan, shapes } = routine.unit;
   const place = plan.variables.get(variable);
-  assert(place, "every variable has a place");
+  assert(place, "every variable has a layout");
   const reads = routine.readsOf(scope.state);
   if (!owner || !variable.process) {
     reads?.addVariable(variable);
@@ -69,12 +69,12 @@ export function readField(record: Value, name: string, scope: Scope): Value {
       offset += shapes.cells(item);
     }
   }
-  assert(type.kind === "record", "fields are of records");
+  assert(type.kind === "record", "only records and tuples have fields");
   const field = shapes.fieldOffset(type, name);
   return part(scope.routine, record, field.type, field.offset);
 }
 
-/** A scalar field of a value that is not in memory yet: a digit of its ordinal. */
+/** Reads a scalar field of a value that is not yet in memory, by extracting a digit of its mixed-radix ordinal. */
 function readDigit(record: Value, name: string, { routine }: Scope): Value | undefined {
   const { shapes } = routine.unit;
   const { type } = record;
@@ -96,7 +96,7 @@ function readDigit(record: Value, name: string, { routine }: Scope): Value | und
   return value.form === "scalar" ? after(local.set(digit, code), value) : undefined;
 }
 
-/** The item of a held map or sequence; a failure where there is none. */
+/** Reads an item of a held map or sequence. Fails if there is no such item. */
 function itemOf(collection: Value, index: Value, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
@@ -117,7 +117,7 @@ function itemOf(collection: Value, index: Value, scope: Scope): Value {
   return stored(item, at, [before, set], collection.changes);
 }
 
-/** Which item from 0 is meant, checked to be there. */
+/** Computes the zero-based position of an item, with a bounds check. */
 function positionIn(
   collection: Value,
   index: Value,
@@ -158,14 +158,14 @@ export function readIndex(expr: Extract<Expr, { kind: "index" }>, scope: Scope):
   return scalar({ kind: "int", low: 0, high: type.max }, [collection.before, held.before, code]);
 }
 
-/** Items low..high from 1, clipped to what is there. */
+/** Compiles the slice `low..high`. Positions start at 1 and are clamped to the sequence. */
 export function readSlice(expr: Extract<Expr, { kind: "slice" }>, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
   const sequence = hold(routine, evaluate(expr.sequence, scope));
   const { type } = sequence.value;
   if (type.kind === "never") return sequence.value;
-  assert(type.kind === "seq", "slices are of sequences");
+  assert(type.kind === "seq", "only sequences can be sliced");
   const [start, end, most] = [routine.local(), routine.local(), routine.local()];
   const low = evaluate(expr.low, scope);
   const high = evaluate(expr.high, scope);
@@ -175,11 +175,11 @@ export function readSlice(expr: Extract<Expr, { kind: "slice" }>, scope: Scope):
     local.set(end, clamped(routine, high)),
     local.set(start, select(i32.const(1), local.get(start), i32.ltS(local.get(start), i32.const(1)))),
     local.set(end, select(tagOf(sequence.value), local.get(end), i32.gtS(local.get(end), tagOf(sequence.value)))),
-    // Ends far outside must neither overflow nor lead out of memory.
+    // Clamp far-out bounds, so that they neither overflow nor address invalid memory.
     local.set(end, select(i32.const(0), local.get(end), i32.ltS(local.get(end), i32.const(0)))),
     local.set(most, i32.add(tagOf(sequence.value), i32.const(1))),
     local.set(start, select(local.get(most), local.get(start), i32.gtS(local.get(start), local.get(most)))),
-    // Now the number of items.
+    // From here on, `end` holds the number of items.
     local.set(end, i32.add(i32.sub(local.get(end), local.get(start)), i32.const(1))),
     local.set(end, select(i32.const(0), local.get(end), i32.ltS(local.get(end), i32.const(0)))),
   ];
@@ -201,7 +201,7 @@ export function readSlice(expr: Extract<Expr, { kind: "slice" }>, scope: Scope):
   ]);
 }
 
-/** A copy with some parts changed. */
+/** Compiles `with`: a copy of a value with some parts replaced. */
 export function withChanges(expr: Extract<Expr, { kind: "with" }>, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
@@ -221,7 +221,7 @@ export function withChanges(expr: Extract<Expr, { kind: "with" }>, scope: Scope)
   return base;
 }
 
-/** Where the part at `path` of the value at a place lies; fails where there is none. */
+/** Returns the address of the part at `path` in a stored value. The code fails if the part does not exist. */
 export function placeOf(
   whole: Extract<Value, { form: "stored" }>,
   path: readonly PathStep[],
@@ -260,7 +260,7 @@ export function placeOf(
 function readFieldOffset(type: Type, name: string, scope: Scope): { readonly offset: number; readonly type: Type } {
   const { shapes } = scope.routine.unit;
   if (type.kind === "record") return shapes.fieldOffset(type, name);
-  assert(type.kind === "tuple", "fields are of records");
+  assert(type.kind === "tuple", "only records and tuples have fields");
   let offset = 0;
   for (const [at, item] of type.items.entries()) {
     if (String(at) === name) return { offset, type: item };
@@ -269,7 +269,7 @@ function readFieldOffset(type: Type, name: string, scope: Scope): { readonly off
   return { offset: 0, type: constant(type, 0).type };
 }
 
-/** Changes the part at `path` of a value in memory to a held value. */
+/** Generates code that assigns a held value to the part at `path` in a stored value. */
 export function writePath(
   whole: Extract<Value, { form: "stored" }>,
   path: readonly PathStep[],

@@ -1,4 +1,4 @@
-/** One of several values: the branches of `if`, the arms of `match`. Statements choose their arms in the same way. */
+/** Compiles `if` and `match` expressions. `match` statements reuse the code that selects an arm. */
 import { type Expr, type MatchArm, partsOf } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";
@@ -10,7 +10,10 @@ import { caseParts, tagOf } from "../values/ordinals.ts";
 import { type Code, i32, local, select } from "../wasm/instructions.ts";
 import { block, jump, Label, when } from "../wasm/structure.ts";
 
-/** One of several values, in a type that has them all; `choose` is handed code that leaves each of them in one place. */
+/**
+ * Selects one of several values, converted to their common type. `choose` receives, for each value, code that writes it
+ * to the shared result.
+ */
 export function branches(scope: Scope, values: readonly Value[], choose: (codes: readonly Code[]) => Code): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
@@ -24,7 +27,7 @@ export function branches(scope: Scope, values: readonly Value[], choose: (codes:
   return stored(type, at, choose(values.map((value) => convertInto(routine, at, value, type))));
 }
 
-/** Whether it takes less to compute, wanted or not, than a branch that the processor has not foreseen. It can't fail. */
+/** Whether an expression cannot fail and is cheaper to evaluate unconditionally than a mispredicted branch. */
 export const isAtHand = (expr: Expr): boolean =>
   ["literal", "member", "local", "construct"].includes(expr.kind) && partsOf(expr).every(isAtHand);
 
@@ -46,7 +49,7 @@ export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Val
   return scalar(type, [held.before, chosen]);
 }
 
-/** The field of whichever case has it; a failure in the others. */
+/** Reads a field of a variant. Fails if the current case has no such field. */
 export function caseField({ operand, name, type }: Extract<Expr, { kind: "caseField" }>, scope: Scope): Value {
   const { routine } = scope;
   const { before, value } = hold(routine, evaluate(operand, scope));
@@ -59,18 +62,18 @@ export function caseField({ operand, name, type }: Extract<Expr, { kind: "caseFi
   return branches(scope, fields, (codes) => [before, selectArm([...arms, {}], value, [...codes, routine.fail()])]);
 }
 
-/** Gives the names of an arm to the parts of its case. */
+/** Binds an arm's names to the parts of its case. */
 export function bindArm(arm: MatchArm<unknown>, subject: Value, scope: Scope): void {
   if (arm.caseIndex === undefined) return;
   const parts = caseParts(scope.routine, subject, arm.caseIndex);
   for (const [position, bound] of arm.binds.entries()) {
-    // Of a plain `None` nothing is known but that this arm does not run. It is compiled all the same, with any value.
+    // If the subject is a literal `None`, this arm is unreachable. It still has to be compiled, so bind a dummy value.
     const value = bound && parts[position]?.type.kind === "never" ? zero(scope.routine, bound.type) : parts[position];
     if (bound && value) scope.names.set(bound.id, value.form === "scalar" ? { ...value, repeatable: true } : value);
   }
 }
 
-/** Runs the code of the arm that takes the subject. */
+/** Generates code that runs the arm that matches the subject. */
 export function selectArm(
   arms: readonly { readonly caseIndex?: number }[],
   subject: Value,

@@ -1,4 +1,4 @@
-/** The functions that the language brings along, in generated code. */
+/** Compiles the language's built-in functions. */
 
 import { assert, unreachable } from "../../../base/source/index.ts";
 import type { Expr, Type } from "../../../language/ir/index.ts";
@@ -26,7 +26,7 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
   const { shapes } = routine.unit;
   const values = expr.arguments.map((argument) => evaluate(argument, scope));
   const [first, second] = values;
-  assert(first, "a function has arguments");
+  assert(first, "a built-in function has arguments");
   switch (expr.name) {
     case "len": {
       const held = hold(routine, first);
@@ -43,7 +43,7 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
     case "subsets":
       return subsetsOf(first, scope);
     case "isQuorum": {
-      assert(second, "a quorum is of a set");
+      assert(second, "`isQuorum` has two arguments");
       const [part_, all] = [hold(routine, first), hold(routine, second)];
       const twice = i32.shl(sizeCode(routine, part_.value), i32.const(1));
       return truth([part_.before, all.before, i32.gtS(twice, sizeCode(routine, all.value))]);
@@ -65,7 +65,7 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
     case "last": {
       const held = hold(routine, first);
       const { type } = held.value;
-      assert(type.kind === "seq", "sequences have ends");
+      assert(type.kind === "seq", "`head` and `last` take a sequence");
       const missing = when(i32.eqz(tagOf(held.value)), routine.fail());
       if (held.value.form === "scalar") return after([held.before, missing], { ...held.value, type: type.item });
       if (expr.name === "head") return after([held.before, missing], part(routine, held.value, type.item, 1));
@@ -91,10 +91,10 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
       return toSet(first, scope);
     case "append":
     case "insert":
-      assert(second, "an item is added");
+      assert(second, "`append` and `insert` have two arguments");
       return add(first, second, scope);
     case "remove":
-      assert(second, "an item is taken out");
+      assert(second, "`remove` has two arguments");
       return remove(first, second, scope);
     default:
       return unreachable(expr.name);
@@ -138,10 +138,10 @@ function extremeWide(name: "min" | "max", values: readonly Value[], type: Type, 
   return after(code, fromWide(routine, type, local.get(best)));
 }
 
-/** Of a set of integers, which must not be empty. */
+/** Returns the minimum or maximum of a set of integers. Fails if the set is empty. */
 function extremeOf(name: "min" | "max", set: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
-  assert(set.type.kind === "set", "the least of a set");
+  assert(set.type.kind === "set", "the argument is a set");
   const { item } = set.type;
   const held = hold(routine, set);
   const missing = when(i32.eqz(sizeCode(routine, held.value)), routine.fail());
@@ -151,7 +151,7 @@ function extremeOf(name: "min" | "max", set: Value, { routine }: Scope): Value {
     const ordinal = name === "min" ? i32.ctz(cell) : i32.sub(i32.const(31), i32.clz(cell));
     return scalar(item, [held.before, missing, i32.add(ordinal, i32.const(item.low))]);
   }
-  // The items come from the least to the greatest.
+  // Items are enumerated in ascending order.
   const at = routine.temporary(shapes.cells(item));
   const seen = routine.local();
   const code = eachItem(routine, held.value, (one) => {
@@ -162,7 +162,7 @@ function extremeOf(name: "min" | "max", set: Value, { routine }: Scope): Value {
   return shapes.isScalar(item) ? scalar(item, [before, load(at)]) : stored(item, at, before);
 }
 
-/** The number in an ordered member's name. */
+/** Returns the index of an ordered member: the number in its name. */
 function numberOf(member: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
   const { type } = member;
@@ -173,7 +173,7 @@ function numberOf(member: Value, { routine }: Scope): Value {
   }
   assert(type.kind === "process", "only members have an index");
   const [kind] = type.kinds;
-  assert(kind, "a process has a kind");
+  assert(kind, "a process value has a process type");
   const shift = kind.firstIndex - shapes.firstOf(kind);
   const bounds: Type = { kind: "int", low: kind.firstIndex, high: kind.firstIndex + kind.members.length - 1 };
   if (member.form === "scalar" && member.constant !== undefined) {
@@ -195,7 +195,7 @@ function memberAt(type: Type, number: Value, { routine }: Scope): Value {
       : ((): [number, number, number] => {
           assert(type.kind === "process", "only members have an index");
           const [kind] = type.kinds;
-          assert(kind, "a process has a kind");
+          assert(kind, "a process value has a process type");
           return [kind.firstIndex, shapes.firstOf(kind), kind.members.length];
         })();
   if (held.value.form === "scalar" && held.value.constant !== undefined) {
@@ -217,7 +217,7 @@ function memberAt(type: Type, number: Value, { routine }: Scope): Value {
 function tail(sequence: Value, { routine }: Scope): Value {
   const held = hold(routine, sequence);
   const { type } = held.value;
-  assert(type.kind === "seq", "sequences have a tail");
+  assert(type.kind === "seq", "`tail` takes a sequence");
   const missing = when(i32.eqz(tagOf(held.value)), routine.fail());
   if (held.value.form === "scalar")
     return scalar(type, [held.before, missing, i32.sub(tagOf(held.value), i32.const(1))]);
@@ -251,7 +251,7 @@ function indexOf(sequence: Value, item: Value, { routine }: Scope): Value {
 
 function concat(left: Value, right: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
-  // What has no type has failed.
+  // An operand of type `never` has already failed.
   if (left.type.kind !== "seq") return left;
   if (right.type.kind !== "seq") return right;
   const item = joinTypes(left.type.item, right.type.item);
@@ -266,7 +266,7 @@ function concat(left: Value, right: Value, { routine }: Scope): Value {
   return shapes.isScalar(type) ? scalar(type, [code, load(at)]) : stored(type, at, code);
 }
 
-/** Puts a held item behind the others of the sequence at `at`, which has room for it. */
+/** Appends a held item to the sequence at `at`, which must have space for it. */
 function push(routine: Routine, at: Address, item: Value, type: Type): Code {
   const base = routine.local();
   return [
@@ -280,7 +280,7 @@ function toSet(collection: Value, { routine }: Scope): Value {
   const { shapes } = routine.unit;
   const { type } = collection;
   if (type.kind === "set" || type.kind === "never") return collection;
-  assert(type.kind === "seq" || type.kind === "bag", "sequences and bags become sets");
+  assert(type.kind === "seq" || type.kind === "bag", "`toSet` takes a collection");
   const held = hold(routine, collection);
   const result: SetType = { kind: "set", item: type.item, max: type.max };
   const form = shapes.setForm(result);
@@ -297,7 +297,7 @@ function add(collection: Value, item: Value, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
   const { type } = collection;
-  assert(type.kind === "set" || type.kind === "seq" || type.kind === "bag", "only collections grow");
+  assert(type.kind === "set" || type.kind === "seq" || type.kind === "bag", "items are added only to collections");
   const inner = joinTypes(type.item, item.type);
   if (type.kind === "set") {
     const max = mostItems(type, inner, shapes);
@@ -316,7 +316,7 @@ function add(collection: Value, item: Value, scope: Scope): Value {
   return shapes.isScalar(wide) ? scalar(wide, [code, load(at)]) : stored(wide, at, code);
 }
 
-/** How many items a set may have, where that is known or needed. */
+/** Returns an upper bound on the size of a set, if one is known or its representation needs one. */
 function mostItems(type: SetType, inner: Type, shapes: Shapes): number | undefined {
   if (type.item.kind === "never") return 0;
   if (type.max !== undefined) return type.max;
@@ -324,14 +324,14 @@ function mostItems(type: SetType, inner: Type, shapes: Shapes): number | undefin
   return form.kind === "list" ? form.max : undefined;
 }
 
-/** Without the item; of a bag or sequence one of it. */
+/** Removes an item. From a bag or sequence, removes one occurrence. */
 function remove(collection: Value, item: Value, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
   const { type } = collection;
   if (type.kind === "never") return collection;
   if (type.kind === "set") return type.item.kind === "never" ? collection : withoutItem(routine, collection, item);
-  assert(type.kind === "seq" || type.kind === "bag", "only collections shrink");
+  assert(type.kind === "seq" || type.kind === "bag", "items are removed only from collections");
   const held = hold(routine, item);
   const test = fits(routine, held.value, type.item);
   const same = hold(routine, convert(routine, held.value, type.item));

@@ -1,4 +1,4 @@
-/** Equality, order, membership and the operations of sets and bags in generated code. */
+/** Compiles equality, ordering, membership, and the operators on sets and bags. */
 
 import { assert } from "../../../base/source/index.ts";
 import { type Expr, isTestedByStructure, subsetOperands } from "../../../language/ir/index.ts";
@@ -25,10 +25,10 @@ export function compare(expr: Extract<Expr, { kind: "compare" }>, scope: Scope):
   return compareIntegers(comparisons[operator], evaluate(expr.left, scope), evaluate(expr.right, scope));
 }
 
-/** Members that have an order are compared as the integers that they are. */
+/** Ordered members are compared by their numbers. */
 const comparisons = { "<": "ltS", "<=": "leS", ">": "gtS", ">=": "geS" } as const;
 
-/** `left = Case(…)` and `left = []`: no need to make the right value first. */
+/** A fast path for `left = Case(…)` and `left = []` that does not construct the right-hand value. */
 function equalTo(left: Expr, right: Expr, scope: Scope): Code | undefined {
   const { routine } = scope;
   if (right.kind === "construct") {
@@ -44,7 +44,7 @@ function equalTo(left: Expr, right: Expr, scope: Scope): Code | undefined {
   return undefined;
 }
 
-/** Whether a held value is this case with these arguments. */
+/** Tests whether a held value is the given case with the given arguments. */
 function isCase(whole: Value, expr: Extract<Expr, { kind: "construct" }>, scope: Scope): Code {
   const { routine } = scope;
   const values = expr.arguments.map((argument) => hold(routine, evaluate(argument, scope)));
@@ -52,7 +52,7 @@ function isCase(whole: Value, expr: Extract<Expr, { kind: "construct" }>, scope:
   const same = i32.eq(tagOf(whole), i32.const(expr.caseIndex));
   const code = values.reduceRight<Code>((rest, { value }, at) => {
     const part = parts[at];
-    assert(part, "as many parts as arguments");
+    assert(part, "each argument has a field");
     return i32.and(equalValues(routine, part, value), rest);
   }, i32.const(1));
   const before = values.map((value) => value.before);
@@ -77,7 +77,7 @@ export function setOperation(expr: Extract<Expr, { kind: "setOperation" }>, scop
       if (operator === "subset") return truth(isSubBag(routine, left, right));
       return combineBags(routine, operator, left, right);
     }
-    assert(left.type.kind === "never" || right.type.kind === "never", "bags go with bags");
+    assert(left.type.kind === "never" || right.type.kind === "never", "a bag is combined only with a bag");
     return operator === "union" && left.type.kind === "never" ? right : left;
   }
   if (operator === "subset") return truth(isSubset(routine, left, right));
@@ -88,7 +88,7 @@ function isIn(item: Expr, collection: Expr, scope: Scope): Code {
   const { routine } = scope;
   const held = hold(routine, evaluate(item, scope));
   if (collection.kind === "set" && collection.type.kind !== "bag") {
-    // All items are evaluated: whether one of them fails does not depend on where the value is found.
+    // Evaluate all items, so that a failure does not depend on where the value is found.
     const tests = collection.items.map((candidate) => {
       if (candidate.kind === "construct" && (held.value.type.kind === "option" || held.value.type.kind === "variant")) {
         if (held.value.type.kind === "variant" || held.value.type.item.kind !== "never")

@@ -1,6 +1,6 @@
 /**
- * Names that range over sets, in generated code: quantifiers, comprehensions, `count`, `sum`, `choose`. Each becomes a nest
- * of loops, the last name fastest, in the order of values.
+ * Compiles expressions that bind names over sets: comprehensions, `count`, `sum` and `choose`, and the loops that
+ * quantifiers use. Each becomes nested loops in value order, with the last name varying fastest.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -23,7 +23,10 @@ import { type Code, i32, local, select } from "../wasm/instructions.ts";
 import { block, jump, Label, when } from "../wasm/structure.ts";
 import { isAtHand } from "./branching.ts";
 
-/** Runs `body` for every item of a domain, in order; types, ranges and subsets need no set for it. `body` is called once. */
+/**
+ * Generates a loop over a domain's items in order. Types, ranges and subsets are enumerated without building a set.
+ * `body` is called once, to generate the loop body.
+ */
 export function eachInDomain(domain: Expr, scope: Scope, body: (item: Value) => Code, lazy = false): Code {
   const { routine } = scope;
   if (domain.kind === "domain") return eachOf(routine, domain.of, body);
@@ -34,12 +37,12 @@ export function eachInDomain(domain: Expr, scope: Scope, body: (item: Value) => 
   }
   if (domain.kind === "builtin" && domain.name === "subsets") {
     const [of] = domain.arguments;
-    assert(of, "subsets are of a set");
+    assert(of, "`subsets` has an argument");
     const set = keep(routine, evaluate(of, scope));
     if (set.value.type.kind === "set") return [set.before, eachSubset(set.value, scope, body)];
   }
   if (domain.kind === "setOf" && isIdentity(domain)) {
-    // {x for x in S where P}: the items of S as they come.
+    // For {x for x in S where P}, filter the items of S directly.
     return eachAssignment(domain.binders, domain.where, scope, () => body(evaluate(domain.value, scope)), lazy);
   }
   const value = keep(routine, evaluate(domain, scope));
@@ -52,7 +55,10 @@ const isIdentity = ({ value, binders }: Extract<Expr, { kind: "setOf" }>): boole
   value.local.id === binders[0]?.local.id &&
   binders[0].domain.type.kind === "set";
 
-/** Runs `body` with the names bound to every assignment that satisfies `where`. `body` is called once. */
+/**
+ * Generates loops over all assignments to the binders that satisfy `where`. `body` is called once, to generate the loop
+ * body.
+ */
 export function eachAssignment(
   binders: readonly Binder[],
   where: Expr | undefined,
@@ -74,7 +80,7 @@ export function eachAssignment(
   );
 }
 
-/** At most how many assignments there are; Infinity when nobody knows. */
+/** Returns an upper bound on the number of assignments, or Infinity if none is known. */
 export function mostAssignments(binders: readonly Binder[], scope: Scope): number {
   const { shapes } = scope.routine.unit;
   return binders.reduce((product, { domain, local: name }) => {
@@ -92,7 +98,7 @@ export function aggregate(expr: Extract<Expr, { kind: "aggregate" }>, scope: Sco
   const code = eachAssignment(expr.binders, expr.where, scope, () => {
     const one = constant({ kind: "int", low: 1, high: 1 }, 1);
     const value = expr.value && expr.operator === "sum" ? evaluate(expr.value, scope) : one;
-    // Nobody could wait for a larger count.
+    // A loop that counted past one cell's range would not finish in practice.
     const most = Math.min(mostAssignments(expr.binders, scope), expr.operator === "sum" ? Infinity : mostCell);
     const times = (bound: number): number => (bound === 0 ? 0 : bound * most);
     const { low, high } = boundsOf(value);
@@ -127,12 +133,12 @@ export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Val
   if (!made) return constant({ kind: "set", item: { kind: "never" } }, 0);
   const { type, at, mask } = made;
   if (mask !== undefined) return scalar(type, [local.set(mask, i32.const(0)), code, local.get(mask)]);
-  assert(at, "a set has a place");
+  assert(at, "a set that is not a mask is in memory");
   const before = [clearCells(at, shapes.cells(type)), code];
   return shapes.isScalar(type) ? scalar(type, [before, load(at)]) : stored(type, at, before);
 }
 
-/** Total over the key's type, and one value for each key, or it is a failure. */
+/** Compiles a map comprehension. It fails unless it gives exactly one value for every key of the key type. */
 export function mapOf(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
@@ -185,7 +191,7 @@ export function mapOf(expr: Extract<Expr, { kind: "mapOf" }>, scope: Scope): Val
   return shapes.isScalar(type) ? scalar(type, [before, load(at)]) : stored(type, at, before);
 }
 
-/** `{ k: … for k in K }`: every key comes once. */
+/** Whether the comprehension has the form `{ k: … for k in K }`, which produces each key exactly once. */
 export function coversAll(expr: Extract<Expr, { kind: "mapOf" }>, keyType: Type): boolean {
   const [binder] = expr.binders;
   return (
@@ -206,7 +212,7 @@ const sameMembers = (a: Type, b: Type): boolean =>
     a.kinds.length === b.kinds.length &&
     a.kinds.every((kind) => b.kinds.includes(kind)));
 
-/** Fails unless every key has been seen. */
+/** Generates code that fails unless every key has been seen. */
 function allSeen(seen: Address, keyType: Type, { routine }: Scope): Code {
   const ordinal = routine.local();
   return eachOf(routine, keyType, (key) => {
@@ -247,7 +253,7 @@ export function sequenceOf(expr: Extract<Expr, { kind: "sequenceOf" }>, scope: S
   return shapes.isScalar(type) ? scalar(type, [before, load(at)]) : stored(type, at, before);
 }
 
-/** The one value like this; of values that have an order, the first. */
+/** Compiles `choose`. For ordered values it takes the first match; for symmetric values the match must be unique. */
 export function chooseWitness(expr: Extract<Expr, { kind: "choose" }>, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;

@@ -1,4 +1,4 @@
-/** Values written down by their parts: cases, records, tuples, sequences, sets and bags. */
+/** Compiles constructors and literals: cases, records, tuples, sequences, sets and bags. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Expr, Type } from "../../../language/ir/index.ts";
@@ -23,7 +23,7 @@ export function construct(expr: Extract<Expr, { kind: "construct" }>, scope: Sco
     const type: Type = { kind: "option", item: payload.type };
     if (shapes.cells(type) === 1) return after(payload.form === "stored" ? payload.before : [], constant(type, 1));
     const at = routine.temporary(shapes.cells(type));
-    // The payload first: it may be made where an earlier one is still being read.
+    // Write the payload before the tag, because computing it may still read an earlier value at this address.
     return stored(type, at, [convertInto(routine, offsetBy(at, 4), payload, payload.type), put(at, i32.const(1))]);
   }
   const { type } = expr;
@@ -52,7 +52,7 @@ export function record(expr: Extract<Expr, { kind: "record" }>, scope: Scope): V
   const before = held.map((field) => field.before);
   if (shapes.isScalar(type)) {
     const only = held.find(({ value }) => shapes.cells(value.type) === 1);
-    assert(only, "one cell is some field's");
+    assert(only, "a one-cell record has a one-cell field");
     return scalar(type, [before, cellOf(only.value)]);
   }
   const at = routine.temporary(shapes.cells(type));
@@ -78,7 +78,7 @@ export function inRow(kind: "tuple" | "sequence", items: readonly Expr[], scope:
   if (shapes.isScalar(type)) {
     if (kind === "sequence") return after(before, constant(type, items.length));
     const only = held.find(({ value }) => shapes.cells(value.type) === 1);
-    assert(only, "one cell is some part's");
+    assert(only, "a one-cell tuple has a one-cell item");
     return scalar(type, [before, cellOf(only.value)]);
   }
   const at = routine.temporary(shapes.cells(type));

@@ -1,4 +1,7 @@
-/** Defines are put in place where they are applied, unless they take long: their arguments are computed first, and named. */
+/**
+ * Compiles the application of a definition. The arguments are evaluated and bound first, and the body is then inlined
+ * unless it is expensive enough to memoize.
+ */
 import type { Expr } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";
@@ -15,7 +18,10 @@ export function applyDefine(expr: Application, scope: Scope): Value {
   return after(before, callRemembered(expr.define, inner, known) ?? evaluate(expr.define.body, inner));
 }
 
-/** Computes the arguments (`known`, held once `before` has run), and gives the scope of the define's body. */
+/**
+ * Evaluates the arguments and returns the scope for the definition's body. `known` holds the argument values, which are
+ * valid once `before` has run.
+ */
 export function enterDefine(expr: Application, scope: Scope): { before: Code; inner: Scope; known: readonly Value[] } {
   const { define } = expr;
   const { routine } = scope;

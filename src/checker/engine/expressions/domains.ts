@@ -1,4 +1,4 @@
-/** All values of a type, and all integers between two, as sets in generated code. */
+/** Compiles types and integer ranges that are used as sets. */
 import { cardinality, type Expr, type Type } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { addressCode, offsetBy, type Value } from "../code/representation.ts";
@@ -11,15 +11,15 @@ import { addItem } from "../values/set-items.ts";
 import { i32, memory } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 
-/** Sets of more cells are filled by one instruction. */
+/** A set with more cells than this is filled with a single `memory.fill`. */
 const manyCells = 32;
 
-/** All values of a type. */
+/** Builds the set of all values of a type. */
 export function domain(of: Type, { routine }: Scope): Value {
   const { shapes } = routine.unit;
   const most = cardinality(of);
   if (most > mostBits) {
-    // Nobody could wait for them: as in the interpreter, this is an error of the model.
+    // Too many values to enumerate. This is a model error, as in the interpreter.
     const none = zero(routine, { kind: "set", item: of, max: 1 });
     return after(routine.fail(), none);
   }
@@ -54,7 +54,7 @@ export function domain(of: Type, { routine }: Scope): Value {
   );
 }
 
-/** low..high; empty when low is greater. */
+/** Builds the set `low..high`, which is empty if `low` is greater than `high`. */
 export function range(expr: Extract<Expr, { kind: "range" }>, scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;

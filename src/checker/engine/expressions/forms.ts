@@ -1,7 +1,7 @@
 /**
- * Expressions as code: what the interpreter's `evaluate` does, done by a function of the module. The type of a value is
- * found anew from its parts, not taken from the model: arguments are passed as they are, so what a define's body says
- * about its parameters' ranges may be too narrow.
+ * The dispatcher that compiles any expression; the compiled counterpart of the interpreter's `evaluate`. A value's type
+ * is recomputed from its parts instead of taken from the model. Arguments are passed without range checks, so the
+ * ranges that a definition's body assumes for its parameters may be too narrow.
  */
 
 import { assert, InternalError, unreachable } from "../../../base/source/index.ts";
@@ -35,7 +35,7 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
   switch (expr.kind) {
     case "local": {
       const value = scope.names.get(expr.local.id);
-      assert(value, `${expr.local.name} has no value`);
+      assert(value, `${expr.local.name} is bound`);
       return value;
     }
     case "read":
@@ -46,7 +46,7 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
     case "member":
       return constant(expr.type, new PlainCells(shapes).memberIndex(expr.type, expr.name));
     case "self":
-      assert(scope.self, "self outside of a process");
+      assert(scope.self, "`self` occurs only inside a process");
       return scope.selfNumber === undefined
         ? scalar(expr.type, scope.self, true)
         : constant(expr.type, scope.selfNumber);
@@ -127,7 +127,7 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
       return truth(wasSent(expr, scope));
     case "inbox": {
       const inbox = scope.inboxes?.get(expr.message);
-      assert(inbox, "an inbox outside of a round");
+      assert(inbox, "an inbox occurs only inside a round");
       return inbox;
     }
     case "enabled":
@@ -142,7 +142,7 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
       );
     case "temporal":
     case "taken":
-      throw new InternalError("what speaks about behaviours has no value in one state");
+      throw new InternalError("a temporal formula cannot be evaluated in a single state");
     default:
       return unreachable(expr);
   }
@@ -151,7 +151,7 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
 function logic(expr: Extract<Expr, { kind: "logic" }>, scope: Scope): Code {
   const operands = expr.operands.map((operand) => holds(operand, scope));
   const [first, second] = operands;
-  assert(first, "logic has operands");
+  assert(first, "a logical operator has operands");
   switch (expr.operator) {
     case "and":
       return operands.reduceRight((rest, operand) => when(operand, rest, i32.const(0), "i32"));

@@ -1,6 +1,6 @@
 /**
- * One item of a map that is written as a formula, `{ p: p.vote for p in Node }[q]`, also behind a definition: that item is computed,
- * and no other. Symbols of theories are such maps, and axioms ask for their items one by one.
+ * Optimizes indexing into a map comprehension, `{ p: p.vote for p in Node }[q]`, even through a definition: only the
+ * requested item is computed. The symbols of theories are such maps, and axioms look up their items one at a time.
  */
 import { canFail, type Expr } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
@@ -12,7 +12,7 @@ import { i32 } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { coversAll } from "./comprehensions.ts";
 
-/** Undefined where it is no such map, or computing all of it might fail. */
+/** Returns undefined if the map does not have this form, or if computing the whole map could fail. */
 export function lookUpItem({ collection, index }: Extract<Expr, { kind: "index" }>, scope: Scope): Value | undefined {
   const applied =
     collection.kind === "apply" && !collection.self && !collection.arguments.some(canFail) ? collection : undefined;

@@ -1,5 +1,5 @@
 /**
- * Membership in the sets that are tested by their structure (`language/ir/model/membership.ts`), in generated code. It evaluates
+ * Compiles membership tests for sets that are tested structurally (see `language/ir/model/membership.ts`). It evaluates
  * the same operands as the interpreter's `membership.ts`, so that the same evaluations fail.
  */
 import { type Expr, inverseOf, isTestedByStructure, type SetComprehension } from "../../../language/ir/index.ts";
@@ -20,9 +20,9 @@ import { eachInDomain } from "./comprehensions.ts";
 import { enterDefine } from "./defines.ts";
 
 interface MembershipTest {
-  /** Evaluates the operands of the set; runs once, before any test. */
+  /** Evaluates the set's operands. It runs once, before any test. */
   readonly before: Code;
-  /** Leaves 0 or 1 for a held value. */
+  /** Returns code that leaves 1 if a held value is a member, otherwise 0. */
   readonly has: (value: Value) => Code;
 }
 
@@ -40,7 +40,7 @@ export function membershipTest(set: Expr, scope: Scope): MembershipTest {
   return (isTestedByStructure(set) && structuralTest(set, scope)) || builtTest(set, scope);
 }
 
-/** Whether every item of a held set passes. All are tested, as in the interpreter. */
+/** Tests whether every item of a held set is a member. Like the interpreter, it does not short-circuit. */
 export function allPass(set: Value, { has }: MembershipTest, { routine }: Scope): Code {
   if (itemTypeOf(set.type).kind === "never") return i32.const(1);
   const result = routine.local();
@@ -56,7 +56,10 @@ function builtTest(set: Expr, scope: Scope): MembershipTest {
   return { before, has: (value) => hasItem(scope.routine, items, value) };
 }
 
-/** A test is generated later than its operands, possibly after the same define has been given other arguments. */
+/**
+ * Copies the bindings. A test is generated after its operands, and by then the same definition may have been bound to
+ * other arguments.
+ */
 const withOwnNames = (scope: Scope): Scope => ({ ...scope, names: new Map(scope.names) });
 
 function structuralTest(set: Expr, scope: Scope): MembershipTest | undefined {

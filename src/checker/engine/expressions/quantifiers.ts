@@ -1,7 +1,7 @@
 /**
- * `forall` and `exists` in generated code: a nest of loops that ends as soon as the answer is known. Parts of the body that
- * mention only outer names are looked at before the inner loops start: of `forall a, b: not (P(a) and Q(b))`, only those a
- * for which P holds need any b. What could fail keeps its place, so that the same evaluations fail.
+ * Compiles `forall` and `exists` to nested loops that short-circuit. Parts of the body that mention only outer names
+ * are hoisted out of the inner loops: in `forall a, b: not (P(a) and Q(b))`, b is enumerated only where P(a) holds.
+ * Parts that can fail are not moved, so that the same evaluations fail.
  */
 import { canFail, type Expr, hasInterchangeable, mentions } from "../../../language/ir/index.ts";
 import { holds } from "../code/evaluate.ts";
@@ -10,7 +10,7 @@ import { type Code, drop, global, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label } from "../wasm/structure.ts";
 import { eachInDomain } from "./comprehensions.ts";
 
-/** A formula, or its opposite. */
+/** A formula, possibly negated. */
 interface Part {
   readonly formula: Expr;
   readonly negated: boolean;
@@ -19,8 +19,9 @@ interface Part {
 type Quantifier = Extract<Expr, { kind: "quantifier" }>;
 
 /**
- * Over members that stand for each other, it must not matter who is asked first: where asking some member fails, another
- * order may not ask that member, or ask it sooner. So there everybody is asked as well, and a failure is noted.
+ * Compiles a quantifier. With symmetry reduction the result must not depend on the order of members. If the body fails
+ * for some member, short-circuiting may skip that member in one order and reach it in another. So in that situation the
+ * body is also evaluated for all members, and any failure sets `orderShows`.
  */
 export function quantify(expr: Quantifier, scope: Scope): Code {
   const { routine } = scope;
@@ -39,7 +40,7 @@ const mayShowOrder = ({ binders, body }: Quantifier): boolean =>
   binders.some(({ local: { type } }) => hasInterchangeable(type)) &&
   (canFail(body) || binders.some(({ domain }) => canFail(domain)));
 
-/** Without ending as soon as the answer is known. */
+/** Evaluates a quantifier without short-circuiting. */
 function askAll({ binders, body, quantifier }: Quantifier, scope: Scope): Code {
   const { routine } = scope;
   const result = routine.local();
@@ -65,7 +66,7 @@ function askSome(expr: Quantifier, scope: Scope): Code {
   const exists = expr.quantifier === "exists";
   const result = routine.local();
   const done = new Label("quantifier");
-  // An assignment is passed over when a part says so: one that is false for `exists`, one that is true for `forall`.
+  // An assignment is skipped as soon as one part rules it out: a false part for `exists`, or a true part for `forall`.
   const passes = ({ formula, negated }: Part): Code => {
     const code = holds(formula, scope);
     return negated === exists ? code : i32.eqz(code);
@@ -100,7 +101,7 @@ function askSome(expr: Quantifier, scope: Scope): Code {
   return [local.set(result, i32.const(exists ? 0 : 1)), block(done, search), local.get(result)];
 }
 
-/** What a body consists of, joined by `joint`, in order. */
+/** Flattens a body into its conjuncts or disjuncts (according to `joint`), in order. */
 function partsOfBody(formula: Expr, joint: "and" | "or", negated: boolean): Part[] {
   const inside = (inner: Expr, opposite: boolean): Part[] => partsOfBody(inner, joint, opposite);
   if (formula.kind === "not") return inside(formula.operand, !negated);

@@ -1,4 +1,4 @@
-/** `sent(…)`, `inFlight(…)` and who is byzantine, in generated code. */
+/** Compiles `sent(…)`, `inFlight(…)` and tests for Byzantine processes. */
 import type { Expr, Message } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
 import { offsetBy, type Value } from "../code/representation.ts";
@@ -26,7 +26,10 @@ import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, Label, when } from "../wasm/structure.ts";
 import { variableAt } from "./access.ts";
 
-/** Whether a process is byzantine in the state of `scope`; undefined when there are none. */
+/**
+ * Tests whether a process is Byzantine in the state of `scope`. Returns undefined if the model has no Byzantine
+ * processes.
+ */
 export function isByzantine(member: Value, scope: Scope): Code | undefined {
   const { byzantine } = scope.routine.unit.model;
   if (!byzantine) return undefined;
@@ -40,7 +43,7 @@ export function isByzantine(member: Value, scope: Scope): Code | undefined {
 export const mayForge = (message: Message, { routine }: Scope): boolean =>
   routine.unit.model.byzantine?.forges.includes(message) ?? false;
 
-/** Runs `body` for every byzantine process that may forge the message. */
+/** Runs `body` for every Byzantine process that may forge the message. */
 export function eachForger(message: Message, scope: Scope, body: (from: Value) => Code): Code {
   if (!mayForge(message, scope)) return [];
   return eachOf(scope.routine, message.from, (from) => {
@@ -72,7 +75,7 @@ export function wasSent(expr: Extract<Expr, { kind: "sent" }>, scope: Scope): Co
     : eachForger(message, scope, (member) => (from ? when(i32.eq(cellOf(member), cellOf(from.value)), yes) : yes));
   const wanted: Pattern = {
     message,
-    // What does not fit its type is never asked for.
+    // The conversion is safe, because the search runs only if every field fits its type.
     fields: fields.map((field, at) => {
       const type = message.fields[at]?.type;
       return field && type ? convert(routine, field.value, type) : undefined;
@@ -165,7 +168,7 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
   );
 }
 
-/** Runs `body` with the ordinal of every content that has the fields asked for. */
+/** Runs `body` with the ordinal of every content that matches the given fields. */
 function eachOrdinal(wanted: Pattern, scope: Scope, at: number, ordinal: Code, body: (ordinal: Code) => Code): Code {
   const { routine } = scope;
   const field = wanted.message.fields[at];
