@@ -1,4 +1,7 @@
-/** What the weaker levels promise, judged without the protocol's vectors: in simulated runs a value names its write. */
+/**
+ * Checks the guarantees of the weaker consistency levels independently of the protocol's version vectors. In simulation
+ * every written value is unique, so a value identifies its write.
+ */
 import type { Me } from "lockstep";
 import { compare, type Write } from "./database.ts";
 import type { State as Replica } from "./replica.ts";
@@ -8,10 +11,10 @@ type States = ReadonlyMap<string, Replica | Session>;
 
 export function properties({ level, RYW, MR, WFR, MW }: Me["parameters"]) {
   const writes = new Map<unknown, Write>();
-  /** By write: those that have to go before it. */
+  /** For each write, the writes that must precede it. */
   const causes = new Map<unknown, readonly unknown[]>();
   const applied = new Map<string, Set<unknown>>();
-  /** By session: what its gets have to follow, and what its puts. */
+  /** For each session, the writes that its gets must reflect and the writes that its puts must follow. */
   const pasts = new Map<string, { get: unknown[]; put: unknown[] }>();
   const last = new Map<string, Replica | Session>();
   const isAfter = (one: unknown, other: unknown) =>
@@ -25,11 +28,11 @@ export function properties({ level, RYW, MR, WFR, MW }: Me["parameters"]) {
       const { value, origin } = write;
       writes.set(value, write);
       const early = causes.get(value)?.find((cause) => !here.has(cause) || !isAfter(value, cause));
-      if (early !== undefined) return `${name} has ${value} before ${early}`;
+      if (early !== undefined) return `${name} applied ${value} before ${early}`;
       if (origin === name && level !== "Eventual") causes.set(value, [...here]);
       applied.set(name, here.add(value));
     }
-    return all.length === here.size ? undefined : `${name} has lost a write, or has one twice`;
+    return all.length === here.size ? undefined : `${name} has lost or duplicated a write`;
   }
 
   function ofSession(name: string, { request, clients }: Session, before?: Session): string | undefined {
@@ -61,12 +64,12 @@ export function properties({ level, RYW, MR, WFR, MW }: Me["parameters"]) {
   };
 }
 
-/** Nothing waits any more, and replicas have converged. */
+/** The liveness goal: no request is waiting and the replicas have converged. */
 export function missing(states: States): string | undefined {
   let first: Replica["latest"] | undefined;
   for (const [name, state] of states) {
     if ("writes" in state ? Object.values(state.waiting).some(Boolean) : state.request)
-      return `a request waits at ${name}`;
+      return `a request is waiting at ${name}`;
     if (!("writes" in state)) continue;
     first ??= state.latest;
     const isSame = first.every((write, key) => state.latest.has(key) && compare(write, state.latest.get(key)!) === 0);

@@ -1,4 +1,7 @@
-/** A replica of the store. Its disk is a log of writes, in the order in which it has applied them. Sections are Terry et al.'s. */
+/**
+ * A replica of the key–value store. It persists a log of writes in the order in which it applied them. Section numbers
+ * refer to Terry et al.
+ */
 import { type Process, rules, type Turn } from "lockstep";
 import {
   covers,
@@ -18,7 +21,7 @@ type Request = NonNullable<Session["state"]["request"]>;
 
 export interface State extends Database {
   readonly waiting: { readonly [session: string]: Request | null };
-  /** At the strong level: what the others have. */
+  /** The version vectors of the other replicas. Used only for strong consistency. */
   readonly known: { readonly [replica: string]: Vector };
 }
 
@@ -49,7 +52,10 @@ export const replica: Omit<Process<Replica, Own>, "shows"> = {
 
     serve: (turn, { session }) => serve(turn, session),
 
-    /** §4, C2: a write is applied after what it depends on. One that is early comes again by anti-entropy. */
+    /**
+     * §4, C2: a write is applied only after its dependencies. A write that arrives too early is dropped, and
+     * anti-entropy resends it.
+     */
     Update(turn, { write }) {
       if (has(turn.state.clock, write) || !covers(turn.state.clock, write.after)) return;
       apply(turn, write);
@@ -57,7 +63,7 @@ export const replica: Omit<Process<Replica, Own>, "shows"> = {
       wake(turn);
     },
 
-    /** An acknowledgement, and a request for more. */
+    /** Acknowledges writes and requests the next missing one. */
     Have(turn, { from, clock }) {
       const { known } = turn.state;
       const write = nextFor(turn.state, clock);
@@ -84,7 +90,7 @@ function meetPeers({ me, later }: Turning): void {
 const lastPutOf = ({ state, me }: Turning, session: string): Write | undefined =>
   state.writes[me.name]!.findLast(({ id }) => id.session === session);
 
-/** §4: a request waits until this replica has what the session needs. */
+/** §4: a request waits until this replica has the writes that the session requires. */
 function serve(turn: Turning, session: Session["name"]): void {
   const request = turn.state.waiting[session];
   if (!request || !covers(turn.state.clock, request.needs)) return;
@@ -94,11 +100,14 @@ function serve(turn: Turning, session: Session["name"]): void {
   turn.send({ type: "Answer", to: session, id: request.id, write, clock: turn.state.clock });
 }
 
-/** Then nobody can read anything older any more, nor write anything that is ordered before it. */
+/**
+ * Whether every replica has the write. From then on, no read can return an older value and no new write can be ordered
+ * before it.
+ */
 const isEverywhere = ({ state, me }: Turning, write: Write): boolean =>
   me.peers.every((peer) => peer === write.origin || has(state.known[peer]!, write));
 
-/** §4, C1: a new write is ordered after all that are here. A put that comes again is the write that it was. */
+/** §4, C1: a new write is ordered after all writes at this replica. A retried put returns the original write. */
 function accept(turn: Turning, { id, key, value, needs }: Request): Write {
   const { state, me } = turn;
   const last = lastPutOf(turn, id.session);
@@ -115,7 +124,7 @@ function apply(turn: Turning, write: Write): void {
   turn.append({ log: [write] });
 }
 
-/** There are news, which may be what somebody waits for. */
+/** Rechecks the waiting requests after a state change. */
 function wake({ state, me, later }: Turning): void {
   for (const session of me.nodes.Session) if (state.waiting[session]) later({ type: "serve", session, after: 0 });
 }

@@ -1,6 +1,6 @@
 /**
- * A session manager (Terry et al., §4 and §5): it passes its clients' operations on, one at a time, each with what the replica must
- * have for the guarantees to hold. Two vectors are all that it remembers for that.
+ * A session manager (Terry et al., §4 and §5). It forwards its clients' operations one at a time, each with the version
+ * vector that the replica must have reached. The guarantees need only two vectors of session state.
  */
 import { type Process, rules, type Turn } from "lockstep";
 import { join, numberOf, tableOf } from "./database.ts";
@@ -10,11 +10,11 @@ type Request = NonNullable<Session["state"]["request"]>;
 
 interface Operation {
   readonly type: "get" | "put";
-  /** Counts the operations of its client. */
+  /** The client's sequence number for this operation. */
   readonly number: number;
   readonly key: Request["key"];
   readonly value?: Request["value"];
-  /** Whom to ask first. */
+  /** The replica to try first. */
   readonly replica: Replica["name"];
 }
 
@@ -24,9 +24,9 @@ export type Reply = { readonly number: number } & (
 );
 
 export interface State extends Omit<Session["state"], "server"> {
-  /** Whose `request` it is. */
+  /** The client that issued `request`. */
   readonly caller: { readonly from: string; readonly number: number; readonly replica: Replica["name"] } | null;
-  /** By client, its last operation. */
+  /** Each client's last operation, for deduplication. */
   readonly clients: { readonly [client: string]: { readonly number: number; readonly result: unknown } };
 }
 
@@ -62,7 +62,10 @@ export const session: Omit<Process<Names, Own>, "shows"> = {
       turn.send({ type: "done", to: caller!.from, ...last });
     },
 
-    /** A get tries the next replica. A put stays: at another one it would be a second write. */
+    /**
+     * A get is retried at the next replica. A put is retried at the same replica, because another one would treat it as
+     * a second write.
+     */
     timeout(turn) {
       const { request, caller } = turn.state;
       const all = turn.me.nodes.Replica;
@@ -75,7 +78,10 @@ export const session: Omit<Process<Names, Own>, "shows"> = {
   }),
 };
 
-/** The last two say whether it has to follow what the session has read, and what it has written. */
+/**
+ * Starts an operation. `afterReads` and `afterWrites` say whether it must be ordered after the session's earlier reads
+ * and writes.
+ */
 function begin(
   turn: Turning,
   operation: Operation & { from: string },

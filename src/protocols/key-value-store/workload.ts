@@ -1,4 +1,4 @@
-/** A client of the store. It stays with one session, and sends that to another replica each time. */
+/** A client of the store. It always uses the same session, and directs each operation to a random replica. */
 import type { Workload } from "lockstep";
 import type { Reply } from "./session.ts";
 

@@ -1,26 +1,32 @@
 /**
- * The client of the lock service, as Chubby's library is (Burrows, §2.8): for one application at a time it acquires the lock,
- * keeps the lease alive, passes reads and writes on with the token, and says when the lock is lost.
+ * The client library of the lock service, like Chubby's (Burrows, §2.8). It serves one application at a time: it
+ * acquires the lock, renews the lease, forwards reads and writes with the fencing token, and reports when the lock is
+ * lost.
  */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Client } from "./model.ts";
 import type { Access } from "./storage.ts";
 import { intervalOf, leaseOf, termOf } from "./terms.ts";
 
-/** Each request starts a timer, which ends the lease that it is granted. Meanwhile the timer of the one before runs on. */
+/**
+ * The two lease timers, used alternately. Each request starts the timer for the lease that it may be granted, while the
+ * timer of the previous lease keeps running.
+ */
 type Expiry = "first" | "second";
 
 export interface State {
-  /** The number of its last request. On disk: a grant from before a crash must not answer a later request. */
+  /**
+   * The number of the last request. It is persisted so that a grant from before a crash cannot match a later request.
+   */
   readonly asked: number;
-  /** The application that has the lock, or waits for it. */
+  /** The application that holds the lock or is waiting for it. */
   readonly owner: string | null;
   readonly lease: { readonly token: number; readonly expiry: Expiry } | null;
-  /** Of the last request, until it is granted. */
+  /** The timer of the last request, until that request is granted. */
   readonly pending: Expiry | null;
 }
 
-/** Applications say which tenure they mean. */
+/** Overrides the model's inputs, because application requests carry a token here. */
 type Names = Omit<Client, "inputs"> & { readonly inputs: Extract<Client["inputs"], { type: "Grant" }> };
 
 interface Own {
@@ -81,7 +87,10 @@ export const client: Omit<Process<Names, Own>, "shows"> = {
   }),
 };
 
-/** Gray and Cheriton, §3.1: the term counts from here, since nobody knows how long the grant is under way. */
+/**
+ * Requests or renews the lease. The term starts when the request is sent, because the delay of the grant is unknown
+ * (Gray and Cheriton, §3.1).
+ */
 function ask({ state: { asked, lease }, me, update, store, send, later }: Turning): void {
   const request = asked + 1;
   const pending = lease?.expiry === "first" ? "second" : "first";
@@ -92,12 +101,12 @@ function ask({ state: { asked, lease }, me, update, store, send, later }: Turnin
   later({ type: pending, after: termOf(me) }, { type: "ask", after: intervalOf(me) });
 }
 
-/** For an application that has died, the lease would be renewed for ever. */
+/** Restarts the idle timer. Without it, the lease of a dead application would be renewed forever. */
 function awaitOwner({ me, later }: Turning): void {
   later({ type: "idle", after: leaseOf(me) });
 }
 
-/** Sent once: if it is lost, the lease runs out. */
+/** The release is not retransmitted. If it is lost, the lease expires. */
 function release(turn: Turning): void {
   const { lease } = turn.state;
   if (lease) turn.send({ type: "Release", to: "service", token: lease.token });

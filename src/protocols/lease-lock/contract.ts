@@ -1,10 +1,13 @@
-/** What the nodes owe beside their model, which knows neither applications nor data, and lets a client give up at any time. */
+/**
+ * Postconditions that the model does not cover. The model has no applications or data, and lets a client give up at any
+ * time.
+ */
 import { type Call, effectsOf } from "lockstep";
 import { intervalOf, leaseOf } from "./terms.ts";
 
 const text = JSON.stringify;
 const differs = ({ me }: Call, does: string, given: readonly string[], due: readonly string[]) =>
-  `${given}` === `${due}` ? undefined : `${me.name} ${does} [${given}], and not [${due}]`;
+  `${given}` === `${due}` ? undefined : `${me.name} ${does} [${given}], expected [${due}]`;
 const of = (kind: string, rule: (call: Call) => string | undefined) => (call: Call) =>
   call.input && kind in call.me.names ? rule(call) : undefined;
 
@@ -13,7 +16,7 @@ const isRelease = (call: Call) => call.input.type === "idle" || (call.input.type
 const isEnd = (call: Call) => isRelease(call) || ["first", "second"].includes(call.input.type);
 const isAsking = ({ before, input }: Call) => input.type === (before.owner ? "ask" : "acquire");
 
-/** The answer or the news that an application is owed. */
+/** The reply or notification that the application must receive. */
 function newsOf(call: Call): readonly string[] {
   const { before, input, after } = call;
   const { type, from } = input;
@@ -25,13 +28,13 @@ function newsOf(call: Call): readonly string[] {
 }
 
 export const contract = {
-  "a client serves one application, until that lets go or the lease ends": of("Client", (call) => {
+  "a client serves one application until it releases the lock or the lease expires": of("Client", (call) => {
     const { before, input, after } = call;
     const owner = isEnd(call) ? null : (before.owner ?? (input.type === "acquire" ? input.from : null));
     return differs(call, "serves", [after.owner], [owner]);
   }),
 
-  "a client passes on what its application wants, and tells it where it stands": of("Client", (call) => {
+  "a client forwards its application's requests and reports the lock status": of("Client", (call) => {
     const { before, input } = call;
     const held = before.lease?.token;
     const due = [
@@ -44,7 +47,7 @@ export const contract = {
     return differs(call, "sends", sent, due);
   }),
 
-  "a client asks again in time, and waits for its application": of("Client", (call) => {
+  "a client renews in time, and starts an idle timer for its application": of("Client", (call) => {
     const { me, input, after } = call;
     const isHeard = input.type === "acquire" ? after.owner === input.from : input.type === "access" && hasToken(call);
     const due = [...(isAsking(call) ? [`ask ${intervalOf(me)}`] : []), ...(isHeard ? [`idle ${leaseOf(me)}`] : [])];
@@ -53,13 +56,13 @@ export const contract = {
     return differs(call, "starts the timers", started, due);
   }),
 
-  "only the timer of a lease or of a request runs out": of("Client", ({ me, before, input: { type } }) =>
+  "only the timer of the current lease or request fires": of("Client", ({ me, before, input: { type } }) =>
     ["first", "second"].includes(type) && type !== before.pending && type !== before.lease?.expiry
-      ? `${me.name} has not stopped its ${type} timer`
+      ? `${me.name} did not cancel its ${type} timer`
       : undefined,
   ),
 
-  "storage answers, and executes a write once unless it is fenced off": of("Storage", (call) => {
+  "storage replies, and executes each write once unless its token is stale": of("Storage", (call) => {
     const { me, before, input, after } = call;
     if (input.type !== "Access") return undefined;
     const { application, token, sequence, value } = input;
@@ -69,14 +72,14 @@ export const contract = {
     const { sent, written } = effectsOf(call);
     for (const kept of [after, { ...before, ...written[0] }])
       if (text([kept.value, kept.sessions]) !== text([due.value, due.sessions]))
-        return `storage ${isExecuted ? "does not keep the write" : "writes what it must not"}`;
+        return `storage ${isExecuted ? "does not persist the write" : "executes a stale or duplicate write"}`;
     const answers = sent.map((one) => `${one.type} ${one.to} ${one.token}`);
     const answer = isFenced ? "lost" : value === null ? "read" : "written";
-    return differs(call, "answers", answers, [`${answer} ${application} ${token}`]);
+    return differs(call, "replies with", answers, [`${answer} ${application} ${token}`]);
   }),
 
-  "only news are written": (call: Call) =>
+  "only changed state is written to disk": (call: Call) =>
     effectsOf(call).written.length > 0 && text(call.before) === text(call.after)
-      ? `${call.me.name} writes what is written already`
+      ? `${call.me.name} rewrites unchanged state`
       : undefined,
 };

@@ -16,7 +16,7 @@ const shows = {
   spare: ({ lease }: State) => (lease?.expiry === "first" ? "Second" : "First"),
 };
 
-/** For lock-step: the first holder writes, and the second one reads. */
+/** Lock-step inputs. The first lock holder writes and the second reads. */
 const inputs = ({ name }: Me) => [
   { type: "acquire", from: "client" },
   { type: "access", from: "client", token: 1, sequence: 1, value: 7 },
@@ -29,8 +29,8 @@ const inputs = ({ name }: Me) => [
 function timing() {
   let current: number | undefined;
   return {
-    /** With pauses, only the tokens protect the storage. */
-    "a lease ends at its holder before it ends at the service": ({ me, before, after }: Call) => {
+    /** Checked only without process pauses. With pauses, only the fencing tokens protect the storage. */
+    "a lease expires at the holder before it expires at the service": ({ me, before, after }: Call) => {
       if ("Service" in me.names) current = after.holder ? after.token : undefined;
       const stale = [before?.lease, after.lease].find((lease) => lease && lease.token !== current);
       return stale && me.parameters.Pauses === 0 ? `${me.name} still holds token ${stale.token}` : undefined;
@@ -45,7 +45,7 @@ const leaseLock: Protocol = {
     Clients: 3,
     Lease: 4,
     Margin: 2,
-    // Else `check conform` begins again each time that it doubles this.
+    // Set high because `check conform` restarts every time it has to double this bound.
     MaxAsks: 1_000_000,
     "drift.total": 1,
     "crash.total": 1,
@@ -58,11 +58,11 @@ const leaseLock: Protocol = {
   goal: {
     requests: [{ type: "acquire", to: "c1" }],
     isAnswer: ({ type }) => type === "acquired",
-    missing: (states) => (states.get("service")?.holder ? "the lock is not free again" : undefined),
+    missing: (states) => (states.get("service")?.holder ? "the lock has not been released" : undefined),
   },
   workload,
   object: "counter",
-  // One tick in a term of two, as in the model.
+  // One tick of drift in a term of two ticks, as in the model.
   clockDrift: 0.5,
   timing,
 };

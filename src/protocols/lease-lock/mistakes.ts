@@ -1,8 +1,8 @@
-/** Mistakes that people make with leases. Sections are those of Gray and Cheriton, unless somebody else is named. */
+/** Planted bugs for leases. Section numbers refer to Gray and Cheriton unless noted. */
 
 export const mistakes = {
-  "the term counts from the grant": {
-    rule: "§3.1: the time under way is taken off",
+  "the term starts when the grant arrives": {
+    rule: "§3.1: the message delay is subtracted from the term",
     edits: [
       ["client.ts", "pending }, update, send, later }", "pending }, me, update, send, later }"],
       ["client.ts", "if (lease) later(", "later({ type: pending, after: termOf(me) });\nif (lease) later("],
@@ -10,30 +10,30 @@ export const mistakes = {
     shows: "starts anew",
     search: 1,
   },
-  "there is no allowance for clocks": {
+  "there is no allowance for clock drift": {
     rule: "§3.1, §5",
     edits: [["terms.ts", " - parameters.Margin", ""]],
     shows: "are not to each other as in the model",
     by: "both",
   },
-  "the lock is lent while a lease runs": {
-    rule: "§2: the service waits for the holder, or for the end of the term",
+  "the lock is granted while another lease is active": {
+    rule: "§2: the service waits until the holder releases the lock or the term ends",
     edits: [["service.ts", "holder.client !== from ||", "holder.client === from &&"]],
     shows: "service.holder",
     search: 3,
   },
   "the service forgets a lease in a crash": {
-    rule: "§2: it honours what it has granted before",
+    rule: "§2: the service honours leases granted before a crash",
     edits: [["service.ts", "holder: null, token: 0, ...disk", "token: 0, ...disk, holder: null"]],
     shows: "service.holder on disk",
   },
-  "a lease from before a crash never ends": {
-    rule: "§5: a failure delays the others for one term",
+  "a lease granted before a crash never expires": {
+    rule: "§5: a failure delays other clients by at most one term",
     edits: [["service.ts", "if (turn.state.holder) extend(turn);", ""]],
     shows: "service.lease, a timer",
     search: 2,
   },
-  "a renewal is granted, and the lease not extended": {
+  "a renewal is granted without extending the lease": {
     rule: "Burrows, §2.8",
     edits: [
       [
@@ -51,21 +51,21 @@ export const mistakes = {
     shows: "storage.highest",
     search: 4,
   },
-  "a grant counts although its lease may be over": {
+  "a grant is accepted although its lease may have expired": {
     link: "https://github.com/etcd-io/etcd/issues/11456",
     edits: [["client.ts", " || request !== asked", ""]],
     shows: "c1.token",
     search: 2,
   },
-  "a late release ends the next lease": {
+  "a delayed release ends the next holder's lease": {
     link: "https://github.com/boxlite-ai/boxlite/pull/1168",
     edits: [["service.ts", "if (isCurrent(turn, token)) free", "if (turn.state.holder) free"]],
     shows: "service.holder",
     search: 4,
   },
-  "the lease is not renewed while the work goes on": {
+  "the lease is not renewed while the application is working": {
     link: "https://github.com/Azure-Samples/cosmos-db-design-patterns/pull/91",
     edits: [["client.ts", "if (turn.state.owner) ask", "if (turn.state.owner && !turn.state.lease) ask"]],
-    shows: "and not [Renew",
+    shows: "expected [Renew",
   },
 } as const;

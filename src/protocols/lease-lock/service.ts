@@ -1,4 +1,4 @@
-/** The service that lends the lock (Gray and Cheriton, §2). It writes when the lock changes hands, and not for a renewal. */
+/** The lock service (Gray and Cheriton, §2). It writes to disk when the holder changes, but not on a renewal. */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Service } from "./model.ts";
 import { leaseOf } from "./terms.ts";
@@ -13,7 +13,7 @@ export const service: Process<Service, Own> = {
   recover: (disk) => ({ holder: null, token: 0, ...disk }),
 
   step: rules<Service, Own>({
-    /** A holder that asks anew gets a new token, so that nothing that it has sent with the old one counts. */
+    /** A holder that acquires the lock again gets a new token, which invalidates anything it sent with the old one. */
     Acquire(turn, { from, request }) {
       const { holder, token } = turn.state;
       if (holder && (holder.client !== from || request <= holder.request)) return;
@@ -31,7 +31,7 @@ export const service: Process<Service, Own> = {
 
     lease: free,
 
-    /** The last renewal may have been just before the crash. */
+    /** Restart a full term, because the lease may have been renewed just before the crash. */
     restart(turn) {
       if (turn.state.holder) extend(turn);
     },

@@ -1,20 +1,26 @@
-/** What the lock protects: a number, at a server that checks tokens (Burrows, §2.4) and never asks the lock service. */
+/**
+ * The resource that the lock protects: a number, stored on a server that checks fencing tokens (Burrows, §2.4) and
+ * never contacts the lock service.
+ */
 import type { Process, Step } from "lockstep";
 import type { Storage } from "./model.ts";
 
 export interface Access {
   readonly token: number;
   readonly application: string;
-  /** Counts the application's operations, from 1. */
+  /** The application's sequence number for this operation, starting at 1. */
   readonly sequence: number;
-  /** What is to be written. Without one it is a read. */
+  /** The value to write, or null for a read. */
   readonly value: number | null;
 }
 
 interface State {
   readonly highest: number;
   readonly value: number;
-  /** By application, its last write: who has missed the answer tries again, perhaps with another token. */
+  /**
+   * The sequence number of each application's last write. An application that misses a reply retries, possibly with a
+   * new token.
+   */
   readonly sessions: { readonly [application: string]: number };
 }
 
@@ -37,7 +43,7 @@ export const storage: Process<Names, Own> = {
     const { token, application: to, sequence, value } = input;
     if (parameters.Fencing && token < before.highest) return { send: { type: "lost", to, token } };
     const isNew = value !== null && sequence > (before.sessions[to] ?? 0);
-    // A read raises the fence, too: what it has read must not be changed by an earlier holder.
+    // A read also raises the fence, so that an earlier holder cannot change the value after it was read.
     const store = { highest: token, ...(isNew && { value, sessions: { ...before.sessions, [to]: sequence } }) };
     const state = { ...before, ...store };
     const send = { type: value === null ? "read" : "written", to, token, sequence, value: state.value } as const;

@@ -1,13 +1,13 @@
-/** How long things last, in milliseconds, from the model's parameters. */
+/** Durations in milliseconds, derived from the model's parameters. */
 import type { Me } from "lockstep";
 
 const tick = 600;
 
-/** On the service's clock. */
+/** The lease term on the service's clock. */
 export const leaseOf = ({ parameters }: Pick<Me, "parameters">): number => parameters.Lease * tick;
 
-/** On the client's: shorter by the allowance for clocks (Gray and Cheriton, §3.1). */
+/** The lease term on the client's clock, shortened by the allowance for clock drift (Gray and Cheriton, §3.1). */
 export const termOf = ({ parameters }: Pick<Me, "parameters">): number => (parameters.Lease - parameters.Margin) * tick;
 
-/** Between two requests: one renewal may be lost. */
+/** The interval between requests. It is short enough to tolerate one lost renewal. */
 export const intervalOf = (me: Pick<Me, "parameters">): number => termOf(me) / 3;

@@ -1,6 +1,7 @@
 /**
- * An application that makes a counter of the storage: it takes the lock, reads, writes the sum and lets go. Whenever something
- * goes wrong it begins again. The counter is linearizable only if nobody writes between a holder's read and its write.
+ * An application that uses the storage as a counter: it acquires the lock, reads, writes the sum and releases the lock.
+ * It starts over after any failure. The counter is linearizable only if no write happens between a holder's read and
+ * its write.
  */
 import type { Ask, Client } from "lockstep";
 
@@ -15,7 +16,7 @@ type Asking<Result> = Generator<Ask, Result | undefined, (Message & { readonly f
 
 const mostTries = 200;
 const within = 500;
-/** Now and then the work takes longer than a term. */
+/** Occasionally the work takes longer than a lease term. */
 const longWork = 1500;
 
 export function* workload({ kind, value }: { kind: string; value: number }, client: Client): Asking<unknown> {

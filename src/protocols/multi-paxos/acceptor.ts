@@ -1,8 +1,11 @@
-/** §2.2, the acceptor: one promise for all slots, and a proposal for each. Both are on the disk before anybody is told (§2.5). */
+/**
+ * The acceptor (§2.2). It keeps one promise for all slots and one accepted proposal per slot, and persists both before
+ * replying (§2.5).
+ */
 import { awaitLeader, type Rules, type Turn } from "./state.ts";
 
 export const acceptor: Rules = {
-  /** Phase 1 (b), §3: one answer tells what it has accepted in all slots that the proposer does not know. */
+  /** Phase 1 (b), §3: a single reply reports the accepted proposals for all slots that the proposer has not learned. */
   Prepare(turn, { from, number, first }) {
     if (number <= turn.state.promised) return;
     promise(turn, number);
@@ -11,11 +14,13 @@ export const acceptor: Rules = {
     awaitLeader(turn);
   },
 
-  /** Phase 2 (b), P1a: it accepts, unless it has promised otherwise. Who asks again is told again. */
+  /**
+   * Phase 2 (b), P1a: accepts unless it has promised a higher number. A retransmitted request is acknowledged again.
+   */
   Accept(turn, { number, slot, value }) {
     const { promised, accepted } = turn.state;
     if (number < promised) return;
-    // It may have missed phase 1, and an older proposal must not take the place of this one.
+    // Raise the promise in case this acceptor missed phase 1, so that an older proposal cannot replace this one.
     if (number > promised) promise(turn, number);
     if (accepted.get(slot)?.number !== number) {
       const proposal = { number, value };

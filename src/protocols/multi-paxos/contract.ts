@@ -1,4 +1,7 @@
-/** What a node owes beside its model, which may always wait: messages, answers and timers, and to forget what is settled. */
+/**
+ * Postconditions for a node. The model may always do nothing, so these require the expected messages, replies and
+ * timers, and the cleanup of decided slots.
+ */
 import { type Call, effectsOf } from "lockstep";
 import type { State } from "./state.ts";
 
@@ -7,34 +10,36 @@ interface NodeCall extends Call {
   readonly after: State;
 }
 
-// Said again, so that a mistake in the node's own words does not excuse itself.
+// Deliberately duplicated, so that a bug in the implementation's version cannot hide itself.
 const numberOf = ({ me, after }: NodeCall): number =>
   (after.round - 1) * me.nodes.Server.length + Number(me.name.slice(1));
 const isLeader = (call: NodeCall): boolean => call.after.phase === "Leading" && numberOf(call) >= call.after.promised;
 const times = (count: number, type: string): string[] => Array(Math.max(0, count)).fill(type);
 
 export const contract = {
-  "a step sends what is due and starts the timers that are, and nothing else": (call: NodeCall) => {
+  "a step sends exactly the expected messages and starts exactly the expected timers": (call: NodeCall) => {
     if (!call.before) return undefined;
     const { sent, timers } = effectsOf(call);
     const done = [...sent.map(({ type }) => type), ...timers.map(({ after }) => `${after} timer`)].join(", ");
     const due = dues(call, call.before).join(", ");
-    return done === due ? undefined : `${call.me.name} owes ${due || "nothing"}, and there is ${done || "nothing"}`;
+    return done === due ? undefined : `${call.me.name}: expected ${due || "nothing"}, got ${done || "nothing"}`;
   },
 
-  "phase 1: who does not lead takes the next number that can win, and leads with a majority": (call: NodeCall) => {
+  "phase 1: a non-leader picks the next number that can win, and leads once a majority has promised": (
+    call: NodeCall,
+  ) => {
     const { me, before, input, after } = call;
     if (input?.type === "timeout" && !isLeader({ ...call, after: before! })) {
       const lead = numberOf(call) - Math.max(after.promised, numberOf({ ...call, after: before! }));
-      if (lead <= 0 || lead > me.nodes.Server.length) return `${me.name} does not take the next number that can win`;
-    } else if (before && after.round !== before.round) return `${me.name} takes a new number for nothing`;
+      if (lead <= 0 || lead > me.nodes.Server.length) return `${me.name} does not pick the next number that can win`;
+    } else if (before && after.round !== before.round) return `${me.name} picks a new number unnecessarily`;
     if (input?.type !== "Promise" || after.phase !== "Preparing" || input.number !== numberOf(call)) return undefined;
     return after.promises.includes(input.from) && 2 * after.promises.length <= me.nodes.Acceptor.length
       ? undefined
       : `${me.name} does not count the promise of ${input.from}`;
   },
 
-  "§2.3: a learner counts the latest proposal of a slot until it knows what is chosen": ({
+  "§2.3: a learner counts votes for a slot's latest proposal until a value is chosen": ({
     me,
     before,
     input,
@@ -48,7 +53,7 @@ export const contract = {
         ? `${me.name} keeps slot ${slot} open`
         : undefined;
     const isCounted = old && number < old.number ? tally?.number === old.number : tally?.acceptors.includes(from);
-    return isCounted ? undefined : `${me.name} does not count what ${from} says of slot ${slot}`;
+    return isCounted ? undefined : `${me.name} does not count the vote of ${from} for slot ${slot}`;
   },
 
   "§3: the log is executed up to its first gap": ({ me, after: { log, executed } }: NodeCall) =>
@@ -56,12 +61,12 @@ export const contract = {
       ? `${me.name} has executed ${executed} slots`
       : undefined,
 
-  "§3: a leader repeats the proposals that hold up the log, the oldest first": (call: NodeCall) => {
+  "§3: a leader resends the proposals that block the log, oldest first": (call: NodeCall) => {
     if (call.input?.type !== "heartbeat") return undefined;
     const repeated = new Set<number>();
     for (const { type, slot } of effectsOf(call).sent) {
       if (type === "Accept" && call.after.pending.some((_value, other) => other < slot && !repeated.has(other)))
-        return `${call.me.name} repeats slot ${slot} before an older one`;
+        return `${call.me.name} resends slot ${slot} before an older slot`;
       repeated.add(slot);
     }
     return undefined;
@@ -76,22 +81,22 @@ export const contract = {
     return isRepeated ? `${me.name} executes a command again` : undefined;
   },
 
-  "a client that is turned away is sent to the owner of the number that was promised": (call: NodeCall) => {
+  "a rejected client is redirected to the owner of the promised number": (call: NodeCall) => {
     const { me, input, after } = call;
     const [answer] = input?.type === "propose" ? effectsOf(call).sent : [];
     if (answer?.type !== "tryAgain" || after.promised === 0) return undefined;
     const isOwner = (after.promised - Number(answer.leader?.slice(1))) % me.nodes.Server.length === 0;
-    return isOwner ? undefined : `${me.name} sends ${answer.to} to ${answer.leader}`;
+    return isOwner ? undefined : `${me.name} redirects ${answer.to} to ${answer.leader}`;
   },
 
-  "only what has changed is written": ({ me, before, steps, after }: NodeCall) => {
+  "only changed state is written to disk": ({ me, before, steps, after }: NodeCall) => {
     const fields = steps.flatMap(({ store, append }) => Object.keys({ ...store, ...append }) as (keyof State)[]);
     const same = fields.find((field) => before![field] === after[field]);
-    return same && `${me.name} writes \`${same}\` again`;
+    return same && `${me.name} rewrites \`${same}\` although it is unchanged`;
   },
 };
 
-/** By their types: what is in the messages, the model knows. */
+/** The expected message types and timers. The model checks the content of the messages. */
 function dues(call: NodeCall, before: State): readonly string[] {
   const { me, input, after } = call;
   const { Server, Acceptor } = me.nodes;

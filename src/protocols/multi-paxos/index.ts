@@ -8,14 +8,14 @@ import type { Answer, Node, State } from "./state.ts";
 import type { Command } from "./store.ts";
 import { workload } from "./workload.ts";
 
-/** Executed a second time, it would fail. */
+/** A compare-and-set that would fail if it were executed twice. */
 const commandOf = (client: string): Command => ({
   client,
   sequence: 1,
   operation: { kind: "cas", key: client, expected: null, value: "taken" },
 });
 
-/** In lock-step the n-th command comes to the n-th server, any number of times. */
+/** Lock-step inputs. The nth command goes to the nth server, any number of times. */
 const inputs: NonNullable<Node["inputs"]> = ({ name: from, names, nodes, parameters }) => {
   const n = nodes.Server.indexOf(names.Server!) + 1;
   const asked =
@@ -25,13 +25,13 @@ const inputs: NonNullable<Node["inputs"]> = ({ name: from, names, nodes, paramet
 
 const request = { type: "propose", to: "Server", command: commandOf("somebody") };
 
-/** One server leads, a client is served, and all servers have executed whatever was proposed. */
+/** The liveness goal: there is one leader, a client gets a reply, and every server has executed every proposed slot. */
 const goal: Goal = {
   requests: [request],
   isAnswer: (answer: Answer) => answer.type === "done" && answer.result === true,
   missing(states: ReadonlyMap<string, State>) {
     const leaders = [...states.values()].filter(({ phase }) => phase === "Leading");
-    if (leaders.length !== 1) return `${leaders.length} servers lead`;
+    if (leaders.length !== 1) return `there are ${leaders.length} leaders`;
     const slots = leaders[0]!.next - 1;
     const behind = [...states].find(([name, { executed }]) => name.startsWith("p") && executed !== slots);
     return behind && `${behind[0]} has executed ${behind[1].executed} of ${slots} slots`;
@@ -40,7 +40,7 @@ const goal: Goal = {
 
 const multiPaxos: Protocol = {
   model: MultiPaxosService,
-  /** A node that fails is two processes that do. */
+  /** A node implements two processes of the model, so one node failure counts as two. */
   set: { Acceptors: 1, Slots: 1, Commands: 2, "restart.total": 2 },
   runs: { Servers: 3, Acceptors: 3, Window: 8 },
   processes: { Server: { ...node, inputs } },
@@ -49,7 +49,7 @@ const multiPaxos: Protocol = {
   goal,
   workload,
   object: "kv",
-  /** §2.4: drawn anew each time, so that two proposers do not keep interrupting each other. */
+  /** §2.4: the election timeout is randomized, so that two proposers do not keep preempting each other. */
   waits: { election: [300, 500], heartbeat: [100, 100] },
   properties,
 };

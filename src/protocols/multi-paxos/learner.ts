@@ -1,9 +1,11 @@
-/** §2.3, the learner: it finds out what is chosen, from acceptors or from another learner, and executes it in order (§3). */
+/**
+ * The learner (§2.3). It learns chosen values from acceptors or from another learner, and executes them in order (§3).
+ */
 import { including, leads, type Rules, type State, type Turn, type Value } from "./state.ts";
 import { type Command, execute } from "./store.ts";
 
 export const learner: Rules = {
-  /** A value is chosen when a majority has accepted it under one number. */
+  /** A value is chosen when a majority has accepted it with the same proposal number. */
   Accepted(turn, { from, number, slot, value }) {
     const { log, tallies, quorum } = turn.state;
     const tally = tallies.get(slot);
@@ -13,7 +15,7 @@ export const learner: Rules = {
     else turn.update({ tallies: tallies.set(slot, { number, acceptors }) });
   },
 
-  /** A server that is far behind gets one batch, and asks again with the next heartbeat. */
+  /** A server that is far behind gets one batch, and requests more after the next heartbeat. */
   Learn({ state, me, send }, { from, first }) {
     for (let slot = first; slot <= state.executed && slot < first + me.parameters.Batch; slot++)
       send({ type: "Chosen", to: from, slot, value: state.log.get(slot)! });
@@ -33,7 +35,7 @@ function learn(turn: Turn, slot: number, value: Value): void {
   if (leads(turn)) for (const command of commands) answer(turn, command);
 }
 
-/** Up to the first gap: what is behind it has to wait. */
+/** Executes the log up to its first gap. Later slots must wait. */
 export function executeLog({ log, executed, store }: Pick<State, "log" | "executed" | "store">) {
   const commands: Command[] = [];
   while (log.has(executed + 1)) {
@@ -43,7 +45,10 @@ export function executeLog({ log, executed, store }: Pick<State, "log" | "execut
   return { commands, executed, store: commands.reduce(execute, store) };
 }
 
-/** From the client's session. If it has gone on to another command, it will see so by the sequence number. */
+/**
+ * Replies with the result in the client's session. If the client has moved on to another command, it can tell from the
+ * sequence number.
+ */
 export function answer({ state, send }: Turn, { client }: Command): void {
   send({ type: "done", to: client, ...state.store.sessions.get(client)! });
 }

@@ -1,4 +1,7 @@
-/** §3: a node plays all three roles. When it comes back it is no leader, and its store is what its log makes. */
+/**
+ * A node that is proposer, acceptor and learner (§3). After a restart it is not the leader, and it rebuilds the store
+ * by replaying its log.
+ */
 import { persistentMap, rules } from "lockstep";
 import { acceptor } from "./acceptor.ts";
 import { executeLog, learner } from "./learner.ts";

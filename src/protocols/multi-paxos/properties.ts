@@ -1,13 +1,16 @@
-/** The paper's theorem, in each slot and in runs of any length: only one value is chosen, and only that is learned (§2.1). */
+/**
+ * The paper's safety property (§2.1), checked for every slot in runs of any length: only one value is chosen, and only
+ * a chosen value is learned.
+ */
 import type { State, Value } from "./state.ts";
 
 const textOf = (value: Value): string =>
   value === "NoOp" ? value : `command ${value.Do[0].sequence} of ${value.Do[0].client}`;
 
 export const properties = () => {
-  /** Of those that are down, too. */
+  /** The last known state of each node, including nodes that are down. */
   const last = new Map<string, State>();
-  /** By proposal: who has ever accepted it. */
+  /** For each proposal, the acceptors that have ever accepted it. */
   const votes = new Map<string, Set<string>>();
   const chosen = new Map<number, string>();
 
@@ -28,7 +31,7 @@ export const properties = () => {
   function learn(name: string, { log }: State, before: State | undefined): string | undefined {
     if (log === before?.log) return undefined;
     const slot = log.findKey((value, slot) => value !== before?.log.get(slot) && textOf(value) !== chosen.get(slot));
-    return slot === undefined ? undefined : `${name} has learned what is not chosen for slot ${slot}`;
+    return slot === undefined ? undefined : `${name} has learned a value that was not chosen for slot ${slot}`;
   }
 
   return {

@@ -1,4 +1,7 @@
-/** §3, the proposer: it becomes leader by one phase 1 for all slots, and from then on needs only phase 2 for each command. */
+/**
+ * The proposer (§3). It becomes leader by running phase 1 once for all slots, and then needs only phase 2 for each
+ * command.
+ */
 import { persistentMap } from "lockstep";
 import { answer } from "./learner.ts";
 import { awaitLeader, type Ballot, including, leads, ownNumber, type Rules, type Turn, type Value } from "./state.ts";
@@ -16,7 +19,10 @@ export const proposer: Rules = {
   start: awaitLeader,
   restart: awaitLeader,
 
-  /** Phase 1 (a), with a number above all that it knows of. That is on the disk first, never to be used again (§2.5). */
+  /**
+   * Phase 1 (a), with a number higher than any this node has seen. The number is persisted first, so that it is never
+   * reused (§2.5).
+   */
   timeout(turn) {
     awaitLeader(turn);
     if (leads(turn)) return;
@@ -27,7 +33,7 @@ export const proposer: Rules = {
     turn.send({ type: "Prepare", to: turn.me.nodes.Acceptor, number: ownNumber(turn), first: turn.state.executed + 1 });
   },
 
-  /** P2c: in each slot, the highest-numbered proposal that a majority tells of may have been chosen. */
+  /** P2c: in each slot, the highest-numbered proposal reported by a majority may already have been chosen. */
   Promise(turn, { from, number, accepted }) {
     if (turn.state.phase !== "Preparing" || number !== ownNumber(turn)) return;
     let { highest } = turn.state;
@@ -39,7 +45,10 @@ export const proposer: Rules = {
     if (turn.state.promises.length >= turn.state.quorum) takeOver(turn);
   },
 
-  /** A client's command gets the next slot, at most α ahead of what is known. Reads too: the leader may be deposed, and not know. */
+  /**
+   * Assigns a client's command to the next slot, at most α slots ahead of the executed prefix. Reads also go through
+   * the log, because the leader may have been deposed without knowing it.
+   */
   propose(turn, { command }) {
     const { store, next, executed, promised } = turn.state;
     const { nodes, parameters } = turn.me;
@@ -51,16 +60,17 @@ export const proposer: Rules = {
       turn.send({ type: "tryAgain", to: command.client, leader: nodes.Server[(promised - 1) % nodes.Server.length] });
   },
 
-  /** Any message may be lost: a leader repeats its proposals until it has learned their slots. */
+  /** Any message may be lost, so a leader resends its proposals until it learns their slots. */
   heartbeat(turn) {
     if (!leads(turn)) return;
-    // One that took over from far behind has hundreds: repeating all of them would drown the answers.
+    // A leader that took over from far behind can have hundreds of pending slots. Resending them all would crowd out
+    // the replies.
     const oldest = [...turn.state.pending].sort(([one], [other]) => one - other).slice(0, turn.me.parameters.Window);
     for (const [slot, value] of oldest) issue(turn, slot, value);
     announce(turn);
   },
 
-  /** §2.4: a server gives way to a leader with a higher number, and asks it for what it has missed. */
+  /** §2.4: a server yields to a leader with a higher number, and requests the slots that it has missed. */
   Heartbeat(turn, { from, number, known }) {
     const { promised, executed } = turn.state;
     if (number < Math.max(promised, ownNumber(turn))) return;
@@ -70,7 +80,10 @@ export const proposer: Rules = {
   },
 };
 
-/** It completes what earlier leaders have begun, and fills the gaps between with no-ops, so that all of it can be executed. */
+/**
+ * Becomes leader. Completes the proposals of earlier leaders and fills the gaps between them with no-ops, so that the
+ * whole log can be executed.
+ */
 function takeOver(turn: Turn): void {
   const { highest, log, executed } = turn.state;
   const last = [...highest.keys()].reduce((most, slot) => Math.max(most, slot), executed);

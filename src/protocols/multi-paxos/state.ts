@@ -1,11 +1,11 @@
-/** What a node keeps, in its memory and on its disk, and what its roles read off that. */
+/** The volatile and persistent state of a node, and helpers shared by its three roles. */
 
 import type * as lockstep from "lockstep";
 import type { PersistentMap } from "lockstep";
 import type { Acceptor, Server } from "./model.ts";
 import type { Command, Result, Store } from "./store.ts";
 
-/** What is chosen for a slot: a client's command, or nothing, which fills a gap. */
+/** The value of a slot: a client command, or a no-op that fills a gap. */
 export type Value = "NoOp" | { readonly Do: readonly [Command] };
 
 export interface Proposal {
@@ -15,7 +15,10 @@ export interface Proposal {
 
 type BySlot<Item> = PersistentMap<number, Item>;
 
-/** Its lists only grow, so that a write costs the same however long the log is. Of two records of a slot, the later one counts. */
+/**
+ * The persistent state. Its lists are append-only, so the cost of a write is independent of the log length. If a slot
+ * has two records, the later one wins.
+ */
 interface Disk {
   readonly round: number;
   readonly promised: number;
@@ -23,30 +26,30 @@ interface Disk {
   readonly log: readonly (readonly [slot: number, value: Value])[];
 }
 
-/** What a proposer knows under one number. */
+/** The proposer's state for one proposal number. */
 export interface Ballot {
   readonly phase: Server["state"]["phase"];
   readonly promises: readonly string[];
-  /** The highest-numbered proposals that the promises speak of. */
+  /** The highest-numbered proposal that the promises report for each slot. */
   readonly highest: BySlot<Proposal>;
   /** The slot for the next command. */
   readonly next: number;
-  /** Proposed, and not known to be chosen. */
+  /** Values that were proposed but are not yet known to be chosen. */
   readonly pending: BySlot<Value>;
 }
 
-/** The model has nothing to compare `quorum`, `pending`, `tallies`, `executed` and `store` with. */
+/** `quorum`, `pending`, `tallies`, `executed` and `store` have no counterpart in the model. */
 export interface State extends Ballot {
-  /** So many acceptors are a majority. */
+  /** The number of acceptors in a majority. */
   readonly quorum: number;
   readonly round: number;
   readonly promised: number;
   readonly accepted: BySlot<Proposal>;
-  /** What is known to be chosen. It may have gaps. */
+  /** The values known to be chosen. The log may have gaps. */
   readonly log: BySlot<Value>;
-  /** Of the other slots: the latest proposal heard of, and who has accepted it. */
+  /** For each undecided slot, the latest proposal seen and the acceptors that accepted it. */
   readonly tallies: BySlot<{ readonly number: number; readonly acceptors: readonly string[] }>;
-  /** So many slots have made the store: all before the first gap. */
+  /** The number of slots applied to the store: all slots before the first gap. */
   readonly executed: number;
   readonly store: Store;
 }
@@ -67,17 +70,20 @@ export type Node = lockstep.Process<Roles, Own>;
 export type Rules = lockstep.Rules<Roles, Own>;
 export type Turn = lockstep.Turn<Roles, Own>;
 
-/** §2.5: each server has numbers of its own, one in each round. The first of three has 1, 4, 7, … */
+/**
+ * The current proposal number. Servers use disjoint numbers, one per round (§2.5): the first of three servers uses 1,
+ * 4, 7, …
+ */
 export const ownNumber = ({ state, me }: Turn): number =>
   (state.round - 1) * me.nodes.Server.length + me.nodes.Server.indexOf(me.names.Server!) + 1;
 
-/** A leader is deposed as soon as its own acceptor has promised more. */
+/** Whether this node is the leader. It is deposed as soon as its own acceptor promises a higher number. */
 export const leads = (turn: Turn): boolean => turn.state.phase === "Leading" && ownNumber(turn) >= turn.state.promised;
 
 export const including = (names: readonly string[], name: string): readonly string[] =>
   [...new Set([...names, name])].sort();
 
-/** §2.4: a server tries to lead only when nobody else has for a while. */
+/** Restarts the election timer. A server tries to lead only after it has not heard from a leader for a while (§2.4). */
 export function awaitLeader({ me, later }: Turn): void {
   if (me.names.Server) later({ type: "timeout", after: "election" });
 }

@@ -1,6 +1,6 @@
 /**
- * The state machine: a key–value store, and a session for each client. A client that hears nothing asks again, so a command may be
- * chosen for several slots; its session sees to it that it is executed once.
+ * The replicated state machine: a key–value store with one session per client. A client retries when it gets no reply,
+ * so a command may be chosen for several slots. The session ensures that it is executed only once.
  */
 import { type PersistentMap, persistentMap } from "lockstep";
 
@@ -9,19 +9,19 @@ export type Operation =
   | { readonly kind: "put"; readonly key: string; readonly value: string }
   | { readonly kind: "cas"; readonly key: string; readonly expected: string | null; readonly value: string };
 
-/** A client numbers its commands 1, 2, …, and waits for each before the next. */
+/** A client numbers its commands 1, 2, …, and has one command outstanding at a time. */
 export interface Command {
   readonly client: string;
   readonly sequence: number;
   readonly operation: Operation;
 }
 
-/** What was read, or whether it was written. */
+/** The value that was read, or whether the write succeeded. */
 export type Result = string | null | boolean;
 
 export interface Store {
   readonly values: PersistentMap<string, string>;
-  /** By client: its last command. */
+  /** Each client's last command, for deduplication. */
   readonly sessions: PersistentMap<string, { readonly sequence: number; readonly result: Result }>;
 }
 

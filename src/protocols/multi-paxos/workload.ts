@@ -1,9 +1,11 @@
-/** A client of the store. It asks one server after the other, or whom it is told to, always with the same sequence number. */
+/**
+ * A client of the store. It tries random servers, follows redirects, and keeps the same sequence number across retries.
+ */
 import type { Client } from "lockstep";
 import type { Answer } from "./state.ts";
 import type { Command, Operation } from "./store.ts";
 
-/** Milliseconds. Then it gives up, and the command may still be chosen. */
+/** Milliseconds until the client gives up. The command may still be chosen afterwards. */
 const patience = 20_000;
 
 export function* workload(operation: Operation, { name, operation: sequence, nodes, random }: Client) {
@@ -17,7 +19,7 @@ export function* workload(operation: Operation, { name, operation: sequence, nod
     leader = undefined;
     if (answer?.type === "tryAgain") {
       if (answer.leader !== to) leader = answer.leader;
-      // An election takes its time.
+      // Back off, because an election may be in progress.
       within = Math.min(4 ** attempt, 200);
       answer = yield { within };
     }

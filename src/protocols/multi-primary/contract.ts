@@ -1,4 +1,4 @@
-/** What a primary owes beside its model, which knows neither the data nor timers. */
+/** Postconditions for a primary. The model does not cover data or timers. */
 import { type Call, effectsOf } from "lockstep";
 import { idOf, type Request } from "./database.ts";
 import type { State } from "./primary.ts";
@@ -13,7 +13,7 @@ const isStable = ({ time }: Write, { vector }: State): boolean => Object.values(
 const find = ({ log }: State, { client, sequence }: Request) =>
   writesOf(log).find(({ request }) => request.client === client && request.sequence === sequence);
 
-/** From the log alone, without the databases. */
+/** Computes the expected result from the log alone, independently of the implementation's databases. */
 function resultOf(asked: Request, { log }: State): unknown {
   const done = new Set<string>();
   let current: unknown = null;
@@ -36,16 +36,16 @@ function requestsDue({ me, before, input, after }: PrimaryCall): readonly Reques
 }
 
 export const contract = {
-  "the log is in the order of timestamps": ({ me, before, after }: PrimaryCall) => {
+  "the log is sorted by timestamp": ({ me, before, after }: PrimaryCall) => {
     if (before === after) return undefined;
     const all: readonly string[] = me.nodes.Primary;
     const stamps = writesOf(after.log).map(({ time, origin }) => time * all.length + all.indexOf(origin));
     return stamps.some((stamp, at) => stamp <= stamps[at - 1]!)
-      ? `${me.name} has a write out of order, or twice`
+      ? `${me.name} has a write out of order, or a duplicate`
       : undefined;
   },
 
-  "a client is told what the log makes of its request, and again when that is final": (call: PrimaryCall) => {
+  "a client gets the result implied by the log, and gets it again once it is stable": (call: PrimaryCall) => {
     const { me, after, steps } = call;
     const due = requestsDue(call).flatMap((request) => {
       const write = find(after, request);
@@ -56,11 +56,11 @@ export const contract = {
     });
     const answers = effectsOf(call).sent.filter(({ to }) => !me.peers.includes(to));
     const told = answers.map(({ to, sequence, type, result }) => `${to} ${sequence} ${type} ${result}`);
-    if (`${told}` !== `${due}`) return `${me.name} answers [${told}], and not [${due}]`;
-    return steps.length > 1 ? `${me.name} answers before it has written` : undefined;
+    if (`${told}` !== `${due}`) return `${me.name} replies with [${told}], expected [${due}]`;
+    return steps.length > 1 ? `${me.name} replies before it persists its state` : undefined;
   },
 
-  "what is new is written, and nothing else": (call: PrimaryCall) => {
+  "state is written to disk exactly when it changes": (call: PrimaryCall) => {
     const { me, before, input, after } = call;
     if (!before) return undefined;
     const isNews =
@@ -68,13 +68,13 @@ export const contract = {
         ? (input.kind !== "get" || me.parameters.Waits) && !find(before, requestsDue(call)[0]!)
         : me.peers.some((peer) => after.vector[peer] !== before.vector[peer]);
     const { length } = effectsOf(call).written;
-    return length === Number(isNews) ? undefined : `${me.name} writes ${length} times`;
+    return length === Number(isNews) ? undefined : `${me.name} writes to disk ${length} times`;
   },
 
-  "every peer is asked again and again": (call: PrimaryCall) => {
+  "every peer is polled periodically": (call: PrimaryCall) => {
     const { me, input } = call;
     const due = input?.type === "pull" ? [input.peer] : ["start", "restart"].includes(input?.type) ? me.peers : [];
     const next = effectsOf(call).timers.map(({ peer }) => peer);
-    return `${next}` === `${due}` ? undefined : `${me.name} will ask [${next}], and not [${due}]`;
+    return `${next}` === `${due}` ? undefined : `${me.name} schedules pulls from [${next}], expected [${due}]`;
   },
 };

@@ -1,4 +1,7 @@
-/** What writes are executed on. It is persistent, so an earlier database is all that a rollback needs. */
+/**
+ * The database that writes are executed on. It is a persistent data structure, so a rollback just returns to an earlier
+ * version.
+ */
 import { type PersistentMap, persistentMap } from "lockstep";
 
 export interface Request {
@@ -7,13 +10,16 @@ export interface Request {
   readonly kind: "get" | "put" | "cas";
   readonly key: string;
   readonly value?: unknown;
-  /** Of `cas`: its dependency check (Terry et al., §4.2). */
+  /** The dependency check of a `cas` (Terry et al., §4.2). */
   readonly expected?: unknown;
 }
 
 export interface Database {
   readonly values: PersistentMap<string, unknown>;
-  /** Of all requests, not only a client's last: those that it makes at different primaries may be executed in any order. */
+  /**
+   * The results of all requests, not only each client's last, because requests made at different primaries may be
+   * executed in any order.
+   */
   readonly results: PersistentMap<string, unknown>;
 }
 
@@ -21,7 +27,10 @@ export const empty: Database = { values: persistentMap(), results: persistentMap
 
 export const idOf = ({ client, sequence }: Request): string => `${client} ${sequence}`;
 
-/** A request that was repeated at another primary is in the log twice, and counts where it comes first. */
+/**
+ * Executes a write. A request that was retried at another primary appears in the log twice, and only its first
+ * occurrence takes effect.
+ */
 export function execute(database: Database, { request }: { readonly request: Request }): Database {
   const { values, results } = database;
   if (results.has(idOf(request))) return database;

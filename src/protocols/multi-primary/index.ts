@@ -1,6 +1,7 @@
 /**
- * Multi-primary replication (Terry et al., "Managing Update Conflicts in Bayou", SOSP 1995): a key–value store that is written
- * at any primary. The model's parameter `Waits` says whether clients get tentative results, or only final ones.
+ * Multi-primary replication (Terry et al., "Managing Update Conflicts in Bayou", SOSP 1995): a key–value store that
+ * accepts writes at any primary. The model parameter `Waits` selects whether clients get tentative results or wait for
+ * stable ones.
  */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
@@ -12,7 +13,9 @@ import { type Write, writesOf } from "./write-log.ts";
 
 const stamps = (writes: readonly Write[]) => writes.map(({ time, origin }) => ({ time, origin }));
 
-/** For lock-step: a client at each primary wants the same seat, and one more goes from one to the other. */
+/**
+ * Lock-step inputs. A client at each primary tries to book the same seat, and one more client moves between primaries.
+ */
 const inputs = ({ name, peers, parameters }: Me) => [
   ...[`near ${name}`, "roamer"]
     .slice(0, parameters.Writes)

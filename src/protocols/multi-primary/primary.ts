@@ -1,4 +1,7 @@
-/** A primary: it accepts writes without asking anybody (Terry et al., §5), and pulls those of the others (Petersen et al., §2). */
+/**
+ * A primary. It accepts writes without coordination (Terry et al., §5) and pulls writes from the other primaries
+ * (Petersen et al., §2).
+ */
 import { type Process, rules, type Turn } from "lockstep";
 import { idOf, type Request } from "./database.ts";
 import type { Primary } from "./model.ts";
@@ -22,12 +25,12 @@ export interface Answer {
 
 type Message = { readonly type: "Pull"; readonly vector: Vector } | (News & { readonly type: "News" });
 
-/** Writes hold requests here, which the model's do not. */
+/** Overrides the model's inputs and messages, because writes carry requests here but not in the model. */
 type Names = Omit<Primary, "inputs" | "sends"> & { readonly inputs: never; readonly sends: never };
 
 interface Own {
   readonly state: State;
-  /** Writes in the order in which they came. */
+  /** The writes are stored in arrival order. */
   readonly disk: News;
   readonly inputs:
     | Message
@@ -45,7 +48,7 @@ export const primary: Process<Names, Own> = {
   },
 
   step: rules<Names, Own>({
-    /** A read whose result is to be final takes a place in the order, like a write. */
+    /** A read that needs a stable result is ordered in the log, like a write. */
     request(turn, { type: _, from: client, ...fields }) {
       const { log, vector } = turn.state;
       const { name: origin, parameters } = turn.me;
@@ -66,7 +69,7 @@ export const primary: Process<Names, Own> = {
       turn.later({ type: "pull", peer, after: "antiEntropy" });
     },
 
-    /** A clock that has moved is news even without a write: it makes others stable. */
+    /** An advanced clock is sent even without new writes, because it can make other writes stable. */
     Pull({ state: { log, vector }, send }, theirs) {
       if (isAhead(vector, theirs.vector))
         send({ type: "News", to: theirs.from, writes: beyond(theirs.vector, writesOf(log)), vector });
@@ -78,7 +81,7 @@ export const primary: Process<Names, Own> = {
       const joined = Object.fromEntries(
         Object.entries(vector).map(([name, time]) => [name, Math.max(time, theirs.vector[name]!)]),
       );
-      // Its next write comes after all that it has seen.
+      // Advance this primary's clock, so that its next write is ordered after everything it has seen.
       record(turn, beyond(vector, theirs.writes), { ...joined, [turn.me.name]: Math.max(...Object.values(joined)) });
       for (const { origin, request } of turn.state.log.stable.slice(log.stable.length))
         if (origin === turn.me.name) answer(turn, request);
@@ -92,14 +95,14 @@ export const primary: Process<Names, Own> = {
 const isAhead = (vector: Vector, other: Vector): boolean =>
   Object.entries(vector).some(([name, time]) => time > other[name]!);
 
-/** In one write: nobody sends again what a vector covers. */
+/** Persists the writes and the vector atomically, because peers never resend a write that the vector covers. */
 function record(turn: Turning, writes: readonly Write[], vector: Vector): void {
   turn.update({ log: extended(turn.state.log, writes, vector), vector });
   turn.store({ vector });
   turn.append({ writes });
 }
 
-/** Terry et al., §6: a client learns whether its result may still change. */
+/** Replies to a client and says whether the result may still change (Terry et al., §6). */
 function answer({ state: { log }, me, send }: Turning, request: Request): void {
   const id = idOf(request);
   const type = log.committed.results.has(id) ? "stable" : "tentative";

@@ -1,4 +1,7 @@
-/** What Terry et al. promise of all primaries together (§5, §6): one order of stable writes, and in the end one database. */
+/**
+ * The global guarantees of Terry et al. (§5, §6): all primaries agree on the order of stable writes, and their
+ * databases eventually converge.
+ */
 import { isSame } from "lockstep";
 import type { State } from "./primary.ts";
 import type { Write } from "./write-log.ts";
@@ -6,10 +9,10 @@ import type { Write } from "./write-log.ts";
 type States = ReadonlyMap<string, State>;
 
 export function properties() {
-  /** What has been stable anywhere. */
+  /** The longest sequence of stable writes seen at any primary. */
   const order: Write[] = [];
   return {
-    /** Otherwise the same writes come again and again, and logs grow without end. */
+    /** If this fails, the same writes are resent forever and the logs grow without bound. */
     VectorCoversLog(states: States) {
       for (const [name, { log, vector }] of states)
         if (log.tentative.some(({ time, origin }) => !(time <= vector[origin]!)))
@@ -23,7 +26,7 @@ export function properties() {
         const at = log.stable.findIndex(
           ({ time, origin }, at) => order[at]!.time !== time || order[at]!.origin !== origin,
         );
-        if (at >= 0) return `${name} has another stable write in place ${at + 1}`;
+        if (at >= 0) return `${name} has a different stable write at position ${at + 1}`;
       }
       return undefined;
     },
