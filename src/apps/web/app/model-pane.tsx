@@ -1,17 +1,17 @@
-/** The editor, and below it what can be done with its file. */
+/** The model pane: the editor and its file toolbar. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { PageSession } from "./session.ts";
 import { fileName } from "./workspace.ts";
 
 const keys = {
-  "Ctrl+Enter": "check now, or stop",
-  F6: "next area",
-  Esc: "leave the editor, where Tab indents",
+  "Ctrl+Enter": "start or stop the check",
+  F6: "move to the next area",
+  Esc: "leave the editor (Tab indents inside it)",
   "Ctrl+Space": "complete",
-  "Ctrl+I": "type and documentation",
-  "F12, Ctrl+click": "go to the definition",
-  F8: "next mistake",
-  "Ctrl+.": "take the fix that it offers",
+  "Ctrl+I": "show type and documentation",
+  "F12, Ctrl+click": "go to definition",
+  F8: "go to the next error",
+  "Ctrl+.": "apply the quick fix",
   "Shift+Alt+F": "format",
   "Ctrl+F": "find and replace",
 };
@@ -19,7 +19,7 @@ const keys = {
 function download(path: string, text: string): void {
   const anchor = document.createElement("a");
   anchor.href = `data:application/octet-stream,${encodeURIComponent(text.replace(/\p{Cs}/gu, "\ufffd"))}`;
-  // A link must not choose what kind of file lands on the disk.
+  // Force the extension: a link must not control the type of the downloaded file.
   anchor.download = `${fileName(path).replace(/\.spec$/, "")}.spec`;
   anchor.click();
 }
@@ -43,7 +43,7 @@ function FileTools({ workspace, live, editor }: PageSession) {
       <button
         type="button"
         class="revert"
-        title={canRestore ? "Bring back your edits" : "Back to the original text; your edits can be restored"}
+        title={canRestore ? "Restore your edits" : "Revert to the original text; you can restore your edits later"}
         disabled={!canRestore && !isEdited(path)}
         onClick={canRestore ? workspace.restore : workspace.revert}
       >
@@ -56,7 +56,7 @@ function FileTools({ workspace, live, editor }: PageSession) {
         Download
       </button>
       <button type="button" class="wide-only" popovertarget="keys">
-        Keys
+        Shortcuts
       </button>
       <div id="keys" popover="auto">
         <dl>{Object.entries(keys).map(([key, what]) => [<dt key={key}>{key}</dt>, <dd key={what}>{what}</dd>])}</dl>
@@ -65,7 +65,7 @@ function FileTools({ workspace, live, editor }: PageSession) {
   );
 }
 
-/** What the text in view does not show. */
+/** Notices about things that are not visible in the current file. */
 function Remark({ workspace, live, action, showPlace }: PageSession) {
   const { shownPath, isEdited, areKept, isOvertaken } = workspace;
   const path = shownPath.value;
@@ -78,11 +78,11 @@ function Remark({ workspace, live, action, showPlace }: PageSession) {
   );
   return (
     <div class="remark" role="status">
-      {isOvertaken.value && <p class="by-fault">The file has changed. Restore brings back what you typed here.</p>}
+      {isOvertaken.value && <p class="by-fault">The file has changed. Use Restore to recover your edits.</p>}
       {!areKept.value && isEdited(path) && (
-        <p class="by-fault">This browser does not keep your edits: download them.</p>
+        <p class="by-fault">This browser cannot save your edits. Download the file to keep them.</p>
       )}
-      {edited && <p>Checked with your edits of {link(fileName(edited), () => (shownPath.value = edited))}</p>}
+      {edited && <p>Checked with your edits to {link(fileName(edited), () => (shownPath.value = edited))}</p>}
       {lines && lines.path !== path && (
         <p>This step is in {link(`${fileName(lines.path)}:${lines.first}`, () => showPlace(lines))}</p>
       )}

@@ -1,4 +1,7 @@
-/** The result, with what the playground has to say in place of the verdict or of its second line. */
+/**
+ * The playground's result pane. It can replace the verdict with a notice, or the verdict's second line with the
+ * progress.
+ */
 import type { ReadonlySignal } from "@preact/signals";
 import { useComputed } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
@@ -10,11 +13,11 @@ import { fileName } from "./workspace.ts";
 
 interface Props {
   readonly session: PageSession;
-  /** Whether a reload would bring more cores. */
+  /** Whether reloading the page would enable more CPU cores. */
   readonly canIsolate: ReadonlySignal<boolean>;
 }
 
-/** It is gone once it is pressed, and hands the focus to the button that stops what it has started. */
+/** A button that disappears when pressed, and moves the focus to the Stop button. */
 function StartButton({ label, start }: { readonly label: string; start(): void }) {
   const press = () => {
     document.getElementById("check")?.focus();
@@ -33,7 +36,7 @@ function Status({ session: { live }, canIsolate }: Props) {
     <p class="progress soft" aria-live="off">
       <span>{live.status.value}</span>
       {canIsolate.value && (
-        <button type="button" class="link" title="Loads the page again" onClick={() => location.reload()}>
+        <button type="button" class="link" title="Reloads the page" onClick={() => location.reload()}>
           use all cores
         </button>
       )}
@@ -68,7 +71,7 @@ function Told({ session: { live, showPlace }, notice }: Pick<Props, "session"> &
 export function ResultPane(props: Props) {
   const { live, workspace, showPlace } = props.session;
   const { reader, explorer, notice } = live;
-  // Figures change five times a second, and only `Status` is to be drawn again for them.
+  // The statistics change five times a second; only `Status` should re-render for them.
   const showsProgress = useComputed(() => live.status.value !== undefined).value;
   const hasSpace = live.shown.value?.hasSpace;
   const waiting = !reader.result.value && (

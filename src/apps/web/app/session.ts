@@ -1,4 +1,4 @@
-/** Joins texts, checks and editor: which lines are lit, and which file is in view. */
+/** Connects the texts, the checker and the editor: it decides which lines are highlighted and which file is shown. */
 import { computed, effect, signal } from "@preact/signals";
 import type { LineRange } from "../../../output/view/index.ts";
 import { createLanguageClient } from "../checking/language-client.ts";
@@ -15,7 +15,7 @@ export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVe
   const { model, shownPath, text, files } = workspace;
   const part = signal<Pane>("result");
   const reader = computed(() => (live.reader.view.value === "states" ? live.explorer.reader : live.reader));
-  /** The result may be older than the text. */
+  /** Maps the result's line numbers to the current text, which may have been edited since. */
   const lineNow = computed(() => movedLines(live.shown.value?.files.get(shownPath.value) ?? "", text.value));
   const marks = computed(() => {
     const moved = [...lineMarks(reader.value, shownPath.value)].flatMap(([line, mark]) => {
@@ -24,7 +24,7 @@ export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVe
     });
     return new Map(moved);
   });
-  /** The action of the step in focus. */
+  /** The source lines of the selected step's action. */
   const action = computed(() => {
     const { view, run, step } = reader.value;
     const places = view.value === "steps" ? run.value?.steps[step.value]?.places : undefined;
@@ -50,7 +50,7 @@ export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVe
     if (path === shownPath.value && line) editor.reveal(line, line + last - first);
   }
 
-  // A step that the reader takes brings its file along; a new result leaves the editor in the file where it is.
+  // Selecting a step switches to that step's file. A new result does not change the file.
   let followed = live.shown.peek();
   effect(() => {
     const lines = action.value;
@@ -60,12 +60,15 @@ export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVe
   });
   part.subscribe(() => requestAnimationFrame(() => action.value && reveal(action.value)));
 
-  /** `isCurrent`: the lines are those of the text as it is, and not of the result. */
+  /**
+   * Shows lines in the editor. `isCurrent` means that the line numbers refer to the current text instead of the
+   * result's.
+   */
   function showPlace({ path, first }: LineRange, isCurrent = false): void {
     if (!files.value.has(path)) return;
     shownPath.value = path;
     part.value = "model";
-    // On a phone the editor is hidden until the page is drawn again.
+    // On a phone, the editor is hidden until the next frame.
     requestAnimationFrame(() => editor.goToLine(isCurrent ? first : (lineNow.value(first) ?? first)));
   }
 

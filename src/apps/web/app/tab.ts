@@ -1,10 +1,13 @@
-/** What this tab remembers over a reload. Not in `history.state`, which is lost when the reload isolates the page. */
+/**
+ * Per-tab state that survives a reload. It is not kept in `history.state`, which is lost when a reload makes the page
+ * cross-origin isolated.
+ */
 import type { ReadonlySignal } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
 import type { OpenModel } from "./workspace.ts";
 
 interface Remembered {
-  /** The last one that the page has written itself. */
+  /** The last URL that the page itself wrote. */
   readonly address: { readonly href: string; readonly model?: OpenModel };
   readonly isChecking: boolean;
 }
@@ -21,14 +24,14 @@ export const tab = {
     try {
       sessionStorage.setItem(`lockstep ${key}`, JSON.stringify(value));
     } catch {
-      // Without storage, a reload opens the address as anybody's link.
+      // Without storage, a reload treats the URL as an untrusted link.
     }
   },
 };
 
 /**
- * A model that takes all memory ends its tab, and must not do so again at every reload, with the only copy of its text inside.
- * Says whether that has happened, and keeps track from now on.
+ * Detects whether the previous check crashed the tab, and starts tracking the current one. A model that exhausts memory
+ * must not crash the tab again on every reload, since the tab may hold the only copy of its text.
  */
 export function guardAgainstCrashes(isWorking: ReadonlySignal<boolean>): NoVerdict | undefined {
   const hasCrashed = tab.get("isChecking");
@@ -37,8 +40,9 @@ export function guardAgainstCrashes(isWorking: ReadonlySignal<boolean>): NoVerdi
     unsubscribe();
     tab.set("isChecking", false);
   };
-  // A page in another process may start before this one is hidden; phones send no `beforeunload`.
+  // Listen to both events: a page in another process may start before `pagehide` fires, and phones do not fire
+  // `beforeunload`.
   for (const leaving of ["beforeunload", "pagehide"]) addEventListener(leaving, leave);
   if (!hasCrashed) return undefined;
-  return { title: "The last check did not end", detail: "It may have run out of memory: try smaller parameters." };
+  return { title: "The last check did not finish", detail: "It may have run out of memory. Try smaller parameters." };
 }

@@ -1,4 +1,4 @@
-/** The texts: which model is open, where it came from, which file the editor shows, and what was changed. */
+/** The playground's files: which model is open, where it came from, which file the editor shows, and the edits. */
 import { batch, computed, signal } from "@preact/signals";
 import type { Site } from "../../../output/view/index.ts";
 import type { Sources, Texts } from "../checking/protocol.ts";
@@ -25,7 +25,7 @@ export type OpenFiles = ReturnType<typeof createWorkspace>;
 
 export const fileName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
-/** CodeMirror counts a line break as one character. */
+/** Normalizes line endings, because CodeMirror counts a line break as one character. */
 const withNewlines = (files: Iterable<readonly [string, string]>): [string, string][] =>
   [...files].map(([path, text]) => [path, text.replace(/\r\n?/g, "\n")]);
 
@@ -34,7 +34,7 @@ export function createWorkspace(first: Site) {
   const site = signal(first);
   const siteFiles = computed(() => new Map([[untitled, firstText], ...withNewlines(Object.entries(site.value.files))]));
   const model = signal<OpenModel>({ project: siteProject, path: untitled });
-  /** The model's file, or one that it uses. */
+  /** The model's file or one of its dependencies. */
   const shownPath = signal(untitled);
 
   const project = computed((): Project => projects.value.get(model.value.project) ?? { drafts: [] });
@@ -48,9 +48,9 @@ export function createWorkspace(first: Site) {
   const original = computed(() => originals.value.get(shownPath.value) ?? "");
   const text = computed(() => files.value.get(shownPath.value) ?? "");
   const draft = computed(() => new Map(project.value.drafts).get(shownPath.value));
-  /** The file has changed under the edits. */
+  /** Whether the file has changed since the draft was made. */
   const isOvertaken = computed(() => draft.value && ![draft.value.base, text.value].includes(draft.value.text));
-  /** Edits of the file in the editor that are not in effect. */
+  /** Edits of the shown file that are not in effect but can be restored. */
   const aside = computed(() => {
     const kept = isOvertaken.value ? draft.value?.text : draft.value?.aside;
     return kept === text.value || kept === original.value ? undefined : kept;

@@ -1,4 +1,7 @@
-/** The window's side of checking. A worker is asked to stop, and ended if it does not; a spare one starts meanwhile. */
+/**
+ * The main thread's client for the checker worker. A busy worker is asked to stop and is terminated if it does not; a
+ * spare worker starts in the meantime.
+ */
 import { signal } from "@preact/signals";
 import { proxy, type Remote } from "comlink";
 import { type StartedWorker, startService } from "../host/workers.ts";
@@ -6,11 +9,11 @@ import type { CheckService } from "./check-service.ts";
 import { Connection } from "./connection.ts";
 import type { CheckNews, CheckOrder } from "./protocol.ts";
 
-/** Milliseconds in which a search that is told to stop can say how far it has come. */
+/** Milliseconds that an interrupted search gets to report how far it got. */
 const grace = 1000;
 /**
- * Seconds. A search keeps its limits by itself. A single evaluation can't, and a browser neither limits nor tells what a worker
- * allocates: under limits, one that does not pause for so long is ended.
+ * Seconds that a worker may run without yielding when limits apply, before it is terminated. A search enforces its own
+ * limits, but a single evaluation cannot, and browsers neither limit nor report a worker's memory.
  */
 const longestStretch = 5;
 
@@ -32,7 +35,7 @@ export function createCheckClient(first: StartedWorker) {
     const connection = current;
     const id = ++checks;
     const { limits } = order;
-    /** Those that go on until they are stopped. */
+    /** The number of pending calls that may run until they are stopped. */
     const longCalls = signal(0);
     const endIn = (seconds: number, why: string) => setTimeout(() => connection.end(why), seconds * 1000);
 
@@ -46,7 +49,7 @@ export function createCheckClient(first: StartedWorker) {
 
     function ask<T>(question: Question<T>): Promise<T> {
       if (calls++ === 0) expectPause();
-      const deadline = limits && endIn(limits.maxTime + longestStretch, "The limit on time was reached.");
+      const deadline = limits && endIn(limits.maxTime + longestStretch, "The time limit was reached.");
       return connection
         .call((service) => question(service, id))
         .finally(() => {
@@ -67,7 +70,7 @@ export function createCheckClient(first: StartedWorker) {
     }
 
     const answer = askAtLength(async (service) => service.check(id, shown, order, proxy(hear)));
-    // The worker may still be loading, which is not the model's fault: the time counts from its survey.
+    // The worker may still be loading, so the watchdog starts only with its first message.
     clearTimeout(watchdog);
     return { id, answer, longCalls, ask, askAtLength, abandon: () => connection.end() };
   }

@@ -1,4 +1,4 @@
-/** In a worker: checks, and answers questions about what it has found. */
+/** The checker service, which runs in a worker. It checks models and answers queries about the results. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { limitOf, type ProgressFigures, stopped } from "../../../checker/checker/index.ts";
@@ -12,11 +12,15 @@ import { notesOnOthers, surveyFile } from "./targets.ts";
 
 export type CheckService = ReturnType<typeof createCheckService>;
 
-/** Milliseconds: nobody reads figures that change faster. */
+/** The minimum time between progress updates, in milliseconds. */
 const progressInterval = 200;
 
 function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
-  if (!first) return { title: "Nothing to check", detail: "This file has no mistakes, and theories only: no model." };
+  if (!first)
+    return {
+      title: "Nothing to check",
+      detail: "This file has no errors, but it contains only theories and no model.",
+    };
   return {
     title: printable(first.message),
     isMistake: true,
@@ -26,12 +30,11 @@ function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
   };
 }
 
-/** Each browser has its own words for it. */
+/** The error message differs between browsers. */
 const isStackOverflow = (error: unknown): boolean => /call stack size|too much recursion/.test(String(error));
 const tooDeep: NoVerdict = {
   title: "No verdict",
-  detail:
-    "The model nests too deeply for this browser: shorten its longest chain of definitions or of quantified names.",
+  detail: "The model is nested too deeply for this browser. Shorten its longest chain of definitions or quantifiers.",
 };
 
 function progressText(phase: string, progress: ProgressFigures | string): string {
@@ -40,7 +43,7 @@ function progressText(phase: string, progress: ProgressFigures | string): string
 }
 
 export function createCheckService() {
-  /** By the number of the check. */
+  /** Keyed by check id. */
   const results = new Map<number, CheckedTarget & { readonly space?: LiveSpace }>();
   let tell: (news: CheckNews) => void;
   let lastTold = 0;
@@ -65,7 +68,7 @@ export function createCheckService() {
   async function answer(id: number, order: CheckOrder): Promise<CheckAnswer> {
     const library = textLibrary((path) => order.files.get(path));
     const survey = surveyFile(order, library);
-    if (survey.paths.length === 0) return { notice: { title: "The file is gone", detail: order.path } };
+    if (survey.paths.length === 0) return { notice: { title: "The file no longer exists", detail: order.path } };
     tell({ survey });
     const { value, diagnostics } = await checkTarget(order, survey.chosen, library, world);
     if (!value) return { notice: noticeOf(diagnostics) };
@@ -78,7 +81,7 @@ export function createCheckService() {
 
   const runOf = (id: number, run: number) => results.get(id)!.live.runs[run]!;
   return {
-    /** `shown`: the one earlier check that may still be asked about. */
+    /** Runs a check. `shown` is the id of the one earlier check whose results must be kept for queries. */
     check(id: number, shown: number, order: CheckOrder, listener: typeof tell): Promise<CheckAnswer> {
       tell = listener;
       for (const old of results.keys()) if (old !== shown) results.delete(old);

@@ -1,4 +1,4 @@
-/** From texts to a result, as the command line would find it. */
+/** Checks one target of a file, with the same result as the command line. */
 
 import { type Diagnostic, type Phase, worthTelling } from "../../../base/source/index.ts";
 import {
@@ -23,16 +23,19 @@ import type { CheckOrder, Target } from "./protocol.ts";
 
 export interface CheckedTarget {
   readonly live: LiveResult;
-  /** Whose runs these are. */
+  /** The job and machine that produced the traces. */
   readonly subject?: Pick<JobResult, "job" | "machine">;
-  /** The same result with the steps of each action counted, unless that is stopped. */
+  /** Computes the same result with step counts per action. Returns undefined if counting is stopped. */
   readonly count?: () => Promise<LiveResult | undefined>;
 }
 
-/** Counting visits all states again, without symmetry: for how many it is done before the verdict and after it, and its limits. */
+/**
+ * Counting steps revisits all states without symmetry reduction. It is done before the verdict is shown for up to
+ * `atOnce` states, and afterwards for up to `afterwards` states, within `limits`.
+ */
 const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15, memory: 256 * 2 ** 20 } };
 
-/** Neither a value nor a mistake, where the file has theories only. */
+/** Returns neither a value nor diagnostics if the file has only theories. */
 export async function checkTarget(
   { path, limits, command = "npx lockstep" }: CheckOrder,
   target: Target | undefined,
@@ -55,13 +58,15 @@ export async function checkTarget(
   return { value: { live, subject: { job, machine } }, diagnostics };
 }
 
-/** Choosing a model passes over the theories beside it, for whose mistakes the terminal refuses the file. */
+/**
+ * Returns the errors in the file's theories. Selecting a model skips them, but the command line would reject the file.
+ */
 function mistakesOfTheories(path: string, library: TextLibrary): readonly Diagnostic[] {
   const program = link(path, library).value;
   return program?.units.flatMap((unit) => (unit.kind === "theory" ? lower(program, unit, []).diagnostics : [])) ?? [];
 }
 
-/** Nothing is offered for a terminal that its shell would read as more than a name. */
+/** Returns the command line for a job, or undefined if the path has characters that a shell could interpret. */
 function commandFor({ path, configuration: { name } }: Job, command: string): string | undefined {
   if (!/^[\w.][\w./-]*\.spec$/.test(path)) return undefined;
   return `${command} ${path}${name === "default" ? "" : ` --config ${name}`}`;

@@ -1,14 +1,14 @@
-/** The window's end of a worker, which may have to be ended in the middle of any call. */
+/** The main thread's connection to a worker that may have to be terminated during any call. */
 import { type Remote, wrap } from "comlink";
 import type { StartedWorker } from "../host/workers.ts";
 
-/** A call has no answer, because its worker was ended. The message says why. */
+/** Thrown by a call whose worker was terminated. The message gives the reason. */
 export class Terminated extends Error {}
 
 export class Connection<Service> {
   readonly #worker: Worker;
   readonly #service: Remote<Service>;
-  /** Of the calls without an answer so far. */
+  /** The reject functions of the pending calls. */
   readonly #rejections = new Set<(error: Error) => void>();
   #ended: Terminated | undefined;
 
@@ -36,14 +36,14 @@ export class Connection<Service> {
     });
   }
 
-  /** Calls that are made from now on do not count. */
+  /** Terminates the worker unless the calls that are pending now finish in time. Later calls do not count. */
   endUnlessAnsweredIn(milliseconds: number): void {
     const open = [...this.#rejections];
     setTimeout(() => open.some((reject) => this.#rejections.has(reject)) && this.end(), milliseconds);
   }
 
-  /** The threads that it has started end with it. */
-  end(why = "It was stopped in the middle of an evaluation."): void {
+  /** Terminates the worker and the threads that it started. */
+  end(why = "The check was stopped during an evaluation."): void {
     this.#ended ??= new Terminated(why);
     this.#worker.terminate();
     for (const reject of this.#rejections) reject(this.#ended);

@@ -1,4 +1,4 @@
-/** The editor's questions go to a worker of their own, which no search blocks. */
+/** The client for the editor's language queries. They go to a separate worker, so that a search cannot block them. */
 import type { ReadonlySignal } from "@preact/signals";
 import type { Remote } from "comlink";
 import { startService } from "../host/workers.ts";
@@ -6,13 +6,13 @@ import { Connection, Terminated } from "./connection.ts";
 import type { LanguageService } from "./language-service.ts";
 import type { Sources } from "./protocol.ts";
 
-/** Milliseconds. Sizes are computed from parameters, which can take for ever. */
+/** The timeout in milliseconds. Evaluating sizes from parameters can take arbitrarily long. */
 const patience = 5000;
 
 type Question<T> = (service: Remote<LanguageService>, sources: Sources) => Promise<T>;
 export type LanguageClient = ReturnType<typeof createLanguageClient>;
 
-/** There is no answer about a text that has changed meanwhile. */
+/** A query returns undefined if the text changes before it is answered. */
 export function createLanguageClient(
   sources: ReadonlySignal<Sources>,
   mayEvaluate: ReadonlySignal<boolean>,
@@ -37,7 +37,7 @@ export function createLanguageClient(
     }
   }
 
-  /** One at a time: an endless question must not take those behind it along. */
+  /** Queries run one at a time, so that terminating one that hangs does not fail the others. */
   function enqueue<T>(question: Question<T>, evaluates: boolean): Promise<T | undefined> {
     const asked = sources.peek();
     const answered = queue.then(() => answer(question, asked, evaluates));

@@ -1,4 +1,7 @@
-/** In a worker: what the editor asks. Every question brings the texts along, so that a new worker can take over at any time. */
+/**
+ * The language service, which runs in a worker. Every query includes the texts, so a new worker can take over at any
+ * time.
+ */
 
 import { textLibrary } from "../../../output/view/index.ts";
 import { classify, openDocument, type SpecDocument } from "../../lsp/language/index.ts";
@@ -26,7 +29,7 @@ export function createLanguageService() {
   }
 
   return {
-    // These two only parse.
+    // These two only parse; they evaluate nothing.
     colours: ({ path, files }: Sources) =>
       classify(files.get(path) ?? "").filter(({ kind }) => kind === "keyword" || kind === "comment" || kind === "doc"),
     format: (sources: Sources) => documentOf(sources).format(),

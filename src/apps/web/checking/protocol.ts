@@ -1,18 +1,18 @@
-/** What the window and its workers tell each other: plain data. */
+/** The messages between the main thread and its workers. All are plain data. */
 import type { LineRange, ResultData } from "../../../output/view/index.ts";
 
-/** By path. */
+/** File texts by path. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** A file, among all that it might use. */
+/** A file, and all files that it could use. */
 export interface Sources {
   readonly path: string;
   readonly files: Texts;
 }
 
-/** Something in a file that can be checked. */
+/** A configuration or scenario that can be checked. */
 export interface Target {
-  /** `Raft.crashes`, `Raft.run.Election`. */
+  /** For example `Raft.crashes` or `Raft.run.Election`. */
   readonly key: string;
   readonly model: string;
   readonly kind: "check" | "run";
@@ -20,33 +20,39 @@ export interface Target {
 }
 
 export interface CheckOrder extends Sources {
-  /** A target's key, or the name of a `check`. Where the file has no such thing, its first standard configuration is taken. */
+  /**
+   * A target's key, or the name of a `check`. If there is no such target, the first model's default configuration is
+   * used.
+   */
   readonly target?: string;
   /** The command that starts Lockstep in a terminal. */
   readonly command?: string;
-  /** Seconds and bytes. */
+  /** In seconds and bytes. */
   readonly limits?: { readonly maxTime: number; readonly memory: number };
 }
 
-/** What is known of a file before anything is evaluated. */
+/** The facts about a file that are known without evaluating anything. */
 export interface FileSurvey {
-  /** The file itself, and those that it uses. */
+  /** The file and its dependencies. */
   readonly paths: readonly string[];
   readonly targets: readonly Target[];
   readonly chosen?: Target;
 }
 
-/** While it checks. `progress` is `checking · 12,345 states`; `hasPaused`: it has looked at its limits since the last news. */
+/**
+ * An update during a check. `progress` is a text such as `checking · 12,345 states`; `hasPaused` means that the search
+ * has checked its limits since the last update.
+ */
 export type CheckNews = { readonly survey: FileSurvey } | { readonly progress: string; readonly hasPaused: boolean };
 
-/** Why there is no verdict. */
+/** A notice that explains why there is no verdict. */
 export interface NoVerdict {
   readonly title: string;
   readonly isMistake?: boolean;
   readonly place?: LineRange;
-  /** Beside the title. */
+  /** Shown next to the title. */
   readonly aside?: string;
-  /** Of a mistake, the terminal's lines. */
+  /** For an error, the diagnostic as the command line prints it. */
   readonly detail: string;
 }
 
@@ -54,8 +60,10 @@ export type CheckAnswer =
   | { readonly notice: NoVerdict }
   | {
       readonly result: ResultData;
-      /** Whether it has states to explore: a family has only where one member is shown. */
+      /** Whether there is a state space to explore. A family has one only if a member is shown. */
       readonly hasSpace: boolean;
-      /** The steps of its actions can be counted, but not without delaying the verdict. */
+      /**
+       * Whether step counts per action are available on request. They were not computed, to avoid delaying the verdict.
+       */
       readonly isUncounted: boolean;
     };

@@ -1,10 +1,10 @@
-/** What a file offers to be checked: the configurations, families and scenarios of its models. */
+/** Lists the targets of a file: the configurations, families and scenarios of its models. */
 import { configurations, link, standardOf } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import type { ResultData, TextLibrary } from "../../../output/view/index.ts";
 import type { CheckOrder, FileSurvey, Target } from "./protocol.ts";
 
-/** The standard configuration comes first. */
+/** The default configuration comes first. */
 function targetsOf(unit: Unit): readonly Target[] {
   const model = unit.name.text;
   const all = configurations(unit);
@@ -16,10 +16,13 @@ function targetsOf(unit: Unit): readonly Target[] {
   ];
 }
 
-/** The terminal checks all models of a file: a verdict on one must not pass for that. */
+/**
+ * Notes the file's other models. The command line checks all of them, so a verdict on one must not look like a verdict
+ * on the file.
+ */
 export function notesOnOthers({ targets, chosen }: FileSurvey): ResultData["notes"] {
   const others = [...new Set(targets.map(({ model }) => model))].filter((model) => model !== chosen?.model);
-  const text = `not checked: ${others.join(", ")}, also in this file and in the menu of checks`;
+  const text = `not checked: ${others.join(", ")} (also in this file; select from the menu of checks)`;
   return others.length > 0 ? [{ text, tone: "open" }] : [];
 }
 

@@ -1,8 +1,11 @@
-/** F6 goes from area to area, and back with Shift. An area is an element with `data-area`. */
+/**
+ * Keyboard navigation: F6 moves the focus to the next area, and Shift+F6 to the previous one. An area is an element
+ * with `data-area`.
+ */
 
 const focusable = ':is([tabindex="0"], [contenteditable="true"], button, select, input):not(:disabled)';
 
-/** A listener for the `keydown` of the document. */
+/** The document's `keydown` listener. */
 export function moveBetweenAreas(event: KeyboardEvent): void {
   if (event.key !== "F6") return;
   event.preventDefault();

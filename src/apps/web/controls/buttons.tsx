@@ -1,14 +1,14 @@
-/** Buttons that the playground and a page that stands alone have in common. */
+/** Buttons shared by the playground and the standalone HTML report. */
 import { type Signal, useSignal } from "@preact/signals";
 import { useMedia } from "./screen.ts";
 
 interface Choice<Value extends string> {
   readonly chosen: Signal<Value>;
-  /** Value → the words on its button. */
+  /** The button label for each value. */
   readonly among: Readonly<Partial<Record<Value, string>>>;
 }
 
-/** One button for each value, of which one is pressed. */
+/** A group of toggle buttons, one per value, of which one is pressed. */
 export function Switch<Value extends string>({ chosen, among }: Choice<Value>) {
   return (Object.keys(among) as Value[]).map((value) => (
     <button key={value} type="button" aria-pressed={chosen.value === value} onClick={() => (chosen.value = value)}>
@@ -19,7 +19,7 @@ export function Switch<Value extends string>({ chosen, among }: Choice<Value>) {
 
 export type Pane = "model" | "result";
 
-/** On a phone: the value of `<main data-shown>`. */
+/** On a phone, selects the visible pane (the value of `<main data-shown>`). */
 export const PaneSwitch = ({ shown }: { readonly shown: Signal<Pane> }) => (
   <nav class="parts" aria-label="Model or result">
     <Switch chosen={shown} among={{ model: "Model", result: "Result" }} />
@@ -47,7 +47,7 @@ interface Copied {
   readonly class?: string;
 }
 
-/** It says how it went until it loses the focus, and keeps its width meanwhile. */
+/** Copies text to the clipboard. The button shows the outcome, at its original width, until it loses the focus. */
 export function CopyButton({ label, text, ...rest }: Copied) {
   const outcome = useSignal("");
   async function copy(button: HTMLElement) {
@@ -56,7 +56,7 @@ export function CopyButton({ label, text, ...rest }: Copied) {
       await navigator.clipboard.writeText(await text());
       outcome.value = "Copied";
     } catch {
-      outcome.value = "The browser forbids copying";
+      outcome.value = "Clipboard access denied";
     }
   }
   return (

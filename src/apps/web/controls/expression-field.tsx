@@ -1,4 +1,4 @@
-/** A field for an expression of the model: it suggests names, and says below itself what is wrong. */
+/** An input field for a model expression. It suggests names and shows errors below itself. */
 import type { Signal } from "@preact/signals";
 import { useId } from "preact/hooks";
 import type { MistakeData } from "../../../output/view/run/index.ts";

@@ -1,4 +1,4 @@
-/** To hand on: what is shown as an SVG that needs nothing else, and as text for programs that draw. */
+/** Exports the current view as a self-contained SVG, or as source text for diagram tools. */
 import { useSignal } from "@preact/signals";
 import { render, type VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -7,13 +7,16 @@ import { styleVariable } from "./screen.ts";
 
 export interface Picture {
   readonly title: string;
-  /** An `<svg>` with width and height. It gets a white ground, and the page's rules with `fill` or `stroke` that apply in it. */
+  /**
+   * An `<svg>` with a width and height. The export adds a white background and the page's `fill` and `stroke` rules
+   * that apply to it.
+   */
   readonly drawing: VNode;
-  /** The same in other languages, by their names. */
+  /** The same diagram in text formats, by format name. */
   readonly texts?: Readonly<Record<string, string>>;
 }
 
-/** Characters are those of the widest of the usual mono fonts: a picture is seen on other computers. */
+/** The character width is that of the widest common monospace font, since the export is viewed on other computers. */
 export const pictureScale = { width: 900, character: 7.25 };
 
 const inLightColours = (css: string): string =>
@@ -38,7 +41,7 @@ function standalone(drawing: VNode): string {
     ground,
   );
   svg.prepend(ground);
-  // XML has no way to write most control characters, or half of a surrogate pair.
+  // XML cannot represent most control characters or lone surrogates.
   return new XMLSerializer().serializeToString(svg).replace(/(?!\n)[\p{Cc}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
 }
 
@@ -53,7 +56,7 @@ function PictureDialog({ picture, onClose }: { readonly picture: Developed; read
   const text = texts[format.value] ?? svg;
   const address = `data:image/svg+xml,${encodeURIComponent(svg)}`;
   return (
-    <dialog ref={dialog} aria-label="Picture for a document" onClose={onClose}>
+    <dialog ref={dialog} aria-label="Export diagram" onClose={onClose}>
       <div class="buttons">
         <div class="tabs">
           <Switch chosen={format} among={Object.fromEntries(Object.keys(texts).map((name) => [name, name]))} />
@@ -61,7 +64,7 @@ function PictureDialog({ picture, onClose }: { readonly picture: Developed; read
         <CopyButton class="outlined" label={`Copy ${format.value}`} text={() => text} />
         {text === svg && (
           <a href={address} download={`${picture.title.replace(/\W+/g, "-")}.svg`}>
-            Save as a file
+            Download
           </a>
         )}
         <button type="button" class="outlined" onClick={() => dialog.current?.close()}>
@@ -75,18 +78,18 @@ function PictureDialog({ picture, onClose }: { readonly picture: Developed; read
   );
 }
 
-/** Without `draw` there is nothing to be pictured. */
+/** The button is disabled without `draw`. */
 export function PictureButton({ draw }: { readonly draw?: () => Picture | Promise<Picture> }) {
   const picture = useSignal<Developed>();
   async function open() {
     const drawn = await draw?.();
-    // Not in the dialog: Preact can't render one tree in the middle of another.
+    // Render here and not in the dialog, because Preact cannot render one tree while it renders another.
     picture.value = drawn && { ...drawn, svg: standalone(drawn.drawing) };
   }
   return (
     <>
       <button type="button" class="wide-only" disabled={!draw} onClick={open}>
-        Picture
+        Export
       </button>
       {picture.value && <PictureDialog picture={picture.value} onClose={() => (picture.value = undefined)} />}
     </>

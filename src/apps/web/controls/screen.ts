@@ -1,4 +1,4 @@
-/** What layouts have to know of the screen. */
+/** Hooks and helpers for screen size, font metrics and scrolling. */
 import type { RefObject } from "preact";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 
@@ -15,7 +15,7 @@ export function useMedia(query: string): boolean {
 
 export const useIsPhone = (): boolean => useMedia("(max-width: 760px)");
 
-/** Of an element: 0 while it is hidden, and known before anything is painted. */
+/** Returns an element's width or height, measured before the first paint. It is 0 while the element is hidden. */
 export function useExtent(element: RefObject<HTMLElement | null>, side: "clientWidth" | "clientHeight"): number {
   const [extent, setExtent] = useState(0);
   useLayoutEffect(() => {
@@ -33,14 +33,14 @@ export const useWidth = (element: RefObject<HTMLElement | null>): number => useE
 export const styleVariable = (name: string): string =>
   getComputedStyle(document.documentElement).getPropertyValue(name);
 
-/** The width of a character of the mono font at 12 px. */
+/** The width of a character in the monospace font at 12 px. */
 export function characterWidth(): number {
   const pen = document.createElement("canvas").getContext("2d")!;
   pen.font = `12px ${styleVariable("--mono")}`;
   return pen.measureText("0").width;
 }
 
-/** Scrolls no more than it must to keep a point away from the edges. */
+/** Scrolls as little as possible to keep a point away from the edges. */
 export function keepInView(pane: HTMLElement, x: number | undefined, y: number): void {
   const { clientWidth, clientHeight, scrollLeft, scrollTop } = pane;
   if (x !== undefined && (x + 12 > scrollLeft + clientWidth || x - 12 < scrollLeft))

@@ -56,7 +56,7 @@ export function Splitter() {
       ref={handle}
       class="splitter wide-only"
       role="separator"
-      aria-label="Width of the model"
+      aria-label="Width of the model pane"
       aria-orientation="vertical"
       aria-valuenow={percent.value}
       aria-valuemin={share.min}

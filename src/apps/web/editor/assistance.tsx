@@ -1,4 +1,4 @@
-/** What the editor knows of the language: mistakes and their fixes, hover, completion, definitions. */
+/** Language support in the editor: diagnostics and quick fixes, hover, completion, and go to definition. */
 import { autocompletion, type CompletionSource, closeCompletion, selectedCompletion } from "@codemirror/autocomplete";
 import {
   type Diagnostic,
@@ -15,7 +15,7 @@ import { render } from "preact";
 import type { FileRange, Problem } from "../../lsp/language/index.ts";
 import type { LanguageClient } from "../checking/language-client.ts";
 
-/** Milliseconds without a key. */
+/** Milliseconds after the last keystroke before diagnostics are updated. */
 const pause = 150;
 
 function fixAtCursor(view: EditorView): boolean {
@@ -38,7 +38,7 @@ function mistakes(language: LanguageClient): Extension {
     };
     if (problems) view.dispatch(setDiagnostics(view.state, problems.map(shown)));
   }
-  // Not CodeMirror's own timer: a file that this one uses may change, too.
+  // CodeMirror's own lint timer is not enough, because a dependency of this file may change too.
   const asking = ViewPlugin.define((view) => ({
     destroy: effect(() => {
       if (!language.mayEvaluate.value) return;
@@ -46,7 +46,7 @@ function mistakes(language: LanguageClient): Extension {
       return () => clearTimeout(timer);
     }),
   }));
-  // Not CodeMirror's panel, whose buttons a screen reader can't reach.
+  // Use key bindings instead of CodeMirror's lint panel, whose buttons are not accessible to screen readers.
   const keys = keymap.of([
     { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
     { key: "Mod-.", run: fixAtCursor },
@@ -93,7 +93,8 @@ function completion(language: LanguageClient): Extension {
     }));
     return { from: found.start, options, validFor: /^[\p{L}\d_]*$/u };
   };
-  // Most lines end in a name: where that is whole, Enter begins the next line.
+  // Most lines end with a name. If it is already complete, Enter should start a new line instead of accepting the
+  // completion.
   const closeIfWhole = (view: EditorView) => {
     const label = selectedCompletion(view.state)?.label;
     if (label && view.state.sliceDoc(0, view.state.selection.main.head).endsWith(label)) closeCompletion(view);

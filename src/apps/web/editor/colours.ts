@@ -1,4 +1,7 @@
-/** Colours come from the parser, since nearly every keyword is also a name. Until it answers, the old ones move with the text. */
+/**
+ * Syntax highlighting. It needs the parser, since nearly every keyword can also be a name. Until the worker responds,
+ * the old decorations are mapped through the edits.
+ */
 import { type Extension, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin } from "@codemirror/view";
 import type { LanguageClient } from "../checking/language-client.ts";

@@ -1,4 +1,4 @@
-/** Two texts by what they have in common at their start and at their end. */
+/** A simple diff of two texts, based on their common prefix and suffix. */
 
 function sharedEnds<Item>(old: ArrayLike<Item>, now: ArrayLike<Item>): { head: number; tail: number } {
   const most = Math.min(old.length, now.length);
@@ -9,7 +9,7 @@ function sharedEnds<Item>(old: ArrayLike<Item>, now: ArrayLike<Item>): { head: n
   return { head, tail };
 }
 
-/** Where a line of `old` is now, from 1; nowhere, if that is not clear. */
+/** Returns a function that maps a 1-based line of `old` to its line in `now`, or to undefined if that is ambiguous. */
 export function movedLines(old: string, now: string): (line: number) => number | undefined {
   const [before, after] = [old.split("\n"), now.split("\n")];
   const { head, tail } = sharedEnds(before, after);
@@ -22,7 +22,10 @@ export function movedLines(old: string, now: string): (line: number) => number |
   };
 }
 
-/** Changes that make `now` of `old`. Where only spaces differ, only they change: cursor and colours stay at their words. */
+/**
+ * Returns the changes that turn `old` into `now`. If only whitespace differs, only whitespace is changed, so the cursor
+ * and highlighting stay in place.
+ */
 export function changesBetween(old: string, now: string): { from: number; to: number; insert: string }[] {
   const [before, after] = [old.split(/(\S)/u), now.split(/(\S)/u)];
   if (before.length !== after.length) {

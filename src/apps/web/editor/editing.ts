@@ -1,4 +1,4 @@
-/** Typing, as in any editor of code: keys, brackets, indentation, undo, search. */
+/** Standard code editing features: key bindings, brackets, indentation, undo and search. */
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { bracketMatching, indentOnInput, indentService } from "@codemirror/language";
@@ -34,7 +34,7 @@ export const editing = (): Extension => [
     ...closeBracketsKeymap,
     ...searchKeymap,
     ...historyKeymap,
-    // That one is the page's.
+    // The page uses Mod-Enter to start a check.
     ...defaultKeymap.filter(({ key }) => key !== "Mod-Enter"),
     { key: "Tab", run: acceptCompletion },
     indentWithTab,

@@ -1,4 +1,4 @@
-/** CodeMirror, showing one file after another. Each keeps its cursor, its place and what can be undone. */
+/** A CodeMirror editor that switches between files. Each file keeps its cursor, scroll position and undo history. */
 import { isolateHistory } from "@codemirror/commands";
 import { nextDiagnostic } from "@codemirror/lint";
 import { EditorSelection, EditorState, type StateEffect } from "@codemirror/state";
@@ -14,11 +14,11 @@ import { type MarkedLines, markedLines, markLines } from "./marked-lines.ts";
 
 interface Surroundings {
   readonly language: LanguageClient;
-  /** Another `id` is another file. */
+  /** The file to show. A different `id` means a different file. */
   readonly file: ReadonlySignal<{ readonly id: string; readonly text: string; readonly marks: MarkedLines }>;
   edit(text: string): void;
   showFile(path: string): void;
-  /** Takes the focus elsewhere: here, Tab indents. */
+  /** Moves the focus out of the editor, where Tab indents instead. */
   leave(): void;
 }
 
@@ -64,7 +64,7 @@ export function createEditor({ language, file, edit, showFile, leave }: Surround
       { key: "Shift-Alt-f", run: format },
       { key: "Escape", run: dismiss },
     ]),
-    EditorView.contentAttributes.of({ "aria-label": "Text of the model. Escape leaves it.", tabindex: "0" }),
+    EditorView.contentAttributes.of({ "aria-label": "Model source. Press Escape to leave the editor.", tabindex: "0" }),
     EditorView.updateListener.of(({ docChanged, state }) => {
       if (docChanged && state.doc.toString() !== file.peek().text) edit(state.doc.toString());
     }),
@@ -93,7 +93,7 @@ export function createEditor({ language, file, edit, showFile, leave }: Surround
     hasFocus,
     format,
     goToLine: (line: number) => putCursor(startOf(line)),
-    /** Scrolls no more than it must, and never away from somebody who types. */
+    /** Scrolls the lines into view, as little as possible, and never while the editor has the focus. */
     reveal(first: number, last: number): void {
       const lines = EditorSelection.range(startOf(last), startOf(first));
       if (!hasFocus()) view.dispatch({ effects: EditorView.scrollIntoView(lines, { yMargin: 60, xMargin: 16 }) });

@@ -1,4 +1,4 @@
-/** What a result says about lines: their background, and a sign in the gutter. */
+/** Shows a result's line marks in the editor, as a background colour and a gutter symbol. */
 import { type Extension, RangeSet, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, GutterMarker, gutter, gutterLineClass } from "@codemirror/view";
 import type { LineMark } from "../result/line-marks.ts";

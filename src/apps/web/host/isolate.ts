@@ -1,8 +1,8 @@
-/** All cores, on a host that sends no special headers. */
+/** Enables multi-threading on hosts that do not send the cross-origin isolation headers. */
 
 /**
- * Installs the service worker that adds them, and says whether loading the page again would bring more cores. The page is never
- * reloaded behind anybody's back: a first visit has its verdict at once, from one core.
+ * Installs the service worker that adds the headers, and returns whether a reload would enable more CPU cores. The page
+ * never reloads automatically: a first visit gets its verdict immediately, on one core.
  */
 export async function isolate(): Promise<boolean> {
   try {
@@ -11,6 +11,6 @@ export async function isolate(): Promise<boolean> {
     await navigator.serviceWorker.ready;
     return navigator.hardwareConcurrency > 1;
   } catch {
-    return false; // there are no service workers without HTTPS, and in some private windows
+    return false; // service workers are unavailable without HTTPS and in some private windows
   }
 }

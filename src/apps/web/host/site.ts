@@ -1,9 +1,9 @@
-/** The files beside the page, and news of them. */
+/** Fetches the site's model files, and listens for changes to them. */
 import type { Site } from "../../../output/view/index.ts";
 
 export async function fetchSite(): Promise<Site> {
   const response = await fetch("./site.json", { cache: "no-cache" });
-  if (!response.ok) throw new Error(`site.json can't be loaded: ${response.status} ${response.statusText}`);
+  if (!response.ok) throw new Error(`cannot load site.json: ${response.status} ${response.statusText}`);
   return await response.json();
 }
 

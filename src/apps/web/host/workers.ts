@@ -1,8 +1,8 @@
-/** The workers of the window: one program, whose name says what it does. */
+/** Starts the web UI's workers. They run the same script, and the worker's name selects the service. */
 
 export interface StartedWorker {
   readonly worker: Worker;
-  /** Why it has failed, which may be before anybody listens. */
+  /** Resolves to the reason if the worker fails, which can happen before a connection is attached. */
   readonly failure: Promise<string>;
 }
 

@@ -1,17 +1,21 @@
-/** The checker's world in a worker of the browser. */
+/** The checker's host environment inside a browser worker. */
 import type { World } from "../../../checker/checker/index.ts";
 import type { StartWorker } from "../../../checker/explore/index.ts";
 
-/** A browser does not say what is free, and closes a tab that takes much more. */
+/** A fixed memory budget. Browsers do not report free memory, and kill a tab that uses much more. */
 const memory = 2 * 2 ** 30;
 
 export interface PageWorld extends World {
-  /** Ends what is being checked at its next pause. Work that never pauses ends only with its worker. */
+  /**
+   * Stops the current check the next time it yields. Work that never yields can be stopped only by terminating its
+   * worker.
+   */
   interrupt(): void;
 }
 
 export function createWorld(showProgress?: World["showProgress"]): PageWorld {
-  // A page that is not isolated may have memory of this kind, but neither its name nor a thread to share it with.
+  // A page that is not cross-origin isolated can still create shared WebAssembly memory, but it has no
+  // `SharedArrayBuffer` global and cannot share the memory with other threads.
   globalThis.SharedArrayBuffer ??= new WebAssembly.Memory({ initial: 0, maximum: 0, shared: true }).buffer
     .constructor as SharedArrayBufferConstructor;
   const handlers = new Set<() => void>();
@@ -38,7 +42,7 @@ export function createWorld(showProgress?: World["showProgress"]): PageWorld {
   };
 }
 
-/** By a message: a timer takes four milliseconds at least. */
+/** Yields through a message channel, because a timer takes at least four milliseconds. */
 const breathe = (): Promise<void> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
@@ -55,7 +59,7 @@ const startWorker: StartWorker = (task) => {
     onEnd(handler) {
       thread.addEventListener("error", (event) => {
         event.preventDefault();
-        handler(event.message ?? "it could not be started");
+        handler(event.message ?? "the thread could not be started");
       });
     },
     end: async () => thread.terminate(),

@@ -1,4 +1,4 @@
-/** The text of a model, only to be read, with what the result says about its lines. */
+/** A read-only listing of a model's source, with the result's line marks. */
 import type { ComponentChild } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Coloured, LineRange } from "../../../output/view/run/index.ts";
@@ -23,7 +23,7 @@ interface Props {
   readonly text: string;
   readonly colours?: readonly Coloured[];
   readonly marks: ReadonlyMap<number, LineMark>;
-  /** To be brought into view. */
+  /** The lines to scroll into view. */
   readonly place?: LineRange;
 }
 

@@ -1,10 +1,13 @@
-/** Answers that come from the worker, without flicker. */
+/** A hook for querying the worker without flicker. */
 import { useLayoutEffect, useState } from "preact/hooks";
 
-/** Milliseconds for which the answer to an earlier question stays: most answers take far less. */
+/** Milliseconds for which the previous answer stays visible. Most answers arrive much sooner. */
 const patience = 200;
 
-/** Asks again when `inputs` change. Nothing while it takes long, or if the worker is gone. */
+/**
+ * Repeats the query when `inputs` change. Returns undefined while a query is slow, or if the worker has been
+ * terminated.
+ */
 export function useAnswer<Answer>(
   ask: () => Promise<Answer> | undefined,
   inputs: readonly unknown[],

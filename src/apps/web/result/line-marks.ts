@@ -1,16 +1,19 @@
-/** What a result says about the lines of a model's text. */
+/** Computes the marks that a result puts on the lines of a model's source. */
 import type { Reader } from "./reader.ts";
 
 export interface LineMark {
-  /** `lit`: it ran in the step in focus. `false`: the property. `count`: of an action's steps; `never` if there were none. */
+  /**
+   * `lit`: the line ran in the selected step. `false`: the violated property. `count`: the number of steps of an
+   * action, or `never` if it has none.
+   */
   readonly kind: "lit" | "false" | "count" | "never";
-  /** For the gutter. */
+  /** The text in the gutter. */
   readonly sign?: string;
 }
 
 const compact = new Intl.NumberFormat("en", { notation: "compact" });
 
-/** By line, from 1. The first entry that is `lit` is the one to scroll to. */
+/** Returns the marks by 1-based line number. The first `lit` entry is the one to scroll to. */
 export function lineMarks({ result, run, step, view }: Reader, path: string): ReadonlyMap<number, LineMark> {
   const marks = new Map<number, LineMark>();
   if (view.value === "summary") {
@@ -29,7 +32,7 @@ export function lineMarks({ result, run, step, view }: Reader, path: string): Re
       if (!marks.has(line)) marks.set(line, { kind: "lit", sign: line === first ? sign : undefined });
   if (tone === "bad" && place?.path === path)
     for (let line = place.first; line <= place.last; line++)
-      // An action that fails in the end may well have run before.
+      // An action that fails in the last step may have run successfully in earlier ones.
       if (fails || !marks.has(line)) marks.set(line, { kind: "false", sign: line === place.first ? "✗" : undefined });
   return marks;
 }

@@ -1,8 +1,8 @@
-/** Where the reader is: which result, which of its runs, which step. */
+/** The navigation state of the result pane: the selected result, run and step. */
 import { batch, computed, signal } from "@preact/signals";
 import type { Alternatives, ResultData, RunData, WatchedData } from "../../../output/view/run/index.ts";
 
-/** Who has the model behind a run. */
+/** Answers queries about a run by evaluating its model. */
 export interface Oracle {
   watch(expression: string): Promise<WatchedData>;
   alternatives(step: number): Promise<Alternatives>;
@@ -13,13 +13,13 @@ export type Reader = ReturnType<typeof createReader>;
 
 interface Shown {
   readonly results: readonly ResultData[];
-  /** By the positions of a run and of its result. */
+  /** Looks up the oracle by the indexes of a run and its result. */
   readonly oracleOf?: (run: number, result: number) => Oracle;
 }
 
 export const lastStep = (run: RunData | undefined): number => Math.max(0, (run?.steps.length ?? 0) - 1);
 
-/** On a lasso, the first step of the loop comes after the last. */
+/** Returns the next step. In a lasso, the last step is followed by the first step of the loop. */
 export const stepAfter = (run: RunData, step: number): number =>
   Math.min(lastStep(run), (step === lastStep(run) ? (run.loop ?? step) : step) + 1);
 
@@ -29,7 +29,10 @@ export const firstLoopStep = (run: RunData | undefined): number | undefined =>
 
 const isFinding = (run: RunData): boolean => run.kind === "finding" || run.tone === "bad";
 
-/** What is wrong comes first; a witness must not hide within what bounds all is well. */
+/**
+ * Start on the steps if there is a violation. If there are only witnesses, start on the summary, which shows the bounds
+ * of the verdict.
+ */
 const firstView = (result: ResultData | undefined): View =>
   result?.runs.some((run) => isFinding(run) || result.asked.length === 0) ? "steps" : "summary";
 
@@ -60,7 +63,7 @@ export function createReader() {
     return `${process} ${action}`;
   };
 
-  /** Replaces the results in one go. The reader stays where he is, as far as that place is still there. */
+  /** Replaces the results atomically, and keeps the selection if it still exists. */
   const show = (next: readonly ResultData[], oracleOf?: Shown["oracleOf"]): void =>
     batch(() => {
       const old = { result: result.value, run: run.value, step: step.value, row: row(step.value), view: view.value };
@@ -80,13 +83,16 @@ export function createReader() {
       if (old.view === "states" && next.length > 0) view.value = old.view;
     });
 
-  /** `7` or `summary`; with result and run before it, from 1, unless both are the first: `1.2.7`. */
+  /**
+   * The selection as text: `7` or `summary`. Unless the first run of the first result is selected, their 1-based
+   * numbers come first: `1.2.7`.
+   */
   const address = computed(() => {
     const { result, run } = chosen.value;
     return `${result + run > 0 ? `${result + 1}.${run + 1}.` : ""}${view.value === "steps" ? step.value : view.value}`;
   });
 
-  /** An address that leads nowhere changes nothing. */
+  /** Selects the position that an address describes. An invalid address is ignored. */
   function goTo(text: string): void {
     const [, resultNumber = 1, runNumber = 1, place] = /^(?:(\d+)\.(\d+)\.)?(\d+|summary|states)$/.exec(text) ?? [];
     const [resultIndex, runIndex] = [Number(resultNumber) - 1, Number(runNumber) - 1];
@@ -107,7 +113,7 @@ export function createReader() {
     view,
     address,
     oracle: computed(() => shown.value.oracleOf?.(chosen.value.run, chosen.value.result)),
-    /** Expressions that have a column. They outlast results. */
+    /** The watched expressions, each of which has a column. They persist across results. */
     watched: signal<readonly string[]>([]),
     open,
     show,

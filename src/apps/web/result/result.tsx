@@ -1,4 +1,4 @@
-/** The pane of the result: the verdict, and below it the steps, the summary or the states. */
+/** The result pane: the verdict, and below it the steps, the summary or the state space. */
 import type { ComponentChildren } from "preact";
 import type { LineRange } from "../../../output/view/run/index.ts";
 import { Switch } from "../controls/buttons.tsx";
@@ -14,17 +14,17 @@ import { Why } from "./why.tsx";
 interface Props {
   readonly reader: Reader;
   readonly onPlace?: (place: LineRange) => void;
-  /** In place of the verdict's second line. */
+  /** Replaces the verdict's second line. */
   readonly status?: ComponentChildren;
-  /** In place of the verdict, with an `<h1>` of its own. What is below stays, paler. */
+  /** Replaces the verdict, and must have its own `<h1>`. The content below stays visible but dimmed. */
   readonly notice?: ComponentChildren;
-  /** More controls beside the verdict. */
+  /** Extra controls next to the verdict. */
   readonly tools?: ComponentChildren;
-  /** The state space: a picture and its `.dock`. */
+  /** The state-space view: a diagram and its `.dock`. */
   readonly states?: ComponentChildren;
-  /** Somebody wants to go on by hand from the step in focus. */
+  /** Called when the user wants to continue manually from the selected step. */
   readonly onTakeOver?: () => void;
-  /** For the summary: states by steps from the start. */
+  /** The summary's chart of states per search depth. */
   readonly levels?: ComponentChildren;
 }
 

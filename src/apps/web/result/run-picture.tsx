@@ -1,4 +1,7 @@
-/** A run as a picture for a document: without a focus, and always with the line that says within what it was found. */
+/**
+ * Renders a run for export. The image has no selection, and always includes the line that states the bounds of the
+ * check.
+ */
 import { blockedLine, mermaid, type ResultData, type RunData, signs } from "../../../output/view/run/index.ts";
 import { type Picture, pictureScale } from "../controls/picture.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
@@ -8,7 +11,7 @@ import type { Reader } from "./reader.ts";
 import { placeText } from "./terms.tsx";
 import { furtherRemarks, lastReads } from "./why.tsx";
 
-/** What stands below the steps, each part with its label. */
+/** Returns the labelled sections shown below the steps. */
 function explanation(run: RunData): RunData["remarks"] {
   return [
     { label: "formula", lines: run.formula ? [run.formula.text] : [] },
@@ -85,7 +88,7 @@ function drawing(run: RunData, result: ResultData) {
   );
 }
 
-/** For `PictureButton`: nothing unless steps are shown. */
+/** Returns the `draw` function for `PictureButton`, or undefined unless steps are shown. */
 export function pictureOf(reader: Reader): (() => Picture) | undefined {
   const [run, result] = [reader.run.value, reader.result.value];
   if (!run?.steps.length || !result || reader.view.value !== "steps") return undefined;

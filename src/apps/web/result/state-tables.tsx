@@ -1,4 +1,4 @@
-/** The values of a state, with what has changed. */
+/** Tables of a state's variables, with the changes highlighted. */
 import type { RunData, StateData } from "../../../output/view/run/index.ts";
 import { ownedBy, tablesByKind, valueIn } from "./tabulate.ts";
 
@@ -6,7 +6,7 @@ interface Props {
   readonly lanes: RunData["lanes"];
   readonly state: StateData;
   readonly before?: StateData;
-  /** As for `tablesByKind`. */
+  /** See `tablesByKind`. */
   readonly sample?: StateData;
 }
 

@@ -1,4 +1,4 @@
-/** The left panel: the whole state after the step in focus, and its messages in words. */
+/** The left panel: the full state after the selected step, and that step's messages. */
 import { type Signal, useSignal } from "@preact/signals";
 import type { RunData } from "../../../output/view/run/index.ts";
 import { useIsPhone } from "../controls/screen.ts";
@@ -9,7 +9,7 @@ import { Listed } from "./terms.tsx";
 interface Props {
   readonly run: RunData;
   readonly step: Signal<number>;
-  /** What the keys do. */
+  /** A hint that describes the keyboard shortcuts. */
   readonly keys?: string;
   readonly onTakeOver?: () => void;
 }
@@ -20,7 +20,7 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
   const isLarge = useSignal(false);
   const isPhone = useIsPhone();
   const pending = run.operations.filter(({ begin, end = Infinity }) => begin <= at && at < end);
-  // What a failing step claims is in no state.
+  // The effects of a failing step appear in no state, so list them separately.
   const tellsChanges = fails || state.groups.length === 0;
   return (
     <section aria-label="State" aria-live="polite" tabIndex={0} data-area>
@@ -35,7 +35,7 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
         <span class="soft">{`${at} of ${last}`}</span>
         {onTakeOver && (
           <button type="button" class="link" onClick={onTakeOver}>
-            Go on by hand
+            Continue manually
           </button>
         )}
         <span class="soft keys" aria-hidden="true">
@@ -44,8 +44,8 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
         <button
           type="button"
           class="enlarge wide-only"
-          aria-label="More room for the state"
-          title="More room for the state"
+          aria-label="Enlarge the state panel"
+          title="Enlarge the state panel"
           aria-pressed={isLarge.value}
           onClick={() => (isLarge.value = !isLarge.value)}
         >
