@@ -1,18 +1,19 @@
 /** Flattens the steps of a call into lists of messages, disk writes and timers, for use in contracts. */
-import type { Anything, Some } from "./process.ts";
+// biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { Some } from "./process.ts";
 import type { Call } from "./protocol.ts";
 
 /** The side effects of one call of `step`, as flat lists. */
 export interface Effects {
   /** The messages and client responses in order, with one entry per recipient. */
-  readonly sent: readonly { readonly type: string; readonly to: string; readonly [field: string]: Anything }[];
+  readonly sent: readonly { readonly type: string; readonly to: string; readonly [field: string]: any }[];
   /** One entry per disk write: the fields that it replaces, and the items that it appends to lists. */
-  readonly written: readonly { readonly [field: string]: Anything }[];
+  readonly written: readonly { readonly [field: string]: any }[];
   /** The timers that are set. `after` is `null` for a timer that is cancelled. */
   readonly timers: readonly {
     readonly type: string;
     readonly after: number | string | readonly [from: number, to: number] | null;
-    readonly [field: string]: Anything;
+    readonly [field: string]: any;
   }[];
 }
 
@@ -30,7 +31,7 @@ let last: { readonly steps: Call["steps"]; readonly effects: Effects } | undefin
  */
 export function effectsOf({ steps }: Pick<Call, "steps">): Effects {
   if (last?.steps === steps) return last.effects;
-  const effects: { [list in keyof Effects]: Anything[] } = { sent: [], written: [], timers: [] };
+  const effects: { [list in keyof Effects]: any[] } = { sent: [], written: [], timers: [] };
   for (const { send, store, append, later } of steps) {
     for (const message of listOf(send))
       for (const to of listOf(message.to))
@@ -42,5 +43,5 @@ export function effectsOf({ steps }: Pick<Call, "steps">): Effects {
   return effects;
 }
 
-const listOf = (some: Some<Anything> | undefined): readonly Anything[] =>
+const listOf = (some: Some<any> | undefined): readonly any[] =>
   some === undefined ? [] : Array.isArray(some) ? some : [some];

@@ -2,6 +2,7 @@
  * The public types for implementing a process and checking it against a model. The code implements its processes; the
  * model supplies the network, faults, time, and every process type that has no code.
  */
+// biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
 
 /**
  * The implementation of a process type, as a deterministic state machine. Its functions must be pure and synchronous:
@@ -40,7 +41,7 @@ export type Process<K extends Kind = Untyped, O extends Own = object> = Shown<K,
    * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
    * same name determines when it may arrive.
    */
-  readonly detector?: (failed: Anything) => Typed;
+  readonly detector?: (failed: any) => Typed;
   /**
    * The model's global variables that the nodes use as shared memory (default: none). Other globals are not compared.
    */
@@ -90,7 +91,7 @@ export interface Me<K extends Kind = Untyped> {
    * The values of the model's parameters. Numbers and booleans are passed as such, and other values as text, such as
    * `"Merge"`.
    */
-  readonly parameters: { readonly [name: string]: Anything };
+  readonly parameters: { readonly [name: string]: any };
 }
 
 /** Options of {@link lockstep}. */
@@ -185,31 +186,28 @@ interface Typed {
   readonly type: string;
 }
 
-/** Untyped data. */
-export type Anything = ReturnType<typeof JSON.parse>;
-
 /** The default `Kind`, for code that does not use generated types. */
 export interface Untyped extends Kind {
-  readonly name: Anything;
-  readonly state: Anything;
-  readonly disk: Anything;
-  readonly inputs: Anything;
-  readonly sends: Anything;
-  readonly nodes: Anything;
+  readonly name: any;
+  readonly state: any;
+  readonly disk: any;
+  readonly inputs: any;
+  readonly sends: any;
+  readonly nodes: any;
 }
 
 /** A `Process` with any type arguments. */
 interface Playing {
-  recover(disk: Anything, me: Anything): unknown;
-  step(state: Anything, input: Anything, me: Anything): Some<object> | undefined;
+  recover(disk: any, me: any): unknown;
+  step(state: any, input: any, me: any): Some<object> | undefined;
   readonly also?: readonly string[];
-  readonly inputs?: (me: Anything) => readonly object[];
-  readonly detector?: (failed: Anything) => Typed;
+  readonly inputs?: (me: any) => readonly object[];
+  readonly detector?: (failed: any) => Typed;
   readonly uses?: readonly string[];
-  readonly shows?: { readonly [variable: string]: ((state: Anything) => unknown) | undefined };
+  readonly shows?: { readonly [variable: string]: ((state: any) => unknown) | undefined };
 }
 
-type NamesOf<N> = { readonly [kind in keyof N]?: N[kind] extends readonly (infer M)[] ? M : Anything };
+type NamesOf<N> = { readonly [kind in keyof N]?: N[kind] extends readonly (infer M)[] ? M : any };
 
 /** Turns a union into an intersection: a node with several roles has the variables of all of them. */
 type All<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
@@ -225,7 +223,7 @@ interface Circumstances {
   /** For a node with several roles (`also`): the process that the message is addressed to. */
   readonly to?: string;
   /** The shared memory, if the model has any: `{ r1: { vote: "Working" } }`. */
-  readonly shared?: Anything;
+  readonly shared?: any;
 }
 type From<I> = I extends unknown ? I & { readonly from: string } : never;
 export type SendOf<K extends Kind, O extends Own> = K["sends"] | (O extends { readonly sends: infer S } ? S : never);

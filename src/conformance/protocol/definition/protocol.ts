@@ -1,5 +1,6 @@
 /** The `Protocol` type and the types of its properties. */
-import type { Anything, Me, Options, Step } from "./process.ts";
+// biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { Me, Options, Step } from "./process.ts";
 import type { Loose, Model, ProcessesOf } from "./typed-model.ts";
 
 /**
@@ -27,17 +28,17 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "repla
    * For each message type that carries more data than in the model: a function that returns the fields that the model
    * sees. The recipient still gets the whole message.
    */
-  readonly messages?: { readonly [type: string]: (fields: Anything) => object };
+  readonly messages?: { readonly [type: string]: (fields: any) => object };
   /**
    * Completes a message listed in `messages` when the model forges it in lock-step, and returns its fields. `overheard`
    * returns the in-flight messages of a type.
    */
-  readonly forgery?: (message: Anything, overheard: (type: string) => readonly Anything[], liar: Me) => object;
+  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], liar: Me) => object;
   /**
    * Bounds the lock-step search by the states of the running, non-Byzantine nodes. Return `true` to continue, `false`
    * to cut the step, or `"edge"` to check the step but not its successors.
    */
-  readonly within?: (states: ReadonlyMap<string, Anything>, parameters: Me["parameters"]) => boolean | "edge";
+  readonly within?: (states: ReadonlyMap<string, any>, parameters: Me["parameters"]) => boolean | "edge";
   /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */
   readonly runs?: Options["set"];
   /**
@@ -81,7 +82,7 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "repla
    * error message, or `undefined` if it holds. Called once per run, so the invariants may keep state.
    */
   readonly properties?: (parameters: Me["parameters"]) => {
-    readonly [name: string]: (states: ReadonlyMap<string, Anything>) => string | undefined;
+    readonly [name: string]: (states: ReadonlyMap<string, any>) => string | undefined;
   };
   /** The serialization of messages and disk records in a cluster (default: JSON). */
   readonly encoding?: { encode(value: unknown): Uint8Array; decode(bytes: Uint8Array): unknown };
@@ -93,10 +94,10 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "repla
  */
 export interface Call {
   readonly me: Me;
-  readonly before?: Anything;
-  readonly input?: Anything;
+  readonly before?: any;
+  readonly input?: any;
   readonly steps: readonly Step[];
-  readonly after: Anything;
+  readonly after: any;
 }
 
 /** A progress requirement: what the nodes must achieve during a fault-free phase. */
@@ -111,14 +112,14 @@ export interface Goal {
    * Whether `message` answers `request`; a redirect such as `notLeader` might not. By default, any message to a client
    * does.
    */
-  isAnswer?(message: Anything, request: Anything): boolean;
+  isAnswer?(message: any, request: any): boolean;
   /** Maximum number of steps in one fault-free run of the lock-step goal check (default 3,000). If it is reached, the goal is undecided. */
   readonly maxSteps?: number;
   /**
    * Describes what the nodes have not achieved yet, or returns `undefined` if the goal is reached. `shared` is the
    * shared memory, if any.
    */
-  missing(states: ReadonlyMap<string, Anything>, shared?: Anything): string | undefined;
+  missing(states: ReadonlyMap<string, any>, shared?: any): string | undefined;
 }
 
 /**
@@ -134,7 +135,7 @@ export interface Goal {
  *   return response?.result;
  * }
  */
-export type Workload = (operation: Anything, client: Client) => Generator<Ask, unknown, Anything>;
+export type Workload = (operation: any, client: Client) => Generator<Ask, unknown, any>;
 
 /** The client that runs a {@link Workload}. */
 export interface Client {

@@ -1,4 +1,5 @@
 /** States that code can tell apart are never merged, and those that it cannot tell apart still are. */
+// biome-ignore-all lint/suspicious/noExplicitAny: tests build data of any shape
 import { Set as ImmutableSet } from "immutable";
 import { lockstep, type Process, type Protocol, persistentMap, program, simulate } from "lockstep";
 import { describe, expect, it } from "vitest";
@@ -8,13 +9,11 @@ import { Domain, Variants } from "../../../../src/conformance/lockstep/purity/va
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
-type Anything = ReturnType<typeof JSON.parse>;
-
 const violation = "does what the model can't";
 const [shared, idle] = [{ n: 1 }, { phase: "idle" }];
 
 /** Two values, and a test that is true only of the second. */
-const differences: { readonly [what: string]: readonly [() => unknown, () => unknown, (data: Anything) => boolean] } = {
+const differences: { readonly [what: string]: readonly [() => unknown, () => unknown, (data: any) => boolean] } = {
   "an undefined field": [() => ({}), () => ({ k: undefined }), (data) => "k" in data],
   "a hole": [() => [undefined], () => Array(1), (data) => !(0 in data)],
   "a trailing hole": [() => [], () => Array(1), (data) => data.length === 1],
@@ -97,7 +96,7 @@ it("does not blame a variant that only another path reaches", async () => {
     recover: (disk) => ({ holder: disk.holder ?? null, extra: {} }),
     step(state, input, me) {
       if (!state.holder && "k" in state.extra) throw new Error("unreachable");
-      const step = server.step(state, input, me) as Anything;
+      const step = server.step(state, input, me) as any;
       return step?.state
         ? { ...step, state: { ...step.state, extra: step.state.holder ? { k: undefined } : {} } }
         : step;
@@ -109,10 +108,10 @@ it("does not blame a variant that only another path reaches", async () => {
 it("finds a difference that only `shows` or the contract sees", async () => {
   const [first, later, isWrong] = differences["an undefined field"]!;
   const Server = serverWith(first, later, () => false, "state");
-  const isBad = (state: Anything) => isWrong(state.extra.list[0].data);
-  const shows = { holder: (state: Anything) => (isBad(state) ? "c1" : state.holder) };
+  const isBad = (state: any) => isWrong(state.extra.list[0].data);
+  const shows = { holder: (state: any) => (isBad(state) ? "c1" : state.holder) };
   expect(await failureOf("lock.spec", { Server: { ...Server, shows } }, { set })).toContain(violation);
-  const contract = { tidy: ({ before }: Anything) => (before && isBad(before) ? "a key is left" : undefined) };
+  const contract = { tidy: ({ before }: any) => (before && isBad(before) ? "a key is left" : undefined) };
   await expect(lockstep({ model: "lock.spec", processes: { Server }, contract, set })).rejects.toThrow("a key is left");
 });
 
@@ -165,7 +164,7 @@ it("runs a function on every combination of variants exactly once, whenever they
   const runs: string[] = [];
   variants.require(
     given,
-    (one: Anything, other: Anything) => runs.push(`${[...one.left].join("")} ${[...other.right].join("")}`) > 0,
+    (one: any, other: any) => runs.push(`${[...one.left].join("")} ${[...other.right].join("")}`) > 0,
   );
   for (const order of orders) for (const tag of ["right", "left"]) add(order, tag);
   expect(runs.sort()).toEqual(orders.flatMap((one) => orders.map((other) => `${one} ${other}`)).slice(1));
