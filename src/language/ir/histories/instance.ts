@@ -1,6 +1,7 @@
 /**
- * Which object a history is about: one of the model, or one of a theory that it uses. The types that a theory leaves open are
- * the model's of the same names; `with` says otherwise, and sets parameters and initial values.
+ * Instantiates the object that a history refers to, which is declared in the model or in a theory that it uses. A
+ * theory's abstract types default to the model's types with the same names. The `with` clause overrides these, and sets
+ * parameters and initial values.
  */
 import { closest, didYouMean, type Phase } from "../../../base/source/index.ts";
 import type { Expression, HistoryDeclaration, ObjectDeclaration, TypeDeclaration, Unit } from "../../syntax/tree.ts";
@@ -16,7 +17,7 @@ import type { Program } from "../program/program.ts";
 import { mappedType } from "../properties/properties.ts";
 import { typeObject } from "./object.ts";
 
-/** An object, and where it is declared. */
+/** An object declaration and the unit that contains it. */
 export interface DeclaredObject {
   readonly unit: Unit;
   readonly node: ObjectDeclaration;
@@ -25,7 +26,7 @@ export interface DeclaredObject {
 export const objectsIn = (units: readonly Unit[]): readonly DeclaredObject[] =>
   units.flatMap((unit) => unit.declarations.flatMap((node) => (node.kind === "object" ? [{ unit, node }] : [])));
 
-/** An object without a model around it, as logs are held against it. */
+/** Lowers an object on its own, without a model, for checking logged histories against it. */
 export function lowerObject({ unit, node }: DeclaredObject, types: ReadonlyMap<string, Type>): Phase<TypedObject> {
   const context = new Context(lowerExpression, true);
   const value = typeObject(context, namesOf(context, unit, types, new Map()), node);
@@ -44,7 +45,7 @@ function namesOf(
   return names;
 }
 
-/** What the `with` of a history says, by name. */
+/** The settings in a history's `with` clause, by name. */
 export const settingsOfHistory = ({ settings = [] }: HistoryDeclaration): ReadonlyMap<string, Expression> =>
   new Map(
     settings.map(({ target, value }) => [
@@ -53,7 +54,7 @@ export const settingsOfHistory = ({ settings = [] }: HistoryDeclaration): Readon
     ]),
   );
 
-/** Undefined after a mistake. */
+/** Resolves and type-checks the object of a history. Returns undefined after reporting an error. */
 export function objectOfHistory(
   context: Context,
   program: Program,
@@ -70,7 +71,7 @@ export function objectOfHistory(
   const settable = [...[...outer, ...node.fields].map(({ name }) => name.text), "ways"];
   for (const [name, { span }] of settings)
     if (!settable.includes(name))
-      context.report("unknown-name", span, `${node.name.text} has no \`${name}\` to set`, {
+      context.report("unknown-name", span, `${node.name.text} has no setting \`${name}\``, {
         expected: settable.join(", "),
       });
 
@@ -87,7 +88,7 @@ export function objectOfHistory(
     if (type && !said) context.listener?.namesake(history, one.name, type);
     if (type) types.set(text, type);
     else if (isOpen(one))
-      context.report("missing-symbol", history.span, `${node.name.text} needs to know what a \`${text}\` is`, {
+      context.report("missing-symbol", history.span, `${node.name.text} needs a definition of the type \`${text}\``, {
         hint: `declare \`type ${text} = …\`, or add \`with { ${text} = … }\``,
       });
   }
@@ -99,30 +100,33 @@ export function objectOfHistory(
 function findObject(context: Context, all: readonly DeclaredObject[], { object }: HistoryDeclaration) {
   const [found, another] = all.filter(({ node }) => node.name.text === object.text);
   if (found && another)
-    context.report("duplicate-name", found.node.name.span, `there are two objects \`${object.text}\``, {
-      related: [{ span: another.node.name.span, message: "the other one" }],
+    context.report("duplicate-name", found.node.name.span, `more than one object is named \`${object.text}\``, {
+      related: [{ span: another.node.name.span, message: "also declared here" }],
     });
   if (found) return found;
   const near = closest(
     object.text,
     all.map(({ node }) => node.name.text),
   );
-  context.report("unknown-name", object.span, `there is no object \`${object.text}\``, {
-    hint: 'declare it, or bring one in: `use "lockstep/objects/register"`',
+  context.report("unknown-name", object.span, `unknown object \`${object.text}\``, {
+    hint: 'declare it, or import one, such as `use "lockstep/objects/register"`',
     ...didYouMean(near, object.span),
   });
   return undefined;
 }
 
-/** Any type, or any range. */
+/** Whether the theory leaves the type abstract: it has no definition, or is `Int`. */
 const isOpen = ({ definition }: TypeDeclaration): boolean =>
   !definition || (definition.kind === "namedType" && definition.name.text === "Int");
 
-/** The model's type of that name, where the theory leaves it open. */
+/**
+ * The model's type with the same name as an abstract type of the theory. `Client` resolves to the history's client
+ * type.
+ */
 const namesake = (type: TypeDeclaration, names: Names, { by }: HistoryDeclaration): Type | undefined =>
   isOpen(type) ? names.resolve(type.name.text === "Client" ? by : type.name) : undefined;
 
-/** The theory does not know the model's parameters. */
+/** Folds a constant expression to a literal, because the model's parameters are not in scope in the theory. */
 function computed(node: Expression, names: Names): Expression {
   const value = evaluateConstant(node, names);
   if (value === undefined) return node;

@@ -1,7 +1,9 @@
 /**
- * Linearizability as two ghosts. `open` is each client's call. `ways` are the explanations of all answers so far: what the object
- * holds, and which open calls have taken effect, with what result. An answer lets open calls take effect in every order, and
- * keeps the ways in which it is right; the history is linearizable while one is left.
+ * Builds a linearizability monitor from two ghost variables.
+ * `open` holds each client's pending call. `ways` is the set of candidate linearizations that explain all responses so
+ * far. Each candidate records the object's state, and which pending calls have taken effect and with what result. On a
+ * response, the pending calls are applied in every order, and only the candidates that agree with the response are
+ * kept. The history is linearizable as long as a candidate remains.
  */
 import { assignFor, assignment, comparison, literalOf, negation, readFor, readOf } from "../model/builders.ts";
 import type { Expr, ModelHistory, Stmt, Variable } from "../model/model.ts";
@@ -11,14 +13,17 @@ import type { Monitor } from "../names/names.ts";
 import type { Signature } from "./perform.ts";
 import type { Terms } from "./terms.ts";
 
-/** Declares a ghost that starts with this value, and has its type; or one for each of the clients. */
+/** Declares a ghost with the given initial value and its type. With `clients`, declares one for each client. */
 type AddGhost = (name: string, initial: Expr, clients?: Type) => Variable;
 
-/** A set of so few ways needs no limit. */
+/** If there are at most this many possible candidates, the set needs no capacity limit. */
 const fewWays = 256;
-/** By the number of clients, from one. */
+/** The default capacity of the candidate set for 1, 2, 3, and 4 or more clients. */
 const usualRoom = [1, 16, 32, 64];
-/** On average, how many ways may follow from one while an answer is looked at: all orders of some of three calls. */
+/**
+ * The average number of candidates that one may expand to during a response: all orderings of all subsets of three
+ * calls.
+ */
 const mostPerWay = 16;
 
 export const wayType = ({ holds, effect }: Signature, clients: Type): Type => ({
@@ -29,7 +34,9 @@ export const wayType = ({ holds, effect }: Signature, clients: Type): Type => ({
   ],
 });
 
-/** `room`: how many ways a state can hold, if the model says so. */
+/**
+ * Declares the monitor's ghosts. `capacity` is the maximum number of candidates per state, if the model sets `ways`.
+ */
 export function monitorOf(
   terms: Terms,
   history: ModelHistory,
@@ -71,7 +78,7 @@ export function monitorOf(
     );
   };
 
-  /** The ways in which one more call has taken effect. */
+  /** The candidates in which one more pending call has taken effect. */
   const next = (known: Expr): Expr => {
     const one = terms.name("w", way);
     const outcome = terms.name("outcome", history.perform.body.type);
@@ -91,10 +98,11 @@ export function monitorOf(
       terms.is(outcome, 1),
     );
   };
-  // The engine sets memory aside for the worst case, which grows with the factorial of the clients.
+  // Limit intermediate sets, because the engine reserves memory for the worst case, which is factorial in the number of
+  // clients.
   const atOnce: Type = { kind: "set", item: way, max: sizeOf(ways.type) * mostPerWay };
   const limited = (set: Expr) => (sizeOf(set.type) > sizeOf(atOnce) ? terms.as(atOnce, set) : set);
-  // The ways, those with one more call, with two more, … up to one for each client.
+  // The current candidates, then those with one more call applied, and so on up to one call per client.
   let deepest = readOf(ways, undefined, span);
   const levels = Array.from({ length: cardinality(clients) }, () => {
     const level = { name: terms.name("level", deepest.type), value: deepest };
@@ -115,7 +123,7 @@ export function monitorOf(
       const isAnswerable = operations.flatMap(({ name, result }, at): Stmt[] => {
         if (!result || answers[at]) return [];
         const isOpen = terms.unwrap(readFor(open, client, span), (call) => terms.is(call, at));
-        const why = `\`${name}\` is open, and this is no result of it: \`respond ${history.name} with …\``;
+        const why = `\`${name}\` is pending, but this response is not a valid result for it; use \`respond ${history.name} with …\``;
         return [{ kind: "assert", condition: negation(isOpen, span), why, span: place }];
       });
       const one = terms.name("w", way);
@@ -134,7 +142,8 @@ export function monitorOf(
         [{ local: one.local, domain: closure }],
         terms.match(effectIn(one, client), isRight),
       );
-      // What follows from another way is found again at the next answer. Without it, there are fewer states.
+      // Drop candidates that can be derived from another one. The next response regenerates them, and omitting them
+      // reduces the state count.
       const least = terms.let(kept, (all) => terms.sets("minus", all, next(all)));
       return [
         ...isAnswerable,

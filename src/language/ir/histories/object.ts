@@ -1,4 +1,7 @@
-/** An `object` gets its types. It is closed and deterministic: what an operation does depends on its fields and arguments alone. */
+/**
+ * Type-checks an `object`. An object must be closed and deterministic: each operation depends only on the object's
+ * fields and its own arguments.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import { type Expression, nodesIn, type ObjectDeclaration } from "../../syntax/tree.ts";
 import { block } from "../code/statements.ts";
@@ -14,12 +17,12 @@ import { codeScope, declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { declaredTwice } from "../program/reporter.ts";
 
-/** What fields hold at first instead, as a model says it. */
+/** Initial values that the model sets in place of the object's own. */
 type InitialValues = ReadonlyMap<string, { readonly value: Expression; readonly names: Names }>;
 
 const scopeIn = (names: Names): Scope => ({ ...codeScope(names, undefined), old: false });
 
-/** `names`: those of the unit in which it stands. */
+/** Type-checks `node`. `names` are the symbol tables of the unit that declares it. */
 export function typeObject(
   context: Context,
   names: Names,
@@ -28,13 +31,13 @@ export function typeObject(
 ): TypedObject {
   const inner = names.inObject();
   if (node.fields.length === 0 || node.operations.length === 0)
-    context.report("object", node.name.span, "an object has at least one `state` and one `op`");
+    context.report("object", node.name.span, "an object needs at least one `state` and one `op`");
   const fields = node.fields.map((field, id) => {
     const variable = declareField(context, inner, field, undefined, id);
     const { name, type } = variable;
     const first = instead?.get(name) ?? (field.initial?.mode === "=" && { value: field.initial.value, names });
     if (!first) {
-      context.report("missing-initial", field.span, `\`${name}\` needs one initial value`, { expected: "`= e`" });
+      context.report("missing-initial", field.span, `\`${name}\` needs a single initial value`, { expected: "`= e`" });
       return variable;
     }
     const what = `the initial value of \`${name}\``;
@@ -52,7 +55,7 @@ export function typeObject(
   return object;
 }
 
-/** Statements that choose, or have effects beyond the fields. */
+/** Statements that are nondeterministic or have effects outside the object. */
 const refused = new Set(["pick", "assert", "send", "broadcast", "reply", "invoke", "respond", "start", "stop"]);
 
 function typeOperation(
@@ -80,14 +83,14 @@ function typeOperation(
   };
   const foreign = nodesIn(node.body).find((part) => refused.has(part.kind) || "call" in part);
   if (foreign) {
-    context.report("object", foreign.span as Span, "an operation of an object can't do this", {
-      expected: "changes of its fields, `let`, `if`, `match`, `for`, `require`, `return`",
+    context.report("object", foreign.span as Span, "this statement is not allowed in an operation of an object", {
+      expected: "assignments to the object's fields, `let`, `if`, `match`, `for`, `require` or `return`",
     });
     return { name, parameters, result, body: [], span };
   }
   const body = block(context, { result }, scope, node.body);
   if (result && !returns(body))
-    context.report("return-value", node.name.span, `\`${name}\` may end without a result`, {
+    context.report("return-value", node.name.span, `\`${name}\` may end without returning a value`, {
       hint: "end it with `return …`",
     });
   return { name, parameters, result, body, span };
@@ -98,18 +101,18 @@ const returns = (statements: readonly Stmt[]): boolean =>
     (one) => one.kind === "leave" || ((one.kind === "if" || one.kind === "match") && blocksOf(one).every(returns)),
   );
 
-/** What the object would depend on beside its fields: the model's state, or the names of members. */
+/** Reports dependencies on anything but the object's fields: the model's state, or the order of unordered members. */
 function refuseOutside(context: Context, object: TypedObject): void {
   const own = new Set<unknown>([...object.fields, ...object.operations.map(({ result }) => result)]);
   for (const part of reachableFrom(object)) {
     const span = (part.span as Span | undefined) ?? object.span;
     if ((part.variable && !own.has(part.variable)) || part.kind === "sent" || part.kind === "enabled")
-      context.report("object", span, `${object.name} can't look at the model: it has its own fields only`, {
+      context.report("object", span, `${object.name} can access only its own fields, not the state of the model`, {
         hint: "pass the value as an argument",
       });
     if (part.kind === "for" && part.unordered)
-      context.report("object", span, "a loop of an object needs an order, and these members have none", {
-        hint: "assign a comprehension, or go through a sequence",
+      context.report("object", span, "a loop in an object cannot iterate over unordered members", {
+        hint: "assign a comprehension, or iterate over a sequence",
       });
   }
 }

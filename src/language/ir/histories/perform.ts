@@ -1,6 +1,6 @@
 /**
- * The operations of an object as one function from what it holds and a call to what it holds afterwards and the effect. Each
- * assignment becomes a new name, and what follows a branch is repeated in its arms.
+ * Translates an object's operations to one pure function from (state, call) to (new state, effect). Each assignment
+ * becomes a new binding, and the code after a branch is duplicated into each arm.
  */
 import { InternalError } from "../../../base/source/index.ts";
 import { comparison, countOf, isIn, literalOf, localOf } from "../model/builders.ts";
@@ -11,19 +11,19 @@ import { sizeOf } from "../model/type-facts.ts";
 import type { Case, Type, VariantType } from "../model/types.ts";
 import type { Terms } from "./terms.ts";
 
-/** The types of `ModelHistory.perform`. */
+/** The types of `ModelHistory.perform`. `holds` is the object's state. */
 export interface Signature {
   readonly holds: Type;
   readonly call: VariantType;
   readonly effect: VariantType;
-  /** By operation: the case of its effect. */
+  /** For each operation, the index of its case in `effect`. */
   readonly effects: readonly number[];
 }
 
 export function signatureOf({ name, fields, operations }: TypedObject): Signature {
   const named = (items: readonly (Local | Variable)[]) => items.map(({ name, type }) => ({ name, type }));
   const cases: Case[] = [{ name: "NotYet", fields: [] }];
-  // Operations with the same results share a case: the fewer effects there are, the smaller is a set of ways.
+  // Operations with the same result type share a case, which keeps the set of candidate linearizations small.
   const effects = operations.map(({ result }) => {
     const isSame = ({ fields: [other] }: Case) =>
       result && other ? includes(result.type, other.type) && includes(other.type, result.type) : !result && !other;
@@ -42,7 +42,7 @@ export function signatureOf({ name, fields, operations }: TypedObject): Signatur
   };
 }
 
-/** What stands for each field, and for each name by its id, at a place in an operation. */
+/** The current expression for each field, and for each local by id, at some point in an operation. */
 type Values = ReadonlyMap<Variable | number, Expr>;
 type Rest = (values: Values) => Expr;
 
@@ -55,8 +55,8 @@ export function performOf(terms: Terms, object: TypedObject, signature: Signatur
   const impossible = terms.case({ kind: "option", item: outcome }, 0);
   const bodyOf = ({ name, result, body, span }: TypedOperation, at: number, before: Expr): Expr => {
     if (pathsOf(body) > mostPaths) {
-      terms.context.report("object", span, `there are more than ${mostPaths} paths through \`${name}\``, {
-        hint: "shorter loops, or `if … then … else` and comprehensions in place of statements",
+      terms.context.report("object", span, `\`${name}\` has more than ${mostPaths} execution paths`, {
+        hint: "use shorter loops, or replace statements with `if … then … else` expressions and comprehensions",
       });
       return impossible;
     }
@@ -80,7 +80,7 @@ const mostPaths = 256;
 type Loop = Extract<Stmt, { kind: "for" }>;
 const turnsOf = ({ binders }: Loop): number => binders.reduce((all, { domain }) => all * sizeOf(domain.type), 1);
 
-/** `after`: how many paths follow these statements. */
+/** Counts the execution paths through `statements`. `after` is the number of paths through the code that follows. */
 function pathsOf(statements: readonly Stmt[], after = 1): number {
   return statements.reduceRight((rest, statement) => {
     if (statement.kind === "leave") return 1;
@@ -130,7 +130,7 @@ class Translation {
       case "match": {
         const arms = statement.arms.map(({ caseIndex, binds, body }) => {
           const inner = new Map(values);
-          // In a loop, an arm comes to stand inside of itself.
+          // Use fresh locals, because an unrolled loop nests an arm inside a copy of itself.
           const fresh = binds.map((local) => {
             if (!local) return undefined;
             const name = terms.name(local.name, local.type);
@@ -150,7 +150,7 @@ class Translation {
     }
   }
 
-  /** A value that leaves its range or capacity is no error here: this order of operations explains nothing. */
+  /** A range or capacity violation is not a model error here. It only rules out this order of operations. */
   private fitting(value: Expr, rest: (value: Expr) => Expr): Expr {
     if (value.kind !== "checked") return rest(value);
     const { terms } = this;
@@ -189,7 +189,7 @@ class Translation {
   }
 }
 
-/** What an expression refers to, and is not made of. */
+/** The properties of an expression node that are references, not subexpressions. */
 const references = new Set(["type", "of", "span", "define", "local", "binds"]);
 
 function substitute<Part>(part: Part, values: Values): Part {

@@ -1,4 +1,4 @@
-/** The expressions that a monitor is written in, all at the place of its history. */
+/** An expression builder for the linearizability monitor. All expressions get the span of the history declaration. */
 
 import type { Span } from "../../../base/source/index.ts";
 import { localOf } from "../model/builders.ts";
@@ -15,7 +15,7 @@ export class Terms {
     readonly span: Span,
   ) {}
 
-  /** A fresh name. */
+  /** A fresh local. */
   name(text: string, type: Type): Name {
     return { kind: "local", local: this.context.local(text, type), type, span: this.span };
   }
@@ -47,7 +47,7 @@ export class Terms {
     return this.match(option, [{ caseIndex: 1, binds: [value.local], body: body(value) }, ...none]);
   }
 
-  /** Expressions have no `let`; a match that always fits does the same. */
+  /** Binds a local. IR expressions have no `let`, so this uses a `match` that always succeeds. */
   bind({ local }: Name, value: Expr, body: Expr): Expr {
     return this.match(this.some(value), [{ caseIndex: 1, binds: [local], body }]);
   }
@@ -68,7 +68,7 @@ export class Terms {
     return { kind: "field", record, name, type: fields.find((field) => field.name === name)!.type, span: this.span };
   }
 
-  /** The value as one of exactly this type: the engine lays values out by what they are made of. */
+  /** Converts the value to exactly this type, because the engine's memory layout depends on an expression's type. */
   as(type: Type, operand: Expr): Expr {
     return { kind: "checked", operand, type, span: this.span };
   }
@@ -77,7 +77,7 @@ export class Terms {
     return { kind: "domain", of, type: { kind: "set", item: of }, span: this.span };
   }
 
-  /** The map that has this value for every key. */
+  /** The map with the same value for every key. */
   forEach(keys: Type, value: Expr): Expr {
     const key = this.name("key", keys);
     const binders = [{ local: key.local, domain: this.all(keys) }];

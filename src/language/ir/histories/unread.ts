@@ -1,11 +1,14 @@
-/** Who asks whether a history is linearizable. Its monitor multiplies the states, so it is left out where nobody does. */
+/**
+ * Finds the uses of `linearizable`. A history's monitor multiplies the number of states, so it is omitted if nothing
+ * uses it.
+ */
 import type { Model, ModelHistory, Property, TemporalProperty } from "../model/model.ts";
 import { reachableFrom } from "../model/nodes.ts";
 
 export const asks = (part: unknown, { witness }: ModelHistory): boolean =>
   [...reachableFrom(part)].some(({ local }) => local === witness);
 
-/** Whether a property says `linearizable` of this history; a refinement may, in its mapping. */
+/** Whether a property, or the mapping of a refinement, uses `linearizable` on this history. */
 export function isAboutHistory(property: Property | TemporalProperty, history: ModelHistory, model: Model): boolean {
   const { atoms, goals } = model.behaviours;
   const isIn = (part: unknown): boolean =>
@@ -17,7 +20,9 @@ export function isAboutHistory(property: Property | TemporalProperty, history: M
   return asks(property, history) || isIn(property.formula);
 }
 
-/** The names of the histories that neither these properties ask about, nor anything else in the model. */
+/**
+ * The names of the histories whose `linearizable` is not used by any checked property, or anywhere else in the model.
+ */
 export function unreadHistories(model: Model, looksAt: (property: string) => boolean): readonly string[] {
   const { histories, variables, actions, terminal, constraints, initially, runs } = model;
   const properties = [...model.properties, ...model.behaviours.properties].filter(({ name }) => looksAt(name));

@@ -1,30 +1,33 @@
 /**
- * What a model says about its behaviours: formulas of linear temporal logic over state predicates and steps, and what is
- * fair. Everything is closed: a quantifier over members has become a conjunction, a `for each` one condition for each value.
+ * The temporal part of the typed model: LTL formulas over state predicates and steps, and fairness conditions. All
+ * formulas are closed: quantifiers are expanded to conjunctions or disjunctions, and `for each` to one condition per
+ * value.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expr } from "./code.ts";
 import type { Action, Citation, Local } from "./declarations.ts";
 
 /**
- * About a place in a behaviour: a state, the step that is taken from it, and what comes after. `state`, `taken` and
- * `canReach` are positions in `Behaviours.atoms`, `Behaviours.events` and `Behaviours.goals`.
+ * An LTL formula, evaluated at a position in a behaviour. `state`, `taken` and `canReach` hold indices into
+ * `Behaviours.atoms`, `Behaviours.events` and `Behaviours.goals`.
  */
 export type Formula =
   | { readonly kind: "constant"; readonly value: boolean }
   | { readonly kind: "state"; readonly atom: number }
   | { readonly kind: "taken"; readonly event: number }
-  /** Some way on leads to a state of the goal, whatever is fair. */
+  /** Some path from this state reaches the goal, ignoring fairness. */
   | { readonly kind: "canReach"; readonly goal: number }
   | { readonly kind: "not" | "always" | "eventually"; readonly operand: Formula }
   | { readonly kind: "and" | "or"; readonly operands: readonly Formula[] }
   | { readonly kind: "until"; readonly left: Formula; readonly right: Formula };
 
-/** Steps of an action: of one member or of anybody, with these values for some of its parameters (or its sender). */
+/**
+ * Matches the steps of an action, optionally restricted to one member and to given values of its parameters or sender.
+ */
 export interface StepPattern {
   readonly action: Action;
   readonly self?: string;
-  /** Not the receipt of a forged message: nobody owes what a byzantine process does. */
+  /** Excludes the receipt of forged messages, since a Byzantine process is never required to act. */
   readonly honest?: true;
   readonly where: readonly { readonly local: Local; readonly value: Expr }[];
 }
@@ -33,7 +36,7 @@ export interface Fairness {
   /** `p1.eat`, `System`, `deliver Vote (from = s1)`. */
   readonly name: string;
   readonly strength: "weak" | "strong";
-  /** `fair weak model`: ticks are among its steps, but it says nothing about time. */
+  /** Set for `fair weak model`. Its steps include ticks, but it does not guarantee that time advances. */
   readonly ofModel?: boolean;
   readonly patterns: readonly StepPattern[];
   readonly span: Span;
@@ -42,14 +45,17 @@ export interface Fairness {
 export interface TemporalProperty {
   readonly name: string;
   /**
-   * invariant: of all states, and it says what can be reached from them; possible: of some fair behaviour; refinement: what is
-   * fair in the abstract model, which no formula says.
+   * `invariant`: an invariant that uses `canReach`. `possible`: must hold for some fair behaviour. `refinement`: the
+   * fairness of the abstract model, which is not expressed by `formula`.
    */
   readonly kind: "property" | "liveness axiom" | "invariant" | "possible" | "refinement";
   readonly formula: Formula;
-  /** The formula as it was written, for people. Behind a function, so that walks over the model see it only once. */
+  /**
+   * The original expression, for display. It is wrapped in a function so that traversals of the model do not visit it
+   * twice.
+   */
   readonly written?: () => Expr;
-  /** What stands left of its implications. */
+  /** The left sides of its implications. */
   readonly antecedents: readonly Antecedent[];
   /** The theory that it was declared in, if any. */
   readonly theory?: string;
@@ -57,11 +63,13 @@ export interface TemporalProperty {
   readonly span: Span;
 }
 
-/** What an implication is about: where none of the formulas is ever true, it says nothing. */
+/** The left side of an implication. If none of its formulas is ever true, the implication is vacuous. */
 export interface Antecedent {
-  /** For each value of the names in it, and wherever its define is used. */
+  /** One formula for each value of its bound variables, and for each use of the enclosing definition. */
   readonly formulas: readonly Formula[];
-  /** Conditions over parameters alone that it stands behind: with one of them false, it is not meant. */
+  /**
+   * The enclosing conditions that depend only on parameters. If one is false, the implication is intentionally unused.
+   */
   readonly fixed: readonly Expr[];
   readonly span: Span;
 }
@@ -70,11 +78,14 @@ export interface Behaviours {
   readonly properties: readonly TemporalProperty[];
   /** Closed state predicates that the formulas mention. */
   readonly atoms: readonly Expr[];
-  /** What `taken` stands for: a step that fits one of the patterns. */
+  /** The events that `taken` refers to. A step is an event if it matches one of the event's patterns. */
   readonly events: readonly (readonly StepPattern[])[];
-  /** What `canReach` is about: predicates of one state, which may use the goals before. */
+  /** The state predicates that `canReach` refers to. Each may refer to earlier goals. */
   readonly goals: readonly Formula[];
   readonly fairness: readonly Fairness[];
-  /** Where actions are urgent: the atom of states in which time has to wait for them, and the event of what nobody owes. */
+  /**
+   * Present if there are urgent actions. `blocked` is the atom for states where they prevent time from advancing, and
+   * `except` is the event for environment steps that may never happen.
+   */
   readonly timelock?: { readonly blocked: number; readonly except: number };
 }

@@ -1,7 +1,7 @@
-/** `bitAnd`, `bitOr` and `bitXor` of integers from 0 up: their values, and the bounds of these. */
+/** Evaluates `bitAnd`, `bitOr` and `bitXor` on non-negative integers, and computes the range of their results. */
 import { type IntegerType, integer } from "./types.ts";
 
-// The operators of numbers would cut them to 32 bits.
+// Use bigints, because bitwise operators truncate numbers to 32 bits.
 const operations = {
   bitAnd: (a: bigint, b: bigint) => a & b,
   bitOr: (a: bigint, b: bigint) => a | b,
@@ -12,7 +12,7 @@ export type BitFunction = keyof typeof operations;
 
 export const isBitFunction = (name: string): name is BitFunction => Object.hasOwn(operations, name);
 
-/** Undefined where an argument is negative. */
+/** Undefined if an argument is negative. */
 export const bitwise = (name: BitFunction, a: number, b: number): number | undefined =>
   a < 0 || b < 0 ? undefined : Number(operations[name](BigInt(a), BigInt(b)));
 

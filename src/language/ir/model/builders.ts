@@ -1,4 +1,4 @@
-/** Small constructors of typed expressions and statements, for what lowering writes itself: faults, time, rounds. */
+/** Constructors for the typed expressions and statements that the compiler generates for faults, time and rounds. */
 import type { Span } from "../../../base/source/index.ts";
 import type { Action, Expr, Local, Place, Stmt, Variable } from "./model.ts";
 import { bool, integer, type ProcessKind, type ProcessType, type Type } from "./types.ts";
@@ -90,7 +90,9 @@ export const readOf = (variable: Variable, owner: Expr | undefined, span: Span):
   span,
 });
 
-/** What a variable holds for one client of a history: it is a field of processes, or else a map. */
+/**
+ * Reads a history's per-client variable, which is a process field if the clients are processes, and otherwise a map.
+ */
 export function readFor(variable: Variable, client: Expr, span: Span): Expr {
   if (variable.type.kind !== "map") return readOf(variable, client, span);
   return {

@@ -1,15 +1,15 @@
 /**
- * Statements and expressions of the typed model. Every name is resolved to what it means, every node has its type and the
- * span that it came from. `model.ts` says how actions use them.
+ * The statements and expressions of the typed model. All names are resolved, and every node has a type and a source
+ * span. `model.ts` describes how actions use them.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { BitFunction } from "./bits.ts";
 import type { Action, Binder, Define, Local, Message, Procedure, Variable } from "./declarations.ts";
 import type { Type } from "./types.ts";
 
-// ------------------------------------------------------------------------------------------------------ statements
+// Statements
 
-/** A place that can be assigned: a variable (of a member), then a path into its value. */
+/** An assignable location: a variable, its owner if it is a process field, and a path into its value. */
 export type Place = {
   readonly root: { readonly variable: Variable; readonly owner?: Expr };
   readonly path: readonly PathStep[];
@@ -17,14 +17,14 @@ export type Place = {
   readonly span: Span;
 };
 
-/** `.field` of a record (tuples: "0", "1", …) or `[key]` of a map or a sequence (from 1). */
+/** `.field` of a record (for tuples: "0", "1", …), or `[key]` of a map or a sequence (indexed from 1). */
 export type PathStep =
   | { readonly kind: "field"; readonly name: string; readonly span: Span }
   | { readonly kind: "index"; readonly index: Expr; readonly span: Span };
 
 export type Stmt =
   | { readonly kind: "assign"; readonly place: Place; readonly value: Expr; readonly span: Span }
-  /** The local is in scope to the end of the list of statements. */
+  /** The local is in scope until the end of the statement list. */
   | { readonly kind: "let"; readonly local: Local; readonly value: Expr; readonly span: Span }
   | {
       readonly kind: "if";
@@ -39,7 +39,10 @@ export type Stmt =
       readonly arms: readonly MatchArm<readonly Stmt[]>[];
       readonly span: Span;
     }
-  /** In the order of values; `unordered`: over members that have none, so that its effect must not depend on one. */
+  /**
+   * Iterates in value order. If `unordered`, it ranges over unordered members, so its effect must not depend on the
+   * order.
+   */
   | {
       readonly kind: "for";
       readonly binders: readonly Binder[];
@@ -48,7 +51,7 @@ export type Stmt =
       readonly unordered: boolean;
       readonly span: Span;
     }
-  /** One branch for every choice; the rest of the block runs inside it when it was written without a body. */
+  /** Creates one branch for each choice. For a `pick` written without a body, `body` is the rest of the block. */
   | {
       readonly kind: "pick";
       readonly binders: readonly Binder[];
@@ -56,7 +59,7 @@ export type Stmt =
       readonly body: readonly Stmt[];
       readonly span: Span;
     }
-  /** To every member of `to` (a set of processes, or one process). `message.fields` order. */
+  /** Sends to `to`, which is a process or a set of processes. `fields` are in the order of `message.fields`. */
   | {
       readonly kind: "send";
       readonly message: Message;
@@ -67,28 +70,31 @@ export type Stmt =
     }
   | { readonly kind: "require"; readonly condition: Expr; readonly span: Span }
   | { readonly kind: "assert"; readonly condition: Expr; readonly why: string; readonly span: Span }
-  /** Runs the procedure's body with parameters bound; `leave` in it ends the procedure only. */
+  /** Runs the procedure's body with its parameters bound. A `leave` in the body exits only the procedure. */
   | { readonly kind: "call"; readonly procedure: Procedure; readonly arguments: readonly Expr[]; readonly span: Span }
-  /** Ends the innermost procedure, or the step. */
+  /** Exits the innermost procedure, or else the step. */
   | { readonly kind: "leave"; readonly span: Span };
 
-/** `caseIndex` into the cases of the subject's type (options: 0 None, 1 Some); undefined for `_`. `_` binds undefined. */
+/**
+ * `caseIndex` is the index of a case of the subject's type (for options, 0 is None and 1 is Some), or undefined for
+ * `_`. An entry of `binds` is undefined for a `_` argument.
+ */
 export interface MatchArm<T> {
   readonly caseIndex?: number;
   readonly binds: readonly (Local | undefined)[];
   readonly body: T;
 }
 
-// ----------------------------------------------------------------------------------------------------- expressions
+// Expressions
 
-export type ArithmeticOperator = "+" | "-" | "*" | "div" | "mod"; // Euclidean div and mod
-export type ComparisonOperator = "=" | "!=" | "<" | "<=" | ">" | ">="; // < also on ordered members, by declaration
-export type SetOperator = "in" | "notin" | "subset" | "union" | "intersect" | "minus"; // bags: union adds, minus subtracts
-export type LogicOperator = "and" | "or" | "implies" | "iff"; // short-circuit, left to right
+export type ArithmeticOperator = "+" | "-" | "*" | "div" | "mod"; // `div` and `mod` are Euclidean.
+export type ComparisonOperator = "=" | "!=" | "<" | "<=" | ">" | ">="; // Ordered members compare in declaration order.
+export type SetOperator = "in" | "notin" | "subset" | "union" | "intersect" | "minus"; // On bags, `union` adds counts and `minus` subtracts them.
+export type LogicOperator = "and" | "or" | "implies" | "iff"; // Short-circuits from left to right.
 
 export type TemporalOperator = "always" | "eventually" | "until" | "leadsto" | "canReach";
 
-/** Actions by name, known once all are lowered; of one member if `process` is given. */
+/** A reference to actions by name, resolved after all actions are lowered. `process` restricts it to one member. */
 export interface ActionReference {
   readonly actions: () => readonly Action[];
   readonly process?: Expr;
@@ -99,10 +105,16 @@ interface Typed {
   readonly span: Span;
 }
 
-/** A new kind belongs into one of these families: walks that treat a family alike then need not know its members. */
+/**
+ * Every expression kind belongs to one of these groups, so a traversal can handle a whole group without listing its
+ * kinds.
+ */
 export type Expr = Connective | StateRead | TemporalFormula | Plain;
 
-/** Makes a truth of truths, where its type is Bool: what is claimed of the whole says something about the parts. */
+/**
+ * Expressions that, when their type is Bool, combine boolean operands, so that asserting the whole says something about
+ * the operands.
+ */
 export type Connective = Typed &
   (
     | { readonly kind: "not"; readonly operand: Expr }
@@ -116,63 +128,71 @@ export type Connective = Typed &
       }
     | { readonly kind: "if"; readonly condition: Expr; readonly then: Expr; readonly otherwise: Expr }
     | { readonly kind: "match"; readonly subject: Expr; readonly arms: readonly MatchArm<Expr>[] }
-    /** A define, with the member that it is about. */
+    /** A call to a definition. `self` is the process, for a definition declared in a process. */
     | { readonly kind: "apply"; readonly define: Define; readonly self?: Expr; readonly arguments: readonly Expr[] }
-    /** In a step: the value before it. In a step invariant: in the state that the step left. Locals keep their values. */
+    /** The value in the state before the current step. Locals keep their values. */
     | { readonly kind: "old"; readonly operand: Expr }
   );
 
-/** Looks at the state itself, not only through its parts. */
+/** Expressions that read the state directly, and not only through their operands. */
 export type StateRead = Typed &
   (
-    | { readonly kind: "urgent" } // some urgent action is enabled: tick waits for it
-    /** A state variable; `owner` for those of a process. */
+    | { readonly kind: "urgent" } // True if some urgent action is enabled, which blocks `tick`.
+    /** A state variable. `owner` is the process, for a process field. */
     | { readonly kind: "read"; readonly variable: Variable; readonly owner?: Expr }
-    /** network set: some envelope with these fields was sent; absent fields, sender and receiver match anything. Always true of a byzantine sender that may forge it. */
+    /**
+     * On a `network set`: whether a matching message has been sent. Omitted fields, sender and receiver match anything.
+     * Always true for a Byzantine sender that may forge the message.
+     */
     | {
         readonly kind: "sent";
-        /** `inFlight(…)`: such an envelope is in the network now, on any network. Forgeries do not count. It may become false again. */
+        /**
+         * `inFlight(…)`: whether a matching message is currently in the network, on any network. Forged messages do not
+         * count, and it may become false again.
+         */
         readonly inFlight?: true;
         readonly message: Message;
         readonly fields: readonly (Expr | undefined)[];
         readonly from?: Expr;
         readonly to?: Expr;
       }
-    /** Rounds: what self received of `message` this round, a map from senders to options of its fields as a record. */
+    /** The `message` values that `self` received in this round, as a map from senders to optional records. */
     | { readonly kind: "inbox"; readonly message: Message }
-    /** Some branch of one of these actions completes now, for this member if `process` is given. */
+    /** Whether some branch of one of these actions can complete in this state, for `process` if it is given. */
     | { readonly kind: "enabled"; readonly actions: () => readonly Action[]; readonly process?: Expr }
   );
 
-/** Speaks about behaviours: `temporal.ts` takes it apart, and no evaluator ever sees it. */
+/** Temporal expressions. `temporal.ts` translates them to formulas, so they never reach an evaluator. */
 export type TemporalFormula = Typed &
   (
     | { readonly kind: "temporal"; readonly operator: TemporalOperator; readonly operands: readonly Expr[] }
-    /** The step taken from here is one of these actions. */
+    /** Whether the next step is one of these actions. */
     | { readonly kind: "taken"; readonly references: readonly ActionReference[] }
   );
 
-/** A value made of the values of its parts. */
+/** Expressions whose value depends only on their operands. */
 type Plain = Typed &
   (
     | { readonly kind: "literal"; readonly value: boolean | number }
-    /** A member of a process kind or a symmetric type. */
+    /** A member of a process type or symmetric type. */
     | { readonly kind: "member"; readonly name: string }
     | { readonly kind: "self" }
     | { readonly kind: "local"; readonly local: Local }
-    /** What is stored must lie in this node's type: a value out of range or over capacity is a model error. */
+    /**
+     * Checks that the operand fits this node's type. A value that is out of range or over capacity is a model error.
+     */
     | { readonly kind: "checked"; readonly operand: Expr }
     /** A case of a variant or of an option (0 None, 1 Some). */
     | { readonly kind: "construct"; readonly caseIndex: number; readonly arguments: readonly Expr[] }
     | { readonly kind: "record"; readonly fields: readonly { readonly name: string; readonly value: Expr }[] }
-    /** A "set" whose type is a bag is a bag: its items count as often as they are written. */
+    /** A `set` node with a bag type is a bag literal, and keeps duplicates. */
     | { readonly kind: "tuple" | "set" | "sequence"; readonly items: readonly Expr[] }
-    /** All values of a type, as a set: `Server`, `Claim`, `1..3` where its ends are constant. */
+    /** The set of all values of a type: `Server`, `Claim`, or a range with constant bounds. */
     | { readonly kind: "domain"; readonly of: Type }
-    /** low..high as a set; empty when low > high. */
+    /** The set low..high, which is empty if low > high. */
     | { readonly kind: "range"; readonly low: Expr; readonly high: Expr }
     | { readonly kind: "setOf"; readonly value: Expr; readonly binders: readonly Binder[]; readonly where?: Expr }
-    /** Total over the key's type, or it is a model error. */
+    /** Must cover every value of the key type; otherwise it is a model error. */
     | {
         readonly kind: "mapOf";
         readonly key: Expr;
@@ -181,7 +201,10 @@ type Plain = Typed &
         readonly where?: Expr;
       }
     | { readonly kind: "sequenceOf"; readonly value: Expr; readonly binders: readonly Binder[]; readonly where?: Expr }
-    /** How many, or the sum of `value` over, the assignments of the binders that satisfy `where` (values are not merged). */
+    /**
+     * Counts the combinations of the binders that satisfy `where`, or sums `value` over them. Equal values are not
+     * merged.
+     */
     | {
         readonly kind: "aggregate";
         readonly operator: "count" | "sum";
@@ -191,20 +214,20 @@ type Plain = Typed &
       }
     | { readonly kind: "choose"; readonly binder: Binder; readonly where?: Expr }
     | { readonly kind: "is"; readonly operand: Expr; readonly caseIndex: number }
-    /** `.name` of a record; of a tuple by position "0", "1", …; `.value` of an option is `valueOf`. */
+    /** A record field, or a tuple component ("0", "1", …). The `.value` of an option is `valueOf`. */
     | { readonly kind: "field"; readonly record: Expr; readonly name: string }
     | { readonly kind: "valueOf"; readonly option: Expr }
-    /** `.name` of a variant; a model error where the case at hand has no such field. */
+    /** A field of a variant. It is a model error if the current case has no such field. */
     | { readonly kind: "caseField"; readonly operand: Expr; readonly name: string }
-    /** map[key]; seq[i] from 1; bag[item] is its multiplicity. */
+    /** `map[key]`, `seq[i]` (indexed from 1), or `bag[item]`, which is the item's count. */
     | { readonly kind: "index"; readonly collection: Expr; readonly index: Expr }
-    /** seq[low..high], clipped to what is there; empty when low > high. */
+    /** `seq[low..high]`, clamped to the sequence's bounds. Empty if low > high. */
     | { readonly kind: "slice"; readonly sequence: Expr; readonly low: Expr; readonly high: Expr }
     | { readonly kind: "negate"; readonly operand: Expr }
     | { readonly kind: "arithmetic"; readonly operator: ArithmeticOperator; readonly left: Expr; readonly right: Expr }
     | { readonly kind: "compare"; readonly operator: ComparisonOperator; readonly left: Expr; readonly right: Expr }
     | { readonly kind: "setOperation"; readonly operator: SetOperator; readonly left: Expr; readonly right: Expr }
-    /** `e with { path: v }`: a copy with these places changed. */
+    /** `e with { path: v }`: a copy with the given components replaced. */
     | {
         readonly kind: "with";
         readonly base: Expr;
@@ -216,20 +239,20 @@ type Plain = Typed &
 export type Builtin =
   | "len" // of a set, sequence, map or bag
   | "min"
-  | "max" // of two integers or more; or of one non-empty set of integers
+  | "max" // of two or more integers, or of a non-empty set of integers
   | "abs"
   | "subsets" // of a set
-  | "isQuorum" // (set, of): more than half of `of`
+  | "isQuorum" // (set, of): whether `set` has more than half of `of`
   | "sum" // of a set of integers
   | "index" // of an ordered member
   | "memberAt" // (i): the member of `type` with that index; model error if there is none
   | "head"
   | "last"
   | "tail" // of a sequence; model error on an empty one
-  | "indexOf" // (sequence, item): its first place, from 1; model error if it has none
+  | "indexOf" // (sequence, item): the first index of the item, from 1; model error if it is absent
   | "concat" // `q + r`
   | BitFunction // of two integers; model error on a negative one
-  | "toSet" // the items of a sequence or bag
+  | "toSet" // the elements of a sequence or bag
   | "append"
   | "insert"
-  | "remove"; // (collection, item): sequences, sets and bags; what the statements do
+  | "remove"; // (collection, item): the new value for the statement of the same name

@@ -1,13 +1,13 @@
 /**
- * What expressions and statements mention by reference: variables, messages, actions, names and definitions. This file and
- * `code.ts` import each other because that is how a model is: a variable has an initial value, an action has a body, a
- * define is an expression, and expressions read variables, apply defines and ask whether an action is enabled.
+ * The declarations that expressions and statements refer to: variables, messages, actions, locals and definitions. This
+ * file and `code.ts` import each other because the types are mutually recursive: declarations contain expressions, and
+ * expressions refer to declarations.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expr, Stmt } from "./code.ts";
 import type { ProcessKind, ProcessType, Type } from "./types.ts";
 
-/** A state variable. With a `process`, every member of that kind has its own. */
+/** A state variable. If `process` is set, each member of that process type has its own copy. */
 export interface Variable {
   readonly id: number;
   readonly name: string;
@@ -15,11 +15,18 @@ export interface Variable {
   readonly type: Type;
   readonly storage: "state" | "ghost" | "shared" | "durable" | "volatile";
   /**
-   * What it is for: written by the user ("field"), or hidden. Timers hold an option of the remaining ticks (None:
-   * stopped, Some(0): expired); controls hold the step of a task, a variant with a last case `done`. `up` and `paused`
-   * are booleans of a process; `byzantine` and `side` (one side of a partition) are sets of processes; a `budget` counts
-   * what a fault has used; `round` is the next round to run, `over` that the last one has run; `pending` says that a
-   * client has an operation of a history open, and the ghosts of its `monitor` whether that is linearizable.
+   * The purpose of the variable:
+   * - `field`: declared by the user
+   * - `timer`: an option of the remaining ticks (None is stopped, Some(0) is expired)
+   * - `control`: a task's program counter, a variant whose last case is `done`
+   * - `up`, `paused`: per-process flags
+   * - `byzantine`: the set of Byzantine processes
+   * - `side`: the set of processes on one side of a partition
+   * - `budget`: how often a fault has occurred
+   * - `round`: the next round to run
+   * - `over`: whether the last round has run
+   * - `pending`: whether a client has a pending operation in a history
+   * - `monitor`: a ghost of a history's linearizability monitor
    */
   readonly role:
     | "field"
@@ -34,9 +41,9 @@ export interface Variable {
     | "over"
     | "pending"
     | "monitor";
-  /** Of a control: code of other processes may read it. */
+  /** For a task's program counter: whether other processes may read it. */
   readonly sharedTask?: boolean;
-  /** `= e` or `in S`, about `self`; reads variables earlier in the initialisation order only. */
+  /** `= e` or `in S`, evaluated for `self`. It reads only variables that are earlier in the initialization order. */
   readonly initial: { readonly mode: "value" | "choice"; readonly value: Expr };
   readonly doc?: string;
   readonly span: Span;
@@ -55,13 +62,16 @@ export interface Message {
 
 export interface Action {
   readonly id: number;
-  /** As people write it: `timeout`, `loop`, `on Vote`, `crash`, `tick`. Unique together with the process kind and overloads by guard. */
+  /**
+   * The name as users write it: `timeout`, `loop`, `on Vote`, `crash`, `tick`. It is unique within a process type,
+   * except for handlers that differ by guard.
+   */
   readonly name: string;
   readonly kind:
     | "action"
-    | "step" // of a task
-    | "handler" // delivers an envelope of `message`
-    | "round" // every process that is up runs its handler of this round
+    | "step" // a step of a task
+    | "handler" // delivers a message
+    | "round" // every process that is up runs its handler for this round
     | "tick"
     | "drift" // a tick that some processes miss
     | "crash"
@@ -71,24 +81,34 @@ export interface Action {
     | "partition"
     | "heal"
     | "pause"
-    | "resume"; // prettier-ignore
-  /** Whose step it is: `self` ranges over its members; also for crash, restart, pause and resume, one action per kind. */
+    | "resume";
+  /**
+   * The process type that `self` ranges over. Crash, restart, pause and resume also have one action per process type.
+   */
   readonly process?: ProcessKind;
   readonly parameters: readonly Binder[];
-  /** Handlers: the message, and the locals that hold sender and fields. */
+  /** For a handler: the message type, and the locals that hold the sender and the fields. */
   readonly receives?: { readonly message: Message; readonly sender: Local; readonly content: Local };
-  /** loss and duplication: which messages; there is an instance per distinct envelope of them in flight. */
+  /**
+   * For loss and duplication: the affected message types. There is one action instance per distinct message in flight.
+   */
   readonly befalls?: readonly Message[];
-  /** kind "round": what each process runs, before `body`; `reads` are the messages whose inbox it looks into. */
+  /** For a round: the handlers that the processes run before `body`. */
   readonly rounds?: readonly RoundHandler[];
   readonly urgent: boolean;
   readonly fair: boolean;
-  /** Kind "restart": it brings back who has crashed. Otherwise it is a fault, of which the crash is a part. */
+  /**
+   * For a restart: true if it recovers a crashed process. Otherwise it is the `restart` fault, which includes the
+   * crash.
+   */
   readonly repairs?: boolean;
-  /** Hidden conditions (up, not paused, control stands here, budget left), each with words for a deadlock's card. */
+  /**
+   * Implicit preconditions (up, not paused, task at this step, budget left). `blocked` is the reason that a deadlock
+   * report shows if one is false.
+   */
   readonly conditions: readonly { readonly condition: Expr; readonly blocked: string }[];
   readonly guard?: Expr;
-  /** False: the step is cut (counted; neither a deadlock nor an error). */
+  /** If it is false, the step is cut off. That is counted, but is neither a deadlock nor an error. */
   readonly bound?: Expr;
   readonly body: readonly Stmt[];
   readonly span: Span;
@@ -96,32 +116,35 @@ export interface Action {
 
 export interface RoundHandler {
   readonly process: ProcessKind;
-  /** Members that do not run it: down, paused or byzantine. */
+  /** The conditions for a member to run the handler: it is up, not paused and not Byzantine. */
   readonly conditions: readonly Expr[];
   readonly guard?: Expr;
-  /** The round in which it runs; every round without. */
+  /** The round in which it runs. If absent, it runs in every round. */
   readonly index?: Expr;
   readonly reads: readonly Message[];
   readonly body: readonly Stmt[];
   readonly span: Span;
 }
 
-/** A name that ranges over a set: `i in S`. */
+/** A variable that ranges over a set: `i in S`. */
 export interface Binder {
   readonly local: Local;
   readonly domain: Expr;
 }
 
-/** A name bound in an expression or a block: binder, `let`, parameter, pattern. Unique by id within a model. */
+/** A local variable: a binder, `let`, parameter or pattern variable. Its id is unique within the model. */
 export interface Local {
   readonly id: number;
   readonly name: string;
   readonly type: Type;
-  /** Of a `let` whose set is too large to build: lowering puts this in place of the name, which is never bound. */
+  /**
+   * For a `let` whose set is too large to build: the expression that replaces every use. The local itself is never
+   * bound.
+   */
   readonly standsFor?: Expr;
 }
 
-/** A pure function; `self` is set when it is about a process. No recursion. */
+/** A pure, non-recursive function. If `process` is set, its body may use `self`. */
 export interface Define {
   readonly id: number;
   readonly name: string;
@@ -131,7 +154,7 @@ export interface Define {
   readonly span: Span;
 }
 
-/** Statements with parameters, called from actions of the same process. No recursion. */
+/** A non-recursive procedure, called from the actions of the same process. */
 export interface Procedure {
   readonly id: number;
   readonly name: string;
@@ -141,7 +164,7 @@ export interface Procedure {
   readonly span: Span;
 }
 
-/** One `cites` line: the title, then places in it. */
+/** One `cites` line: a title, followed by sections of that source. */
 export interface Citation {
   readonly texts: readonly string[];
 }

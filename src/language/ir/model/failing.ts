@@ -1,4 +1,4 @@
-/** Whether evaluating an expression may be a model error, as far as its text and types tell. */
+/** Conservatively determines whether evaluating an expression can cause a model error, from its structure and types. */
 import { unreachable } from "../../../base/source/index.ts";
 import { isBitFunction } from "./bits.ts";
 import type { ArithmeticOperator, Expr } from "./model.ts";
@@ -7,13 +7,13 @@ import { includes } from "./relations.ts";
 import { cardinality } from "./type-facts.ts";
 import { fieldNamed, type Type } from "./types.ts";
 
-/** Items that evaluators go through one by one; more are a model error. */
+/** The maximum number of elements that evaluators enumerate. Exceeding it is a model error. */
 const mostItems = 2 ** 20;
 
 const isAlwaysInteger = (type: Type): boolean =>
   type.kind === "int" && type.low >= -Number.MAX_SAFE_INTEGER && type.high <= Number.MAX_SAFE_INTEGER;
 
-/** Has no value for some integers. */
+/** Whether an operator is undefined for some operands. */
 const isPartial: Readonly<Record<ArithmeticOperator, boolean>> = {
   "+": false,
   "-": false,
@@ -91,20 +91,20 @@ export function canFail(expr: Expr): boolean {
   return partsOf(expr).some(canFail);
 }
 
-/** Whether the function has a value for all arguments of these types. */
+/** Whether the built-in function is defined for all arguments of these types. */
 function isTotal(call: Extract<Expr, { kind: "builtin" }>): boolean {
   if (isBitFunction(call.name)) return call.arguments.every(({ type }) => type.kind === "int" && type.low >= 0);
   return ["len", "isQuorum", "index", "concat"].includes(call.name) || isMember(call);
 }
 
-/** The value of an integer that is the same always: written down, or how many values a type has. */
+/** The value of a constant integer expression: a literal, or the `len` of a type. */
 function constantOf(expr: Expr): number | undefined {
   if (expr.kind === "literal" && typeof expr.value === "number") return expr.value;
   const [of] = expr.kind === "builtin" && expr.name === "len" ? expr.arguments : [];
   return of?.kind === "domain" && of.of.kind !== "never" ? cardinality(of.of) : undefined;
 }
 
-/** `Replica[n mod len(Replica)]` is there whatever n is, if replicas are numbered from 0. */
+/** Recognizes `Replica[n mod len(Replica)]`, which is valid for every n if replicas are numbered from 0. */
 function isMember({ name, arguments: [index], type }: Extract<Expr, { kind: "builtin" }>): boolean {
   if (name !== "memberAt" || index?.kind !== "arithmetic" || index.operator !== "mod") return false;
   const [kind, ...others] = type.kind === "process" ? type.kinds : [];

@@ -1,4 +1,6 @@
-/** Handshakes: messages on a network of `capacity 0`, whose handlers run at the end of the step that sends them. */
+/**
+ * Queries about handshakes: messages on a network with `capacity 0`, whose handlers run at the end of the sending step.
+ */
 import type { Action, Message, Model, Stmt } from "./model.ts";
 import { blocksOf } from "./parts.ts";
 import type { ProcessKind } from "./types.ts";
@@ -8,7 +10,7 @@ type Networks = Pick<Model, "networks">;
 export const isHandshake = ({ networks }: Networks, message: Message | undefined): boolean =>
   message !== undefined && networks[message.network]?.handshake === true;
 
-/** The statements that offer one, also in procedures. */
+/** The statements that send a handshake, including those in called procedures. */
 export function offersIn(model: Networks, body: readonly Stmt[]): readonly Extract<Stmt, { kind: "send" }>[] {
   if (!model.networks.some(({ handshake }) => handshake)) return [];
   return body.flatMap((statement) =>
@@ -18,7 +20,7 @@ export function offersIn(model: Networks, body: readonly Stmt[]): readonly Extra
   );
 }
 
-/** The handlers that one kind of process has for one message: any of them may take it. */
+/** The handlers of one process type for one message. Any of them may accept the handshake. */
 export interface Takers {
   readonly message: Message;
   readonly process: ProcessKind;
@@ -27,7 +29,7 @@ export interface Takers {
 
 const known = new WeakMap<Action, readonly Takers[]>();
 
-/** With which handlers a step of the action may end. */
+/** The handlers that may run at the end of a step of `action`. */
 export function takersOf(model: Pick<Model, "networks" | "actions">, action: Action): readonly Takers[] {
   let takers = known.get(action);
   if (!takers) {

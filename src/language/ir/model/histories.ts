@@ -1,9 +1,12 @@
-/** Objects, and what is left of a history once it is written out as variables and statements: enough to tell of it on a card. */
+/**
+ * Typed objects and histories. A history is lowered to variables and statements; these types keep what is needed to
+ * show it in a counterexample.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expr, Stmt } from "./code.ts";
 import type { Define, Local, Variable } from "./declarations.ts";
 
-/** A sequential specification. Its fields and results are variables of no model. */
+/** A sequential specification. Its fields and results are variables that do not belong to any model. */
 export interface TypedObject {
   readonly name: string;
   readonly fields: readonly Variable[];
@@ -14,7 +17,7 @@ export interface TypedObject {
 export interface TypedOperation {
   readonly name: string;
   readonly parameters: readonly Local[];
-  /** What `return` assigns before it leaves. */
+  /** The variable that `return` assigns. */
   readonly result?: Variable;
   readonly body: readonly Stmt[];
   readonly span: Span;
@@ -22,18 +25,22 @@ export interface TypedOperation {
 
 export interface ModelHistory {
   readonly name: string;
-  /** With the operations that the model invokes. A *call* is a case for each of them, with its arguments. */
+  /**
+   * The object, restricted to the operations that the model invokes. A *call* is a variant with one case per operation,
+   * which holds the arguments.
+   */
   readonly object: TypedObject;
-  /** What it holds at first: a record of its fields. */
+  /** The object's initial state, as a record of its fields. */
   readonly initial: Expr;
   /**
-   * (holds, call): None where that can't be done, or else `{ holds, effect }`. An *effect* is a case: the first stands for none
-   * yet, each of the others for a type of results, or for having no result.
+   * Maps (state, call) to `{ holds, effect }`, where `holds` is the new state, or to None if the call is not possible.
+   * An *effect* is a variant. Its first case means "not applied yet", and there is one case for each result type, or
+   * for no result.
    */
   readonly perform: Define;
-  /** The name that every `linearizable` of this history binds, by which it is found in a formula. */
+  /** The local that every `linearizable` of this history binds. It identifies those uses in a formula. */
   readonly witness: Local;
-  /** By the last statement of each `invoke` and `respond`: whose it is, and the call or the answer. */
+  /** The event of each `invoke` and `respond`, keyed by the last statement that it was lowered to. */
   readonly events: ReadonlyMap<Stmt, ClientEvent>;
   readonly span: Span;
 }
@@ -41,6 +48,6 @@ export interface ModelHistory {
 export interface ClientEvent {
   readonly kind: "invoke" | "respond";
   readonly client: Expr;
-  /** The call; or the answer, once for each operation that it is a result of. */
+  /** The call, or the response once for each operation whose result type it matches. */
   readonly values: readonly { readonly operation: TypedOperation; readonly value: Expr }[];
 }

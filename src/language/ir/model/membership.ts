@@ -1,6 +1,7 @@
 /**
- * Which sets are tested for membership by their structure, without being built: `s ∈ subsets(S)` tests each item of s against S,
- * and `(a, b) ∈ { (x, y) for x in A, y in B }` tests a against A and b against B. Both evaluators follow what is decided here.
+ * Decides which sets are tested for membership structurally, without being built. `s ∈ subsets(S)` tests each element
+ * of s against S, and `(a, b) ∈ { (x, y) for x in A, y in B }` tests a against A and b against B. Both evaluators
+ * follow these decisions.
  */
 import { cached } from "../../../base/source/index.ts";
 import { comparison, conjunctionOf, literalOf, localOf } from "./builders.ts";
@@ -12,12 +13,12 @@ import { bool, integer } from "./types.ts";
 
 export type SetComprehension = Extract<Expr, { kind: "setOf" }>;
 
-/** Building a set of up to this many items is about as fast as a test by structure. */
+/** Building a set of up to this many elements is about as fast as a structural test. */
 const maxCheapItems = 64;
 /** A comprehension that can fail is built up to this many items, so that a model error for any item is reported. */
 const maxCheckedItems = 1024;
 
-/** Upper bound on the number of items that building the set goes through. */
+/** An upper bound on the number of elements that building the set enumerates. */
 function maxItems(set: Expr): number {
   if (isSubsets(set)) return 2 ** maxItems(set.arguments[0]!);
   if (set.kind === "set") return set.items.length;
@@ -30,7 +31,7 @@ function maxItems(set: Expr): number {
 const isSubsets = (set: Expr): set is Extract<Expr, { kind: "builtin" }> & { name: "subsets" } =>
   set.kind === "builtin" && set.name === "subsets";
 
-/** The sets that a set is combined from, or stands for. */
+/** The sets that `set` is combined from or evaluates to. */
 function operandSets(set: Expr): readonly Expr[] {
   switch (set.kind) {
     case "setOperation":
@@ -50,7 +51,7 @@ function operandSets(set: Expr): readonly Expr[] {
 
 const decisions = new WeakMap<Expr, boolean>();
 
-/** Whether `∈`, `∉` and `⊆` take this expression apart instead of evaluating it. */
+/** Whether `∈`, `∉` and `⊆` test this set structurally instead of evaluating it. */
 export function isTestedByStructure(set: Expr): boolean {
   if (set.type.kind !== "set") return false;
   return cached(decisions, set, () => {
@@ -61,21 +62,29 @@ export function isTestedByStructure(set: Expr): boolean {
   });
 }
 
-/** Whether building the set may take long, while a membership test does not. */
+/** Whether building the set may be expensive although a membership test is cheap. */
 export const isTooLargeToBuild = (set: Expr): boolean => isTestedByStructure(set) && maxItems(set) > maxCheckedItems;
 
 /** The operands of `left ⊆ right`, simplified: `subsets(A) ⊆ subsets(B)` is `A ⊆ B`. */
 export const subsetOperands = (left: Expr, right: Expr): readonly [Expr, Expr] =>
   isSubsets(left) && isSubsets(right) ? subsetOperands(left.arguments[0]!, right.arguments[0]!) : [left, right];
 
-/** How to recover a comprehension's bound names from a candidate item. The expressions read the candidate from `candidate`. */
+/**
+ * Describes how to recover a comprehension's bound variables from a candidate element, which the expressions read from
+ * `candidate`.
+ */
 export interface Inverse {
   readonly candidate: Local;
-  /** The candidate has the cases and lengths that the comprehension's value spells out; `parts` has a value only then. */
+  /**
+   * Whether the candidate has the cases and lengths of the comprehension's value expression. `parts` is defined only if
+   * it does.
+   */
   readonly hasShape: Expr;
-  /** By the id of a bound name, the part of the candidate that it must equal. The other names are enumerated. */
+  /**
+   * For each bound variable id, the component of the candidate that it must equal. The other variables are enumerated.
+   */
   readonly parts: ReadonlyMap<number, Expr>;
-  /** Where this holds, the set has so few items in the current state that it is built after all. */
+  /** If this holds in the current state, the set is small enough to be built normally. */
   readonly isSmall: Expr | undefined;
 }
 
@@ -84,7 +93,7 @@ const inverses = new WeakMap<SetComprehension, Inverse>();
 export function inverseOf(set: SetComprehension): Inverse {
   return cached(inverses, set, () => {
     const { span } = set;
-    // The model's own names have no negative ids.
+    // A negative id cannot clash with the model's locals.
     const candidate: Local = { id: -1, name: "candidate", type: set.value.type };
     const bound = new Set(set.binders.map(({ local }) => local.id));
     const guards: Expr[] = [literalOf(true, span)];
@@ -125,7 +134,7 @@ const lengthOf = (collection: Expr): Expr => ({
   span: collection.span,
 });
 
-/** A cheap condition under which building the set goes through at most `limit` items; undefined where there is none. */
+/** A cheap condition under which building the set enumerates at most `limit` elements. Undefined if there is none. */
 function hasAtMost(set: Expr, limit: number): Expr | undefined {
   const { span } = set;
   const isWithinLimit = (size: Expr, max: number) => comparison("<=", size, literalOf(max, span), span);
@@ -144,7 +153,7 @@ function hasAtMost(set: Expr, limit: number): Expr | undefined {
   const conditions: Expr[] = [];
   for (const { domain } of set.binders) {
     const condition = hasAtMost(domain, share);
-    // A later domain is evaluated only for items of the earlier ones: the condition must not fail in its place.
+    // A later domain is evaluated only if the earlier ones are non-empty, so its condition must not be able to fail.
     if (!condition || mentions(condition, bound) || (conditions.length > 0 && canFail(condition))) return undefined;
     conditions.push(condition);
   }

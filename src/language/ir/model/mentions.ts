@@ -1,10 +1,13 @@
-/** What an expression speaks about, by itself, in its parts and in the defines that it uses: names, the state, behaviours. */
+/**
+ * Queries on what an expression depends on (locals, the state, behaviours), including through the definitions that it
+ * calls.
+ */
 import type { Define, Expr, StateRead, TemporalFormula } from "./model.ts";
 import { partsOf } from "./parts.ts";
 
 const temporalDefines = new WeakMap<Define, boolean>();
 
-/** Whether it is about more than one state. */
+/** Whether `expr` contains a temporal operator. */
 export function isTemporal(expr: Expr): boolean {
   switch (expr.kind) {
     case "temporal":
@@ -19,7 +22,7 @@ export function isTemporal(expr: Expr): boolean {
 
 const readingDefines = new WeakMap<Define, boolean>();
 
-/** Whether its value is not the same in all states. */
+/** Whether `expr` reads the state. */
 export function readsState(expr: Expr): boolean {
   switch (expr.kind) {
     case "read":
@@ -35,7 +38,7 @@ export function readsState(expr: Expr): boolean {
   }
 }
 
-/** What is so of a define's body, found out once. */
+/** Evaluates a predicate on the body of a definition, with memoization. */
 function inDefine(define: Define, known: WeakMap<Define, boolean>, isSo: (expr: Expr) => boolean): boolean {
   let answer = known.get(define);
   if (answer === undefined) {
@@ -45,7 +48,7 @@ function inDefine(define: Define, known: WeakMap<Define, boolean>, isSo: (expr: 
   return answer;
 }
 
-/** The names in an expression, by id, also those that it binds itself: names are unique in a model. */
+/** The ids of all locals used in `expr`, including those that it binds itself. */
 export function mentionedLocals(expr: Expr): ReadonlySet<number> {
   const found = new Set<number>();
   const visit = (part: Expr): void => {
@@ -61,11 +64,11 @@ export function mentionsSelf(expr: Expr): boolean {
   return expr.kind === "self" || partsOf(expr).some(mentionsSelf);
 }
 
-/** Whether its value is the same in all states, and for all values of names around it. */
+/** Whether `expr` depends only on parameters, and not on the state, locals or `self`. */
 export const isFixed = (expr: Expr): boolean =>
   !readsState(expr) && !isTemporal(expr) && mentionedLocals(expr).size === 0 && !mentionsSelf(expr);
 
-/** Whether an expression mentions one of the names with these ids. Defines see none of them: they are closed. */
+/** Whether `expr` uses a local with one of these ids. Definitions are closed, so their bodies are not searched. */
 export function mentions(expr: Expr, names: ReadonlySet<number>): boolean {
   if (expr.kind === "local") return names.has(expr.local.id);
   return partsOf(expr).some((part) => mentions(part, names));

@@ -1,12 +1,12 @@
 /**
- * The typed model: what `lower` makes of a syntax tree and parameter values, and the only thing that the rooms behind
- * `ir/` know. Every name is resolved, every expression has its type, every size is a number. Faults, timers, tasks and
- * messages are lowered to hidden variables and environment actions, so that the rooms behind need few concepts:
- * **variables** (state), **actions** (steps), **networks** (messages in flight), **properties**.
+ * The typed model: the output of `lower`, and the only representation that the modules after `ir/` use. Every name is
+ * resolved, every expression has a type, and every size is a number. Faults, timers and tasks are lowered to hidden
+ * variables and environment actions, which leaves four concepts: **variables** (state), **actions** (steps),
+ * **networks** (messages in flight) and **properties**.
  *
- * How a state steps: an action instance is an action with a member for `self` (if it has a process kind), values for its
- * parameters and, for a handler, an envelope. It is enabled when `conditions` and `guard` hold and at least one branch of
- * `body` completes; each completed branch is one step. Statements run in order on the branch's own copy of the state.
+ * An action instance is an action together with a member for `self` (if it belongs to a process), values for its
+ * parameters and, for a handler, a message. It is enabled if `conditions` and `guard` hold and at least one branch of
+ * `body` completes. Each completed branch is one step. Statements run in order on the branch's own copy of the state.
  */
 
 import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
@@ -24,53 +24,59 @@ export type * from "./histories.ts";
 
 export interface Model {
   readonly name: string;
-  /** Path of the file, as it was given. */
+  /** The path of the file, as given by the user. */
   readonly path: string;
   readonly doc?: string;
   readonly cites: readonly Citation[];
-  /** Parameters in declaration order with the values of this instance. */
+  /** The parameters in declaration order, with their values in this configuration. */
   readonly parameters: readonly Parameter[];
   readonly processes: readonly ProcessKind[];
   readonly messages: readonly Message[];
   readonly networks: readonly Network[];
-  /** In declaration order, hidden ones after the user's. */
+  /** In declaration order, with the hidden variables last. */
   readonly variables: readonly Variable[];
-  /** The same variables in the order in which their initialisers are evaluated: each reads earlier ones only. */
+  /** The same variables in initialization order. Each initializer reads only earlier variables. */
   readonly initializationOrder: readonly Variable[];
   readonly actions: readonly Action[];
-  /** With a byzantine fault: the variable that holds the set of byzantine processes, and what they may forge. */
+  /**
+   * If there is a Byzantine fault: the variable that holds the set of Byzantine processes, and the messages that they
+   * may forge.
+   */
   readonly byzantine?: { readonly variable: Variable; readonly forges: readonly Message[] };
-  /** Faults that are declared, with their budgets as set, for the verdict's "within". */
+  /** The enabled faults and their budgets, which verdicts report as their bounds. */
   readonly faults: readonly Fault[];
   readonly properties: readonly Property[];
-  /** What it says about behaviours, and what is fair. */
+  /** The temporal properties and fairness conditions. */
   readonly behaviours: Behaviours;
-  /** States in which nothing needs to happen: any one of them holds. */
+  /** A state that satisfies any of these is a valid final state, not a deadlock. */
   readonly terminal: readonly Expr[];
-  /** States outside are checked, but neither stored nor expanded. */
+  /** States that violate a constraint are checked, but not stored or expanded. */
   readonly constraints: readonly Expr[];
-  /** What initial states must satisfy beyond their initialisers. */
+  /** Additional conditions on the initial states. */
   readonly initially: readonly Expr[];
-  /** Axioms that the model says it does not satisfy, with its reason: shown with every verdict. */
+  /** The axioms that the model declares it does not satisfy, with the reasons. Shown with every verdict. */
   readonly exceptions: readonly Exception[];
-  /** What a variant leaves out of its base, with its reason: shown with every verdict, too. */
+  /** The declarations that a variant removes from its base, with the reasons. Also shown with every verdict. */
   readonly removed: readonly Removed[];
   readonly histories: readonly ModelHistory[];
   readonly runs: readonly Run[];
-  /** Warnings about the deprecated forms in it, and in the files that it uses. */
+  /** Warnings about deprecated syntax in the model and the files that it uses. */
   readonly deprecations: readonly Deprecation[];
-  /** Types an expression that is not in the text: what somebody wants to know of a state or a step. */
+  /** Type-checks an ad hoc expression about a state or step, in the scope of this model. */
   readonly query?: (expression: Expression) => Phase<Expr>;
 }
 
 export interface Deprecation extends Diagnostic {
-  /** Present if the remedy is to rename what is declared at `span`: to this, with a number if it is taken. */
+  /**
+   * Present if the fix is to rename the declaration at `span`. This is the new name, to which a number is added if it
+   * is taken.
+   */
   readonly rename?: string;
 }
 
 export interface Parameter {
   readonly name: string;
-  /** As it is shown: `3`, `True`, or the source text of a structured value. */
+  /** The value for display: `3`, `True`, or the source text of a structured value. */
   readonly shown: string;
   readonly span: Span;
 }
@@ -85,39 +91,51 @@ export interface Exception {
 export interface Removed {
   /** `apply`, `Server.apply`, `Server.on Vote`, `satisfies Consensus`. */
   readonly name: string;
-  /** The model that has it. */
+  /** The model that declares it. */
   readonly model: string;
   readonly because: string;
   readonly span: Span;
 }
 
-/** A network holds envelopes {message, from, to, fields}. There is one without a declaration only if no message is declared. */
+/**
+ * A network, which holds envelopes {message, from, to, fields}. A model that has messages but declares no network gets
+ * a default one.
+ */
 export interface Network {
   readonly id: number;
   /**
-   * unordered: a bag; set: a set, receiving removes nothing; fifo: a queue per (sender, receiver);
-   * synchronous: what was sent in this round is received in the next, at most one of a message per (sender, receiver).
+   * - `unordered`: a bag
+   * - `set`: a set from which receiving removes nothing
+   * - `fifo`: one queue per (sender, receiver)
+   * - `synchronous`: messages sent in one round are received in the next, at most one per (message type, sender,
+   *   receiver)
    */
   readonly discipline: "unordered" | "fifo" | "set" | "synchronous";
-  /** Most envelopes in flight; with `each`, per (message, sender, receiver), on fifo per (sender, receiver). */
+  /**
+   * The maximum number of envelopes in flight. With `each`, it applies per (message type, sender, receiver), or per
+   * (sender, receiver) on `fifo`.
+   */
   readonly capacity?: number;
   readonly each: boolean;
   readonly overflow: "error" | "drop" | "block" | "bound";
   /**
-   * `capacity 0`. It is empty in every state, and has room for one envelope within a step: from the `send` to the end of the
-   * sender's code, where a handler of the receiver has to take it (`handshakes.ts`).
+   * Set for `capacity 0`. The network is empty in every state. Within a step it holds one envelope, from the `send`
+   * until the end of the sender's code, when a handler of the receiver must accept it (see `handshakes.ts`).
    */
   readonly handshake?: boolean;
-  /** By how many envelopes duplication may exceed the capacity: the duplication fault's total. */
+  /**
+   * The number of envelopes by which duplication may exceed the capacity, which is the `total` of the duplication
+   * fault.
+   */
   readonly slack: number;
-  /** synchronous: rounds 0..rounds are run. */
+  /** For a synchronous network: rounds 0..rounds are run. */
   readonly rounds?: number;
   readonly span: Span;
 }
 
 export interface Fault {
   readonly kind: "crash" | "restart" | "loss" | "duplication" | "partition" | "pause" | "drift" | "byzantine";
-  /** Whom it may befall. */
+  /** The names of the process types or messages that it can affect. */
   readonly of: readonly string[];
   readonly atOnce?: number;
   readonly total?: number;
@@ -127,9 +145,9 @@ export interface Fault {
 export interface Property {
   readonly name: string;
   readonly kind: "invariant" | "step invariant" | "reachable" | "refinement";
-  /** True or false; of a refinement a tuple, the abstract state that the mapping makes of a state (see `Abstraction`). */
+  /** A boolean formula. For a refinement, the tuple that maps a state to its abstract state (see `Abstraction`). */
   readonly formula: Expr;
-  /** Of a refinement: what is refined. */
+  /** For a refinement: the abstract model. */
   readonly abstraction?: Abstraction;
   /** The theory that it was declared in, if any. */
   readonly theory?: string;
@@ -138,17 +156,21 @@ export interface Property {
 }
 
 /**
- * A model that another one refines: every step of the other one, seen through the mapping, changes nothing or is one of
- * its steps. The mapping is the property's formula: a tuple with the value of each variable in the order of `model`'s
- * variables, one for each member where a variable belongs to a process. It has neither messages nor hidden variables.
+ * The abstract model of a refinement. Under the mapping, every step of the refining model must be a stuttering step or
+ * a step of this model.
+ * The mapping is the property's formula: a tuple with the value of each of `model`'s variables in order, with one entry
+ * per member for a process field. The abstract model has no messages or hidden variables.
  */
 export interface Abstraction {
   readonly model: Model;
 }
 
-// --------------------------------------------------------------------------------------------------------- scenarios
+// Scenarios
 
-/** `run name { … }`: a set of candidate states is followed from the initial states; every `expect` must hold in each. */
+/**
+ * `run name { … }`. A scenario tracks a set of candidate states, starting from the initial states. Every `expect` must
+ * hold in all of them.
+ */
 export interface Run {
   readonly name: string;
   readonly steps: readonly RunStep[];
@@ -159,15 +181,15 @@ export type RunStep =
   | { readonly kind: "step" | "disabled"; readonly target: RunTarget; readonly span: Span }
   | { readonly kind: "expect"; readonly condition: Expr; readonly span: Span };
 
-/** Which step of a state is meant: every part that is given must match the step's label. */
+/** Selects steps from a state. Every part that is given must match the step's label. */
 export interface RunTarget {
-  /** Candidates by name: several handlers of one message, say. */
+  /** The actions with the given name. There may be several, such as the handlers of one message. */
   readonly actions: readonly Action[];
   readonly self?: Expr;
-  /** Values of the first parameters, in order. */
+  /** The values of the leading parameters, in order. */
   readonly arguments: readonly Expr[];
   readonly picks: readonly { readonly name: string; readonly value: Expr }[];
-  /** Fields and ends of the envelope that is delivered, lost or duplicated. */
+  /** The fields, sender and receiver of the message that is delivered, lost or duplicated. */
   readonly envelope?: {
     readonly message: Message;
     readonly fields: readonly { readonly index: number; readonly value: Expr }[];

@@ -1,8 +1,11 @@
-/** A walk over parts of a model that knows nothing of their shapes: what is new in the model is not forgotten. */
+/**
+ * A reflective traversal of the typed model. It does not depend on node shapes, so it automatically covers new kinds of
+ * nodes.
+ */
 
 export type ModelNode = Readonly<Record<string, unknown>>;
 
-/** Every object that hangs together with `start`, each once. */
+/** Yields each object that is reachable from `start`, once. */
 export function* reachableFrom(start: unknown): Generator<ModelNode> {
   const seen = new Set<object>();
   const waiting: unknown[] = [start];

@@ -1,6 +1,6 @@
 /**
- * What expressions and statements are directly made of: listed here once, for every walk over them. A new kind does not
- * compile until it is in the list.
+ * The direct children of each kind of expression and statement, shared by all traversals. The switches are exhaustive,
+ * so a new kind does not compile until it is added here.
  */
 import type { Binder, Expr, PathStep, Stmt } from "./model.ts";
 
@@ -9,7 +9,7 @@ const domains = (binders: readonly Binder[]): readonly Expr[] => binders.map(({ 
 const indices = (path: readonly PathStep[]): readonly Expr[] =>
   path.flatMap((step) => (step.kind === "index" ? [step.index] : []));
 
-/** The expressions that an expression is directly made of, in the order in which they are written as a rule. */
+/** The direct subexpressions of `expr`, generally in source order. */
 export function partsOf(expr: Expr): readonly Expr[] {
   switch (expr.kind) {
     case "literal":
@@ -82,7 +82,7 @@ export function partsOf(expr: Expr): readonly Expr[] {
   }
 }
 
-/** The blocks that a statement runs or may run: its own, and the body of the procedure that it calls. */
+/** The blocks that a statement may run: its own, or the body of the procedure that it calls. */
 export function blocksOf(statement: Stmt): readonly (readonly Stmt[])[] {
   switch (statement.kind) {
     case "if":
@@ -104,7 +104,7 @@ export function blocksOf(statement: Stmt): readonly (readonly Stmt[])[] {
   }
 }
 
-/** A guard as what must hold one after the other. */
+/** Splits a guard into its conjuncts, in evaluation order. */
 export function conjunctsOf(guard: Expr | undefined): readonly Expr[] {
   if (!guard) return [];
   return guard.kind === "logic" && guard.operator === "and" ? guard.operands.flatMap(conjunctsOf) : [guard];

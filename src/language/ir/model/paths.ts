@@ -1,8 +1,8 @@
-/** What changing a part of a value does to its type. */
+/** Computes the type of a value after one of its components is replaced. */
 import type { PathStep } from "./code.ts";
 import type { Type } from "./types.ts";
 
-/** The type with room for a part of another type. */
+/** Widens `type` so that the component at `path` also includes `inner`. */
 export function widenAt(type: Type, path: readonly PathStep[], inner: Type, join: (a: Type, b: Type) => Type): Type {
   const [step, ...rest] = path;
   if (!step) return join(type, inner);

@@ -1,6 +1,6 @@
 /**
- * How types relate. `compatible`: values of both can meet (ranges and capacities aside); `join`: the least type that has
- * the values of both; `includes`: every value of one lies in the other, so that storing it needs no check.
+ * Relations between types. `compatible` ignores ranges and capacities, `join` is the least common supertype, and
+ * `includes` is subtyping, under which an assignment needs no run-time check.
  */
 import { type Field, fieldNamed, integer, never, type Type } from "./types.ts";
 
@@ -16,7 +16,10 @@ function fieldsMatch(a: readonly Field[], b: readonly Field[], matches: (a: Type
   );
 }
 
-/** Walks two types of the same shape; `leaf` decides on integers, capacities and kinds of processes. */
+/**
+ * Compares two types structurally. If `strict`, the ranges, capacities and process types of `b` must be within those of
+ * `a`.
+ */
 function matches(a: Type, b: Type, strict: boolean): boolean {
   if (b.kind === "never" || (a.kind === "never" && !strict)) return true;
   const both = (x: Type, y: Type) => matches(x, y, strict);
@@ -60,7 +63,7 @@ function matches(a: Type, b: Type, strict: boolean): boolean {
   }
 }
 
-/** Whether values of the two types can be compared, stored in each other's places, or meet in one set. */
+/** Whether values of the two types can be compared, assigned to each other, or be elements of one set. */
 export const compatible = (a: Type, b: Type): boolean => matches(a, b, false);
 
 /** Whether every value of `part` is a value of `whole`. */
@@ -73,7 +76,7 @@ function joinFields(a: readonly Field[], b: readonly Field[]): readonly Field[] 
   }));
 }
 
-/** The least type with the values of both, which must be compatible. */
+/** The smallest type that includes both types, which must be compatible. */
 export function join(a: Type, b: Type): Type {
   if (a.kind === "never") return b;
   if (b.kind === "never") return a;
@@ -101,8 +104,8 @@ export function join(a: Type, b: Type): Type {
 }
 
 /**
- * A type whose integers are unbounded: what a parameter may hold. Arguments are not stored, so
- * their ranges are not checked, and nothing may be concluded from the declared one.
+ * Removes the range of an integer type, for use as a parameter type. Arguments are not range-checked, so the declared
+ * range cannot be relied on.
  */
 export function widen(type: Type): Type {
   switch (type.kind) {
@@ -113,7 +116,9 @@ export function widen(type: Type): Type {
   }
 }
 
-/** The type as people write it; ranges are left out where `ranges` is false, because they are inferred bounds. */
+/**
+ * Formats a type in source syntax. Pass `ranges = false` to omit integer ranges, when they are only inferred bounds.
+ */
 export function showType(type: Type, ranges = true): string {
   const show = (inner: Type) => showType(inner, ranges);
   const fields = (list: readonly Field[]) => list.map((field) => `${field.name}: ${show(field.type)}`).join(", ");
