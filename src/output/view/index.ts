@@ -1,4 +1,4 @@
-/** What pictures are drawn from, as plain data. */
+/** Converts results to the plain data that the web UI draws. */
 
 export { isolationHeaders } from "./isolation-headers.ts";
 export * from "./run/index.ts";

@@ -1,26 +1,26 @@
-/** The files that a page knows. It has no disk: they are texts by their paths, with `/` between folders. */
+/** The files available to the web UI. It has no file system, so they are held as texts keyed by `/`-separated paths. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Library } from "../../language/ir/index.ts";
 import { type File, parse } from "../../language/syntax/index.ts";
 
-/** What `site.json` says. */
+/** The contents of `site.json`. */
 export interface Site {
-  /** `models/`, `spec/` and `examples/` of the package, and what `opened` needs. */
+  /** The package's `models/`, `spec/` and `examples/`, plus the files that `opened` needs. */
   readonly files: Readonly<Record<string, string>>;
-  /** What `check view` was given. */
+  /** The arguments of `check view`. */
   readonly opened?: { readonly path: string; readonly config?: string };
   /** How the user started `check view`. Absent on a static host, whose visitors may have no clone. */
   readonly command?: string;
-  /** The server says when a file is saved. */
+  /** Whether the server notifies the UI when a file is saved. */
   readonly isLive?: boolean;
 }
 
 export interface TextLibrary extends Library {
   open(path: string): File | undefined;
-  /** What the parser has found in the files that were asked for. */
+  /** The syntax errors in the files loaded so far. */
   readonly diagnostics: readonly Diagnostic[];
-  /** Those files: all that a link has to carry. */
+  /** The texts of the files loaded so far, which are all that a shared link must contain. */
   readonly texts: ReadonlyMap<string, string>;
 }
 

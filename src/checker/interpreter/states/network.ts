@@ -1,8 +1,13 @@
 /**
- * Messages in flight. A network's parcels are a bag (`unordered`), a set (`set`, every count is 1), queues (`fifo`: one
- * parcel per envelope, channels in order, each in sending order) or what was sent in this round (`synchronous`). Sending
- * respects the capacity; what it does when there is no room is the network's `overflow`. Messages to byzantine processes
- * vanish, because nothing that they do depends on them.
+ * Implements networks of in-flight messages. A network stores its parcels according to its discipline:
+ *
+ * - `unordered`: a bag.
+ * - `set`: a set, so every count is 1.
+ * - `fifo`: one parcel per envelope, sorted by channel and in send order within each channel.
+ * - `synchronous`: the messages sent in this round.
+ *
+ * The network's `overflow` clause decides what a send does at capacity. Messages to Byzantine processes are discarded,
+ * because their behaviour does not depend on what they receive.
  */
 import { type Set as ImmutableSet, type List, Set as SetOf } from "immutable";
 import { assert, type Span } from "../../../base/source/index.ts";
@@ -20,13 +25,13 @@ export function networkOf(model: Model, message: Message): Network {
   return network;
 }
 
-/** Who is byzantine in a state. */
+/** Returns the Byzantine members in a state. */
 export function byzantineMembers(universe: Universe, view: View): ImmutableSet<Value> {
   const { byzantine } = universe.model;
   return byzantine ? (view.slots[universe.slot(byzantine.variable, undefined)] as ImmutableSet<Value>) : SetOf();
 }
 
-/** Byzantine processes that may forge `message`, in order. */
+/** Returns the Byzantine processes that may forge `message`, in order. */
 export function forgersOf(universe: Universe, view: View, message: Message): readonly string[] {
   if (!universe.model.byzantine?.forges.includes(message)) return [];
   const byzantine = byzantineMembers(universe, view);
@@ -35,7 +40,7 @@ export function forgersOf(universe: Universe, view: View, message: Message): rea
 
 export type Sending = "next" | "blocked" | "cut";
 
-/** Sends one envelope to each of `receivers`, which are in order. */
+/** Sends one envelope to each of `receivers`, which must be sorted. */
 export function send(
   universe: Universe,
   branch: Branch,
@@ -59,7 +64,7 @@ export function send(
         }
         if (network.overflow === "bound") return "cut";
         if (network.handshake)
-          fail("overflow", `${message.name} is a second handshake in this step: send it in a step of its own`, span);
+          fail("overflow", `${message.name} is a second handshake in this step; send it in a separate step`, span);
         failFull(network, branch, item.envelope, span);
       }
       insert(universe, network, branch, item, span);
@@ -84,8 +89,8 @@ function failFull(network: Network, view: View, refused: Envelope, span: Span): 
 }
 
 /**
- * What a network drops when there is not enough room for all: any of them, one way for every choice. Dropping the last
- * ones instead would make the receivers' order matter, which symmetry and broadcasts must not see.
+ * Chooses which messages a network drops if they do not all fit, with one branch per possible subset. Always dropping
+ * the last ones would make the order of receivers observable, which would break symmetry and broadcasts.
  */
 function chooseDropped(network: Network, branch: Branch, parcels: readonly Parcel[]): ReadonlySet<Parcel> {
   const dropped = new Set<Parcel>();
@@ -104,7 +109,7 @@ function chooseDropped(network: Network, branch: Branch, parcels: readonly Parce
   return dropped;
 }
 
-/** What is in a set already needs no room of its own. */
+/** Whether a parcel uses capacity. In a set network, one that is already present does not. */
 const takesRoom = (network: Network, view: View, item: Parcel): boolean =>
   network.discipline !== "set" || !view.networks[network.id]!.some(({ text }) => text === item.text);
 
@@ -112,7 +117,7 @@ function inFlight(network: Network, view: View, counts: (envelope: Envelope) => 
   return view.networks[network.id]!.reduce((sum, { envelope, count }) => (counts(envelope) ? sum + count : sum), 0);
 }
 
-/** Whether one more envelope fits; `slack` is what duplication may use beyond the capacity. */
+/** Whether one more envelope fits. `slack` is extra capacity that only duplication may use. */
 function hasRoom(network: Network, view: View, item: Parcel, slack = 0): boolean {
   if (network.capacity === undefined || network.discipline === "synchronous" || !takesRoom(network, view, item))
     return true;
@@ -124,7 +129,7 @@ const sharesCapacity = ({ each, discipline }: Network, one: Envelope, other: Env
 
 const sameChannel = (left: Envelope, right: Envelope): boolean => left.from === right.from && left.to === right.to;
 
-/** By message, sender, receiver and fields; a fifo by channel only. */
+/** Orders parcels by message, sender, receiver and fields. In a FIFO network, orders by channel only. */
 function compareParcels(universe: Universe, network: Network, left: Parcel, right: Parcel): number {
   const { compare } = universe.order;
   const [a, b] = [left.envelope, right.envelope];
@@ -133,7 +138,7 @@ function compareParcels(universe: Universe, network: Network, left: Parcel, righ
   return a.message.id - b.message.id || channels || compare(a.fields, b.fields);
 }
 
-/** Parcels put into an empty network, one after the other. */
+/** Builds the parcels of a network by inserting these envelopes in order. */
 export function arranged(universe: Universe, network: Network, envelopes: readonly Envelope[]): readonly Parcel[] {
   const into: Pick<Branch, "networks"> = { networks: universe.model.networks.map(() => []) };
   for (const { message, from, to, fields } of envelopes)
@@ -157,7 +162,7 @@ export function insert(
     if (other && other.text !== text) {
       fail(
         "overflow",
-        `${envelope.from} sends ${envelope.to} two different ${envelope.message.name} in one round`,
+        `${envelope.from} sends two different ${envelope.message.name} messages to ${envelope.to} in one round`,
         span,
       );
     }
@@ -174,7 +179,10 @@ export function insert(
   branch.networks[network.id] = parcels.toSpliced(later, 0, item);
 }
 
-/** Positions of the parcels that could be received now: all, of a fifo the head of each channel. */
+/**
+ * Returns the positions of the parcels that can be received now: all of them, or in a FIFO network, the head of each
+ * channel.
+ */
 export function deliverable(network: Network, view: View): readonly number[] {
   const parcels = view.networks[network.id]!;
   const isHead = (position: number) =>
@@ -183,7 +191,10 @@ export function deliverable(network: Network, view: View): readonly number[] {
   return network.discipline === "fifo" ? positions.filter(isHead) : positions;
 }
 
-/** Positions of the parcels that could be lost or duplicated, with different effects. */
+/**
+ * Returns the positions of the parcels that can be lost or duplicated, skipping adjacent copies, which would have the
+ * same effect.
+ */
 export function distinct(network: Network, view: View): readonly number[] {
   const parcels = view.networks[network.id]!;
   return [...parcels.keys()].filter(
@@ -191,7 +202,7 @@ export function distinct(network: Network, view: View): readonly number[] {
   );
 }
 
-/** Takes one envelope out. */
+/** Removes one copy of the envelope at `position`. */
 export function takeOut(network: Network, branch: Pick<Branch, "networks">, position: number): void {
   const parcels = branch.networks[network.id]!;
   const { count, ...rest } = parcels[position]!;
@@ -199,11 +210,14 @@ export function takeOut(network: Network, branch: Pick<Branch, "networks">, posi
     count > 1 ? parcels.with(position, { ...rest, count: count - 1 }) : parcels.toSpliced(position, 1);
 }
 
-/** One envelope becomes two, on a fifo one behind the other; false when even the slack is used up. */
+/**
+ * Duplicates an envelope. In a FIFO network, the copy goes directly behind the original. Returns false if the capacity
+ * and its slack are used up.
+ */
 export function duplicate(network: Network, branch: Branch, position: number): boolean {
   const parcels = branch.networks[network.id]!;
   const item = parcels[position]!;
-  // A set knows nothing twice, and in a round there is at most one of a message for each sender and receiver.
+  // Duplication has no effect in a set, or in a round, which has at most one message of a type per sender and receiver.
   if (network.discipline === "set" || network.discipline === "synchronous") return true;
   if (!hasRoom(network, branch, item, network.slack)) return false;
   branch.networks[network.id] =
@@ -220,7 +234,7 @@ interface Pattern {
   readonly to?: string;
 }
 
-/** Whether an envelope like this was sent, or may be claimed to have been by a byzantine sender. */
+/** Whether a matching envelope was sent, or could be forged by a Byzantine sender. */
 export function wasSent(universe: Universe, view: View, pattern: Pattern): boolean {
   const isWellTyped = (field: Value | undefined, at: number) =>
     field === undefined || !misfit(pattern.message.fields[at]!.type, field, universe.order);
@@ -230,7 +244,7 @@ export function wasSent(universe: Universe, view: View, pattern: Pattern): boole
   );
 }
 
-/** Whether an envelope like this is in the network: anywhere in a queue, not only at its head. */
+/** Whether a matching envelope is in the network, at any position in its queue. */
 export const isInFlight = (view: View, pattern: Pattern): boolean =>
   view.networks[pattern.message.network]!.some(isLike(pattern));
 

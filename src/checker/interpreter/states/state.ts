@@ -1,7 +1,7 @@
 /**
- * States. A state is a row of values, one for every variable (and member), and one list of parcels for every network. A
- * `StoredState` never changes; a `Branch` is the copy that one run of an action's statements works on. Both can be looked
- * at as a `View`, which is all that expressions know of a state.
+ * The representation of states. A state is an array of slots, with one value per variable and member, plus one list of
+ * parcels per network. A `StoredState` is immutable. A `Branch` is the mutable copy that one execution of an action
+ * works on. Expressions read both through the `View` interface.
  */
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
@@ -11,7 +11,7 @@ import type { Choices } from "./choices.ts";
 import type { Envelope, Named, State, Step } from "./steps.ts";
 import type { Universe } from "./universe.ts";
 
-/** Equal envelopes in flight, with how many there are. `text` is equal for equal envelopes only. */
+/** An in-flight envelope with its number of copies. `text` is equal exactly for equal envelopes. */
 export interface Parcel {
   readonly envelope: Envelope;
   readonly text: string;
@@ -20,20 +20,20 @@ export interface Parcel {
 
 export interface View {
   readonly slots: readonly Value[];
-  /** By the network's number; ordered as `network.ts` says. */
+  /** Indexed by network id. `network.ts` defines the order of the parcels. */
   readonly networks: readonly (readonly Parcel[])[];
-  /** Those of one message, whose network is a set. */
+  /** Returns the parcels of one message type, whose network must be a set. */
   parcelsOf(message: Message): readonly Parcel[];
 }
 
-/** A set is sorted by message first, and after a long run it is large. */
+/** Uses binary search, because a set network is sorted by message type and can become large in a long run. */
 function parcelsIn({ networks }: View, { id, network }: Message): readonly Parcel[] {
   const parcels = networks[network]!;
   const startOf = (wanted: number) => partitionPoint(parcels, ({ envelope }) => envelope.message.id < wanted);
   return parcels.slice(startOf(id), startOf(id + 1));
 }
 
-/** By binary search: how many parcels at the start are like this, where no later one is. */
+/** Returns the number of leading parcels that satisfy `isEarly`, by binary search. No later parcel may satisfy it. */
 export function partitionPoint(parcels: readonly Parcel[], isEarly: (parcel: Parcel) => boolean): number {
   let low = 0;
   let high = parcels.length;
@@ -69,7 +69,7 @@ export class StoredState implements State, View {
   }
 }
 
-/** One run of an action: its copy of the state, and what happened on the way. */
+/** One execution of an action: its copy of the state, and a record of what it chose and sent. */
 export class Branch implements View {
   readonly slots: Value[];
   readonly networks: (readonly Parcel[])[];
@@ -77,7 +77,7 @@ export class Branch implements View {
   readonly picks: Named[] = [];
   readonly sent: Step["sent"][number][] = [];
   handshake?: Step["label"]["handshake"];
-  /** Why it is blocked, once it is. */
+  /** Set when the branch is blocked. */
   blocked?: { readonly reason: string; readonly span: Span };
 
   constructor(from: Pick<View, "slots" | "networks">, choices: Choices) {
@@ -91,7 +91,10 @@ export class Branch implements View {
   }
 }
 
-/** next: go on; leave: the procedure or step ends here; blocked: this branch does not exist; cut: nor is it looked at. */
+/**
+ * How statements ended. `next`: continue. `leave`: the procedure or step ends here. `blocked`: the branch is disabled.
+ * `cut`: a bound excludes the branch from the search.
+ */
 export type Flow = "next" | "leave" | "blocked" | "cut";
 
 export function parcel(universe: Universe, message: Message, from: string, to: string, fields: List<Value>): Parcel {
@@ -99,7 +102,7 @@ export function parcel(universe: Universe, message: Message, from: string, to: s
   return { envelope: { message, from, to, fields }, text, count: 1 };
 }
 
-/** A text that is equal for equal states and different for different ones. */
+/** Returns a string that is equal for two states exactly if they are equal. */
 export function keyOf(universe: Universe, view: View): string {
   let key = "";
   for (const value of view.slots) key += `${universe.order.text(value)};`;

@@ -1,13 +1,13 @@
 /**
- * States and what happens in them, as they are told to everybody: steps with their labels, what fails, what is refused and
- * why. Nobody outside of this room looks inside of a state.
+ * The interpreter's public types for states, steps, labels, failures and refusals. States are opaque outside the
+ * interpreter.
  */
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
 import type { Action, Expr, Message, Network, Type, Variable } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 
-/** A message on its way. `fields` in the message's order. */
+/** An in-flight message. `fields` are in declaration order. */
 export interface Envelope {
   readonly message: Message;
   readonly from: string;
@@ -17,43 +17,49 @@ export interface Envelope {
 
 /** One state of the model: variables and networks. Immutable. */
 export interface State {
-  /** The value of `variable`, of `owner` when it belongs to a process. */
+  /** Returns the value of `variable`. For a process variable, `owner` selects the member. */
   get(variable: Variable, owner?: string): Value;
-  /** What is in flight in network number `network`, in a deterministic order; on a fifo, per channel in sending order. */
+  /**
+   * Returns the in-flight messages of a network in a deterministic order, which for a FIFO network is send order within
+   * each channel.
+   */
   envelopes(network: number): readonly { readonly envelope: Envelope; readonly count: number }[];
 }
 
-/** What identifies a step among the steps of one state: shown on cards, saved in traces, matched by scenarios. */
+/**
+ * Identifies a step among the steps from one state. Labels are shown in counterexamples, saved in traces and matched by
+ * scenarios.
+ */
 export interface Label {
   readonly action: Action;
   readonly self?: string;
-  /** Parameters of the action, by name, in order. */
+  /** The action's parameters, in order. */
   readonly parameters: readonly Named[];
-  /** What `pick` chose, in order of execution (initial choices of a restart too). */
+  /** The values chosen by `pick`, in execution order. This includes the initial values chosen by a restart. */
   readonly picks: readonly Named[];
-  /** Handlers, loss, duplication. */
+  /** Present for handlers, loss and duplication. */
   readonly envelope?: Envelope;
-  /** What it has sent on a network of `capacity 0`, and the handler with which it ends. */
+  /** The message that the step sent on a network with `capacity 0`, and the handler that received it. */
   readonly handshake?: { readonly handler: Action; readonly envelope: Envelope };
-  /** The envelope was forged by a byzantine sender. */
+  /** Whether the envelope was forged by a Byzantine sender. */
   readonly forged: boolean;
 }
 
 export interface Named {
   readonly name: string;
   readonly value: Value;
-  /** Where it is declared: it tells tuples from sequences. */
+  /** The declared type, if known. It distinguishes tuples from sequences. */
   readonly type?: Type;
 }
 
 export interface Step {
   readonly label: Label;
   readonly target: State;
-  /** What the step sent, in order (also what an overflowing network dropped: `dropped`). */
+  /** The messages that the step sent, in order. `dropped` marks those that a full network discarded. */
   readonly sent: readonly { readonly envelope: Envelope; readonly dropped: boolean }[];
 }
 
-/** A model error or a failed assertion: a branch that ran into something that must not happen. */
+/** A model error or a failed assertion. */
 export interface Failure {
   readonly kind: "error" | "assertion";
   readonly rule:
@@ -72,9 +78,9 @@ export interface Failure {
   readonly message: string;
   /** The expression or statement at fault. */
   readonly span: Span;
-  /** The values that went into it: sub-expressions' source text and value. */
+  /** The source text and value of the subexpressions involved. */
   readonly values: readonly { readonly text: string; readonly value: Value; readonly type?: Type }[];
-  /** A message was sent to a full network; `held` are the envelopes that use up its capacity. */
+  /** Present if a message was sent to a full network. `held` lists the envelopes that use up its capacity. */
   readonly overflow?: {
     readonly network: Network;
     readonly refused: Envelope;
@@ -82,39 +88,41 @@ export interface Failure {
   };
 }
 
-/** Everything that can happen in a state. */
+/** All steps, failures and cut steps from one state. */
 export interface Expansion {
   readonly steps: readonly Step[];
-  /** Branches that failed; `sent` and the state before are the explored state's. */
+  /** The branches that failed. They have no target state. */
   readonly failures: readonly { readonly label: Label; readonly failure: Failure }[];
-  /** The steps that were not taken because a bound cut them, as far as they had come. */
+  /** The labels of the steps that a bound cut, with the choices made up to that point. */
   readonly cuts: readonly Label[];
-  /** How many branches a bound or a capacity with `overflow bound` has cut. */
+  /** The number of branches cut by a bound, or by a capacity with `overflow bound`. */
   readonly cut: number;
-  /** Nothing that counts against a deadlock is enabled or cut (see semantics.md, Deadlock and time). */
+  /** Whether no step that counts as progress is enabled or cut (see docs/semantics.md). */
   readonly deadlocked: boolean;
 }
 
-/** A step that is known in part. */
+/** A partial description of a step. */
 export interface Wanted {
   readonly action: Action;
-  /** Whose step it is; anybody's without it. */
+  /** The process that takes the step. If absent, any process may. */
   readonly self?: string;
-  /** Values of parameters by name; the others range over their domains. */
+  /** Parameter values by name. The other parameters range over their domains. */
   readonly parameters?: ReadonlyMap<string, Value>;
-  /** Whether this may be the envelope. */
+  /** A filter on the envelope. */
   readonly envelope?: (envelope: Envelope) => boolean;
-  /** Byzantine senders make up the contents of these only: all that fits into a message may be too much to try. */
+  /**
+   * If given, Byzantine senders forge only these contents, because enumerating all possible ones may be too expensive.
+   */
   readonly forgeries?: readonly Envelope[] | undefined;
-  /** Whether refusals come with the values that went into them. */
+  /** Whether refusals should include the values involved. */
   readonly explained?: boolean;
 }
 
-/** The steps that fit, and why other instances that fit have none. */
+/** The matching steps, and the reasons why other matching instances have no step. */
 export interface Attempt {
   readonly steps: readonly Step[];
   readonly refusals: readonly Refusal[];
-  /** Branches that a bound cut. */
+  /** The number of branches that a bound cut. */
   readonly cut: number;
 }
 
@@ -123,28 +131,28 @@ export interface Refusal {
   readonly reason: string;
   readonly span: Span;
   readonly values: readonly { readonly text: string; readonly value: Value; readonly type?: Type }[];
-  /** The model error or failed assertion that ended it. */
+  /** Present if the branch ended in a model error or a failed assertion. */
   readonly failure?: Failure;
 }
 
-/** Why an action instance has no step here, for a deadlock's card and `expect disabled`. */
+/** Why an action instance is disabled, for deadlock reports and `expect disabled`. */
 export interface Blocked {
   readonly action: Action;
   readonly self?: string;
   readonly parameters: readonly Named[];
   readonly envelope?: Envelope;
-  /** Words for the hidden condition that fails, or the guard (or `require`) that is false, with its place. */
+  /** Describes the hidden condition, guard or `require` that is false. `span` is its location. */
   readonly reason: string;
   readonly span: Span;
   /** The guard, or the part of it that is false. */
   readonly formula?: Expr;
 }
 
-/** An abstract action that does not lead to a state, and what is in its way. */
+/** The abstract action that comes closest to producing a wanted state, and what blocks it. */
 export interface Approach {
   readonly label: Label;
-  /** Where it would lead: to the state that is wanted unless only part of it agrees. */
+  /** The state that the action would lead to, which may match the wanted state only in part. */
   readonly target: State;
-  /** Why it can't be taken; it can without one, and leads to another state. */
+  /** Why the action is disabled. If absent, it is enabled but leads to a different state. */
   readonly refusal?: Omit<Refusal, "label">;
 }

@@ -1,6 +1,6 @@
 /**
- * What never changes while a model runs, computed once: where each variable lies in a state, who belongs to which kind,
- * the order of members, and the values of types. Everything else in this room is handed the universe of its model.
+ * Data that is fixed for a model and computed once: the slot of each variable, the order and numbers of members, and
+ * the values of types. The rest of the interpreter gets these from the model's `Universe`.
  */
 import { Set as ImmutableSet } from "immutable";
 import { assert, InternalError, type Span } from "../../../base/source/index.ts";
@@ -26,7 +26,7 @@ export interface Domain {
 export class Universe {
   readonly model: Model;
   readonly order: Order;
-  /** How many values a state holds beside its networks. */
+  /** The number of values in a state, excluding its networks. */
   readonly slotCount: number;
   readonly #slots = new Map<number, number | ReadonlyMap<string, number>>();
   readonly #numbers = new Map<string, number>();
@@ -53,7 +53,7 @@ export class Universe {
     this.slotCount = next;
   }
 
-  /** Where a state keeps `variable`, of `owner` when it belongs to a process. */
+  /** Returns the slot of `variable`. For a process variable, `owner` selects the member. */
   slot(variable: Variable, owner: string | undefined): number {
     const slots = this.#slots.get(variable.id);
     const slot = typeof slots === "object" && owner !== undefined ? slots.get(owner) : slots;
@@ -61,12 +61,12 @@ export class Universe {
     return slot;
   }
 
-  /** All values of a type; a model error at `span` when nobody could wait for them. */
+  /** Returns all values of a type. If there are too many, it is a model error at `span`. */
   domain(type: Type, span: Span): Domain {
     let domain = this.#domains.get(type);
     if (!domain) {
       const size = cardinality(type);
-      if (size > mostValues) fail("capacity", `this type has ${size} values, too many to go through one by one`, span);
+      if (size > mostValues) fail("capacity", `this type has ${size} values, which is too many to enumerate`, span);
       const items = enumerate(type, this.order);
       let set: ImmutableSet<Value> | undefined;
       domain = {
@@ -81,18 +81,18 @@ export class Universe {
     return domain;
   }
 
-  /** The number in an ordered member's name, as `index` gives it. */
+  /** Returns the number in an ordered member's name, which is the result of `index`. */
   number(member: string): number {
     const number = this.#numbers.get(member);
-    assert(number !== undefined, `${member} is no member`);
+    assert(number !== undefined, `${member} is not a member`);
     return number;
   }
 }
 
-/** The members of the kinds of a process type, in order. */
+/** Returns the members of a process type, in order. */
 export const membersOf = (type: ProcessType): readonly string[] => type.kinds.flatMap((kind) => kind.members);
 
-/** Every symmetric type that a model mentions anywhere: types have no list of their own. */
+/** Finds every symmetric type by walking the whole model, which has no list of its types. */
 function symmetricTypes(model: Model): readonly SymmetricType[] {
   const found: SymmetricType[] = [];
   const seen = new Set<object>();
@@ -102,7 +102,7 @@ function symmetricTypes(model: Model): readonly SymmetricType[] {
     if (typeof part !== "object" || part === null || seen.has(part)) continue;
     seen.add(part);
     if ("kind" in part && part.kind === "symmetric") found.push(part as SymmetricType);
-    // Reversed, so that what is declared first is also met first.
+    // Push in reverse, so that types are found in declaration order.
     const inner = Array.isArray(part) ? part : Object.values(part);
     const { span } = part as { readonly span?: Span };
     for (let at = inner.length - 1; at >= 0; at--) if (inner[at] !== span) waiting.push(inner[at]);

@@ -1,6 +1,6 @@
 /**
- * Types as sets of values: how many there are, which they are, in order, and whether a value is one of them. What is
- * stored must fit its type, so this is also where a value out of range or a collection over its capacity is noticed.
+ * Treats types as sets of values: it enumerates them in order and tests membership. Every stored value must fit its
+ * type, so range and capacity errors are detected here.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { InternalError, unreachable } from "../../../base/source/index.ts";
@@ -11,7 +11,7 @@ import { bagValue, type CaseValue, type MapOrBag, mapValue, none, some, type Val
 /** A type with more values than this is never enumerated. */
 export const mostValues = 2 ** 20;
 
-/** All values of a type, in order. Ask `cardinality` first. */
+/** Lists all values of a type, in order. Check `cardinality` first. */
 export function enumerate(type: Type, order: Order): readonly Value[] {
   switch (type.kind) {
     case "bool":
@@ -57,7 +57,10 @@ export function enumerate(type: Type, order: Order): readonly Value[] {
   }
 }
 
-/** Some value of a type that may have too many to list, with few items where it is a collection; `choose` is one of so many ways. */
+/**
+ * Generates an arbitrary value of a type that may be too large to enumerate. Collections get few items. `choose(n)`
+ * returns an index below n.
+ */
 export function anyValue(type: Type, order: Order, choose: (of: number) => number): Value {
   const any = (inner: Type) => anyValue(inner, order, choose);
   const few = (inner: Type, most: number) => Array.from({ length: choose(Math.min(most, 8) + 1) }, () => any(inner));
@@ -102,14 +105,14 @@ export function anyValue(type: Type, order: Order, choose: (of: number) => numbe
   }
 }
 
-/** One of each, in all ways; the last changes fastest. */
+/** The Cartesian product. The last component changes fastest. */
 export function combinations(choices: readonly (readonly Value[])[]): readonly (readonly Value[])[] {
   let rows: readonly (readonly Value[])[] = [[]];
   for (const values of choices) rows = rows.flatMap((row) => values.map((value) => [...row, value]));
   return rows;
 }
 
-/** Subsets of up to `most` items, those without a later item before those with it. */
+/** Lists the subsets of at most `maxSize` items, in the order of the binary numbers whose bits are their items. */
 function subsets(items: readonly Value[], most: number): readonly (readonly Value[])[] {
   let lists: readonly (readonly Value[])[] = [[]];
   for (const item of items) {
@@ -118,7 +121,10 @@ function subsets(items: readonly Value[], most: number): readonly (readonly Valu
   return lists;
 }
 
-/** Lists of up to `most` items, a prefix before what it starts; the next item is any, or at least `step` places later. */
+/**
+ * Lists the sequences of at most `maxSize` items, each prefix before its extensions. With `step` 0, only non-decreasing
+ * sequences are listed, which represent bags.
+ */
 function growing(items: readonly Value[], most: number, step: 0 | "any"): readonly (readonly Value[])[] {
   const lists: (readonly Value[])[] = [];
   const extend = (list: readonly Value[], from: number) => {
@@ -136,7 +142,7 @@ export function bagOf(items: Iterable<Value>): MapOrBag {
   return bagValue(entries);
 }
 
-/** Where and why a value does not fit: `path` leads to the part at fault, `words` say what is wrong with it. */
+/** Why a value does not fit its type. `path` leads to the offending part, and `reason` says what is wrong with it. */
 interface Misfit {
   readonly rule: "range" | "capacity";
   readonly path: string;
@@ -144,11 +150,11 @@ interface Misfit {
   readonly words: string;
 }
 
-/** Collections that are known to fit: most parts of what is stored were stored before. */
+/** Caches the collections that are known to fit, because most parts of a stored value were stored before. */
 const fitting = new WeakMap<Type, WeakSet<object>>();
 const memberSets = new WeakMap<Type, ReadonlySet<Value>>();
 
-/** Why `value` is not a value of `type`; undefined when it is one. */
+/** Checks `value` against `type`. Returns undefined if it fits. */
 export function misfit(type: Type, value: Value, order: Order): Misfit | undefined {
   if (typeof value !== "object") return findMisfit(type, value, order);
   let known = fitting.get(type);
@@ -163,7 +169,7 @@ export function misfit(type: Type, value: Value, order: Order): Misfit | undefin
   return undefined;
 }
 
-/** Whether `value` is a member of a type of members. */
+/** Whether `value` is a member of a process type or symmetric type. */
 function isMember(type: Type, value: Value, order: Order): boolean {
   let members = memberSets.get(type);
   if (!members) {
@@ -186,7 +192,7 @@ function findMisfit(type: Type, value: Value, order: Order): Misfit | undefined 
     return undefined;
   };
   const over = (size: number, most: number): Misfit | undefined =>
-    size > most ? { rule: "capacity", path: "", value, words: `over its capacity of ${most}` } : undefined;
+    size > most ? { rule: "capacity", path: "", value, words: `which exceeds its capacity of ${most}` } : undefined;
   switch (type.kind) {
     case "bool":
       return undefined;
@@ -219,7 +225,7 @@ function findMisfit(type: Type, value: Value, order: Order): Misfit | undefined 
     }
     case "seq": {
       const list = value as List<Value>;
-      // A log of thousands is stored again with each entry.
+      // Skip items that are known to fit, because a log with thousands of entries is stored again on every append.
       const known = fitting.get(type.item);
       const at = list.findIndex((item) => !known?.has(item as object) && misfit(type.item, item, order) !== undefined);
       return over(list.size, type.max) ?? (at < 0 ? undefined : within(type.item, list.get(at)!, `[${at + 1}]`));
@@ -231,7 +237,7 @@ function findMisfit(type: Type, value: Value, order: Order): Misfit | undefined 
     case "symmetric":
     case "process":
       if (isMember(type, value, order)) return undefined;
-      return { rule: "range", path: "", value, words: "not one of its type's members" };
+      return { rule: "range", path: "", value, words: "which is not a member of its type" };
     case "never":
       return { rule: "range", path: "", value, words: "but no value was expected" };
     default:

@@ -1,11 +1,11 @@
 /**
- * Hashes of sets and maps that tell them apart. Immutable adds up the hashes of the elements, and the hash of a small number
- * is the number: so all sets of numbers with the same sum are alike to it, and a set of sets, or of maps, is looked up one by
- * one. Here each element is mixed first; the sum still does not depend on the order.
+ * Better hash functions for Immutable's sets and maps. Immutable sums the hashes of the elements, and a small number
+ * hashes to itself, so all sets of numbers with the same sum collide, and lookups in a set of sets or maps take linear
+ * time. These functions mix each element's hash first. The sum is still independent of order.
  */
 import { hash, Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 
-/** The last step of MurmurHash3: every bit counts for every other. */
+/** The MurmurHash3 finalizer, in which every input bit affects every output bit. */
 function mixed(value: number): number {
   let bits = value ^ (value >>> 16);
   bits = Math.imul(bits, 0x85ebca6b);
@@ -14,7 +14,7 @@ function mixed(value: number): number {
   return bits ^ (bits >>> 16);
 }
 
-/** Immutable's own field, which it looks at before it compares. */
+/** The field in which Immutable caches a hash. It compares this field before comparing contents. */
 interface Hashed {
   __hash?: number;
 }
@@ -37,7 +37,10 @@ function hashOfMap(this: ImmutableMap<unknown, unknown> & Hashed): number {
   return this.__hash;
 }
 
-/** From now on, for all collections of this process: to be called before any are compared. */
+/**
+ * Installs the hash functions for all Immutable collections in this process. Call it before any collections are
+ * compared.
+ */
 export function hashWell(): void {
   if (ImmutableSet.prototype.hashCode === hashOfSet) return;
   Object.assign(ImmutableSet.prototype, { hashCode: hashOfSet });

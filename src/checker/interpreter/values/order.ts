@@ -1,9 +1,12 @@
 /**
- * The one total order of values, and their texts. Numbers are ordered as numbers, False before True, members as they are
- * declared, variants by case and then by arguments, sequences, bags, maps and records item by item (a prefix first;
- * records by their fields' names in alphabetical order, because a record's type is only its fields), sets by their greatest
- * items first, which is the order of the numbers whose bits are their items. Every loop, every
- * choice and every text of a set follows it, so the same model does the same thing in every run.
+ * The total order on values, and their text form. Loops, choices and printed sets all follow this order, so a model
+ * behaves the same in every run.
+ *
+ * - Numbers are ordered numerically, False before True, and members in declaration order.
+ * - Variants are ordered by case, then by arguments.
+ * - Sequences, bags, maps and records are ordered lexicographically, with a prefix first. Record fields are compared in
+ *   alphabetical order, because record types are structural.
+ * - Sets are compared by their greatest items first, like the binary numbers whose bits are their items.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { InternalError } from "../../../base/source/index.ts";
@@ -16,12 +19,12 @@ export class Order {
   readonly #sets = new WeakMap<object, ImmutableSet<Value>>();
   readonly #texts = new WeakMap<object, string>();
 
-  /** `ranks`: the place of every member of every process kind and symmetric type. */
+  /** `ranks` gives the position of every member of every process type and symmetric type. */
   constructor(ranks: ReadonlyMap<string, number>) {
     this.#ranks = ranks;
   }
 
-  /** Negative, zero or positive, as `left` comes before, is or comes after `right`; both are of one type. */
+  /** Compares two values of the same type, returning a negative number, zero or a positive number. */
   readonly compare = (left: Value, right: Value): number => {
     if (left === right) return 0;
     if (typeof left === "number") return left - (right as number);
@@ -43,7 +46,7 @@ export class Order {
     return left.length - right.length;
   }
 
-  /** What a collection consists of, in the order that compares it. */
+  /** Returns the parts of a collection in the order in which they are compared. */
   #partsOf(value: Value): readonly Value[] {
     let parts = this.#parts.get(value as object);
     if (!parts) {
@@ -64,9 +67,12 @@ export class Order {
     return ImmutableSet.isSet(value) ? this.items(value).toReversed() : this.items(value);
   }
 
-  /** The items of a set in order, of a sequence as they stand, of a bag in order and repeated; the keys of a map. */
+  /**
+   * Lists the items of a collection: a set sorted, a sequence in its own order, a bag sorted with repeats, and the
+   * sorted keys of a map.
+   */
   items(value: Value): readonly Value[] {
-    if (typeof value !== "object") throw new InternalError(`no collection: ${value}`);
+    if (typeof value !== "object") throw new InternalError(`not a collection: ${value}`);
     let items = this.#items.get(value);
     if (!items) {
       items = this.#listItems(value);
@@ -75,7 +81,9 @@ export class Order {
     return items;
   }
 
-  /** The same as a set: a property may ask that of one long log for each of its entries. */
+  /**
+   * Returns the items as a set. The result is cached, because a property may need it once for each entry of a long log.
+   */
   setOf(value: Value): ImmutableSet<Value> {
     const set = this.#sets.get(value as object) ?? ImmutableSet(this.items(value));
     this.#sets.set(value as object, set);
@@ -93,7 +101,10 @@ export class Order {
     throw new InternalError("only collections have items");
   }
 
-  /** How a value is shown: `s1`, `True`, `{s1, s2}`, `Some(v1)`, `[{term: 1, value: v1}]`. Different values of a type differ. */
+  /**
+   * Formats a value: `s1`, `True`, `{s1, s2}`, `Some(v1)`, `[{term: 1, value: v1}]`. Different values of one type have
+   * different texts.
+   */
   readonly text = (value: Value): string => {
     if (typeof value === "number") return String(value);
     if (typeof value === "boolean") return value ? "True" : "False";

@@ -1,11 +1,11 @@
 /**
- * What values are, and those that Immutable.js has no collection for: a case of a variant, and a map or bag told apart from a
- * record. They carry `equals` and `hashCode`, so that Immutable's own collections compare them by what they contain.
- * Everything here is about one value; what needs the model (the order of members) is in `order.ts`.
+ * The interpreter's values, including those that Immutable.js has no collection for: variants, and maps and bags as
+ * distinct from records. These implement `equals` and `hashCode`, so that Immutable's collections compare them
+ * structurally. Operations that need the model, such as ordering members, are in `order.ts`.
  */
 import { hash, type Map as ImmutableMap, type Set as ImmutableSet, List } from "immutable";
 
-/** A member of a process kind or symmetric type is its name. */
+/** A run-time value. A member of a process type or symmetric type is represented by its name. */
 export type Value =
   | boolean
   | number
@@ -16,7 +16,7 @@ export type Value =
   | ImmutableSet<Value>
   | MapValue;
 
-/** A value of type Map, or Bag (item → multiplicity, absent when 0). */
+/** A value of type Map or Bag. A bag maps each item to its multiplicity, and omits those with multiplicity 0. */
 export interface MapValue {
   readonly kind: "map" | "bag";
   readonly entries: ImmutableMap<Value, Value>;
@@ -24,11 +24,14 @@ export interface MapValue {
   hashCode(): number;
 }
 
-/** A case with its arguments; options are `None` and `Some` (one argument). */
+/** A case with its arguments. Options are the variants `None` and `Some(x)`. */
 export interface Variant {
   readonly kind: "variant";
   readonly tag: string;
-  /** Which case of its type it is, from 0. Values are ordered by it; two variants are equal by tag and arguments. */
+  /**
+   * The 0-based index of the case in its type. It determines the order, but equality uses only the tag and the
+   * arguments.
+   */
   readonly index: number;
   readonly arguments: List<Value>;
   equals(other: unknown): boolean;
@@ -82,7 +85,7 @@ export class MapOrBag implements MapValue {
 const noItems: List<Value> = List();
 const constants = new Map<string, CaseValue[]>();
 
-/** A case with its arguments; cases without arguments are made once, so that comparing them is mostly a pointer's work. */
+/** Creates a variant. Cases without arguments are interned, so that they usually compare by identity. */
 export function variant(tag: string, index: number, items: readonly Value[] = []): CaseValue {
   if (items.length > 0) return new CaseValue(tag, index, List(items));
   let byIndex = constants.get(tag);
@@ -100,7 +103,7 @@ export const some = (value: Value): CaseValue => variant("Some", 1, [value]);
 export const mapValue = (entries: ImmutableMap<Value, Value>): MapOrBag => new MapOrBag("map", entries);
 export const bagValue = (entries: ImmutableMap<Value, Value>): MapOrBag => new MapOrBag("bag", entries);
 
-/** Whether two values of one type are the same. */
+/** Whether two values of the same type are equal. */
 export function equal(left: Value, right: Value): boolean {
   return left === right || (typeof left === "object" && left.equals(right));
 }

@@ -1,9 +1,12 @@
-/** Questions to a model that logs and code have made large: where an answer costs too much, a picture does without it. */
+/**
+ * Runs queries on a model under a work budget. Models for logs and code can be very large, and the web UI omits any
+ * answer that would be too expensive.
+ */
 import type { Label, Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Alternatives } from "../run/data.ts";
 import { alternativesIn } from "../run/state.ts";
 
-/** Of the last steps of a run, so many say why not another one. */
+/** The number of final steps of a run for which alternative steps are computed. */
 export const askedSteps = 20;
 const mostEvaluations = 200_000;
 
@@ -25,6 +28,9 @@ export function ifAffordable<Answer>(machine: Machine, ask: () => Answer): Answe
   }
 }
 
-/** All that can be forged is listed before anything is evaluated, so its cost can't be limited. */
+/**
+ * Computes the alternative steps if affordable. Byzantine models are skipped, because forged messages are enumerated
+ * before the budget can take effect.
+ */
 export const affordableAlternatives = (state: State, machine: Machine, taken?: Label): Alternatives | undefined =>
   machine.model.byzantine ? undefined : ifAffordable(machine, () => alternativesIn(state, machine, taken));

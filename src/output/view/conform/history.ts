@@ -1,4 +1,7 @@
-/** A history as a run: a lane for each client, a step for each call and answer, up to the answer that no order explains. */
+/**
+ * Converts a history to a run for the web UI, with one lane per client and one step per invocation or response, up to
+ * the response that cannot be linearized.
+ */
 import type { PartitionResult } from "../../../conformance/histories/index.ts";
 import {
   anomalyWords,
@@ -48,7 +51,7 @@ function runOf(partition: PartitionResult, object: string, hint: string | undefi
     .sort((a, b) => a.time - b.time);
   const stepOf = (bar: (typeof bars)[number], isAnswer: boolean) =>
     events.findIndex((event) => event.bar === bar && event.isAnswer === isAnswer) + 1;
-  // What has been answered has happened, and so has all that the order has before it.
+  // An operation that has returned has taken effect, and so has everything before it in the linearization.
   let happened = (bars[0]?.place ?? 0) - 1;
   const stateNow = () => {
     const value = violation?.order[happened]?.state;
@@ -64,15 +67,15 @@ function runOf(partition: PartitionResult, object: string, hint: string | undefi
       process: operation.client,
       action: isAnswer ? text : `calls ${text.split(" → ")[0]}`,
       fails: (isAnswer && role === "failed") || undefined,
-      changes: isAnswer && place !== undefined ? [`number ${place + 1} in the order`] : [],
+      changes: isAnswer && place !== undefined ? [`position ${place + 1} in the linearization`] : [],
       state: stateNow(),
     });
   }
   return withLanes({
     ...emptyRun,
     ...(!violation && { kind: "witness", tone: "good" }),
-    title: violation ? `no order explains ${violation.text}` : `an order explains ${title || "it"}`,
-    extent: ["by line of the file", note].filter(Boolean).join(", "),
+    title: violation ? `${violation.text} cannot be linearized` : `${title || "the history"} is linearizable`,
+    extent: ["steps labelled by line number", note].filter(Boolean).join(", "),
     steps,
     operations: bars.map((bar) => ({
       client: bar.operation.client,

@@ -1,4 +1,7 @@
-/** Logs, histories and code as data to draw from. It has a door of its own: the page's checker needs none of this. */
+/**
+ * Converts the results for logs, histories and code to web UI data. This is a separate entry point because the
+ * in-browser checker does not need it.
+ */
 export { historyData } from "./history.ts";
 export { logData, shownMoves } from "./log.ts";
 export { comparisonData } from "./parting.ts";

@@ -1,6 +1,6 @@
 /**
- * A log beside its model: the last steps of the model that explain it, each with its line, and then the events that nothing
- * explains.
+ * Converts the result of a log check to web UI data: the last model steps that explain the log, each with its line
+ * number, followed by the events that the model cannot explain.
  */
 
 import { messageText, shower, stateAt } from "../../../checker/counterexample/index.ts";
@@ -32,7 +32,7 @@ import { markLate } from "../run/traffic.ts";
 import { affordableAlternatives, askedSteps, ifAffordable } from "./asking.ts";
 
 export const shownMoves = 100;
-/** A network that is a set has all that was ever sent. */
+/** The maximum number of in-flight messages shown. A set network holds every message ever sent. */
 const mostInFlight = 40;
 
 export function logData(account: ConformanceAccount): ResultData {
@@ -41,14 +41,14 @@ export function logData(account: ConformanceAccount): ResultData {
     conformanceWords(account);
   const { recent, rejection, damage, attempt } = conformance;
   const checks = logChecks(account);
-  /** Of the first check alone: whether the log conforms. */
+  /** The tone of the first check alone, which is whether the log conforms. */
   const own = verdictTone(checks.slice(0, 1));
   const runs: RunData[] = [];
   const [wrong] = broken;
   const [prefix] = rejection?.prefixes ?? [];
   if (prefix) {
     const line = conformance.result.verdict === "rejected" && prefix.blocked[0]?.item.line;
-    const run = rejectedRun(prefix, conformance, line ? `nothing explains line ${line}` : verdict);
+    const run = rejectedRun(prefix, conformance, line ? `no step of the model explains line ${line}` : verdict);
     runs.push({
       ...run,
       tone: own,
@@ -124,7 +124,10 @@ function reasonsAgainst(blocked: BlockedEvent, machine: Machine): readonly Remar
   return [{ label: "fails", lines, place: source && lineRange(source) }, ...labelledLines({ differ })];
 }
 
-/** A place knows its way back as far as that was not certain. */
+/**
+ * Reconstructs the end of the path to `last`. A search node links back only as far as the part of the path that is
+ * already certain.
+ */
 function wayTo(last: LogPosition, certain: readonly LogPosition[]): readonly LogPosition[] {
   const way = [last];
   for (let at = last.before; at && way.length <= shownMoves; at = at.before) way.unshift(at);
@@ -149,7 +152,7 @@ function runAlong(
   return {
     ...data,
     kind: "finding",
-    extent: `by line of the log${explained > 0 ? `, without the first ${plural(explained, "event")}` : ""}`,
+    extent: `steps labelled by log line${explained > 0 ? `, first ${plural(explained, "event")} omitted` : ""}`,
     steps: data.steps.map((step, at) => ({
       ...step,
       ...(at > 0 ? { label: String(taken[at - 1]!.line ?? "–") } : depth > 0 && { changes: [] }),
@@ -161,7 +164,10 @@ function runAlong(
   };
 }
 
-/** The states along a log lack what no step depends on, such as ghosts. */
+/**
+ * Whether a property can be evaluated in the states along a log. They omit variables that no step depends on, such as
+ * ghosts.
+ */
 const canEvaluate = ({ formula, abstraction }: Property, { model }: Machine): boolean =>
   !abstraction && [...variablesOf(formula)].every((variable) => model.variables.includes(variable));
 
@@ -170,7 +176,7 @@ function abridged({ groups, inFlight }: StateData): StateData {
   return { groups, inFlight: more > 0 ? [...inFlight.slice(0, mostInFlight), `… and ${count(more)} more`] : inFlight };
 }
 
-/** As the log tells it. */
+/** Builds the step for an event that the model rejects, using only what the log records. */
 function refusedStep({ node, item, source }: BlockedEvent, { attempt }: Conformance): StepData {
   const step = {
     ...emptyStep,

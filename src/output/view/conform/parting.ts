@@ -1,6 +1,6 @@
 /**
- * Where code and its model part, as a run. Messages are the code's. States are the model's as long as the two agree, and in
- * the last step have the values of the code.
+ * Converts a divergence between code and model to a run for the web UI. The messages are those of the code. The states
+ * are the model's while the two agree, and the last step shows the values of the code.
  */
 
 import { sameEnvelope } from "../../../checker/counterexample/index.ts";
@@ -50,7 +50,7 @@ export const codeVerdict = (
   notes: notes.map((text) => ({ text })),
 });
 
-/** What a row of the card is made of. Nothing is `after` the one in which they part. */
+/** The data behind one row of the counterexample. `after` is absent for the step at which code and model diverge. */
 interface Move {
   readonly happening: Happening;
   readonly steps: readonly Step[];
@@ -58,7 +58,7 @@ interface Move {
   readonly after?: State;
 }
 
-/** `way`: how it was found, unless it is the shortest. */
+/** Builds the run. `origin` says where the trace came from, and defaults to `shortest`. */
 export function partingRun(account: PartingAccount, again?: string, way?: string): RunData {
   const { title, rows, notes, details, differences } = account;
   const { parting, machine, lastSteps } = account.course!();
@@ -120,7 +120,7 @@ const stepOf = ({ who, what, actions, changes, sent }: PartingAccount["rows"][nu
 function markOf({ happening, steps }: Move, { model }: Machine): Pick<StepData, "kind" | "sides"> {
   const marks = steps.map(({ label, target }) => laneMark(label, target, model));
   const mark = happening.kind === "round" ? undefined : marks.findLast(({ kind }) => kind !== "step");
-  // Code is down for a while also where the model restarts in one step.
+  // Show the crash separately, even if the model crashes and restarts in one step.
   if (happening.kind === "crash" || (happening.kind === "code" && happening.deed?.interrupted))
     return { kind: "crash" };
   return happening.kind === "code" && happening.opening === "restart"
@@ -128,7 +128,7 @@ function markOf({ happening, steps }: Move, { model }: Machine): Pick<StepData, 
     : (mark ?? { kind: "step" });
 }
 
-/** Who has done what. */
+/** Returns the effects of an event for each node that took part. */
 function deedsOf(happening: Happening) {
   if (happening.kind === "round") return happening.shares;
   return happening.kind === "code" && happening.deed ? [{ node: happening.node, deed: happening.deed }] : [];
@@ -173,9 +173,12 @@ function asInCode({ happening, before }: Move, { model }: Machine): State {
 
 const mostCalmSteps = 60;
 
-/** Goes on with the steps of code that does not come to its goal, in its own names: the model is far behind. */
+/**
+ * Appends the fault-free steps in which the code fails to reach its goal. They use the code's own variable names,
+ * because the model does not follow them.
+ */
 function withStandstill(run: RunData, standstill: NonNullable<Parting["standstill"]>): RunData {
-  // A row of its own says that faults end, and stands for the steps that are left out.
+  // A separate row marks the end of faults, and stands in for the omitted steps.
   const calm = run.steps.length;
   const { start, rows, end } = calmStory(standstill, calm - 1, mostCalmSteps);
   const { state } = run.steps.at(-1)!;

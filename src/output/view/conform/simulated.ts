@@ -1,6 +1,7 @@
 /**
- * A simulated run that breaks a rule: as on its card, the last happenings that can have had an influence, by virtual
- * milliseconds. Of their messages, those are drawn that one of them receives, or that the network has lost.
+ * Converts a failed simulated run to web UI data. As in the text report, it shows the last events that can have
+ * influenced the violation, labelled with virtual milliseconds. A message is drawn if one of those events receives it,
+ * or if the network lost it.
  */
 import { processesOf } from "../../../conformance/lockstep/index.ts";
 import {
@@ -33,7 +34,7 @@ export function simulatedData(runs: SimulatedRuns): ResultData {
 }
 
 type Split = Chronicle["splits"][number];
-/** 0 for what was before the first one that is shown. */
+/** Returns the step number of an event, or 0 if it precedes the first event shown. */
 type StepOf = (occurrence: Occurrence | undefined) => number;
 
 function runOf({ seed, account, violation }: SimulatedFailure, { again, model }: SimulatedRuns): RunData {
@@ -49,7 +50,7 @@ function runOf({ seed, account, violation }: SimulatedFailure, { again, model }:
   const events = [...shown, ...splits].sort((a, b) => timeOf(a) - timeOf(b));
   const stepOf: StepOf = (occurrence) => events.indexOf(occurrence!) + 1;
   const nodes = scene.nodes.map(({ me }) => me.name);
-  // A node may be several processes of the model.
+  // One node may implement several processes of the model.
   const laneOf = (name: string) => scene.nodes.find(({ me }) => processesOf(me).includes(name))?.me.name ?? name;
   const kindOf = (node: string) => model.processes.find(({ members }) => members.includes(node))?.name ?? "nodes";
   const { title, extent, remarks } = failedRunWords(account.run, seed);
@@ -57,7 +58,7 @@ function runOf({ seed, account, violation }: SimulatedFailure, { again, model }:
   return withLanes({
     ...emptyRun,
     title,
-    extent: `${extent}; ${shown.length < mostShown ? "the" : "the last"} events that led there, by ms`,
+    extent: `${extent}; ${shown.length < mostShown ? "the" : "the last"} events that led to the violation, labelled in ms`,
     lanes: [...new Set(nodes.map(kindOf))].map((kind) => ({
       kind,
       members: nodes.filter((node) => kindOf(node) === kind),
@@ -119,18 +120,18 @@ function messagesOf(
 ): readonly MessageData[] {
   const all: MessageData[] = [];
   const words = (message: Parameters<typeof typedText>[0]) => ({ name: message.type, text: typedText(message) });
-  /** Positions by sending and receiver. */
+  /** The index of each delivered message, keyed by sending event, receiver and content. */
   const arrived = new Map<string, number>();
   for (const occurrence of shown) {
     const { who, what, cause = 0, lost = [] } = occurrence;
     const [sender, end] = [chronicle.numbered(cause), stepOf(occurrence)];
-    // The cause of a timer is its own node.
+    // A timer is caused by its own node, and is not a message.
     const input = what.kind === "step" && (what.isMessage || sender?.who !== who) ? what.call.input : undefined;
     const isAnswer = what.kind === "client" && what.line.operation !== "invoke";
     const message = isAnswer ? sender?.sent.find(({ to }) => to === who)?.message : input;
     if (sender && message) {
       const key = `${cause} ${who} ${typedText(message)}`;
-      // Clients ask again without a happening of their own.
+      // Clients retry without an event of their own, so a repeated request is not a duplicate.
       const original = sender.what.kind === "client" ? undefined : arrived.get(key);
       const origin = original === undefined ? "sent" : "doubled";
       arrived.set(key, original ?? all.length);
@@ -148,7 +149,7 @@ function messagesOf(
     for (const { to, message } of lost)
       all.push({ from: who, to: laneOf(to), ...words(message), origin: "sent", begin: end, end, fate: "lost" });
   }
-  // What the last one sends is often what is wrong.
+  // Also draw what the last event sends, because that is often the violation.
   const last = shown.at(-1);
   for (const { to, message } of last?.sent ?? []) {
     if (last?.lost?.some((one) => one.to === to && one.message === message)) continue;

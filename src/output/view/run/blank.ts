@@ -1,4 +1,4 @@
-/** What results, runs and steps have where their source says nothing. */
+/** Default values for the fields of results, runs and steps. */
 import type { RunData, StepData } from "./data.ts";
 
 export const emptyResult = { figures: [], notes: [], warnings: [], runs: [], asked: [] } as const;
@@ -24,7 +24,7 @@ export const emptyStep = {
 
 export const startStep: StepData = { ...emptyStep, kind: "start", process: "", action: "start" };
 
-/** With a lane for everybody who sends, receives or asks, and is no process. */
+/** Adds a lane for each sender, receiver or client that is not a process of the model. */
 export function withLanes(run: RunData): RunData {
   const names = new Set([
     ...run.operations.map(({ client }) => client),

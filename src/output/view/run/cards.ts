@@ -1,4 +1,4 @@
-/** Findings and scenarios as runs, with all that their cards say. */
+/** Converts findings and scenarios to runs for the web UI, with the same content as their text reports. */
 
 import { spanText } from "../../../base/source/index.ts";
 import { account, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
@@ -11,7 +11,7 @@ import { lineRange } from "./places.ts";
 import { blockedData } from "./state.ts";
 import { liveTrace } from "./trace-run.ts";
 
-/** `again`: the command that shows it again. */
+/** Converts a finding. `again` is the command that reproduces it. */
 export function liveFinding(finding: Finding, machine: Machine, shortest: boolean, again?: string): LiveRun {
   const told = account(finding, machine);
   const trace = "trace" in finding ? finding.trace : undefined;
@@ -53,7 +53,7 @@ const withoutSteps = (title: string): LiveRun => ({
   alternatives: () => ({ instead: [], blocked: [] }),
 });
 
-/** A remark for each label that has something to say. */
+/** Builds one remark for each label that has any text. */
 export const labelledLines = (
   said: Readonly<Record<string, string | readonly string[] | undefined>>,
 ): readonly RemarkData[] =>

@@ -1,54 +1,54 @@
 /**
- * A result as pictures are drawn from it: plain data that survives JSON, in the words of the terminal. Every text may be a
- * stranger's. Steps count from 1, and step 0 is the start.
+ * The data that the web UI draws: plain, JSON-serializable, and worded as in the terminal. Treat every text as
+ * untrusted. Steps are numbered from 1, and step 0 is the initial state.
  */
 import type { Trace } from "../../../checker/counterexample/index.ts";
 
-/** Lines of a file, from 1, both included. */
+/** A 1-based, inclusive range of lines in a file. */
 export interface LineRange {
   readonly path: string;
   readonly first: number;
   readonly last: number;
 }
 
-/** ✓, ✗, and ? for what is not decided. */
+/** Shown as ✓, ✗, and ? for undecided. */
 export type Tone = "good" | "bad" | "open";
 
-/** What one call of a command has found: all that the page of `--html` has. */
+/** The results of one command. This is all the data in a page written by `--html`. */
 export interface PageData {
   readonly results: readonly ResultData[];
-  /** The texts of the models that their places lie in, by path. Logs and code are not among them. */
+  /** The texts of the model files that the results refer to, by path. Logs and code are not included. */
   readonly files: Readonly<Record<string, string>>;
-  /** Of those texts, in their order. */
+  /** The syntax highlighting of those texts, by path and in source order. */
   readonly colours?: Readonly<Record<string, readonly Coloured[]>>;
 }
 
-/** Offsets of a piece of one line. */
+/** A highlighted range of offsets within one line. */
 export type Coloured = readonly [start: number, end: number, kind: "keyword" | "comment"];
 
-/** Of a configuration, a family, a log, a history, code beside its model, or simulated runs. */
+/** The result for a configuration, a family, a log, a history, a lock-step comparison or simulated runs. */
 export interface ResultData {
   /** `Raft (crashes)`, `run.jsonl`. */
   readonly name: string;
   /** The model's file, if there is one. */
   readonly path?: string;
   readonly tone: Tone;
-  /** With its bounds: `Replica fails for Writes=2, crash ≤ 1`. */
+  /** The verdict with its bounds: `Replica fails for Writes=2, crash ≤ 1`. */
   readonly verdict: string;
-  /** `416 states`, `depth 8`. */
+  /** Statistics such as `416 states` and `depth 8`. */
   readonly figures: readonly string[];
-  /** What was left out or not decided, and what the file expected instead: never to be hidden. */
+  /** What was skipped or undecided, and any unmet expectation. The UI must always show these. */
   readonly notes: readonly { readonly text: string; readonly tone?: Tone }[];
   readonly warnings: readonly MistakeData[];
   /** Findings, then witnesses, then scenarios. */
   readonly runs: readonly RunData[];
-  /** What was asked: each property, and what is always looked for; of a family, each member. */
+  /** The checks: each property and each built-in check, or for a family, each member. */
   readonly asked: readonly AskedData[];
-  /** Where steps were cut: all that can cut one. */
+  /** If steps were cut: every bound that can cut a step. */
   readonly bounds?: readonly { readonly text: string; readonly place: LineRange }[];
-  /** Where the search was profiled. */
+  /** Present if the search was profiled. */
   readonly actions?: readonly ActionCounts[];
-  /** Where coverage was measured: `31 of 32 lines, …`, and what never happened. */
+  /** Present if coverage was measured: a summary such as `31 of 32 lines, …`, and the gaps. */
   readonly coverage?: { readonly summary: string; readonly gaps: readonly MistakeData[] };
 }
 
@@ -59,17 +59,17 @@ export interface MistakeData {
 }
 
 export interface AskedData {
-  /** `invariant Kept`. */
+  /** For example, `invariant Kept`. */
   readonly name: string;
   readonly formula?: string;
   readonly tone: Tone;
-  /** `in every state`, `reached`, `violated`, `not decided`. */
+  /** The outcome in words, such as `in every state`, `reached` or `violated`. */
   readonly answer: string;
   readonly place?: LineRange;
 }
 
 export interface ActionCounts {
-  /** `Server.timeout`. */
+  /** For example, `Server.timeout`. */
   readonly name: string;
   readonly place: LineRange;
   readonly steps: number;
@@ -77,29 +77,35 @@ export interface ActionCounts {
   readonly cut: number;
 }
 
-/** A card. */
+/** A counterexample, witness, scenario or random walk. */
 export interface RunData {
   readonly kind: "finding" | "witness" | "scenario" | "walk";
   readonly tone: Tone;
-  /** `invariant Kept violated`. */
+  /** For example, `invariant Kept violated`. */
   readonly title: string;
-  /** `7 steps, shortest`. */
+  /** For example, `7 steps, shortest`. */
   readonly extent?: string;
-  /** The property or statement that it is about. */
+  /** The location of the property or statement concerned. */
   readonly place?: LineRange;
-  /** Processes by kind, in the order of their lanes. A model may have none. */
+  /** Processes grouped by type, in lane order. Empty if the model has no processes. */
   readonly lanes: readonly { readonly kind: string; readonly members: readonly string[] }[];
-  /** The start, then the steps: `steps[n]` is step n. Empty where there is no trace, as for what is not reached. */
+  /**
+   * The initial state followed by the steps, so that `steps[n]` is step n. Empty if there is no trace, as for an
+   * unreached state.
+   */
   readonly steps: readonly StepData[];
-  /** The steps after this one repeat for ever. If it is the last one, nothing happens any more. */
+  /** The steps after this one repeat forever. If it is the last step, the final state stutters forever. */
   readonly loop?: number;
   readonly messages: readonly MessageData[];
   readonly operations: readonly OperationData[];
-  /** The property, whose values the steps have. */
+  /** The property whose values are in `StepData.formula`. */
   readonly formula?: { readonly name: string; readonly text: string; readonly place: LineRange };
-  /** What the card says below its steps, in its order: `why`, `loop`, `fair`, `image`, `near`, `hint`, `again`. */
+  /**
+   * The remarks below the steps, in the order of the text report: `why`, `loop`, `fair`, `image`, `near`, `hint`,
+   * `again`.
+   */
   readonly remarks: readonly RemarkData[];
-  /** Of a deadlock. */
+  /** For a deadlock, the blocked actions. */
   readonly blocked: readonly BlockedData[];
 }
 
@@ -110,74 +116,80 @@ export interface RemarkData {
 }
 
 export interface StepData {
-  /** What the column # has if not the step's number: the line of a log, a time. */
+  /** Shown in the # column instead of the step number, such as a log line or a time. */
   readonly label?: string;
-  /** A lane, or nobody's name: `network`, `clock`, `everyone`, `–`; empty at the start. */
+  /** A lane, or one of `network`, `clock`, `everyone` and `–`. Empty for the initial state. */
   readonly process: string;
   readonly action: string;
   /** What is drawn on the lane. `reboot` is a crash and its restart in one step. */
   readonly kind: "start" | "step" | "crash" | "restart" | "reboot" | "pause" | "resume" | "partition" | "heal";
-  /** Of a partition. */
+  /** For a partition, the processes on each side. */
   readonly sides?: readonly (readonly string[])[];
-  /** The step that is wrong: it fails in the middle, the model can't take it, no order explains it. */
+  /** Marks the offending step: it fails partway, the model cannot take it, or it cannot be linearized. */
   readonly fails?: boolean;
-  /** Of the start: what was chosen. */
+  /** The changed variables, or for the initial state, the choices made. */
   readonly changes: readonly string[];
-  /** In words: `received Copy{version: 1} from primary`; also what clients ask for and are told. */
+  /** Messages as text, such as `received Copy{version: 1} from primary`, including client invocations and responses. */
   readonly messages: readonly string[];
-  /** The action first, then the handlers and procedures that ran with it. */
+  /** The source locations of the action, then of the handlers and procedures that ran with it. */
   readonly places: readonly LineRange[];
-  /** After the step. */
+  /** The state after the step. */
   readonly state: StateData;
-  /** The run's formula here. Without `holds` one state does not decide it. */
+  /** The value of the run's formula in this state. `holds` is absent if one state does not determine it. */
   readonly formula?: { readonly holds?: boolean; readonly values: readonly NamedValue[] };
-  /** Of the state after the step, or before it if it fails. Only in a file: elsewhere `LiveRun` is asked. */
+  /**
+   * The alternatives in the state after the step, or before it if it fails. Precomputed only for saved pages; otherwise
+   * use `LiveRun`.
+   */
   readonly alternatives?: Alternatives;
 }
 
-/** Without a `value`, the name says it all: `down`, `paused`. Such entries come and go. */
+/** A variable and its value. A flag such as `down` or `paused` has no `value`, and is listed only while it is set. */
 export interface NamedValue {
   readonly name: string;
   readonly value?: string;
 }
 
 export interface StateData {
-  /** `owner` is a lane, or empty for the model's own variables. */
+  /** `owner` is a lane, or empty for global variables. */
   readonly groups: readonly { readonly owner: string; readonly values: readonly NamedValue[] }[];
   readonly inFlight: readonly string[];
 }
 
-/** One message to one receiver, which may be its sender. Both are lanes. */
+/** One message to one receiver, which may be the sender itself. `from` and `to` are lanes. */
 export interface MessageData {
   readonly from: string;
   readonly to: string;
-  /** `Copy`, and `Copy{version: 1}`. */
+  /** `name` is the type, such as `Copy`, and `text` includes the fields: `Copy{version: 1}`. */
   readonly name: string;
   readonly text: string;
-  /** `doubled` by a fault; `kept` by a network that is a set, and received once more. */
+  /** `doubled` means duplicated by a fault. `kept` means retained by a set network and received again. */
   readonly origin: "sent" | "forged" | "doubled" | "kept";
-  /** Of what is doubled or kept: the position of the message from which it branches off. */
+  /** For a `doubled` or `kept` message, the index of the original. */
   readonly original?: number;
-  /** 0: before the first step that is shown. */
+  /** The step that sent it, or 0 if that precedes the first step shown. */
   readonly begin: number;
-  /** `begin` itself for a rendezvous, a forgery, and what is dropped or lost at once; absent while it is in flight. */
+  /**
+   * The step that ended it. Equal to `begin` for a rendezvous, a forgery or an immediate drop or loss. Absent if it is
+   * still in flight.
+   */
   readonly end?: number;
   readonly fate: "received" | "lost" | "dropped" | "in flight";
-  /** Another one on the same way was sent later and received earlier. */
+  /** Whether it was overtaken by a later message on the same channel. */
   readonly late?: boolean;
 }
 
-/** What a client asked for, as an interval on its lane. */
+/** A client operation, drawn as an interval on the client's lane. */
 export interface OperationData {
   readonly client: string;
-  /** `read() → 0`. */
+  /** For example, `read() → 0`. */
   readonly text: string;
   readonly begin: number;
-  /** Absent: not answered. */
+  /** Absent if the operation is pending. */
   readonly end?: number;
-  /** Its place, from 1, in the order that was found. */
+  /** Its 1-based position in the linearization that was found. */
   readonly order?: number;
-  /** No order explains its answer. */
+  /** Whether its response cannot be linearized. */
   readonly fails?: boolean;
 }
 
@@ -189,29 +201,29 @@ export interface BlockedData {
   readonly place: LineRange;
 }
 
-/** "Why not another step?" */
+/** The data for "Why not another step?": the other enabled steps, and the blocked ones. */
 export interface Alternatives {
-  /** What else was possible, beside the step that follows: `b2 on Copy{version: 1} from primary`. */
+  /** The enabled steps other than the one taken next: `b2 on Copy{version: 1} from primary`. */
   readonly instead: readonly string[];
   readonly blocked: readonly BlockedData[];
 }
 
-/** An expression along a run: `values[n]` is its value after step n, `–` where it has none. */
+/** The values of a watch expression. `values[n]` is its value after step n, or `–` if it cannot be evaluated there. */
 export type WatchedData = { readonly values: readonly string[] } | { readonly mistake: MistakeData };
 
-/** A run with its model behind it. */
+/** A run together with its model, so that it can answer queries. */
 export interface LiveRun {
   readonly data: RunData;
   readonly trace?: Trace;
   watch(expression: string): WatchedData;
-  /** In the state after this step. */
+  /** Returns the alternatives in the state after this step. */
   alternatives(step: number): Alternatives;
 }
 
 export interface LiveResult {
   readonly data: ResultData;
-  /** As in `data.runs`. */
+  /** In the same order as `data.runs`. */
   readonly runs: readonly LiveRun[];
-  /** As in `PageData`. */
+  /** Same as `PageData.files`. */
   readonly files: Readonly<Record<string, string>>;
 }
