@@ -1,6 +1,6 @@
 /**
- * Where everything of a state lies, in cells and in words, and how plain values become words and back. A plain value is
- * what a value is to somebody who knows neither the interpreter's collections nor memory: see `PlainValue`.
+ * A model's memory layout, with conversion between plain values and packed words. See `plan.ts` for the layout itself,
+ * and `PlainValue` for a representation that is independent of both memory and the interpreter's collections.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -18,34 +18,43 @@ interface PlainEnvelope {
 }
 
 export interface PlainState {
-  /** By position in `model.variables`, then one for every member of its process (one if it has none). */
+  /**
+   * Indexed by position in `model.variables`, then by member of the variable's process type (one entry for a global
+   * variable).
+   */
   readonly variables: readonly (readonly PlainValue[])[];
-  /** By network: envelopes with repeats, in any order; those of a fifo's channel in the order of sending. */
+  /**
+   * For each network, its envelopes including duplicates. The order is arbitrary, except that each FIFO channel is in
+   * sending order.
+   */
   readonly networks: readonly (readonly PlainEnvelope[])[];
 }
 
 interface LayoutOptions {
-  /** The `slots` of an earlier layout, with more of what turned out too little. */
+  /** The `slots` of an earlier layout, with larger values for the capacities that overflowed. */
   readonly slots?: readonly (number | undefined)[];
 }
 
 export interface Layout {
   readonly model: Model;
   readonly plan: Plan;
-  /** Of one state. */
+  /** The size of one state, unpacked and packed. */
   readonly cellCount: number;
   readonly wordCount: number;
-  /** How much room there is for what may turn out to be too much (`crowded`): the envelopes of each network, then `Room`. */
+  /**
+   * The capacities that can overflow, by capacity id: the slots of each network (undefined if exact), then the
+   * `Capacities`.
+   */
   readonly slots: readonly (number | undefined)[];
-  /** The words of a state, when there is enough room for its envelopes. */
+  /** Packs a state, or reports an overflow if a network has too few slots for its envelopes. */
   encode(state: PlainState): Uint32Array | Crowded;
   decode(words: Uint32Array): PlainState;
-  /** The number of a value among those of its type, as the rows of maps and the bits of sets are numbered. */
+  /** Returns a value's ordinal within its type, which is also its row in a map and its bit in a set. */
   ordinal(type: Type, value: PlainValue): number;
   ordinals(type: Type): number;
-  /** The value with a number. */
+  /** Returns the value that has this ordinal. */
   valueOf(type: Type, ordinal: number): PlainValue;
-  /** Some value of a type. */
+  /** Returns an arbitrary value of the type. */
   zero(type: Type): PlainValue;
 }
 
@@ -72,33 +81,36 @@ export function layOut(model: Model, options: LayoutOptions = {}): Layout {
 }
 
 /**
- * The layout of the model that another one refines. Processes have the same numbers in both and there is as much room, so
- * that values of the same type lie in memory alike.
+ * Lays out the abstract model of a refinement. It uses the same process numbers and capacities as the concrete model,
+ * so values of the same type have the same representation in both.
  */
 export function layOutAbstraction({ plan }: Layout, { model }: Abstraction): Layout {
   return layOut(model, { slots: roomInOrder(plan.room) });
 }
 
-/** Where the images of a state begin, behind its predicates, and where each of them ends: in words. */
+/**
+ * Returns word offsets within a state's atom row: the start of the first image, just after the atom bits, and then the
+ * end of each image.
+ */
 export function imageWords(
   { atoms, refinements = [] }: { readonly atoms: readonly unknown[]; readonly refinements?: readonly Property[] },
   layout: Layout,
 ): readonly number[] {
   const ends = [Math.ceil(atoms.length / 32)];
   for (const { abstraction } of refinements) {
-    assert(abstraction, "a refinement is of something");
+    assert(abstraction, "a refinement has an abstract model");
     ends.push((ends.at(-1) ?? 0) + layOutAbstraction(layout, abstraction).wordCount);
   }
   return ends;
 }
 
-/** No model that anybody could wait for needs more of anything. */
+/** No model that can be checked in practice needs a larger capacity. */
 const mostSlots = 2 ** 28;
 
-/** What earlier attempts with a model have turned out to need. */
+/** The capacities that earlier attempts with each model turned out to need. */
 const needed = new WeakMap<Model, Layout["slots"]>();
 
-/** Tries with the first layout of a model, and again with twice the room of whatever was crowded, until nothing is. */
+/** Runs `attempt` with the model's layout. After each overflow, doubles that capacity and retries. */
 export async function withEnoughRoom<Result extends object>(
   model: Model,
   attempt: (layout: Layout) => Promise<Result | Crowded>,
@@ -116,7 +128,7 @@ export function withMoreRoom(layout: Layout, crowded: number): Layout {
   const slots = layout.slots.map((count, at) => (at === crowded && count !== undefined ? count * 2 : count));
   assert(
     slots.every((count) => (count ?? 0) <= mostSlots),
-    "more room does not help",
+    "capacities stay within the maximum",
   );
   return layOut(layout.model, { slots });
 }
@@ -136,7 +148,7 @@ class Codec {
     const cells = new Int32Array(this.#plan.cellCount);
     for (const [position, variable] of this.#model.variables.entries()) {
       const place = this.#plan.variables.get(variable);
-      assert(place, "every variable has a place");
+      assert(place, "every variable has a layout");
       for (const [member, value] of (state.variables[position] ?? []).entries()) {
         this.#plain.write(variable.type, value, cells, place.cell + member * place.stride);
       }
@@ -161,7 +173,7 @@ class Codec {
     }
     const variables = this.#model.variables.map((variable) => {
       const place = this.#plan.variables.get(variable);
-      assert(place, "every variable has a place");
+      assert(place, "every variable has a layout");
       const members = variable.process?.members.length ?? 1;
       return Array.from({ length: members }, (_none, member) =>
         this.#plain.read(variable.type, cells, place.cell + member * place.stride),
@@ -263,7 +275,7 @@ class Codec {
           if ((code[0] ?? 0) === plan.empty) break;
           const get = ({ cell, shift, bits }: CodeField): number => ((code[cell] ?? 0) >>> shift) & mask(bits);
           const message = plan.messages[get(plan.tag)];
-          assert(message, "a message that is known");
+          assert(message, "the slot's tag names a message");
           const content = new Int32Array(shapes.cells(contentType(message)) + 1);
           for (const leaf of plan.codes.get(message)?.leaves ?? []) {
             if (leaf.present !== undefined) content[leaf.cell] = (content[leaf.cell] ?? 0) + get(leaf.place);
@@ -286,7 +298,10 @@ const mask = (bits: number): number => (bits >= 32 ? -1 : 2 ** bits - 1);
 const leafValue = (leaf: Leaf, cell: number): number =>
   leaf.present !== undefined ? Number(cell > leaf.present) : (cell - leaf.low) & mask(leaf.bits);
 
-/** By code; on a fifo by channel only, so that the order of sending stays. */
+/**
+ * Orders envelopes by code. On a FIFO network it compares only the channel, so that a stable sort keeps the sending
+ * order.
+ */
 function compareCodes(plan: SlotsPlan, left: readonly number[], right: readonly number[]): number {
   if (plan.network.discipline === "fifo") {
     const channel = (code: readonly number[]): number => (code[0] ?? 0) >>> Math.min(plan.from.shift, plan.to.shift);

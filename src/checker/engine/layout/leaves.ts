@@ -1,24 +1,27 @@
-/** The scalars that a value consists of, with the bits that each needs when values are packed. */
+/** Flattens a type into its scalar leaves, each with the number of bits that it needs when packed. */
 
 import { unreachable } from "../../../base/source/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
 import { isWide, type Shapes, sortedFields } from "./shapes.ts";
 
 export interface Leaf {
-  /** In the value's cells. */
+  /** The index among the value's cells. */
   readonly cell: number;
-  /** Packed as the difference from this. */
+  /** The leaf is packed as its offset from this value. */
   readonly low: number;
   readonly bits: number;
-  /** For `present`: this item of a list whose length is in `cell` is there; one bit, and lists lack a leaf for their length. */
+  /**
+   * If set, the leaf is one bit that says whether the list item with this index exists. `cell` holds the list's length,
+   * which then has no leaf of its own.
+   */
   readonly present?: number;
 }
 
 export const bitsFor = (count: number): number => (count <= 1 ? 0 : count > 2 ** 31 ? 32 : Math.ceil(Math.log2(count)));
 
 /**
- * The leaves of a type. `ordered`: such that packing them, the first most significant, keeps the order of values. What may
- * be absent is packed from 0 on, because absent parts are 0.
+ * Returns the leaves of a type. With `ordered`, packing them with the first as most significant preserves the order of
+ * values. The range of an optional part always includes 0, because absent parts are stored as 0.
  */
 export function leavesOf(shapes: Shapes, type: Type, ordered: boolean): readonly Leaf[] {
   const leaves: Leaf[] = [];
@@ -35,7 +38,7 @@ export function leavesOf(shapes: Shapes, type: Type, ordered: boolean): readonly
         return;
       case "int":
         if (isWide(part)) {
-          // Of the two halves the high one is more significant.
+          // The high half comes first, because it is more significant.
           range(cell + 1, Math.floor(part.low / 2 ** 32), Math.floor(part.high / 2 ** 32), optional);
           leaves.push({ cell, low: 0, bits: 32 });
         } else range(cell, part.low, part.high, optional);
@@ -102,7 +105,7 @@ export function leavesOf(shapes: Shapes, type: Type, ordered: boolean): readonly
         unreachable(part);
     }
   };
-  /** Cases share their cells, so each shared cell is one leaf that is wide enough for all of them. */
+  /** A variant's cases overlay the same cells, so each cell becomes one leaf that is wide enough for all cases. */
   const visitCases = (part: Extract<Type, { kind: "variant" }>, cell: number): void => {
     const widest = new Map<number, { low: number; bits: number }>();
     for (const { fields } of part.cases) {
@@ -136,7 +139,10 @@ export function leavesOf(shapes: Shapes, type: Type, ordered: boolean): readonly
   return leaves;
 }
 
-/** Lists inside of cases share cells with other things: they keep their length, and so an order of their own. */
+/**
+ * Whether a variant case contains a list. Such a list shares its cells with other cases, so it keeps its length leaf,
+ * and its packed order differs from the value order.
+ */
 function containsListInCase(type: Type, inside = false): boolean {
   switch (type.kind) {
     case "variant":

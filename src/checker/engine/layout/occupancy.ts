@@ -1,25 +1,25 @@
 /**
- * How much of a state each variable and network takes: a layout in, bits and places of cells out. For people who want to
- * know why a state is as large as it is, and which of its parts have how many values.
+ * Computes the bits and cells that each variable and network occupies in a state. The profiler uses this to explain the
+ * size of a state and to count the values of each part.
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Layout } from "./layout.ts";
 import type { NetworkPlan } from "./plan.ts";
 
-/** Some cells, one behind the other. */
+/** A run of consecutive cells. */
 interface CellRange {
   readonly cell: number;
   readonly cells: number;
 }
 
-/** A variable's regions are those of its members, a network has one. */
+/** A variable has one region per member, and a network has a single region. */
 interface Occupancy {
-  /** In the packed words. */
+  /** The number of bits in the packed state. */
   readonly bits: number;
   readonly regions: readonly CellRange[];
 }
 
-/** By position in the model's variables, and by network. */
+/** Returns the occupancy of each variable and network, in the model's order. */
 export function occupancyOf({ model, plan }: Layout): {
   readonly variables: readonly Occupancy[];
   readonly networks: readonly Occupancy[];
@@ -33,7 +33,7 @@ export function occupancyOf({ model, plan }: Layout): {
   return {
     variables: model.variables.map((variable) => {
       const place = plan.variables.get(variable);
-      assert(place, "every variable has a place");
+      assert(place, "every variable has a layout");
       const cells = plan.shapes.cells(variable.type);
       const members = variable.process?.members.length ?? 1;
       return occupancy(

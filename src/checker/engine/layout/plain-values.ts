@@ -1,13 +1,25 @@
-/** Plain values as cells and ordinals, and back: the same layouts that generated code uses, without generating any. */
+/**
+ * Converts plain values to and from cells and ordinals, in ordinary TypeScript, with the same layouts that generated
+ * code uses.
+ */
 
 import { assert, InternalError, unreachable } from "../../../base/source/index.ts";
 import type { Field, Type } from "../../../language/ir/index.ts";
 import { isWide, type Shapes, sortedFields } from "./shapes.ts";
 
 /**
- * By type: booleans and integers are themselves, a member is its name, a variant or an option (0 None, 1 Some) a `PlainCase`, a
- * record or tuple the list of its parts in the type's order, a set its items in any order without repeats, a sequence its
- * items, a bag its items in any order with repeats, a map the list of its values in the order of its keys.
+ * A value in a neutral representation:
+ *
+ * | type | representation |
+ * |---|---|
+ * | boolean, integer | itself |
+ * | member | its name |
+ * | variant, option | a `PlainCase` (0 is None, 1 is Some) |
+ * | record, tuple | its parts, in the type's order |
+ * | set | its items, in any order, without duplicates |
+ * | sequence | its items |
+ * | bag | its items, in any order, with duplicates |
+ * | map | its values, in key order |
  */
 export type PlainValue = boolean | number | string | PlainCase | readonly PlainValue[];
 
@@ -26,7 +38,7 @@ export class PlainCells {
     this.#shapes = shapes;
   }
 
-  /** The place of a process or symmetric member. */
+  /** Returns the number of a process or of a member of a symmetric type. */
   memberIndex(type: Type, name: string): number {
     if (type.kind === "symmetric") return type.members.indexOf(name);
     assert(type.kind === "process", "members are processes or symmetric");
@@ -34,7 +46,7 @@ export class PlainCells {
       const at = kind.members.indexOf(name);
       if (at >= 0) return this.#shapes.firstOf(kind) + at;
     }
-    throw new InternalError(`${name} is no member`);
+    throw new InternalError(`${name} is not a member of this type`);
   }
 
   memberName(type: Type, index: number): string {
@@ -44,7 +56,7 @@ export class PlainCells {
       const name = kind.members[index - this.#shapes.firstOf(kind)];
       if (name !== undefined) return name;
     }
-    throw new InternalError(`no member ${index}`);
+    throw new InternalError(`there is no member with number ${index}`);
   }
 
   write(type: Type, value: PlainValue, cells: Cells, at: number): void {
@@ -124,7 +136,7 @@ export class PlainCells {
     this.#writeAll(new Array<Type>(values.length).fill(item), sorted, cells, at + 1);
   }
 
-  /** The order of values. */
+  /** Compares two values in the language's value order. */
   compare(type: Type, left: PlainValue, right: PlainValue): number {
     const lists = (items: readonly Type[] | Type, a: List, b: List): number => {
       for (let at = 0; at < Math.min(a.length, b.length); at++) {
@@ -184,7 +196,7 @@ export class PlainCells {
       case "process":
         return this.memberName(type, cell);
       case "never":
-        throw new InternalError("there is no value here");
+        throw new InternalError("cannot read a value of type never");
       case "variant":
       case "option":
         return { case: cell, arguments: this.#readAll(typesOfCase(type, cell), cells, at + 1) };
@@ -245,7 +257,7 @@ export class PlainCells {
           if (index >= first && index < first + count) return before + index - first;
           before += count;
         }
-        throw new InternalError("a member of another kind");
+        throw new InternalError("the member belongs to another process type");
       }
       case "option":
       case "variant": {
@@ -315,7 +327,7 @@ export class PlainCells {
           if (ordinal < before + count) return this.memberName(type, first + ordinal - before);
           before += count;
         }
-        throw new InternalError("no such member");
+        throw new InternalError("member ordinal out of range");
       }
       case "option":
       case "variant": {
@@ -327,7 +339,7 @@ export class PlainCells {
           if (rest < size) return { case: at, arguments: this.unmixed(types, rest) };
           rest -= size;
         }
-        throw new InternalError("no such case");
+        throw new InternalError("case ordinal out of range");
       }
       case "record": {
         const sorted = sortedFields(type.fields);
@@ -359,7 +371,7 @@ export class PlainCells {
         return items;
       }
       case "never":
-        throw new InternalError("there is no value");
+        throw new InternalError("the type never has no values");
       default:
         return unreachable(type);
     }
@@ -368,7 +380,7 @@ export class PlainCells {
 
 function partAt(values: List, position: number): PlainValue {
   const value = values[position];
-  assert(value !== undefined, "a part is missing");
+  assert(value !== undefined, "the value has all its parts");
   return value;
 }
 

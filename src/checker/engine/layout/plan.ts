@@ -1,6 +1,15 @@
 /**
- * Where everything of a state lies: each variable (of each member) and each network in cells, and each cell in the packed
- * words. Members of a kind lie one behind the other with equal strides, so that a member's place is computed from its number.
+ * Assigns cells to every variable and network, and packed bits to every cell. The cells of a state are:
+ *
+ *     | global variables | type A, member 0 | type A, member 1 | ... | type B, member 0 | ... | networks |
+ *                        |<---- stride ---->|
+ *
+ * A member's block holds all variables of its process type, so its address is computed from the member's number.
+ *
+ * To pack a state, each cell is reduced to `value - low` in just enough bits. Bit fields fill each word from the least
+ * significant bit and never straddle two words:
+ *
+ *     word 0: | unused | cell 2 | cell 1 | cell 0 |     word 1: | unused | cell 4 | cell 3 |
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -10,13 +19,13 @@ import { makeRoom, type Room } from "./room.ts";
 import { Shapes } from "./shapes.ts";
 
 interface VariablePlace {
-  /** Cell of the variable of the first member. */
+  /** The first cell of the variable, for the first member. */
   readonly cell: number;
-  /** Cells from one member to the next. */
+  /** The distance between consecutive members, in cells. */
   readonly stride: number;
 }
 
-/** A cell's place in the words. */
+/** The position of a cell in the packed words. */
 export interface BitField {
   readonly cell: number;
   readonly low: number;
@@ -25,7 +34,7 @@ export interface BitField {
   readonly shift: number;
 }
 
-/** Some bits of an envelope's code. */
+/** A bit field of an envelope's code. */
 export interface CodeField {
   readonly cell: number;
   readonly shift: number;
@@ -36,19 +45,27 @@ interface MessageCode {
   readonly leaves: readonly (Leaf & { readonly place: CodeField })[];
 }
 
-/** Envelopes as codes of a few cells in sorted slots, empty ones last. */
+/**
+ * A network stored as a sorted array of slots, with empty slots last. Each slot holds one envelope as a code of `width`
+ * cells, most significant field first:
+ *
+ *     unordered, set:  | tag | from | to | content leaves ... |   sorted by the whole code
+ *     fifo:            | from | to | tag | content leaves ... |   sorted by channel, then sending order
+ *
+ * Content that does not fit in the first cell continues in the next ones.
+ */
 export interface SlotsPlan {
   readonly kind: "slots";
   readonly network: Network;
   readonly messages: readonly Message[];
   readonly cell: number;
   readonly slots: number;
-  /** The number of slots is a guess. */
+  /** Whether the number of slots is an estimate, which can overflow. */
   readonly guessed: boolean;
-  /** Cells of a code, and the bits that are used of each. */
+  /** The number of cells in a code, and the number of bits used in each. */
   readonly width: number;
   readonly bits: readonly number[];
-  /** First cell of an empty slot; the others are 0. */
+  /** The first cell of an empty slot, with all used bits set. Its other cells are 0. */
   readonly empty: number;
   readonly tag: CodeField;
   readonly from: CodeField;
@@ -56,7 +73,10 @@ export interface SlotsPlan {
   readonly codes: ReadonlyMap<Message, MessageCode>;
 }
 
-/** A set of envelopes as bits, by message, sender, receiver and fields. */
+/**
+ * A `set` network stored as a bitset with one bit per possible envelope. The bit index is `first[message] + (from ×
+ * receivers + to) × contents + content`.
+ */
 export interface BitsPlan {
   readonly kind: "bits";
   readonly network: Network;
@@ -67,7 +87,10 @@ export interface BitsPlan {
   readonly count: number;
 }
 
-/** Synchronous: for every message, receiver and sender an option of the content. */
+/**
+ * A synchronous network. Each message has one optional content per receiver and sender, at cell `first[message] + (to ×
+ * senders + from) × (1 + content cells)`.
+ */
 export interface ChannelsPlan {
   readonly kind: "channels";
   readonly network: Network;
@@ -89,7 +112,7 @@ export interface Plan {
   readonly bits: readonly BitField[];
 }
 
-/** The content of a message as code sees it. */
+/** Caches the record type that represents each message's content. */
 const contents = new WeakMap<Message, Extract<Type, { kind: "record" }>>();
 export function contentType(message: Message): Extract<Type, { kind: "record" }> {
   let type = contents.get(message);
@@ -110,13 +133,13 @@ export function makePlan(model: Model, slots: readonly (number | undefined)[] = 
   const variables = new Map<Variable, VariablePlace>();
   let next = 0;
   const leaves: Leaf[] = [];
-  const place = (type: Type, cell: number): void => {
+  const addLeaves = (type: Type, cell: number): void => {
     for (const leaf of leavesOf(shapes, type, false)) leaves.push({ ...leaf, cell: cell + leaf.cell });
   };
   for (const variable of model.variables) {
     if (variable.process) continue;
     variables.set(variable, { cell: next, stride: 0 });
-    place(variable.type, next);
+    addLeaves(variable.type, next);
     next += shapes.cells(variable.type);
   }
   for (const kind of model.processes) {
@@ -130,7 +153,7 @@ export function makePlan(model: Model, slots: readonly (number | undefined)[] = 
     for (let member = 0; member < kind.members.length; member++) {
       for (const variable of own) {
         const { cell } = variables.get(variable) ?? { cell: 0 };
-        place(variable.type, cell + member * stride);
+        addLeaves(variable.type, cell + member * stride);
       }
     }
     next += stride * kind.members.length;
@@ -145,11 +168,11 @@ export function makePlan(model: Model, slots: readonly (number | undefined)[] = 
   return { shapes, room, variables, networks, cellCount: next, wordCount, bits };
 }
 
-/** The cells of a variable; of one that processes have, a member's. */
+/** Returns the cells of a variable: for a per-process variable, those of one member. */
 export function cellsOfVariable({ shapes, variables }: Plan, variable: Variable, member: number): readonly number[] {
-  const place = variables.get(variable);
-  assert(place, "every variable has a place");
-  return cellsFrom(place.cell + member * place.stride, shapes.cells(variable.type));
+  const location = variables.get(variable);
+  assert(location, "every variable has a layout");
+  return cellsFrom(location.cell + member * location.stride, shapes.cells(variable.type));
 }
 
 export function cellsOfNetwork({ shapes }: Plan, network: NetworkPlan): readonly number[] {
@@ -166,7 +189,7 @@ export function cellsOfNetwork({ shapes }: Plan, network: NetworkPlan): readonly
 const cellsFrom = (first: number, count: number): readonly number[] =>
   Array.from({ length: count }, (_none, cell) => first + cell);
 
-/** Bits of cells into words, one behind the other; none lies across two words. */
+/** Assigns bit fields to leaves in order. No field straddles two words. */
 function pack(leaves: readonly Leaf[]): readonly BitField[] {
   let word = 0;
   let used = 0;
@@ -226,7 +249,7 @@ function planCodes(shapes: Shapes, network: Network, messages: readonly Message[
   ];
   if (network.discipline === "fifo") header.push(...header.splice(0, 1));
   const headerBits = header.reduce((sum, { bits }) => sum + bits, 0);
-  assert(headerBits <= 32, "the ends of an envelope fit in a cell");
+  assert(headerBits <= 32, "an envelope's header fits in one cell");
   const leavesOfMessage = new Map(messages.map((message) => [message, contentLeaves(shapes, message)]));
   const total = Math.max(
     headerBits,
@@ -249,8 +272,8 @@ function planCodes(shapes: Shapes, network: Network, messages: readonly Message[
     let cell = 0;
     let at = headerBits;
     const placed = leaves.map((leaf) => {
-      const most = cell === 0 ? capacity : 32;
-      if (at + leaf.bits > most) {
+      const cellBits = cell === 0 ? capacity : 32;
+      if (at + leaf.bits > cellBits) {
         cell += 1;
         at = 0;
       }
@@ -264,12 +287,12 @@ function planCodes(shapes: Shapes, network: Network, messages: readonly Message[
   const width = Math.max(1, used.length);
   const bits = Array.from({ length: width }, (_none, at) => (at === 0 ? capacity : 32));
   const [tag, from, to] = [fields.get("tag"), fields.get("from"), fields.get("to")];
-  assert(tag && from && to, "envelopes have ends");
+  assert(tag && from && to, "an envelope's header is complete");
   const empty = capacity === 32 ? -1 : 2 ** capacity - 1;
   return { width, bits, empty, tag, from, to, codes };
 }
 
-/** The leaves of a message's content in the order of its fields as declared. */
+/** Returns the leaves of a message's content, with its fields in declaration order. */
 function contentLeaves(shapes: Shapes, message: Message): readonly Leaf[] {
   const type = contentType(message);
   return message.fields.flatMap((field) => {
@@ -278,7 +301,7 @@ function contentLeaves(shapes: Shapes, message: Message): readonly Leaf[] {
   });
 }
 
-/** Adds the network's leaves; the cell behind it. */
+/** Appends the network's leaves and returns the first cell after it. */
 function placeNetwork(shapes: Shapes, plan: NetworkPlan, leaves: Leaf[]): number {
   switch (plan.kind) {
     case "slots":

@@ -1,26 +1,27 @@
 /**
- * Room for what no type bounds: the choices of one branch, the rows of a loop, and so on. How much a model needs shows only
- * while it runs: where it turns out too little, `crowded` names it, and the model is compiled again with more. What is
- * guessed for a network works the same way; the numbers behind those of the networks are for these.
+ * Capacities of buffers whose size no type bounds, such as the choices of a branch or the rows of a loop. The required
+ * size is known only at run time. When a buffer is too small, the engine reports a capacity overflow (`crowded`) with
+ * its id, and the model is recompiled with a larger capacity. A network's estimated slot count works the same way.
+ * Capacity ids number the networks first, then these buffers.
  */
 import type { Model } from "../../../language/ir/index.ts";
 
-/** What each is at first. */
+/** The initial capacities. */
 const first = {
-  /** Choices that are made in one branch. */
+  /** The number of choice points in one branch. */
   choices: 128,
-  /** Assignments that a loop goes through, when they are listed before it starts. */
+  /** The number of assignments that a loop collects before it starts. */
   rows: 2 ** 12,
-  /** What the ways through a loop with choices end in, while its two directions are compared. */
+  /** The number of distinct outcomes of a loop with choices, while its orders are compared. */
   ways: 128,
-  /** Items of a set or sequence whose type does not say how many there can be. */
+  /** The number of items in a set or sequence whose type has no maximum size. */
   items: 64,
 } as const;
 
 export type RoomFor = keyof typeof first;
 export type Room = Readonly<Record<RoomFor, number>>;
 
-/** There was not enough room for this, by its `roomNumber`: the model is to be laid out with more. */
+/** Reports that the capacity with this id overflowed. The model must be laid out again with a larger one. */
 export interface Crowded {
   readonly kind: "crowded";
   readonly crowded: number;
@@ -28,14 +29,14 @@ export interface Crowded {
 
 const names = Object.keys(first) as RoomFor[];
 
-/** `given`: by network, and then in the order of `first`. */
+/** `given` holds overrides, by capacity id. */
 export function makeRoom(model: Model, given: readonly (number | undefined)[]): Room {
   const entries = names.map((name, at) => [name, given[model.networks.length + at] ?? first[name]]);
   return Object.fromEntries(entries) as Room;
 }
 
-/** As they are given to `makeRoom`, without the networks. */
+/** Returns the capacities in id order, without the networks. */
 export const roomInOrder = (room: Room): readonly number[] => names.map((name) => room[name]);
 
-/** By which number `crowded` names it: those of the networks come first. */
+/** Returns the id of a capacity. */
 export const roomNumber = (model: Model, name: RoomFor): number => model.networks.length + names.indexOf(name);

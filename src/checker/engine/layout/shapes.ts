@@ -1,7 +1,18 @@
 /**
- * What values of a type look like in cells: how many, and in which order. Equal values have equal cells, and what is
- * unused is 0. Also the *ordinals* of types: values numbered in their order (that of the interpreter), with holes where
- * counting exactly would be laborious; sets are bits by the ordinals of their items, maps rows by those of their keys.
+ * Defines the cell representation of each type. It is canonical: equal values have equal cells, and unused cells are 0.
+ *
+ *     bool, int, member   | value |
+ *     wide int            | low half | high half |
+ *     record              | fields, sorted by name ... |
+ *     tuple               | items ... |
+ *     option, variant     | case | fields of that case ... | zeros up to the largest case |
+ *     map                 | value for key 0 | value for key 1 | ... |
+ *     sequence            | length | items ... | zeros |
+ *     bag                 | length | sorted items ... | zeros |
+ *     set                 see `SetForm`
+ *
+ * It also defines *ordinals*, which number a type's values in the interpreter's order. There may be gaps where exact
+ * counting would be expensive. Ordinals index the bits of sets and the rows of maps.
  */
 
 import { assert, unreachable } from "../../../base/source/index.ts";
@@ -9,28 +20,36 @@ import type { Field, Model, ProcessKind, ProcessType, Type } from "../../../lang
 
 export type SetType = Extract<Type, { kind: "set" }>;
 
-/** Sets whose items have more ordinals than this are not bits; nor does anybody go through so many values. */
+/**
+ * The maximum number of item ordinals for a set to be a bitset. It is also the maximum number of values to enumerate.
+ */
 export const mostBits = 2 ** 20;
-/** Sets whose items have so few ordinals are bits, however few items there may be. */
+/** A set with at most this many item ordinals is always a bitset, however small its maximum size. */
 const fewBits = 64;
-/** Sets of more items than this are no rows of ordinals. */
+/** The maximum size of a set in row form. */
 const mostInRow = 64;
-/** Larger spaces have no ordinals. */
+/** Types with more values than this have no ordinals. */
 const mostOrdinals = 2 ** 31;
 
 /**
- * A set is bits, one for each ordinal; or a row of ordinals plus 1, the greatest first, then zeros, where that is shorter; or a
- * sorted list of items that have no ordinals.
+ * The three representations of a set:
+ *
+ *     bits   | one bit per item ordinal ... |
+ *     row    | ordinal + 1, in descending order ... | zeros |    if that packs smaller than bits
+ *     list   | length | sorted items ... | zeros |               if there are too many ordinals for bits
  */
 type SetForm =
   | { readonly kind: "row"; readonly max: number; readonly bits: number; readonly cells: number }
   | { readonly kind: "bits"; readonly bits: number; readonly cells: number }
   | { readonly kind: "list"; readonly max: number; readonly itemCells: number; readonly cells: number };
 
-/** Whether some of its integers do not fit in a cell: they have two, the low half first. */
+/** Whether an integer type needs two cells. The low half comes first. */
 export const isWide = (type: Type): boolean => type.kind === "int" && (type.low < -(2 ** 31) || type.high >= 2 ** 31);
 
-/** Fields of a record or case, sorted by name as values are compared (records) or as declared (cases). */
+/**
+ * Sorts a record's fields by name, the order in which records are stored and compared. The fields of a case keep their
+ * declaration order instead.
+ */
 export const sortedFields = (fields: readonly Field[]): readonly Field[] =>
   [...fields].sort((left, right) => (left.name < right.name ? -1 : 1));
 
@@ -44,7 +63,7 @@ export class Shapes {
   readonly memberCount: number;
   readonly guessedItems: number;
 
-  /** `guessedItems`: room in a list whose type does not say how many there can be. */
+  /** `guessedItems` is the capacity of a list whose type has no maximum size. */
   constructor(model: Model, guessedItems: number) {
     this.model = model;
     this.guessedItems = guessedItems;
@@ -56,14 +75,14 @@ export class Shapes {
     this.memberCount = next;
   }
 
-  /** A process is its place among all processes; this is that of a kind's first member. */
+  /** Returns the number of a process type's first member. Processes are numbered consecutively across all types. */
   firstOf(kind: ProcessKind): number {
     const first = this.#first.get(kind);
-    assert(first !== undefined, `an unknown kind ${kind.name}`);
+    assert(first !== undefined, `${kind.name} is a process type of this model`);
     return first;
   }
 
-  /** The places of a process type's members, as runs of neighbours in order. */
+  /** Returns the numbers of the processes that a type includes, as ascending runs. */
   segments(type: ProcessType): readonly { readonly first: number; readonly count: number }[] {
     const runs: { first: number; count: number }[] = [];
     const kinds = [...type.kinds].sort((left, right) => this.firstOf(left) - this.firstOf(right));
@@ -127,7 +146,7 @@ export class Shapes {
     const bits = this.space(type.item);
     if (type.max !== undefined && type.max <= mostInRow && bits > fewBits && Number.isFinite(bits)) {
       const width = Math.ceil(Math.log2(bits + 1));
-      // At least two cells: what has one is taken for bits.
+      // Use at least two cells, because a one-cell set is assumed to be a bitset.
       if (type.max * width < bits) return { kind: "row", max: type.max, bits, cells: Math.max(2, type.max) };
     }
     if (bits <= mostBits) return { kind: "bits", bits, cells: Math.max(1, Math.ceil(bits / 32)) };
@@ -136,7 +155,7 @@ export class Shapes {
     return { kind: "list", max, itemCells, cells: 1 + max * itemCells };
   }
 
-  /** How many ordinals there are; Infinity when too many. */
+  /** Returns the number of ordinals of a type, or Infinity if there are too many. */
   space(type: Type): number {
     let space = this.#spaces.get(type);
     if (space === undefined) {
@@ -185,7 +204,7 @@ export class Shapes {
     return types.reduce((size, type) => size * this.space(type), 1);
   }
 
-  /** Sequences of at most `max` items: 1 + n·(1 + n·(…)). */
+  /** Counts the sequences of at most `max` items: 1 + n·(1 + n·(…)). */
   lists(item: Type, max: number): number {
     const items = this.space(item);
     let count = 1;
@@ -193,7 +212,7 @@ export class Shapes {
     return count;
   }
 
-  /** Whether every ordinal belongs to a value. */
+  /** Whether the ordinals have no gaps. */
   isDense(type: Type): boolean {
     switch (type.kind) {
       case "variant":
@@ -216,7 +235,7 @@ export class Shapes {
     }
   }
 
-  /** The same for types whose values have the same cells for the same values. */
+  /** Returns a key that is equal for types with the same cell representation. */
   key(type: Type): string {
     let key = this.#keys.get(type);
     if (key === undefined) {
@@ -262,7 +281,7 @@ export class Shapes {
     }
   }
 
-  /** The same for types that number the same values alike. */
+  /** Returns a key that is equal for types with the same ordinals. */
   ordinalKey(type: Type): string {
     switch (type.kind) {
       case "bool":
@@ -299,7 +318,7 @@ export class Shapes {
     }
   }
 
-  /** Where a field lies in a record, in cells. */
+  /** Returns a record field's offset in cells, and its type. */
   fieldOffset(type: Extract<Type, { kind: "record" }>, name: string): { readonly offset: number; readonly type: Type } {
     let places = this.#fields.get(type);
     if (!places) {
@@ -312,7 +331,7 @@ export class Shapes {
       this.#fields.set(type, places);
     }
     const found = places.get(name);
-    if (!found) throw assertNever(`no field ${name}`);
+    if (!found) throw assertNever(`the record has a field ${name}`);
     return found;
   }
 }
@@ -322,7 +341,7 @@ function assertNever(why: string): Error {
   return new Error(why);
 }
 
-/** The least type with the values of both, which are compatible. */
+/** Returns the smallest type that contains the values of two compatible types. */
 export function joinTypes(a: Type, b: Type): Type {
   if (a === b || b.kind === "never") return a;
   if (a.kind === "never") return b;
@@ -349,7 +368,7 @@ export function joinTypes(a: Type, b: Type): Type {
   return a;
 }
 
-/** The bound of a set made of both; an empty set's is 0. */
+/** Combines the maximum sizes of two sets. An empty set's is 0. */
 export function mostOf(a: SetType, b: SetType, combine: (a: number, b: number) => number): number | undefined {
   const left = a.item.kind === "never" ? 0 : a.max;
   const right = b.item.kind === "never" ? 0 : b.max;

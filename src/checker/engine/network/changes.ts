@@ -1,4 +1,6 @@
-/** What changes a network in generated code: an envelope put in, taken out, doubled; and whether there is room for one. */
+/**
+ * Generates the code that updates a network (inserting, removing and duplicating envelopes) and checks its capacity.
+ */
 import { assert } from "../../../base/source/index.ts";
 import { type Address, addressCode, offsetBy } from "../code/representation.ts";
 import type { Routine, Scope } from "../code/routine.ts";
@@ -21,11 +23,11 @@ import {
 } from "./envelopes.ts";
 import { canMatch, someSlotMatches } from "./matching.ts";
 
-/** An envelope as it will lie in its network. */
+/** An envelope, encoded for its network. */
 export interface Parcel {
   readonly envelope: Envelope;
   readonly before: Code;
-  /** Of a code, its cells' locals; of a bit, the local of its number. */
+  /** Locals that hold the cells of the code or, for a bitset network, the bit index. */
   readonly cells: readonly number[];
 }
 
@@ -46,7 +48,7 @@ export function parcelOf(routine: Routine, envelope: Envelope): Parcel {
   return { envelope, before: local.set(bit, index), cells: [bit] };
 }
 
-/** Whether the parcel is in its network already. */
+/** Tests whether the envelope is already in its network. */
 export function isThere(scope: Scope, { envelope, cells }: Parcel): Code {
   const { routine } = scope;
   const plan = planOf(routine, envelope.message);
@@ -54,7 +56,7 @@ export function isThere(scope: Scope, { envelope, cells }: Parcel): Code {
     const { at, bit } = bitAt(routine, scope, plan, local.get(cells[0] ?? 0));
     return testBit(at, bit);
   }
-  assert(plan.kind === "slots", "channels hold one envelope");
+  assert(plan.kind === "slots", "the network is not synchronous");
   if (canMatch(plan)) return someSlotMatches(scope, plan, -1, local.get(cells[0] ?? 0));
   const found = routine.local();
   return [
@@ -70,7 +72,10 @@ function sameCode(plan: SlotsPlan, at: Address, cells: readonly number[]): Code 
   ).reduce((sum, same) => i32.and(sum, same));
 }
 
-/** How many envelopes count against the capacity: all, or those like the parcel (`each`). */
+/**
+ * Counts the envelopes that use up the capacity: all of them or, with `each`, those of the same message and channel (on
+ * a FIFO network, of the same channel).
+ */
 export function inFlight(scope: Scope, { envelope, cells }: Parcel, all = false): Code {
   const { routine } = scope;
   const plan = planOf(routine, envelope.message);
@@ -84,7 +89,7 @@ export function inFlight(scope: Scope, { envelope, cells }: Parcel, all = false)
       );
       return words.reduce((left, right) => i32.add(left, right));
     }
-    // The bits of this message on this channel stand together.
+    // The bits for one message on one channel are contiguous.
     const contents = shapes.product(envelope.message.fields.map((field) => field.type));
     const [index, end] = [routine.local(), routine.local()];
     const again = new Label("alike");
@@ -122,7 +127,7 @@ export function inFlight(scope: Scope, { envelope, cells }: Parcel, all = false)
   ];
 }
 
-/** Whether one more envelope like this fits; undefined when it always does. */
+/** Tests whether one more such envelope fits. Returns undefined if it always does. */
 export function hasRoom(scope: Scope, parcel: Parcel, slack = 0): Code | undefined {
   const { routine } = scope;
   const plan = planOf(routine, parcel.envelope.message);
@@ -136,7 +141,7 @@ export function hasRoom(scope: Scope, parcel: Parcel, slack = 0): Code | undefin
   return discipline === "set" ? when(isThere(scope, parcel), i32.const(1), room, "i32") : room;
 }
 
-/** Puts the parcel in. `crowded` is where to go when a guessed number of slots is not enough. */
+/** Inserts an envelope. Jumps to `crowded` if an estimated slot count overflows. */
 export function insert(scope: Scope, parcel: Parcel, crowded: Label): Code {
   const { routine } = scope;
   const { envelope, cells } = parcel;
@@ -156,7 +161,7 @@ export function insert(scope: Scope, parcel: Parcel, crowded: Label): Code {
   return plan.network.discipline === "set" ? when(i32.eqz(isThere(scope, parcel)), putIn) : putIn;
 }
 
-/** Every slot keeps the lesser of its code and the one that is carried along. */
+/** A branch-free sorted insertion: each slot keeps the smaller of its own code and the carried one. */
 function insertOneCell({ routine, state }: Scope, plan: SlotsPlan, cell: number): Code {
   const [carried, found, less] = [routine.local(), routine.local(), routine.local()];
   const code: Code[] = [local.set(carried, local.get(cell))];
@@ -183,7 +188,9 @@ function insertOneCell({ routine, state }: Scope, plan: SlotsPlan, cell: number)
   ];
 }
 
-/** Finds the place (on a fifo behind its channel's others), moves what comes after, and writes. */
+/**
+ * Finds the insertion point (on a FIFO network, the end of the channel), shifts the later slots, and writes the code.
+ */
 function insertByShifting({ routine, state }: Scope, plan: SlotsPlan, cells: readonly number[]): Code {
   const base = routine.local();
   const [search, found] = [new Label("search"), new Label("found")];
@@ -205,7 +212,7 @@ function insertByShifting({ routine, state }: Scope, plan: SlotsPlan, cells: rea
   ];
 }
 
-/** Whether what lies in a slot (or nothing) comes after the code. */
+/** Tests whether a slot is empty or sorts after the code. */
 function comesAfter(plan: SlotsPlan, at: Address, cells: readonly number[]): Code {
   const first = i32.load(at.base, at.offset);
   const isEmpty = i32.eq(first, i32.const(plan.empty));
@@ -222,7 +229,7 @@ function comesAfter(plan: SlotsPlan, at: Address, cells: readonly number[]): Cod
   return i32.or(isEmpty, code);
 }
 
-/** In a round, a channel holds one envelope: another one must be equal. */
+/** A synchronous channel holds one envelope per round. Sending a different one is a failure. */
 function insertIntoChannel(scope: Scope, { message, from, to, content }: Envelope): Code {
   const { routine } = scope;
   const { shapes } = routine.unit;
@@ -249,7 +256,7 @@ function insertIntoChannel(scope: Scope, { message, from, to, content }: Envelop
   ];
 }
 
-/** Takes out what lies in a slot; `position` is repeatable. */
+/** Removes the envelope in a slot. `position` must be repeatable. */
 export function takeFromSlot({ routine, state }: Scope, plan: SlotsPlan, position: Code): Code {
   const base = routine.local();
   const at: Address = { base: local.get(base), offset: 4 * plan.cell };
@@ -275,7 +282,7 @@ export function takeFromSlot({ routine, state }: Scope, plan: SlotsPlan, positio
   return [local.set(base, i32.add(state, i32.mul(position, i32.const(width)))), move, clear];
 }
 
-/** A copy of what lies in a slot, right behind it. */
+/** Inserts a copy of a slot's envelope directly after it. */
 export function doubleSlot({ routine, state }: Scope, plan: SlotsPlan, position: Code, crowded: Label): Code {
   const base = routine.local();
   const at: Address = { base: local.get(base), offset: 4 * plan.cell };

@@ -1,6 +1,7 @@
 /**
- * Envelopes in generated code: as a code of a few cells (in slots), as an ordinal (in a set of bits), or as cells
- * (synchronous). The content of a message is a record of its fields.
+ * Generates the code that encodes, decodes and enumerates envelopes. An envelope is a code of a few cells (in slots),
+ * an ordinal (in a bitset), or plain cells (on a synchronous network); see `layout/plan.ts`. A message's content is a
+ * record of its fields.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -17,10 +18,10 @@ import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 
 export interface Envelope {
   readonly message: Message;
-  /** Repeatable. */
+  /** `from` and `to` must be repeatable. */
   readonly from: Code;
   readonly to: Code;
-  /** Held. */
+  /** Must be held (see `hold`). */
   readonly content: Value;
 }
 
@@ -41,19 +42,22 @@ export const fieldOfCode = (code: Code, field: CodeField): Code => {
 export const placed = (code: Code, { shift }: CodeField): Code =>
   shift === 0 ? code : i32.shl(code, i32.const(shift));
 
-/** The bits of the first cell that say which message it is. */
+/** Returns the tag bits that identify a message in a code's first cell. */
 export const tagBits = (plan: SlotsPlan, message: Message): number => plan.messages.indexOf(message) << plan.tag.shift;
 export const maskOfFields = (fields: readonly CodeField[]): number =>
   fields.reduce((mask, field) => mask | (maskOf(field) << field.shift), 0);
 
-/** What a leaf of a content adds to the code; `value` is the part of the content from the cell `first` on. */
+/**
+ * Returns the bits that a content leaf contributes to the code. `value` is the part of the content that starts at cell
+ * `first`.
+ */
 export function leafBits({ cell: at, present, low }: Leaf, value: Value, first = 0): Code {
   const cell = value.form === "scalar" ? value.code : i32.load(value.at.base, value.at.offset + 4 * (at - first));
   if (present !== undefined) return i32.gtS(cell, i32.const(present));
   return low === 0 ? cell : i32.sub(cell, i32.const(low));
 }
 
-/** The envelope's code in locals. */
+/** Computes an envelope's code into locals. */
 export function encode(
   routine: Routine,
   plan: SlotsPlan,
@@ -76,7 +80,7 @@ export function encode(
   return { before, cells };
 }
 
-/** The content of the envelope whose code lies at a place. */
+/** Decodes the content of the envelope whose code is at `at`. */
 export function decode(
   routine: Routine,
   plan: SlotsPlan,
@@ -109,7 +113,7 @@ export function decode(
   return { before: [clear, before], value: stored(type, content) };
 }
 
-/** The fields of a message as one number, in their order as declared. */
+/** Ranks a message's content as a mixed-radix number, with its fields in declaration order. */
 export function contentOrdinal(routine: Routine, message: Message, content: Value): Code {
   const { shapes } = routine.unit;
   const type = contentType(message);
@@ -124,7 +128,7 @@ export function contentOrdinal(routine: Routine, message: Message, content: Valu
   return code ?? i32.const(0);
 }
 
-/** The content with a number; uses up the local. */
+/** Unranks a content. The local `ordinal` is overwritten. */
 export function contentFromOrdinal(
   routine: Routine,
   message: Message,
@@ -156,10 +160,10 @@ export function contentFromOrdinal(
 export const contentCount = (routine: Routine, message: Message): number =>
   routine.unit.shapes.product(message.fields.map((field) => field.type));
 
-/** Whether what may be in a message can be gone through. */
+/** Whether a message has few enough possible contents to enumerate them. */
 export const canForgeAll = (routine: Routine, message: Message): boolean => contentCount(routine, message) <= 2 ** 20;
 
-/** Runs `body` for everything that may be in a message. */
+/** Runs `body` for every possible content of a message. */
 export function eachContent(routine: Routine, message: Message, body: (content: Value) => Code): Code {
   const { shapes } = routine.unit;
   const contents = contentCount(routine, message);
@@ -173,7 +177,7 @@ export function eachContent(routine: Routine, message: Message, body: (content: 
   });
 }
 
-/** Where in the set of bits an envelope is, by the ordinals of its ends and its content. */
+/** Computes an envelope's bit index from the ordinals of its sender, receiver and content. */
 export function bitOf(routine: Routine, plan: BitsPlan, message: Message, from: Code, to: Code, content: Code): Code {
   const { shapes } = routine.unit;
   const contents = contentCount(routine, message);
@@ -184,11 +188,11 @@ export function bitOf(routine: Routine, plan: BitsPlan, message: Message, from: 
   return first === 0 ? scaled : i32.add(scaled, i32.const(first));
 }
 
-/** The ordinal of an end of a message. */
+/** Returns the ordinal of a sender or receiver. */
 export const endOrdinal = (routine: Routine, type: Message["from"], member: Code): Code =>
   rank(routine, scalar(type, member, true));
 
-/** Address of the cell in which a bit lies, and the bit in it. */
+/** Returns the address of the cell that contains a bit, and the shift count for the bit. */
 export function bitAt(
   routine: Routine,
   scope: Pick<Scope, "state">,
@@ -204,7 +208,7 @@ export function bitAt(
 export const testBit = (at: Address, bit: Code): Code =>
   i32.and(i32.shrU(i32.load(at.base, at.offset), bit), i32.const(1));
 
-/** Runs `body` for every slot that is not empty; `base` plus the network's offset is where its code lies. */
+/** Runs `body` for every occupied slot, with the address of its code and its position. */
 export function eachSlot(
   routine: Routine,
   state: Code,
@@ -230,10 +234,13 @@ export function eachSlot(
   ];
 }
 
-/** With fewer slots, all are looked at. */
+/** Networks with fewer slots are scanned linearly. */
 const slotsToSearch = 8;
 
-/** Runs `body` for every slot with one message. Except on a fifo, these are neighbours: the first is found by bisection. */
+/**
+ * Runs `body` for every slot that holds a given message. Except on a FIFO network these slots are contiguous, and the
+ * first is found by binary search.
+ */
 export function eachSlotWith(
   routine: Routine,
   state: Code,
@@ -256,7 +263,8 @@ export function eachSlotWith(
   for (let left = plan.slots; left > 1; left -= left >> 1) steps.push(left >> 1);
   return [
     local.set(position, i32.const(0)),
-    // Of `position` slots it is known that their codes are smaller. No branch: it would be guessed wrong every other time.
+    // Invariant: the first `position` slots have smaller codes. Branch-free, because a branch here would be
+    // mispredicted half the time.
     [...steps, 1].map((step) =>
       local.set(position, i32.add(local.get(position), i32.mul(isBefore(step - 1), i32.const(step)))),
     ),
@@ -275,7 +283,7 @@ export function eachSlotWith(
   ];
 }
 
-/** Where a synchronous channel lies: an option of the content. */
+/** Returns the address of a synchronous channel, which holds an optional content. */
 export function channelAt(
   routine: Routine,
   state: Code,
@@ -284,7 +292,7 @@ export function channelAt(
   to: Code,
 ): { readonly before: Code; readonly at: Address } {
   const plan = planOf(routine, message);
-  assert(plan.kind === "channels", "channels are synchronous");
+  assert(plan.kind === "channels", "only synchronous networks have channels");
   const { shapes } = routine.unit;
   const width = 1 + shapes.cells(contentType(message));
   const froms = shapes.space(message.from);

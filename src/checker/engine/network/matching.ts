@@ -1,6 +1,6 @@
 /**
- * Whether some envelope in slots has certain bits, in generated code. Where a code is one cell, four are compared at once and
- * nothing is decoded: without a branch to guess, going through all of them takes less time than a bisection.
+ * Generates a SIMD test of whether any slot matches a bit pattern. For one-cell codes it compares four slots at a time
+ * without decoding. It has no branches, so scanning all slots is faster than a binary search.
  */
 import type { Message } from "../../../language/ir/index.ts";
 import type { Value } from "../code/representation.ts";
@@ -13,7 +13,10 @@ const mostSlots = 256;
 
 export const canMatch = ({ width, slots }: SlotsPlan): boolean => width === 1 && slots >= 4 && slots <= mostSlots;
 
-/** Whether the bits of `mask` are those of `pattern` in some slot. An empty one has the tag of no message. */
+/**
+ * Tests whether some slot equals `pattern` in the bits of `mask`. An empty slot never matches, because its tag belongs
+ * to no message.
+ */
 export function someSlotMatches({ routine, state }: Scope, plan: SlotsPlan, mask: number, pattern: Code): Code {
   const { functions, module } = routine.unit;
   const name = `match in network ${plan.network.id}`;
@@ -34,7 +37,7 @@ export function someSlotMatches({ routine, state }: Scope, plan: SlotsPlan, mask
   return call(functions.get(name)!, state, i32.const(mask), pattern);
 }
 
-/** What is known of an envelope. Fields are held, and of the message's types. */
+/** The known parts of an envelope. Fields must be held and have the message's field types. */
 interface PartialEnvelope {
   readonly message: Message;
   readonly fields: readonly (Value | undefined)[];
@@ -42,7 +45,7 @@ interface PartialEnvelope {
   readonly to: Code | undefined;
 }
 
-/** Which bits of its code are known, and what they are. */
+/** Returns the mask of the known bits of the code, and their values. */
 export function knownBits(
   { unit: { shapes } }: Routine,
   plan: SlotsPlan,

@@ -1,7 +1,7 @@
 /**
- * Definitions are closed: what one says depends on its arguments, on `self` and on the part of the state that it reads. Those
- * that take long are functions, which remember what they said; the key is made of cells, because actions ask about states that
- * are half changed.
+ * Memoizes expensive definitions. A definition's value depends only on its arguments, `self` and the part of the state
+ * that it reads, so an expensive one is compiled as a function with a cache. The key consists of cells, not packed
+ * words, because actions evaluate definitions on partially updated states.
  */
 import { cardinality, type Define, type Expr, partsOf, type Type } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
@@ -13,14 +13,17 @@ import { type Code, call, drop, i32, local, ret, unreachable } from "../wasm/ins
 import { when } from "../wasm/structure.ts";
 import { openMemory } from "./memory.ts";
 
-/** Less is computed nearly as fast as it is remembered. */
+/** The minimum estimated cost for memoization. Cheaper definitions are almost as fast to recompute as to look up. */
 const leastCost = 10_000;
-/** Longer keys take longer than most answers. */
+/** The maximum key length. Looking up a longer key takes more time than most evaluations. */
 const mostWords = 128;
-/** Of each definition: an answer that took so long is worth a place in memory. */
+/** The cache size for each definition. Results this expensive are worth the memory. */
 const mostBytes = 2 ** 22;
 
-/** The value of a definition, whose arguments `known` are held; undefined where it is to be put in place. */
+/**
+ * Compiles a memoized call of a definition with the held arguments `known`. Returns undefined if the definition should
+ * be inlined instead.
+ */
 export function callRemembered(define: Define, scope: Scope, known: readonly Value[]): Value | undefined {
   const { routine, past, state, self, selfNumber } = scope;
   const { remembered, shapes, definitions } = routine.unit;
@@ -91,13 +94,13 @@ function defineFunction(
     [...inSlots].map(([network, messages]) => ({ state: at, plan: network, messages })),
   );
   const hasKey = words.length <= mostWords && !all.some(([, { everything }]) => everything);
-  const memory = hasKey ? openMemory(routine, { words, envelopes }, { bytes: mostBytes, most }, 4) : undefined;
+  const cache = hasKey ? openMemory(routine, { words, envelopes }, { bytes: mostBytes, most }, 4) : undefined;
   const answer = routine.temporary(1);
   routine.finish(
     [
-      memory?.lookUp([put(answer, load(memory.notes)), ret(i32.const(0))]) ?? [],
+      cache?.lookUp([put(answer, load(cache.notes)), ret(i32.const(0))]) ?? [],
       put(answer, cellOf(value)),
-      memory ? [memory.enter, put(memory.notes, load(answer))] : [],
+      cache ? [cache.enter, put(cache.notes, load(answer))] : [],
       i32.const(0),
     ],
     ret(i32.const(1)),
@@ -110,7 +113,7 @@ const cellsOf = (value: Value, count: number): readonly Code[] =>
     ? [value.code]
     : Array.from({ length: count }, (_none, cell) => i32.load(value.at.base, value.at.offset + 4 * cell));
 
-/** Roughly, how many expressions are evaluated at most. */
+/** Estimates the worst-case number of expressions evaluated. */
 function costOf(expr: Expr): number {
   const inner = (parts: readonly Expr[]): number => parts.reduce((sum, part) => sum + costOf(part), 1);
   if (expr.kind === "apply") return inner(partsOf(expr)) + costOf(expr.define.body);
@@ -120,6 +123,6 @@ function costOf(expr: Expr): number {
   return domains.reduceRight((rest, domain) => costOf(domain) + itemsOf(domain.type) * rest, body);
 }
 
-/** How many items a set may have. */
+/** Returns an upper bound on the size of a set. */
 const itemsOf = (type: Type): number =>
   type.kind === "set" ? Math.min(cardinality(type.item), type.max ?? Number.POSITIVE_INFINITY) : 1;
