@@ -1,6 +1,7 @@
 /**
- * What the code of a node does with an input: found out once for each of its states, and held to the contract of the protocol
- * then. A model never misses what does not happen: an answer that nobody gets, a timer that nobody starts. A contract does.
+ * Memoizes what a node's implementation does with each input in each state, and checks each new call against the
+ * protocol's contract. The contract catches omissions that a model cannot, such as a reply that is never sent or a
+ * timer that is never started.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -8,7 +9,7 @@ import type { Call, Protocol } from "../../protocol/definition/index.ts";
 import { Complaint, dataText } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Deed, Input, NodeState } from "./node.ts";
 
-/** A rule of the contract that a call does not keep. */
+/** A contract rule that a call violates. */
 export interface Breach {
   readonly rule: string;
   readonly why: string;
@@ -16,9 +17,9 @@ export interface Breach {
 
 export interface Taken {
   readonly whole: Deed;
-  /** What a crash leaves of the step, at each boundary inside it. */
+  /** The partial steps that a crash can leave, one for each boundary between effects. */
   readonly parts: readonly Deed[];
-  /** Nothing happened that anybody could tell. */
+  /** The step had no observable effect. */
   readonly isIdle: boolean;
   readonly breach?: Breach;
 }
@@ -26,14 +27,17 @@ export interface Taken {
 export class Calls {
   private readonly contract: readonly (readonly [rule: string, check: (call: Call) => string | undefined])[];
   private readonly known = new Map<NodeState, Map<string, Taken>>();
-  /** Those of inputs: they come again and again. */
+  /** Caches the keys of inputs, which recur often. */
   private readonly texts = new WeakMap<Input, string>();
 
   constructor(contract: Protocol["contract"] = {}) {
     this.contract = Object.entries(contract);
   }
 
-  /** A node that is down recovers first. `shared`: what comes with the input, because others may have changed it. */
+  /**
+   * Applies an input; a node that is down recovers first. `shared` is the current shared memory, which is passed along
+   * with the input.
+   */
   take(node: CodeNode, state: NodeState, input: Input, shared?: object): Taken {
     const ownText = cached(this.texts, input, () => node.keyOf(input));
     const text = shared ? `${ownText} ${dataText(shared, "shared memory")}` : ownText;
@@ -41,7 +45,7 @@ export class Calls {
     return cached(known, text, () => this.call(node, state, input, shared));
   }
 
-  /** The first rule that a call does not keep. */
+  /** Returns the first contract rule that a call violates. */
   breachOf(call: Call): Breach | undefined {
     for (const [rule, check] of this.contract) {
       const why = checked(rule, () => check(call));
@@ -50,12 +54,15 @@ export class Calls {
     return undefined;
   }
 
-  /** A node that has just recovered is held to the contract, too. */
+  /** Checks the state of a node that has just recovered against the contract. */
   recovery({ me }: CodeNode, { memory }: NodeState): Breach | undefined {
     return this.breachOf({ me, steps: [], after: memory });
   }
 
-  /** The first rule that a step does not keep. The contract must say the same of every variant of its arguments. */
+  /**
+   * Returns the first contract rule that a step violates. The result must be the same for every variant of the step's
+   * arguments.
+   */
   breachOfStep(node: CodeNode, call: Call): Breach | undefined {
     if (this.contract.length === 0) return undefined;
     const breachOfSteps = (before: unknown, input: object, steps: Call["steps"]) => {
@@ -63,7 +70,7 @@ export class Calls {
       return this.breachOf({ me: call.me, before, input, steps, after });
     };
     let breach = this.breachOf(call);
-    // A cached answer may stem from a copy of `before`, and a rule may compare their parts with `===`.
+    // A cached result may come from a copy of `before`, and a rule may compare their parts with `===`.
     if (breach && call.after !== call.before)
       breach = breachOfSteps(call.before, call.input, node.uncachedSteps(call.before, call.input));
     node.requireOfVariants(call.before, call.input, (...variant) => breachOfSteps(...variant)?.rule === breach?.rule);
@@ -89,15 +96,17 @@ function checked(rule: string, check: () => unknown): string | undefined {
     why = check();
   } catch (problem) {
     if (problem instanceof Complaint) throw problem;
-    throw new Complaint(`the contract can't be held against this step: \`${rule}\` throws ${String(problem)}`);
+    throw new Complaint(`cannot check this step against the contract: \`${rule}\` threw ${String(problem)}`);
   }
   if (why === undefined || typeof why === "string") return why;
   throw new Complaint(
-    `\`${rule}\` of the contract has to say why a step breaks it, or return undefined: ${String(why)}`,
+    `the contract rule \`${rule}\` must return an error message or undefined, but returned ${String(why)}`,
   );
 }
 
-/** The node as the input finds it: up again, or without the timer that has fired. */
+/**
+ * Returns the state in which the input is applied: recovered if the node was down, or without the timer that has fired.
+ */
 function ready(node: CodeNode, state: NodeState, input: Input): NodeState {
   if (!state.up) return node.recovered(state);
   if (input.from !== node.name) return state;

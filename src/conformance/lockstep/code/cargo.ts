@@ -1,4 +1,7 @@
-/** What messages in flight hold in the code, where that is more than the model's network carries: a part of each pair. */
+/**
+ * Tracks the extra payload of in-flight messages: data that the implementation sends but the model's network does not
+ * carry. It is part of each product state.
+ */
 
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
@@ -8,10 +11,10 @@ import { exactText } from "../purity/exact-text.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content, SentEnvelope } from "./sender.ts";
 
-/** By the text of the model's message. */
+/** The extra payloads, keyed by the text of the model's message. */
 export type Cargo = ReadonlyMap<string, Content> | undefined;
 
-/** When these have been sent, and the model has come to this state. */
+/** Returns the extra payloads after `sent` has been sent and the model has reached `state`. */
 export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: State, mail: Mail): Cargo {
   if (!before && !sent.some(({ content }) => content)) return undefined;
   let cargo = before ?? new Map<string, Content>();
@@ -22,11 +25,14 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
     const other = cargo.get(text) ?? content;
     const shown = ({ text, fields }: Content) => (other.text === content.text ? exactText(fields) : text);
     if (other.key !== content.key)
-      throw new Complaint(`${from} has two ${message.name} in flight that differ, and are the same to the model`, [
-        `one    ${shown(other)}`,
-        `other  ${shown(content)}`,
-        "why    the model says which one arrives: it needs a field that tells them apart",
-      ]);
+      throw new Complaint(
+        `${from} has two different ${message.name} messages in flight that the model cannot distinguish`,
+        [
+          `one    ${shown(other)}`,
+          `other  ${shown(content)}`,
+          "why    the model chooses which message arrives, so it needs a field that distinguishes them",
+        ],
+      );
     if (!cargo.has(text) && !mail.byzantine(state).has(envelope.to)) cargo = new Map(cargo).set(text, content);
   }
   if (cargo === before && mail.keepsAll) return before;
@@ -35,7 +41,10 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
   return left.length > 0 ? new Map(left) : undefined;
 }
 
-/** Equal for equal cargo. Its texts are long, and most steps leave it as it is. */
+/**
+ * Computes a key that is equal for equal extra payloads. Keys are cached, because the texts are long and most steps
+ * leave them unchanged.
+ */
 export class CargoKeys {
   private readonly keys = new WeakMap<object, string>();
   private readonly numbers = new Map<Content | string, number>();
@@ -50,14 +59,14 @@ export class CargoKeys {
     );
   }
 
-  /** A content belongs to one message. */
+  /** Each `Content` object belongs to a single message, so it can be cached by identity. */
   private numberOf(message: string, content: Content): number {
     const { numbers } = this;
     return cached(numbers, content, () => cached(numbers, `${message}\n${content.key}`, () => numbers.size));
   }
 }
 
-/** Messages as nodes get them. Of equal ones in flight there are few, and each is one object. */
+/** Converts in-flight messages to the inputs that nodes receive, reusing one object per distinct message. */
 export class ArrivingInputs {
   private readonly mail: Mail;
   private readonly inputs = new WeakMap<Envelope | Content, Input>();

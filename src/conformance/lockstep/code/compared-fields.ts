@@ -1,10 +1,13 @@
-/** The variables of the model that code has to show. */
+/** Determines the model variables that an implementation must expose for comparison. */
 
 import { cached } from "../../../base/source/index.ts";
 import type { Model, Variable } from "../../../language/ir/index.ts";
 import type { Actor } from "../model/adversary.ts";
 
-/** What the code of a kind has to show: not the model's own memory, nor what is hidden in it. */
+/**
+ * Returns the compared variables of a process type: its durable and volatile fields, but not ghosts or internal
+ * variables.
+ */
 export const comparedVariables = (model: Model, kind: string): readonly Variable[] =>
   model.variables.filter(
     ({ process, role, storage }) =>
@@ -15,7 +18,7 @@ export type ComparedFields = readonly { readonly variable: Variable; readonly ow
 
 const fieldsOfModels = new WeakMap<Model, Map<Actor["parts"], ComparedFields>>();
 
-/** The same of all processes that a node is. */
+/** Returns the compared variables of all processes that a node implements. */
 export function comparedFields(model: Model, { parts }: Actor): ComparedFields {
   const known = cached(fieldsOfModels, model, () => new Map<Actor["parts"], ComparedFields>());
   return cached(known, parts, () =>

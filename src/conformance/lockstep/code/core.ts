@@ -1,7 +1,7 @@
 /**
- * The calls of the user's functions. They must be pure, or the search would be about nothing: each call is made twice, again on
- * every variant of its arguments, and again before a result is reported; it may not change its arguments. What is known is not
- * asked again.
+ * Calls the user's `step` and `recover` functions, and memoizes the results. The search is meaningful only if they are
+ * pure, so each call is made twice, again on every variant of its arguments, and again before a result is reported. A
+ * call must not modify its arguments.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -23,33 +23,33 @@ import { Imprint } from "./imprint.ts";
 import { Payloads, withPayload } from "./payloads.ts";
 import { endProgram, isProgram } from "./program.ts";
 
-/** Calls that are repeated in the end: enough to notice what is kept between them. */
+/** The number of calls that are repeated at the end, which is enough to detect state kept between calls. */
 const mostRepeated = 2000;
-/** Of few calls, each several times: it may matter which came before. */
+/** If there are few calls, each is repeated in up to this many rounds, because the order of calls may matter. */
 const mostRounds = 8;
-/** A child program is started anew before each of the first rounds, so that its variables have their initial values. */
+/** A child program is restarted before each of the first rounds, so that its variables have their initial values. */
 const freshRounds = 2;
 
 type Disk = Parameters<typeof diskAfter>[0];
 type Store = StepPart & { readonly kind: "store" };
 
 interface Repeatable extends RepeatableCall {
-  /** `intact`: arguments that have just been looked at, as those of other calls. */
+  /** Throws if the arguments were modified. `intact` holds the snapshots that were just verified for other calls. */
   refuseChanges(intact: Set<Imprint>): void;
 }
 
-/** What the model makes of a message or of a write to shared memory, as a text. */
+/** Returns the model's view of a message or of a write to shared memory, as a string. */
 export type ModelView = (part: StepPart & { readonly kind: "send" | "share" }) => string;
 
 export class Core {
   readonly process: Processes[string];
   readonly me: Me;
-  /** Of its memory and its disk. */
+  /** The variants of the node's memory and disk. */
   readonly domain: Domain;
   private readonly payloads: Payloads;
   private readonly modelView: ModelView;
   private readonly hiddenState: HiddenState | undefined;
-  /** Answers by the classes of what was given. */
+  /** Memoized results, keyed by the classes of the arguments. */
   private readonly known = new Map<string, unknown>();
   private readonly writes = new Set<string>();
   private readonly imprints = new WeakMap<object, Imprint>();
@@ -66,7 +66,10 @@ export class Core {
     if (hiddenState) payloads.variants.constants = hiddenState.constants;
   }
 
-  /** The same code, for calls that may be unreachable: their states must not count as variants of those of the search. */
+  /**
+   * Returns a separate instance for calls that may be unreachable, whose states must not count as variants of the
+   * search's states.
+   */
   separate(): Core {
     const core = new Core(this.process, this.me, new Payloads(new Variants()), this.modelView, this.hiddenState);
     core.domain.makeExact();
@@ -81,7 +84,7 @@ export class Core {
     return this.call("recover", key, [variant], (...data) => data);
   }
 
-  /** As the code says them: none, one or several. */
+  /** Returns the steps that the implementation produces for an input: none, one or several. */
   steps(state: unknown, input: object): readonly Step[] {
     const memory = this.domain.variantOf(state, `the state of ${this.me.name}`);
     const payload = this.payloads.of(input);
@@ -95,12 +98,12 @@ export class Core {
     return stepsOf(answer) as readonly Step[];
   }
 
-  /** Like `steps`, but never a cached answer: the result shares its unchanged parts with this very `state`. */
+  /** Like `steps`, but bypasses the cache, so the result shares its unchanged parts with this exact `state`. */
   uncachedSteps(state: unknown, input: object): readonly Step[] {
     return stepsOf(this.ask("step", [state, input])) as readonly Step[];
   }
 
-  /** Requires `holds` of what the step does with every other variant of its arguments. */
+  /** Requires that `holds` is true of the step for every other variant of its arguments. */
   requireOfVariants(
     state: unknown,
     input: object,
@@ -113,12 +116,12 @@ export class Core {
     });
   }
 
-  /** What they do, one after the other. */
+  /** Flattens steps into their effects, in order. */
   partsOf(steps: readonly Step[]): readonly StepPart[] {
     return steps.flatMap((step) => partsOfStep(step, this.me.name));
   }
 
-  /** The disk after a write. */
+  /** Returns the disk after a write. */
   stored(disk: Disk, write: Store): Disk {
     const after = diskAfter(disk, write);
     const given = [this.domain.variantOf(disk, "the disk"), this.domain.variantOf(write, "a write")];
@@ -133,32 +136,32 @@ export class Core {
     return after;
   }
 
-  /** If it is a program, it need not run any longer. */
+  /** Stops the child program, if the implementation is one. */
   end(): void {
     endProgram(this.process);
   }
 
-  /** All calls again, in several orders: code that keeps something elsewhere answers differently by now. */
+  /** Repeats the recorded calls in several orders, to detect code that keeps state outside its arguments. */
   repeat(): void {
     const isChild = isProgram(this.process);
     const rounds = Math.min(mostRounds, Math.ceil(mostRepeated / (this.calls.length + 1)));
     for (let round = 1; round <= rounds; round++) {
       if (isChild && round <= freshRounds) endProgram(this.process);
-      // In reverse, each call comes before all those that it first came after.
+      // Reversing puts every pair of calls in the opposite order.
       for (const call of round === 1 ? this.calls.toReversed() : shuffled(this.calls, round)) call.again();
-      // Another call may have changed what one was given.
+      // One call may have modified the arguments of another.
       const intact = new Set<Imprint>();
       for (const call of this.calls) call.refuseChanges(intact);
     }
     this.hiddenState?.check();
   }
 
-  /** Equal for data that may count as the same. */
+  /** Returns an id that is equal for equivalent data. */
   idOf(data: unknown, what: string): number {
     return this.domain.variantOf(data, what).of.id;
   }
 
-  /** Whether two answers of `step` do the same, apart from variants. */
+  /** Whether two results of `step` have the same effects, up to variants. */
   isEquivalent(one: unknown, other: unknown): boolean {
     return this.effectsText(one) === this.effectsText(other);
   }
@@ -184,20 +187,20 @@ export class Core {
     return [...parts, ...steps.flatMap(({ action }) => action ?? [])].join("\n");
   }
 
-  /** The same objects come again and again. Each call makes sure that they have not been changed since. */
+  /** Snapshots are cached because the same objects recur. Each call verifies that its arguments are unchanged. */
   private imprintOf(data: unknown): Imprint {
     if (typeof data !== "object" || data === null) return new Imprint(data, "an argument");
     return cached(this.imprints, data, () => new Imprint(data, "an argument"));
   }
 
-  /** One call, which is repeated with other values if it reads a clock or a random source. */
+  /** Makes one call, and repeats it with other values if it reads a clock or a random source. */
   private ask(name: "recover" | "step", given: readonly unknown[], describe = () => name as string): unknown {
     const { process, me } = this;
     const call = () => (process[name] as (...all: readonly unknown[]) => unknown)(...given, me);
     return this.prober.call(call, me.name, describe);
   }
 
-  /** `argumentsOf`: what the function is given, for the data of any variants. */
+  /** Makes and verifies a new call. `argumentsOf` builds the function's arguments from the data of any variants. */
   private call(
     name: "recover" | "step",
     key: string,
@@ -218,7 +221,7 @@ export class Core {
     };
     const refuseChanges = (intact?: Set<Imprint>) => {
       if (!imprints.every((imprint, at) => intact?.has(imprint) || imprint.fits(given[at])))
-        throw new NoFunction(`${me.name} changes its arguments, where it has to return something new`, [
+        throw new NoFunction(`${me.name} modifies its arguments; it must return new values instead`, [
           `call   ${callText()}`,
           `after  ${textOf(given.map((one) => exactText(one, { aliases: false })))}`,
         ]);
@@ -232,19 +235,19 @@ export class Core {
       throw problem;
     }
     refuseChanges();
-    const what = `what \`${name}\` returns`;
+    const what = `the return value of \`${name}\``;
     const answered = new Imprint(answer, what);
     const isEquivalent = (other: unknown) =>
       name === "step" ? this.isEquivalent(answer, other) : this.idOf(answer, what) === this.idOf(other, what);
-    const again = (why = "it reads a clock or a random number, or keeps something outside of its state") => {
+    const again = (why = "it reads a clock or a random number, or keeps data outside its state") => {
       const other = ask();
       if (answered.fits(other)) return;
       const text = dataText(other, what);
-      // A program may write a hash table in another order each time: that is one more variant.
+      // A program may write a hash table in a different order each time, which only adds a variant.
       if (text === answered.text && answered.fits(answer) && isEquivalent(other)) return;
       refuseChanges();
       const shown = text === answered.text ? [exactText(answer), exactText(other)] : [answered.text, text];
-      throw new NoFunction(`${me.name} is no function: it answers the same call differently`, [
+      throw new NoFunction(`${me.name} is not deterministic: it returns different results for the same call`, [
         `call   ${callText()}`,
         `first  ${shown[0]}`,
         `then   ${shown[1]}`,
@@ -260,11 +263,11 @@ export class Core {
     return answer;
   }
 
-  /** What a node has always done before its first step. */
+  /** The call that always precedes a node's first step. */
   private readonly start = (): void => void this.process.recover({}, this.me);
 }
 
-/** In another order in each round, and always the same one. */
+/** Shuffles deterministically, using the round number as the seed. */
 function shuffled<Item>(items: readonly Item[], round: number): readonly Item[] {
   const list = [...items];
   let random = round;

@@ -1,4 +1,7 @@
-/** Forged messages as code gets them, where its messages hold more than the model's: the `forgery` of the definition makes up the rest. */
+/**
+ * Converts forged model messages to implementation inputs. If the implementation's messages have more fields than the
+ * model's, the definition's `forgery` function supplies the rest.
+ */
 
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
@@ -7,14 +10,14 @@ import { complaintOf, dataText } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content } from "./sender.ts";
 
-/** What is in flight of one type. */
+/** The in-flight messages of one type. */
 interface Overheard {
   readonly messages: readonly object[];
 }
 
 interface Made {
   readonly input: Input;
-  /** All that it depends on. */
+  /** The in-flight messages that the forgery was built from. */
   readonly from: readonly (readonly [type: string, overheard: Overheard])[];
 }
 
@@ -24,7 +27,7 @@ export class Forgeries {
   private readonly forgery: NonNullable<Protocol["forgery"]>;
   private readonly nodes: readonly CodeNode[];
   private readonly made = new WeakMap<Envelope, Made[]>();
-  /** Equal ones are one object. */
+  /** Interns `Overheard` objects so that they can be compared by identity. */
   private readonly known = new Map<string, Overheard>();
   private last: { readonly cargo?: InFlight; readonly byType: Map<string, Overheard> } = { byType: new Map() };
 

@@ -1,6 +1,6 @@
 /**
- * Whether data are still what they were, without writing them out again. Arguments and answers of the code are looked at many
- * times, and nearly always everything in them stands where it stood.
+ * A snapshot of plain data, for checking quickly that the data is unchanged without serializing it again. The arguments
+ * and results of calls are checked many times and almost never change.
  */
 import { dataText, isPlain } from "../../protocol/runtime/index.ts";
 import { exactText } from "../purity/exact-text.ts";
@@ -14,18 +14,18 @@ export class Imprint {
   readonly text: string;
   private readonly marks: unknown[] = [];
 
-  /** `what` it is, for the complaint about what is no data. */
+  /** `what` describes the data in the error if it is not plain. */
   constructor(data: unknown, what: string) {
     this.text = dataText(data, what);
     this.record(data);
   }
 
-  /** Whether these data are the same, in the same order. */
+  /** Whether the data equals the snapshot, including the order of keys. */
   fits(data: unknown): boolean {
     return this.match(data, 0) >= 0;
   }
 
-  /** Names, values and brackets, in the order in which they were written. */
+  /** Appends the data's keys, values and brackets to `marks`, in order. */
   private record(data: unknown): void {
     const { marks } = this;
     if (typeof data !== "object" || data === null) marks.push(data);
@@ -43,7 +43,7 @@ export class Imprint {
     }
   }
 
-  /** Where the marks of these data end, if they begin at `from`; otherwise -1. */
+  /** Matches data against the marks starting at `from`. Returns the index after its marks, or -1 on a mismatch. */
   private match(data: unknown, from: number): number {
     const { marks } = this;
     let at = from + 1;

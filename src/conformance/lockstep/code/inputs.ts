@@ -1,4 +1,7 @@
-/** What may come to a node at any moment: the model's actions that are no handlers, as inputs with every value of their parameters. */
+/**
+ * Enumerates the inputs that a node may receive at any time: the model's actions other than handlers, with every value
+ * of their parameters.
+ */
 
 import { cached } from "../../../base/source/index.ts";
 import type { Machine, State, Value } from "../../../checker/interpreter/index.ts";
@@ -49,7 +52,7 @@ export function actionInputs(
   });
 }
 
-/** The same where the model may be in any of these states, which the code can't tell apart. */
+/** Like `actionInputs`, for a set of model states that the implementation cannot distinguish. */
 export function inputsInAny(
   surroundings: Surroundings,
   states: readonly State[],
@@ -60,7 +63,7 @@ export function inputsInAny(
   return states.length === 1 ? all : [...new Map(all.map((input) => [dataText(input, "an input"), input])).values()];
 }
 
-/** The action of the model that an input asks for, if it is called like one that has parameters. */
+/** Returns the model action that an input requests, if the input is named after an action with parameters. */
 export function askedBy(given: TypedData, actions: readonly Action[], values: Values): AskedAction | undefined {
   const { type } = given;
   const action = actions.find(
@@ -73,7 +76,10 @@ export function askedBy(given: TypedData, actions: readonly Action[], values: Va
   return asked && { name: type, parameters: new Map(asked) };
 }
 
-/** Whether the same comes at any moment as one of these actions, in every state: then nobody has to know that a timer runs for it. */
+/**
+ * Whether this input is available in every state as one of these actions, in which case a timer for it need not be
+ * tracked.
+ */
 export const comesAnyway = ({ type, ...given }: TypedData, actions: readonly Action[], values: Values): boolean =>
   actions.some((action) => {
     if (action.name !== type || action.kind !== "action" || outsideOf(action).length > 0) return false;
@@ -87,7 +93,7 @@ export const comesAnyway = ({ type, ...given }: TypedData, actions: readonly Act
     );
   });
 
-/** Nothing when it is no value of the type, or not there. */
+/** Reads a value of the type. Returns undefined if it is missing or invalid. */
 function readable(type: Type, value: unknown, values: Values): Value | undefined {
   if (value === undefined) return undefined;
   try {
@@ -101,8 +107,9 @@ function readable(type: Type, value: unknown, values: Values): Value | undefined
 const known = new WeakMap<Action, readonly Expr[]>();
 
 /**
- * What the guard asks of nobody but the surroundings: who is up, whom a partition separates. No code can know it, so it decides
- * when the input comes. Everything else is for the code to find out.
+ * Returns the guard's conjuncts that depend only on the environment, such as which nodes are up or partitioned. An
+ * implementation cannot know these, so they determine when the input is offered. The implementation must check
+ * everything else itself.
  */
 function outsideOf(action: Action): readonly Expr[] {
   return cached(known, action, () => conjunctsOf(action.guard).filter((part) => isFixed(part) || isOutside(part)));
@@ -110,13 +117,13 @@ function outsideOf(action: Action): readonly Expr[] {
 
 const outside: ReadonlySet<Variable["role"]> = new Set(["up", "paused", "side", "byzantine"]);
 
-/** Whether it reads something, and only what is outside. */
+/** Whether an expression reads at least one variable, and only environment variables. */
 function isOutside(expr: Expr): boolean {
   const read = rolesIn(expr);
   return read.length > 0 && read.every((role) => outside.has(role as Variable["role"]));
 }
 
-/** The roles of all variables that it reads, and the kinds of what else it asks of a state. */
+/** Returns the roles of all variables that an expression reads, and the kinds of its other queries on the state. */
 function rolesIn(expr: Expr): readonly string[] {
   const inside = [...partsOf(expr), ...(expr.kind === "apply" ? [expr.define.body] : [])].flatMap(rolesIn);
   if (expr.kind === "read") return [expr.variable.role, ...inside];

@@ -1,11 +1,17 @@
-/** Where code runs without its model, a byzantine node is a second core that lies. The model says who may be one. */
+/**
+ * Byzantine nodes for runs without a model. Such a node runs a separate, Byzantine implementation; the model determines
+ * which nodes may be Byzantine.
+ */
 import { createMachine, type ImmutableSet } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 import type { Code, ModelNames, Self, TypedData } from "../../protocol/runtime/index.ts";
 import { nodesOf } from "./membership.ts";
 
-/** Each way in which nodes may be byzantine together: as the model can begin, and with a liar for each of them. */
+/**
+ * Returns each set of nodes that may be Byzantine together: those that an initial state of the model allows and that
+ * all have a Byzantine implementation.
+ */
 export function conspiraciesOf(model: Model, { processes, liars = {} }: Protocol): readonly (readonly string[])[] {
   const { byzantine } = model;
   if (!byzantine) return [[]];
@@ -22,7 +28,10 @@ export function conspiraciesOf(model: Model, { processes, liars = {} }: Protocol
 
 export const processesOf = ({ names }: Self): readonly string[] => Object.values(names);
 
-/** The same node with the liar of its kind for a core. It tells no trace what it does: that shows in what others receive. */
+/**
+ * Returns the node with the Byzantine implementation of its process type. It writes no trace events; its behaviour
+ * shows only in what others receive.
+ */
 export function corrupted<Node extends { readonly me: Self; readonly code: Code; readonly names: ModelNames }>(
   node: Node,
   { processes, liars = {} }: Protocol,
@@ -38,13 +47,14 @@ export function corrupted<Node extends { readonly me: Self; readonly code: Code;
   return { ...node, code, names: { ...node.names, parts: [] } };
 }
 
-/** Why no run can have the byzantine processes that the model wants; or nothing. */
+/** Returns an error message if no run can have the Byzantine processes that the model requires. */
 export function problemWithLiars(model: Model, protocol: Protocol): string | undefined {
   if (!protocol.liars) return undefined;
   const strange = Object.keys(protocol.liars).find((kind) => !protocol.processes[kind]);
-  if (strange !== undefined) return `\`liars\` has ${strange}, and \`processes\` has not`;
+  if (strange !== undefined) return `\`liars\` has an entry for ${strange}, but \`processes\` does not`;
   if (conspiraciesOf(model, protocol).length > 0) return undefined;
   const [failure] = createMachine(model).initialStates().failures;
-  if (failure) return `${model.name} has no first state, which would say who is byzantine: ${failure.message}`;
-  return `\`liars\` has no code for those who are byzantine in ${model.name}`;
+  if (failure)
+    return `cannot determine the Byzantine nodes, because ${model.name} has no initial state: ${failure.message}`;
+  return `\`liars\` has no implementation for the processes that are Byzantine in ${model.name}`;
 }

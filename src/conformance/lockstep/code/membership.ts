@@ -1,14 +1,20 @@
-/** Who the nodes are: each is one process of the model, or with `also` the n-th of several kinds, with one memory and one disk. */
+/**
+ * Assigns model processes to nodes. A node is one process or, with `also`, the n-th process of several types, sharing
+ * one memory and one disk.
+ */
 import type { Model } from "../../../language/ir/index.ts";
 import type { Me, Processes } from "../../protocol/definition/index.ts";
 
 export interface Membership {
-  /** Under which name its code was given. */
+  /** The key of the node's implementation in `processes`. */
   readonly code: string;
   readonly me: Me;
 }
 
-/** In the order of the model's kinds. Where some kinds have fewer processes, the last nodes are of the others only. */
+/**
+ * Returns the nodes in the order of the model's process types. If some of a node's types have fewer processes, the last
+ * nodes implement only the other types.
+ */
 export function nodesOf(model: Model, processes: Processes): readonly Membership[] {
   const kinds = model.processes;
   const parameters = parametersOf(model);
@@ -31,13 +37,13 @@ export function nodesOf(model: Model, processes: Processes): readonly Membership
 export const parametersOf = (model: Model): Me["parameters"] =>
   Object.fromEntries(model.parameters.map(({ name, shown }) => [name, constantOf(shown)]));
 
-/** The value of a parameter, as code and traces have it. */
+/** Converts a parameter's value to the form used in code and traces. */
 export function constantOf(shown: string): number | boolean | string {
   if (shown === "True" || shown === "False") return shown === "True";
   return Number.isSafeInteger(Number(shown)) ? Number(shown) : shown;
 }
 
-/** The code is given it with each call, and must not keep anything there. */
+/** Freezes data deeply. It is passed to every call, and the code must not store anything in it. */
 function frozen<Data extends object>(data: Data): Data {
   for (const inner of Object.values(data)) if (typeof inner === "object" && inner !== null) frozen(inner as object);
   return Object.freeze(data);

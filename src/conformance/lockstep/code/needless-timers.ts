@@ -1,24 +1,24 @@
 /**
- * Timers of the code that nobody has to keep in mind, since the same input comes at any moment: as an action of the model, or
- * because the code says so. That is so as long as the code does the same whoever it comes from, itself or a client; a timer that it
- * tells apart is kept.
+ * Identifies timers that need not be tracked because the same input is available at any time, either as a model action
+ * or because the code declares it. This is valid as long as the code treats the input the same whether it comes from
+ * the node itself or from a client; otherwise the timer is tracked.
  */
 import type { TypedData } from "../../protocol/runtime/index.ts";
 
 type Call = readonly [memory: unknown, input: TypedData];
 
-/** Who looks at the sender does so always: few calls show it. */
+/** Code that inspects the sender does so consistently, so a few calls reveal it. */
 const mostCalls = 200;
 
 export class NeedlessTimers {
   private readonly comesAnyway: (timer: TypedData) => boolean;
   private readonly isAlike: (...call: Call) => boolean;
-  /** What has come from others, by type. */
+  /** Calls with inputs from other senders, by input type. */
   private readonly calls = new Map<string, Call[]>();
   private readonly started = new Set<string>();
   readonly toldApart = new Set<string>();
 
-  /** `isAlike`: whether the code does the same when the input comes from itself. */
+  /** `isAlike` tests whether the code behaves the same if the input comes from the node itself. */
   constructor(comesAnyway: (timer: TypedData) => boolean, isAlike: (...call: Call) => boolean) {
     this.comesAnyway = comesAnyway;
     this.isAlike = isAlike;
@@ -32,7 +32,7 @@ export class NeedlessTimers {
     return !this.toldApart.has(type);
   }
 
-  /** An input has come to the node, and not from itself. */
+  /** Records an input that did not come from the node itself. */
   see(memory: unknown, input: TypedData): void {
     const calls = this.calls.get(input.type) ?? [];
     if (calls.length >= mostCalls) return;

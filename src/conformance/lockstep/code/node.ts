@@ -1,6 +1,6 @@
 /**
- * One node with code: its memory, its disk and its timers; what its steps make of them; and what all that looks like to the
- * model, whose variables must be equal.
+ * One implemented node: its memory, disk and timers, how steps change them, and their abstraction to the model's
+ * variables.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -27,51 +27,62 @@ import { isProgram } from "./program.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
 import type { Values } from "./values.ts";
 
-/** A node in one of its states. */
+/** One state of a node. */
 export interface NodeState {
   readonly up: boolean;
-  /** Nothing while it is down. */
+  /** Undefined while the node is down. */
   readonly memory: unknown;
   readonly disk: { readonly [field: string]: unknown };
-  /** Inputs that are to come, of those that the model does not know. */
+  /** The inputs of the running timers that the model does not have. */
   readonly timers: readonly object[];
-  /** What it has sent to itself on networks that keep messages: the model may have sent more, of which the code knows nothing. */
+  /**
+   * The messages that the node has sent to itself on networks that retain messages. The model may have sent others that
+   * the code does not know about.
+   */
   readonly told: readonly Envelope[];
-  /** Equal for equal states of a node: these are one object. */
+  /** Identifies the state within its node. States are interned, so equal states are one object. */
   readonly id: number;
-  /** The model's variables as the code has them; of a node that is down, as its disk will make them. */
+  /**
+   * The node's values for the model's variables. For a node that is down, the values that it will recover from disk.
+   */
   readonly shown: readonly (Value | undefined)[];
-  /** The same if it crashed now and came back: what is durable must be there already. */
+  /**
+   * The values that the node would have after an immediate crash and restart. Durable variables must already be correct
+   * here.
+   */
   readonly kept: readonly (Value | undefined)[];
 }
 
-/** A message, a timer or anything else that comes to a node. */
+/** A message, a timer or any other input to a node. */
 export interface Input {
   readonly type: string;
   readonly from: string;
   readonly [field: string]: unknown;
 }
 
-/** What a step comes to, or a part of it when a crash ends it. */
+/** The effects of a step, or of the part of it before a crash. */
 export interface Deed {
   readonly after: NodeState;
-  /** As the code says it. */
+  /** The steps as the implementation returned them. */
   readonly steps: readonly Step[];
   readonly sent: readonly SentEnvelope[];
-  /** Of a crash: all that the whole step sends. A network that is a set may have it, as if it were late. */
+  /**
+   * For a crash: everything that the complete step sends. A `set` network may contain these messages, as if they were
+   * delayed.
+   */
   readonly meant?: readonly SentEnvelope[];
   /** Answers to clients that the model does not have. */
   readonly answers: readonly string[];
-  /** To memory that others read. */
+  /** Writes to shared memory. */
   readonly writes: Writes;
-  /** Timers that it has started, by name, with how long they run. */
+  /** The timers started, by name, with their durations. */
   readonly started: ReadonlyMap<string, unknown>;
   readonly asked?: AskedAction | undefined;
-  /** Of a crash: after so many of its writes and messages. */
+  /** For a crash: how many of the step's writes and sends were performed, and their total. */
   readonly interrupted?: { readonly performed: number; readonly of: number };
 }
 
-/** A process of the model that a node is. */
+/** A model process that a node implements. */
 interface Part {
   readonly name: string;
   readonly kind: ProcessKind;
@@ -79,7 +90,7 @@ interface Part {
 
 export class CodeNode {
   readonly name: string;
-  /** One, or with `also` several; the first one is called like the node. */
+  /** The node's processes: one, or several with `also`. The first has the node's name. */
   readonly parts: readonly Part[];
   private readonly core: Core;
   private readonly model: Model;
@@ -89,9 +100,9 @@ export class CodeNode {
   private readonly actions: readonly Action[];
   private readonly needless: NeedlessTimers;
   private readonly sender: Sender;
-  /** Equal states are one object. */
+  /** Interns the node's states. */
   private readonly known = new Map<string, NodeState>();
-  /** What the model sees, by the class of a memory. */
+  /** Caches the model's variables for each class of memory. */
   private readonly looks = new Map<number, NodeState["shown"]>();
   private isWalked = false;
 
@@ -120,7 +131,7 @@ export class CodeNode {
     );
   }
 
-  /** Variables of the whole model that the code reads and writes. */
+  /** The global model variables that the code reads and writes. */
   get uses(): readonly string[] {
     return this.core.process.uses ?? [];
   }
@@ -129,22 +140,28 @@ export class CodeNode {
     return isProgram(this.core.process);
   }
 
-  /** Whether it does something when it starts after others have written to the memory that they share. */
+  /** Whether the node behaves differently if it starts after others have written to shared memory. */
   startsLater = false;
 
-  /** How much has turned out that the states reached before do not take into account. */
+  /** Counts the discoveries that invalidate previously reached states. The search restarts when this grows. */
   get lessons(): number {
     const exact = Number(this.core.domain.isExact) + Number(this.values.payloads.domain.isExact);
     return this.needless.toldApart.size + exact + Number(this.startsLater);
   }
 
-  /** For a walk, which cannot start again when variants turn out to differ, and gains nothing by merging them. */
+  /**
+   * Disables the merging of variants. A walk cannot restart if they turn out to differ, and gains nothing by merging
+   * them.
+   */
   keepExactStates(): void {
     this.isWalked = true;
     this.core.domain.makeExact();
   }
 
-  /** Whether a step has left the node as it was. In a walk, rewriting the same data in another order does not count. */
+  /**
+   * Whether a step left the node unchanged. In a walk, rewriting the same data in another order does not count as a
+   * change.
+   */
   isUnchanged(before: NodeState, after: NodeState): boolean {
     if (before === after || !this.isWalked) return before === after;
     const textOf = ({ memory, disk, timers, told }: NodeState) =>
@@ -152,17 +169,17 @@ export class CodeNode {
     return textOf(before) === textOf(after);
   }
 
-  /** Equal for inputs that may count as the same. */
+  /** Returns a key that is equal for equivalent inputs. */
   keyOf(input: object): string {
     return this.values.payloads.of(input).key;
   }
 
-  /** See `Core.uncachedSteps`. */
+  /** See `Implementation.uncachedSteps`. */
   uncachedSteps(memory: unknown, input: object): readonly Step[] {
     return this.core.uncachedSteps(memory, input);
   }
 
-  /** Requires `holds` of what a step does with every other variant of its arguments. */
+  /** Requires that `holds` is true of a step for every other variant of its arguments. */
   requireOfVariants(...given: Parameters<Core["requireOfVariants"]>): void {
     this.core.requireOfVariants(...given);
   }
@@ -171,7 +188,7 @@ export class CodeNode {
     return this.parts.some((part) => part.name === name);
   }
 
-  /** With nothing on its disk yet. */
+  /** Returns the initial state, with an empty disk. */
   first(): NodeState {
     return this.state(this.core.recover({}), {}, [], []);
   }
@@ -191,20 +208,29 @@ export class CodeNode {
     return this.core.me;
   }
 
-  /** What the user says may come at any moment; undefined when it is the model's actions. */
+  /**
+   * Returns the inputs that the implementation declares as always available, or undefined if the model's actions are
+   * used.
+   */
   ownInputs(): readonly object[] | undefined {
     const { process, me } = this.core;
     return process.inputs?.(me);
   }
 
-  /** The same, with what its detector reports: of the model's actions as inputs, which know who has failed. */
+  /**
+   * Returns the available inputs. Failure detector reports are taken from the model's actions, which know which nodes
+   * have failed.
+   */
   inputs(ofModel: () => readonly { readonly type: string }[]): readonly object[] {
     const own = this.ownInputs();
     const report = this.core.process.detector?.(this.name);
     return own && report ? [...own, ...ofModel().filter(({ type }) => type === report.type)] : (own ?? ofModel());
   }
 
-  /** The whole step, and each part of it that a crash leaves and that can be told from a crash before or after it. */
+  /**
+   * Returns the effects of the whole step, and of each prefix that a crash can leave and that differs from a crash
+   * before or after the step.
+   */
   step(before: NodeState, input: Input): { readonly whole: Deed; readonly parts: readonly Deed[] } {
     const steps = this.core.steps(before.memory, input);
     if (input.from !== this.name) this.needless.see(before.memory, input);
@@ -252,13 +278,13 @@ export class CodeNode {
     return { whole: { after, steps, sent, answers, writes, started, asked }, parts };
   }
 
-  /** What the code wants done, whether the model has room for it or not. */
+  /** Returns the steps and effects for an input without checking them against the model's bounds. */
   ask(memory: unknown, input: Input): { readonly steps: readonly Step[]; readonly effects: readonly StepPart[] } {
     const steps = this.core.steps(memory, input);
     return { steps, effects: this.core.partsOf(steps) };
   }
 
-  /** A message as it leaves: with values as the model has them, where it does. */
+  /** Normalizes an outgoing message, using the model's representation for its values where possible. */
   outgoing({ type, to, ...given }: TypedData): { readonly to: readonly string[]; readonly message: Input } {
     const message = this.model.messages.find(({ name }) => name === type);
     const { from, fields } = this.sender.sent(message, given);
@@ -278,18 +304,18 @@ export class CodeNode {
     }
   }
 
-  /** The same with these timers only. */
+  /** Returns the state with only these timers. */
   without({ memory, disk, told }: NodeState, timers: readonly object[]): NodeState {
     return this.state(memory, disk, timers, told);
   }
 
-  /** A message as the code gets it; a node of several kinds is told which of its processes it goes to. */
+  /** Converts a model message to an input. A node that implements several processes also gets the recipient in `to`. */
   inputOf({ message, from, to, fields }: Envelope, content?: object): Input {
     const receiver = this.parts.length > 1 ? { to } : {};
     return { type: message.name, from, ...receiver, ...(content ?? this.values.writeFields(message.fields, fields)) };
   }
 
-  /** See `Core.separate`. */
+  /** See `Implementation.separate`. */
   separateCore(): Core {
     return this.core.separate();
   }
@@ -302,7 +328,7 @@ export class CodeNode {
     this.core.end();
   }
 
-  /** Equal for memories that may count as the same. */
+  /** Returns a key that is equal for equivalent memories. */
   textOf = (memory: unknown): string => `${this.core.idOf(memory, `the state of ${this.name}`)}`;
 
   private state(
@@ -338,7 +364,7 @@ export class CodeNode {
     return texts.length === 0 ? "" : ` ${texts.sort().join(" ")}`;
   }
 
-  /** Every variant of the memory must look the same. */
+  /** Abstracts a memory to the model's variables. Every variant of the memory must give the same values. */
   private look(memory: unknown): NodeState["shown"] {
     const variant = this.core.domain.variantOf(memory, `the state of ${this.name}`);
     return cached(this.looks, variant.of.id, () => {
@@ -354,7 +380,7 @@ export class CodeNode {
     });
   }
 
-  /** A set that the model reads as a sequence, for example, makes a difference between variants. */
+  /** The model's view of an effect. Variants can differ in it, for example if the model reads a set as a sequence. */
   private modelView(part: Parameters<ModelView>[0]): string {
     try {
       if (part.kind === "share") {
@@ -383,7 +409,7 @@ export class CodeNode {
     });
   }
 
-  /** What it has where a variable of the model should be, when that is no value of its type. */
+  /** Returns an error message if the node's value for a compared variable is not of the variable's type. */
   misreading(memory: unknown, at: number): string | undefined {
     const value = this.lookAt(memory, at);
     return value instanceof Misread ? value.message : undefined;
@@ -414,16 +440,16 @@ export class CodeNode {
     const writes = new Map<string, Value>();
     for (const [name, value] of data) {
       const place = this.memory.places.find((one) => one.name === name);
-      const what = `${this.name} shares ${name}`;
+      const what = `${this.name} writes ${name} to shared memory`;
       if (!place)
-        throw new Complaint(`${what}, which others do not read`, [
-          `there are  ${this.memory.places.map((one) => one.name).join(", ")}`,
-          "why        it is declared `shared` in a process, or a variable of the whole model that the code says it `uses`",
+        throw new Complaint(`${what}, but the model does not share it`, [
+          `shared     ${this.memory.places.map((one) => one.name).join(", ")}`,
+          "why        it must be declared `shared` in a process, or be a global variable that the code lists in `uses`",
         ]);
       try {
         writes.set(name, this.values.read(place.variable.type, value));
       } catch (problem) {
-        if (problem instanceof Misread) throw new Complaint(`${what} with a wrong value: ${problem.message}`);
+        if (problem instanceof Misread) throw new Complaint(`${what} with an invalid value: ${problem.message}`);
         throw problem;
       }
     }
@@ -431,17 +457,17 @@ export class CodeNode {
   }
 }
 
-/** `s1 ─notLeader { sequence: 1 }→ c1`. */
+/** Formats a reply to a client, such as `s1 ─notLeader { sequence: 1 }→ c1`. */
 export function answerText(node: string, { type, to, from: _itself, ...fields }: TypedData): string {
   const content = Object.keys(fields).length === 0 ? "" : ` ${dataText(fields, type)}`;
   return `${node} ─${type}${content}→ ${String(to)}`;
 }
 
-/** Whether the code has sent this message to itself, where the network keeps it. */
+/** Whether the node has sent this message to itself on a network that retains it. */
 export const hasTold = ({ told }: NodeState, envelope: Envelope): boolean =>
   told.some((other) => isSame(envelope, other));
 
-/** Of a message to several, some may have left when the node crashes. */
+/** Splits a multicast into single sends, because a crash can happen between them. */
 function oneByOne(part: StepPart): readonly StepPart[] {
   if (part.kind !== "send" || !Array.isArray(part.message.to) || part.message.to.length < 2) return [part];
   return part.message.to.map((to) => ({ kind: "send", message: { ...part.message, to } }));

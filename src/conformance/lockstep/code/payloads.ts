@@ -1,4 +1,7 @@
-/** Messages, timers and other inputs as variants: what they carry may differ in ways that count only if a receiver notices. */
+/**
+ * Tracks the variants of messages, timers and other inputs. Their contents may differ in ways that matter only if a
+ * receiver notices.
+ */
 import { cached } from "../../../base/source/index.ts";
 import { exactText } from "../purity/exact-text.ts";
 import { Domain, type Variant, type Variants } from "../purity/variants.ts";
@@ -6,14 +9,14 @@ import { Domain, type Variant, type Variants } from "../purity/variants.ts";
 export interface Payload {
   /** The type and the fields, without the parts that the search adds on delivery. */
   readonly variant: Variant;
-  /** Equal for inputs that may count as the same. */
+  /** A key that is equal for equivalent inputs. */
   readonly key: string;
 }
 
 export class Payloads {
   readonly variants: Variants;
   readonly domain: Domain;
-  /** Before and after the domain has become exact. */
+  /** Two caches: for before and after the domain becomes exact. */
   private readonly known = [new WeakMap<object, Payload>(), new WeakMap<object, Payload>()] as const;
 
   constructor(variants: Variants) {

@@ -1,7 +1,7 @@
 /**
- * JSON to and from a child program, without the losses of JavaScript's own. `JSON.parse` sorts keys that are integers, rounds
- * large numbers and reads `1.0` as `1`, all of which another language can tell apart. An object or a list that is affected is
- * given back to the program as the program wrote it.
+ * Lossless JSON exchange with a child program. `JSON.parse` sorts integer keys, rounds large numbers and reads `1.0` as
+ * `1`, all of which another language can notice. An affected object or list is therefore sent back to the program
+ * exactly as the program wrote it.
  */
 import { sourceTexts } from "../purity/exact-text.ts";
 
@@ -11,9 +11,9 @@ const tokenPattern = /"(?:[^"\\]|\\.)*"|[^\s"{}[\],:]+|[{}[\]]/g;
 interface Container {
   readonly value: unknown;
   readonly start: number;
-  /** Of an object, as they were written. */
+  /** For an object, its keys in source order. */
   readonly keys: string[] | undefined;
-  /** Keys and values so far. */
+  /** The number of keys and values read so far. */
   count: number;
   isLossy: boolean;
 }
@@ -27,7 +27,7 @@ export function parseAnswer(text: string): unknown {
     const parent = open.at(-1);
     if (token === "}" || token === "]") {
       const { value, start, keys, isLossy } = open.pop()!;
-      // With a key that is there twice, the earlier value is gone.
+      // If a key occurs twice, its earlier value was dropped.
       if (typeof value !== "object" || value === null) continue;
       const isReordered = keys && Object.keys(value).some((key, at) => key !== keys[at]);
       if (isLossy || isReordered) sourceTexts.set(value, text.slice(start, index + 1));
@@ -43,7 +43,7 @@ export function parseAnswer(text: string): unknown {
   return parsed;
 }
 
-/** `replacer`: as that of `JSON.stringify`. */
+/** Serializes a request. `replacer` is as for `JSON.stringify`. */
 export function questionText(question: object, replacer: (name: string, data: unknown) => unknown): string {
   const sources: string[] = [];
   const text = JSON.stringify(question, (name, data: unknown) => {

@@ -1,6 +1,6 @@
 /**
- * A process whose code is another program, in any language: it answers each call, a line of JSON, with the result, another one.
- * The state travels with the question, so that there is nothing that the program has to remember.
+ * A process implemented by an external program in any language. Each call is one line of JSON, and the program responds
+ * with one line. The state is part of every request, so the program can be stateless.
  */
 
 import type { Process } from "../../protocol/definition/index.ts";
@@ -8,26 +8,28 @@ import { Complaint, isRecord, partsOfStep, stepsOf } from "../../protocol/runtim
 import { asProgramCall } from "../purity/interception.ts";
 import { parseAnswer, questionText } from "./program-json.ts";
 
-/** A program that is running. */
+/** A connection to a running program. */
 export interface Conversation {
   ask(line: string): Reply;
-  /** Lets the program end; says what is left of its output. */
+  /** Lets the program exit, and returns its remaining output. */
   end(): Reply;
-  /** Ends the program at once. */
+  /** Kills the program immediately. */
   kill(): void;
 }
 
 export interface Reply {
   readonly answer?: string;
-  /** Why there is none. The program has been ended. */
+  /** Why there is no answer. The program has been terminated. */
   readonly problem?: string;
-  /** Whether the problem is that it did not answer in time. */
+  /** Whether the problem is a timeout. */
   readonly isSilent?: boolean;
-  /** What was printed beside answers. Alone, it came before the question, which was not asked. */
+  /**
+   * Output other than the answer. If there is no answer, it was printed before the request, which was then not sent.
+   */
   readonly surplus?: string;
 }
 
-/** Ends the program that plays a process, if there is one. Another call would start it anew. */
+/** Stops the program that implements a process, if there is one. The next call restarts it. */
 export const endProgram = (process: object): void => (process as Partial<Disposable>)[Symbol.dispose]?.();
 
 export const isProgram = (process: object): boolean => Symbol.dispose in process;
@@ -43,16 +45,16 @@ interface ProgramControl {
 const controlOf = (process: object | undefined): ProgramControl | undefined =>
   (process as { readonly [control]?: ProgramControl } | undefined)?.[control];
 
-/** Kills the programs among `processes` at the end of a check, however it ended. A later check starts them anew. */
+/** Kills the programs among `processes` at the end of a check, however it ended. A later check restarts them. */
 export function abandonPrograms(processes: readonly (object | undefined)[]): void {
   for (const process of processes) controlOf(process)?.abandon();
 }
 
-/** Whether one of them is a program that has failed to answer in time. It is not asked again during this check. */
+/** Whether one of them is a program that has timed out. It is not called again during this check. */
 export const hasSilentProgram = (processes: readonly (object | undefined)[]): boolean =>
   processes.some((process) => controlOf(process)?.isSilent());
 
-const toStderr = "what it logs belongs to stderr";
+const toStderr = "write logs to stderr instead";
 
 /** The first call starts the program. Copies of the process, `{ ...program("…"), shows }`, share it. */
 export function programProcess(command: string, start: () => Conversation): Process & Disposable {
@@ -82,11 +84,11 @@ export function programProcess(command: string, start: () => Conversation): Proc
       if (isSilent) silence = complaint;
       throw complaint;
     }
-    if (answer === undefined || surplus !== "") throw wrong(`prints more than answers; ${toStderr}`);
+    if (answer === undefined || surplus !== "") throw wrong(`printed something other than answers; ${toStderr}`);
     try {
       return parseAnswer(answer);
     } catch {
-      throw wrong(`answers with what is no JSON; ${toStderr}`);
+      throw wrong(`answered with invalid JSON; ${toStderr}`);
     }
   };
 
@@ -103,7 +105,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
     ...{ [control]: programControl },
     recover: asProgramCall<Process["recover"]>((disk, me) => {
       const state = call({ disk, me });
-      if (state === null) throw wrong("has to answer with the state that a node begins with");
+      if (state === null) throw wrong("must answer with the node's initial state");
       return state;
     }),
     step: asProgramCall<Process["step"]>((state, input, me) => {
@@ -112,7 +114,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
       try {
         for (const step of steps) partsOfStep(step, me.name);
       } catch (problem) {
-        throw problem instanceof Complaint ? wrong(`answers with no step: ${problem.message}`) : problem;
+        throw problem instanceof Complaint ? wrong(`answered with an invalid step: ${problem.message}`) : problem;
       }
       return Array.isArray(answer) ? steps : steps[0];
     }),
@@ -120,29 +122,29 @@ export function programProcess(command: string, start: () => Conversation): Proc
       const { surplus } = end();
       if (surplus === undefined) return;
       printed = surplus;
-      throw wrong(`prints more than answers; ${toStderr}`);
+      throw wrong(`printed something other than answers; ${toStderr}`);
     },
   };
 }
 
-/** Many languages write a member that is not there as `null`. */
+/** Many languages write an absent member as `null`. */
 const withoutNulls = (step: unknown): object =>
   isRecord(step) ? Object.fromEntries(Object.entries(step).filter(([, member]) => member !== null)) : (step as object);
 
-/** `JSON.stringify` would leave these out, or make something else of them. */
+/** Rejects values that `JSON.stringify` would drop or alter. */
 function refuseOthers(name: string, data: unknown): unknown {
   const isOther =
     ["bigint", "function", "symbol"].includes(typeof data) ||
     (typeof data === "number" && !Number.isFinite(data)) ||
     data instanceof Map ||
     data instanceof Set;
-  if (isOther) throw new Complaint(`\`${name}\` is ${String(data)}, which can't be told to a program in JSON`);
+  if (isOther) throw new Complaint(`\`${name}\` is ${String(data)}, which cannot be sent to a program as JSON`);
   return data;
 }
 
 const longest = 2000;
 
-/** Under a title, as many lines as it has; nothing when it is empty. */
+/** Formats text as labelled detail lines, or as no lines if it is empty. */
 function shown(title: string, text: string): readonly string[] {
   if (text === "") return [];
   const rest = text.length > longest ? `… (${text.length} characters)` : "";

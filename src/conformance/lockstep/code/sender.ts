@@ -1,4 +1,6 @@
-/** Messages as the code says them, and as the model has them: with their sender, and one for each receiver. */
+/**
+ * Converts the messages that an implementation sends to model envelopes, with a sender and one envelope per recipient.
+ */
 
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Message, Model } from "../../../language/ir/index.ts";
@@ -7,13 +9,13 @@ import { Complaint, dataText, fieldsSeen, type StepPart } from "../../protocol/r
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";
 
-/** The fields that the code has given a message, where the model sees others. */
+/** The implementation's fields of a message, where they differ from those that the model sees. */
 export interface Content {
   readonly type: string;
   readonly from: string;
   readonly fields: object;
   readonly text: string;
-  /** Equal for contents that may count as the same. */
+  /** A key that is equal for equivalent contents. */
   readonly key: string;
 }
 
@@ -30,7 +32,7 @@ export class Sender {
     this.values = values;
   }
 
-  /** One for each receiver; none when it goes to somebody whom the model does not know. */
+  /** Returns one envelope per recipient, or none if the message goes to a client outside the model. */
   envelopesOf({ type, to, ...given }: (StepPart & { readonly kind: "send" })["message"]): readonly SentEnvelope[] {
     const receivers = (Array.isArray(to) ? to : [to]).filter((name) =>
       this.model.processes.some(({ members }) => members.includes(name as string)),
@@ -40,10 +42,10 @@ export class Sender {
     const what = `${from} sends ${type} ${to === undefined ? "without `to`" : `to ${(receivers.length > 0 ? receivers : [to]).map(String).join(", ")}`}`;
     if (!message) {
       if (receivers.length === 0) return [];
-      throw new Complaint(`${what}, and the model has no such message`);
+      throw new Complaint(`${what}, but the model has no such message`);
     }
     if (receivers.length === 0 && !isEmpty(to))
-      throw new Complaint(to === undefined ? what : `${what}, who is no process of the model`);
+      throw new Complaint(to === undefined ? what : `${what}, which is not a process in the model`);
     const seen = fieldsSeen(this.values.views, type, fields);
     return receivers.map((receiver) => {
       if (!isOf(message.from, from) || !isOf(message.to, receiver))
@@ -55,13 +57,16 @@ export class Sender {
         const { key } = this.values.payloads.of({ type, ...fields });
         return { ...envelope, content: { type, from, fields, text, key } };
       } catch (problem) {
-        if (problem instanceof Misread) throw new Complaint(`${what} with a wrong value: ${problem.message}`);
+        if (problem instanceof Misread) throw new Complaint(`${what} with an invalid value: ${problem.message}`);
         throw problem;
       }
     });
   }
 
-  /** As which of its processes it sends this: it may say so, with `from`, and need not where only one of them can. */
+  /**
+   * Determines which of the node's processes sends a message. The code can say so with `from`, which is optional if
+   * only one of them can send it.
+   */
   sent(message: Message | undefined, given: object): { readonly from: string; readonly fields: object } {
     const { from, ...fields } = given as { readonly from?: unknown };
     if (

@@ -1,4 +1,4 @@
-/** What steps do to the timers of their node. */
+/** Extracts the timer effects of a node's steps. */
 
 import type { Step } from "../../protocol/definition/index.ts";
 import { dataText, partsOfStep, type TypedData } from "../../protocol/runtime/index.ts";
@@ -6,13 +6,13 @@ import type { CodeNode } from "./node.ts";
 
 export interface RunningTimer {
   readonly input: TypedData;
-  /** Equal for equal inputs: a timer that runs already starts anew. */
+  /** Identifies the timer. Starting a timer that is already running restarts it. */
   readonly text: string;
-  /** As the code says it: `null` stops it. */
+  /** The delay as the code gave it; `null` stops the timer. */
   readonly after: unknown;
 }
 
-/** What steps of a node start, and stop. */
+/** Returns the timers that the steps start or stop. */
 export const timersOf = ({ name }: CodeNode, steps: readonly Step[]): readonly RunningTimer[] =>
   steps
     .flatMap((step) => partsOfStep(step, name))

@@ -1,6 +1,7 @@
 /**
- * Values of the model as code has them, and back: numbers, names, lists and objects, as in a log. Sets are lists, nothing is
- * `null`. Members of an interchangeable type are their names, or what the user says that the n-th of them is.
+ * Converts between model values and implementation values: numbers, strings, arrays and objects, as in a log. Sets are
+ * arrays and `None` is `null`. A member of a symmetric type is its name, or the value that the user defines for the
+ * n-th member.
  */
 
 import {
@@ -20,7 +21,7 @@ import { Payloads } from "./payloads.ts";
 
 export class Values {
   readonly views: Projections;
-  /** Of the data of all nodes. */
+  /** The variants of the data of all nodes. */
   readonly variants = new Variants();
   readonly payloads = new Payloads(this.variants);
   private readonly given: Options["values"];
@@ -40,7 +41,7 @@ export class Values {
     };
   }
 
-  /** Throws `Misread` when it is no value of the type. */
+  /** Throws `ConversionError` if the data is not a value of the type. */
   read(type: Type, data: unknown): Value {
     return modelValue(type, data, this.meanings);
   }

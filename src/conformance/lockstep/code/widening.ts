@@ -1,4 +1,7 @@
-/** From a model to the same with larger bounds, where a map to options may have more keys: there it is None. */
+/**
+ * Converts states, messages and effects to the same model with larger bounds. A map to options may gain keys, whose
+ * values are `None`.
+ */
 
 import {
   type Envelope,
@@ -24,7 +27,7 @@ export function widenedEnvelope<Sent extends Envelope>({ messages }: Model, enve
   return { ...envelope, message, fields: envelope.fields.map((value, at) => widened(message.fields[at]!.type, value)) };
 }
 
-/** `model`: the smaller one, whose state it is. */
+/** `model` is the smaller model, to which the state belongs. */
 export function widenedState(larger: Machine, state: State, model: Model): State {
   const values = model.variables.map((variable, at) => {
     const type = larger.model.variables[at]?.type ?? variable.type;

@@ -1,6 +1,6 @@
 /**
- * The code when nothing fails any more: its calls, kept by what a node has in its memory and what it is given. Nothing is compared
- * with the model here, so that calls may lead beyond its bounds; the contract has none.
+ * Memoized implementation calls for the fault-free phase, keyed by a node's memory and its input. Nothing is compared
+ * with the model here, so calls may exceed its bounds. The contract has no bounds and is still checked.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -15,10 +15,10 @@ export interface CalmNode {
   readonly memory: unknown;
 }
 
-/** A message on its way. */
+/** An in-flight message. */
 export interface Letter {
   readonly id: number;
-  /** The place of the receiver. */
+  /** The index of the receiving node. */
   readonly to: number;
   readonly receiver: string;
   readonly input: Input;
@@ -28,9 +28,9 @@ export interface CalmCall {
   readonly after: CalmNode;
   readonly sent: readonly Letter[];
   readonly timers: readonly RunningTimer[];
-  /** What is written to memory that nodes share, by variable or by node. */
+  /** Writes to shared memory, keyed by variable or by node. */
   readonly shared: readonly object[];
-  /** To clients. */
+  /** Replies to clients. */
   readonly answers: readonly Input[];
   readonly breach?: Breach;
 }
@@ -51,7 +51,7 @@ export class CalmCalls {
     this.waits = waits;
   }
 
-  /** A node as the search has it; one that is down has recovered. */
+  /** Converts a node state from the search. A node that is down is recovered. */
   nodeOf(node: CodeNode, state: NodeState): CalmNode {
     return cached(this.ofSearch, state, () => this.node(node, (state.up ? state : node.recovered(state)).memory));
   }
@@ -61,18 +61,18 @@ export class CalmCalls {
     return cached(this.letters, text, () => ({ id: this.letters.size, to, receiver: this.nodes[to]!.name, input }));
   }
 
-  /** Of the text of a timer. */
+  /** Returns the id for a timer's text. */
   numberOf(text: string): number {
     return cached(this.timers, text, () => this.timers.size);
   }
 
-  /** The later a node comes in the list, the longer it waits, so that they don't all do the same at once. */
+  /** Picks a timer's duration. Later nodes wait longer, so that the nodes do not all act at once. */
   milliseconds(after: unknown, at: number): number {
     const [from, to] = waitOf(after, this.waits);
     return Math.round(from + ((to - from) * at) / Math.max(1, this.nodes.length - 1));
   }
 
-  /** `name`: equal for equal inputs. */
+  /** Applies an input. `name` must be equal for equal inputs. */
   take({ id, node, memory }: CalmNode, input: Input, name: string): CalmCall {
     const key = `${node.name} ${id} ${name}`;
     return cached(this.known, key, () => this.call(node, memory, input));
@@ -101,7 +101,7 @@ export class CalmCalls {
     return { after: this.node(node, after), sent, shared, timers, answers, ...(breach ? { breach } : {}) };
   }
 
-  /** Of what a node writes of its own, the rest stays. */
+  /** Merges a write into shared memory. A node's fields that the write omits keep their values. */
   private sharedAfter({ shared }: Input, writes: { readonly [name: string]: unknown }): object {
     const before = isRecord(shared) ? shared : {};
     return Object.fromEntries(

@@ -1,7 +1,7 @@
 /**
- * What the code does on its own when nothing fails any more: whoever is down comes back, then messages arrive, timers that have
- * run out fire, clients ask, and when nothing of that is left, time passes. Everything comes in a fixed order, so that each state
- * has one continuation; equal states have equal keys.
+ * Runs the implementation deterministically in the fault-free phase. In priority order: crashed nodes restart, messages
+ * arrive, expired timers fire, clients send requests, and time passes. Each state thus has exactly one continuation,
+ * and equal states have equal keys.
  */
 
 import type { Goal } from "../../protocol/definition/index.ts";
@@ -11,45 +11,48 @@ import type { Input } from "../code/node.ts";
 import type { RunningTimer } from "../code/timers.ts";
 import type { CalmCall, CalmCalls, CalmNode, Letter } from "./calm-calls.ts";
 
-/** Where it begins. */
+/** The state at the start of the fault-free phase. */
 export interface CalmStart {
   readonly nodes: readonly CalmNode[];
-  /** Of each node. */
+  /** The running timers of each node. */
   readonly timers: readonly (readonly RunningTimer[])[];
-  /** What comes to nodes that have to start, or to come back. */
+  /** The inputs for nodes that must start or restart. */
   readonly first: readonly (readonly [node: number, input: Input])[];
   readonly letters: readonly Letter[];
-  /** Nodes that are byzantine, by place: from now on they say nothing. */
+  /** The indexes of the Byzantine nodes, which are silent from now on. */
   readonly silent: readonly number[];
-  /** The memory that nodes share. */
+  /** The shared memory. */
   readonly shared: object | undefined;
-  /** So often time passes before anything that is sent arrives. */
+  /** The number of times that time advances before sent messages are delivered again. */
   readonly silence: number;
 }
 
 interface Countdown extends Pick<RunningTimer, "input" | "text"> {
-  /** Equal for equal texts. */
+  /** An id that is equal for equal texts. */
   readonly id: number;
   left: number;
 }
 
-/** What happened: a node has had an input. */
+/** One step: a node has handled an input. */
 export interface CalmStep {
   readonly before: CalmNode;
   readonly input: Input;
   readonly call: CalmCall;
-  /** What it sends is still lost. */
+  /** The messages that it sends are still lost. */
   readonly isUnheard: boolean;
 }
 
-/** How code goes on that does not come to its goal when nothing fails any more. */
+/** A fault-free run that fails to reach the goal. */
 export interface Standstill {
   readonly steps: readonly CalmStep[];
-  /** How often time passes in which everything is still lost. */
+  /** The number of times that time advances while all messages are still lost. */
   readonly silence: number;
-  /** What is missing of the goal. */
+  /** The part of the goal that is not reached. */
   readonly missing: string;
-  /** It comes to rest, or goes round, or is given up at `Goal.maxSteps`; or its last step breaks the contract, or throws. */
+  /**
+   * How the run ends: it becomes quiescent (`rest`), cycles (`round`), exceeds `Goal.maxSteps` (`endless`), or its last
+   * step violates the contract (`breach`) or throws (`complaint`).
+   */
   readonly ending: "rest" | "round" | "endless" | "breach" | "complaint";
   readonly breach?: Breach;
   readonly complaint?: Complaint;
@@ -60,14 +63,14 @@ export class Calm {
   private readonly goal: Goal;
   private readonly nodes: CalmNode[];
   private first: CalmStart["first"];
-  /** In the order of sending. */
+  /** In-flight messages, in the order sent. */
   private letters: readonly Letter[];
   private readonly timers: Countdown[][];
   private readonly silent: readonly number[];
   private shared: object | undefined;
   private sharedText: string;
   private silence: number;
-  /** The request that is next, and how many nodes were asked since time has passed. */
+  /** The index of the current request, and the number of nodes it was offered to since time last advanced. */
   private request = 0;
   private asked = 0;
 
@@ -99,26 +102,26 @@ export class Calm {
     return `${key}|${this.silence} ${this.request} ${this.asked} ${this.silent.join()}${this.sharedText}`;
   }
 
-  /** The next step, carried out; nothing when time has to pass first. */
+  /** Performs the next step. Returns undefined if time must advance first. */
   advance(): CalmStep | undefined {
     return this.begin() ?? this.arrive() ?? this.fire() ?? this.ask();
   }
 
-  /** What is missing of the goal, where nothing happens before time passes. */
+  /** Describes the part of the goal that is not reached. Call it only when no step is possible before time advances. */
   missing(): string | undefined {
     const honest = this.nodes.filter((_node, at) => !this.silent.includes(at));
     const states = new Map(honest.map(({ node, memory }) => [node.name, memory]));
     const lack = guarded("missing", () => this.goal.missing(states, this.shared));
     const request = this.goal.requests?.[this.request];
-    return lack ?? (request && `nobody answers ${request.type}`);
+    return lack ?? (request && `no node answered ${request.type}`);
   }
 
-  /** Whether anything is left that time would bring about. */
+  /** Whether any timer is running. */
   get isWaiting(): boolean {
     return this.timers.some((list) => list.length > 0);
   }
 
-  /** Until the next timer has run out. */
+  /** Advances time until the next timer expires. */
   wait(): void {
     const passed = Math.min(...this.timers.flat().map(({ left }) => left));
     for (const timer of this.timers.flat()) timer.left -= passed;
@@ -165,7 +168,7 @@ export class Calm {
     return undefined;
   }
 
-  /** `name`: equal for equal inputs. */
+  /** Applies an input to a node. `name` must be equal for equal inputs. */
   private give(at: number, input: Input, name: string): CalmStep {
     const before = this.nodes[at]!;
     const call = this.shared
@@ -212,7 +215,7 @@ function guarded<Answer>(name: keyof Goal, call: () => Answer): Answer {
 
 const textOfShared = (shared: object | undefined): string => (shared ? dataText(shared, "shared memory") : "");
 
-/** By its own name, or that of its kind. */
+/** Whether a node has this name or this process type. */
 const isCalled = ({ node }: CalmNode, name: string): boolean =>
   node.isCalled(name) || node.parts.some(({ kind }) => kind.name === name);
 

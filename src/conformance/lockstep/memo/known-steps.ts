@@ -1,6 +1,6 @@
 /**
- * The steps that nodes can take in the model, found once for all states in which they look the same to a node. Many steps of the
- * code are followed through the same actions, and one that the model can't follow is looked for through all of them.
+ * Caches the model steps that a node can take, once for all states with the same local view. Many implementation steps
+ * are matched against the same actions, and one that the model cannot follow is tried against all of them.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -11,7 +11,7 @@ import { isOfCode, NodeView } from "./view.ts";
 interface Known {
   readonly before: State;
   readonly steps: readonly Step[];
-  /** Of each step, once they are taken again. */
+  /** The changes that each step makes, computed when the entry is first reused. */
   changes?: readonly Changes[];
 }
 
@@ -24,7 +24,7 @@ export class KnownSteps {
     this.machine = machine;
   }
 
-  /** Those of all that the node may do by itself. */
+  /** Returns the steps of all of the node's spontaneous actions. */
   ofActions(state: State, actor: Actor, isMeant: (step: Step) => boolean): readonly Step[] {
     return this.of(state, actor, "", isMeant, () =>
       actor.parts.flatMap(({ name: self, kind }) =>
@@ -37,7 +37,10 @@ export class KnownSteps {
     );
   }
 
-  /** `which`: what tells these steps of the node from others; `isMeant`: only these are asked for. */
+  /**
+   * Returns cached steps. `which` distinguishes this set of steps from the node's others, and `isWanted` filters the
+   * result.
+   */
   of(
     state: State,
     actor: Actor,

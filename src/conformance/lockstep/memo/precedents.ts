@@ -1,6 +1,6 @@
 /**
- * What became of a step of the code in the model, for all pairs in which the model looks the same to the node: the same. There are
- * far more pairs than there are steps with different views, so most of them are never looked for twice.
+ * A transition cache: memoizes how the model follows an implementation step, for all product states in which the node
+ * has the same view of the model. There are far more product states than distinct views, so most lookups hit.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -8,19 +8,20 @@ import type { Changes, Machine, State } from "../../../checker/interpreter/index
 import type { Actor, Explained } from "../model/adversary.ts";
 import { isOfCode, NodeView } from "./view.ts";
 
-/** How the model can follow; when it can't, `why`. */
+/** The ways in which the model can follow a step, or `why` it cannot. */
 export interface Ruling<Why extends string> {
   readonly found: readonly Explained[];
   readonly why?: Why;
 }
 
-/** What is asked of a node's state or step. */
+/** A question about a node's state or step. */
 export interface Query {
   readonly node: Actor;
   readonly text: string;
   /**
-   * On what the answer depends: on what its steps do; on what befalls it, too; or also on what its code shows, where the code is down
-   * and the model is not.
+   * The view on which the answer depends: what the node's own steps access (`steps`); also what its faults access
+   * (`faults`); or also the variables that its code exposes, needed if the code is down while the model is not
+   * (`memory`).
    */
   readonly on: "steps" | "faults" | "memory";
 }
@@ -54,7 +55,7 @@ export class Precedents {
     );
   }
 
-  /** `about`: the state of the node, or what it does, which has one before. */
+  /** Memoizes `find`. `about` is a node state, or the effects of a step, which imply the state before it. */
   rule<Why extends string>(
     about: object,
     query: Query,
@@ -77,7 +78,7 @@ export class Precedents {
     return ruling;
   }
 
-  /** The same about what does not come from steps. */
+  /** Like `lookUp`, for answers that do not contain model steps. */
   once<Answer>(about: object, query: Query, states: readonly State[], find: () => Answer): Answer {
     const key = this.keyOf(query, states);
     if (key === undefined) return find();
@@ -92,18 +93,18 @@ export class Precedents {
   }
 }
 
-/** Numbers in place of texts, which are long and asked for again and again. */
+/** Interns the texts of views as numbers, because they are long and are requested often. */
 class View {
   private readonly textOf: (state: State) => string | undefined;
   private readonly numbers = new Map<string | undefined, number | undefined>([[undefined, undefined]]);
-  /** Many things are asked of one state, then it is done with. */
+  /** A one-entry cache: queries about one state arrive together. */
   private last: { readonly state: State; readonly number: number | undefined } | undefined;
 
   constructor(textOf: (state: State) => string | undefined) {
     this.textOf = textOf;
   }
 
-  /** Equal for states that look the same; undefined when nobody can tell. */
+  /** Returns a number that is equal for states with the same view, or undefined if the view cannot be determined. */
   of(state: State): number | undefined {
     if (this.last?.state !== state) {
       const text = this.textOf(state);
