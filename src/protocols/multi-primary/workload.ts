@@ -1,4 +1,7 @@
-/** A client. It asks any primary, then any other, and takes the first result, tentative or not. */
+/**
+ * A client that sends its request to a random primary, retries at another on timeout, and accepts the first result,
+ * tentative or stable.
+ */
 import type { Client } from "lockstep";
 import type { Answer } from "./primary.ts";
 

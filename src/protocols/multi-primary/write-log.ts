@@ -1,4 +1,7 @@
-/** The write log with its two views of the data (Terry et al., §7): that of the stable writes, and that of all. */
+/**
+ * The write log and its two views of the data (Terry et al., §7): the committed view of the stable writes, and the full
+ * view of all writes.
+ */
 import { type Database, empty, execute, type Request } from "./database.ts";
 
 export interface Write {
@@ -7,7 +10,7 @@ export interface Write {
   readonly request: Request;
 }
 
-/** Up to which time all writes of each primary are there. */
+/** For each primary, the timestamp up to which all of its writes have been received. */
 export type Vector = { readonly [primary: string]: number };
 
 export interface WriteLog {
@@ -26,7 +29,10 @@ export const beyond = (vector: Vector, writes: readonly Write[]): readonly Write
 
 const rankOf = ({ origin }: Write): number => Number(origin.slice(1));
 
-/** §5: tentative writes are undone, and redone in order with the new ones. §6: those that all clocks have passed are stable. */
+/**
+ * Adds writes to the log. Tentative writes are rolled back and replayed in order together with the new ones (§5). A
+ * write is stable once every clock has passed it (§6).
+ */
 export function extended(log: WriteLog, news: readonly Write[], vector: Vector): WriteLog {
   const open = [...log.tentative, ...news].sort((one, other) => one.time - other.time || rankOf(one) - rankOf(other));
   const horizon = Math.min(...Object.values(vector));

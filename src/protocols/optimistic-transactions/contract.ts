@@ -1,4 +1,4 @@
-/** What nodes owe beside their model, which may always wait, and abort whenever it likes. */
+/** Postconditions that the model does not cover. The model may always do nothing, and may abort at any time. */
 import { type Call, effectsOf, isSame } from "lockstep";
 import type { CoordinatorState } from "./coordinator.ts";
 
@@ -7,7 +7,7 @@ interface CoordinatorCall extends Call {
   readonly after: CoordinatorState;
 }
 
-/** A rule for the steps of one kind of node: what it has done wrong. */
+/** Builds a postcondition for one process type. `rule` returns a description of the violation, or false. */
 const of =
   <Of extends Call>(kind: string, rule: (call: Of) => string | false) =>
   (call: Call) => {
@@ -21,65 +21,78 @@ const starts = (call: Call, type: string, after: string | number) =>
 const commits = ({ before, after }: CoordinatorCall) => !isSame(before.committed, after.committed);
 const aborts = (call: CoordinatorCall) => call.before.phase !== "Idle" && call.after.phase === "Idle" && !commits(call);
 
-/** Said again, as a polynomial: it is a part of the format of the disks, and with another hash no old key would be found. */
+/**
+ * The page hash, reimplemented as a polynomial. It is part of the disk format: with a different hash, existing keys
+ * would not be found.
+ */
 const hashOf = (key: string): bigint =>
   [...key].reverse().reduce((sum, letter, at) => sum + BigInt(letter.codePointAt(0)!) * 31n ** BigInt(at), 0n) %
   2n ** 32n;
 
 export const contract = {
-  "a copy has the keys of its page, and no others": of("Store", (call) => {
+  "a copy contains only keys that belong to its page": of("Store", (call) => {
     const [copy] = sends(call, "Copy");
     const belongs = ([key]: [string]) => copy!.page === `p${(hashOf(key) % BigInt(call.me.parameters.Pages)) + 1n}`;
-    return copy !== undefined && !copy.entries?.every(belongs) && `has other keys in ${copy.page}`;
+    return copy !== undefined && !copy.entries?.every(belongs) && `sends keys that do not belong to ${copy.page}`;
   }),
 
-  "a late vote is answered if its store is in doubt": of("Coordinator", (call: CoordinatorCall) => {
+  "a late vote is answered only if its store is in doubt": of("Coordinator", (call: CoordinatorCall) => {
     const { before, input } = call;
     const isLate = input.type === "Vote" && (before.phase === "Idle" || input.attempt !== before.attempt);
-    return isLate && sends(call, "Decision").length !== Number(input.valid) && "answers the wrong votes";
+    return isLate && sends(call, "Decision").length !== Number(input.valid) && "answers a late vote incorrectly";
   }),
 
-  "a request is answered from its session, or waits its turn, once": of("Coordinator", (call: CoordinatorCall) => {
+  "a request is either answered from its session or queued once": of("Coordinator", (call: CoordinatorCall) => {
     const { before, input, after } = call;
     if (input.type !== "transact") return false;
     const isAnswered = sends(call, "done").length > 0;
     const session = before.sessions[input.from];
     const isRepeated = isSame(sends(call, "done"), [{ type: "done", ...session, to: input.from }]);
-    if (session && input.sequence <= session.sequence && !isRepeated) return "does not give the same answer again";
+    if (session && input.sequence <= session.sequence && !isRepeated) return "does not repeat its earlier reply";
     const due = new Set([...before.queue.map(({ client }) => client), ...(isAnswered ? [] : [input.from])]);
-    if (`${after.queue.map(({ client }) => client)}` !== `${[...due]}`) return `does not have [${[...due]}] waiting`;
-    return after.attempt > before.attempt !== (before.queue.length === 0 && !isAnswered) && "begins at the wrong time";
+    if (`${after.queue.map(({ client }) => client)}` !== `${[...due]}`)
+      return `does not have the expected queue [${[...due]}]`;
+    return (
+      after.attempt > before.attempt !== (before.queue.length === 0 && !isAnswered) &&
+      "starts a transaction at the wrong time"
+    );
   }),
 
-  "a commit is recorded with its answer, which is given": of("Coordinator", (call: CoordinatorCall) => {
-    if (!commits(call)) return false;
-    const [first, ...others] = call.before.queue;
-    const { type, to, ...session } = sends(call, "done")[0] ?? {};
-    const sessions = { ...call.before.sessions, [first!.client]: session };
-    if (to !== first!.client || !isSame(call.steps[0]!.store?.sessions, sessions)) return "does not record and answer";
-    return !(isSame(call.after.queue, others) && starts(call, "begin", 0)) && "does not go on with the next one";
-  }),
+  "a commit is persisted together with its result, and the result is sent": of(
+    "Coordinator",
+    (call: CoordinatorCall) => {
+      if (!commits(call)) return false;
+      const [first, ...others] = call.before.queue;
+      const { type, to, ...session } = sends(call, "done")[0] ?? {};
+      const sessions = { ...call.before.sessions, [first!.client]: session };
+      if (to !== first!.client || !isSame(call.steps[0]!.store?.sessions, sessions))
+        return "does not persist and send the result";
+      return !(isSame(call.after.queue, others) && starts(call, "begin", 0)) && "does not start the next transaction";
+    },
+  ),
 
-  "§3: what is not valid, or takes too long, starts again": of("Coordinator", (call: CoordinatorCall) => {
+  "§3: a transaction that fails validation or times out is restarted": of("Coordinator", (call: CoordinatorCall) => {
     const { before, input, after } = call;
     const hasReason = input.type === "abort" || (input.valid === false && input.attempt === before.attempt);
     if (!aborts(call)) return hasReason && before.phase !== "Idle" && "does not abort";
-    if (!hasReason) return "aborts for nothing";
+    if (!hasReason) return "aborts without a reason";
     const [first, ...others] = before.queue;
-    return !(isSame(after.queue, [...others, first]) && starts(call, "begin", "backoff")) && "will not try again";
+    return (
+      !(isSame(after.queue, [...others, first]) && starts(call, "begin", "backoff")) && "will not retry the transaction"
+    );
   }),
 
-  "a coordinator that waits asks again, and not for ever": of("Coordinator", (call: CoordinatorCall) => {
+  "a waiting coordinator retransmits, and eventually times out": of("Coordinator", (call: CoordinatorCall) => {
     const { before, input, after } = call;
     const isNew = after.phase !== "Idle" && after.wanted !== before.wanted;
     const isDue = isNew || (after.phase !== "Idle" && input.type === "resend");
     const asked = sends(call, after.wanted ? "Read" : "Validate").length;
-    if (asked !== (isDue ? after.awaited.length || 1 : 0)) return `asks ${asked} stores`;
-    if (starts(call, "resend", "resend") !== isDue) return "has the wrong timer to ask again";
-    return starts(call, "abort", "patience") !== isNew && "has the wrong timer to give up";
+    if (asked !== (isDue ? after.awaited.length || 1 : 0)) return `sends its request to ${asked} stores`;
+    if (starts(call, "resend", "resend") !== isDue) return "sets the retransmission timer incorrectly";
+    return starts(call, "abort", "patience") !== isNew && "sets the abort timer incorrectly";
   }),
 
-  "a store votes, and again while it is in doubt": of("Store", (call) => {
+  "a store votes, and resends its vote while it is in doubt": of("Store", (call) => {
     const { before, input, after } = call;
     const votes = sends(call, "Vote");
     const { timers } = effectsOf(call);
@@ -88,7 +101,7 @@ export const contract = {
         ? name === input.from && input.attempt > before.validated[name]
         : name in after.active && (input.type === "restart" || input.coordinator === name);
     const due = call.me.nodes.Coordinator.filter(isDue);
-    if (`${votes.map(({ to }) => to)}` !== `${due}`) return `owes votes to [${due}]`;
+    if (`${votes.map(({ to }) => to)}` !== `${due}`) return `should send votes to exactly [${due}]`;
     const isTimed = (to: string) => timers.some(({ coordinator, after }) => coordinator === to && after === "resend");
     return votes.some(({ valid, to }) => valid && !isTimed(to)) && "will never ask for the decision";
   }),

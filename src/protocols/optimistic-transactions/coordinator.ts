@@ -1,6 +1,7 @@
 /**
- * A coordinator takes its clients' transactions through the three phases (§2), one at a time, and each again until it commits.
- * Validation is the first half of a two-phase commit with presumed abort: only commits are recorded.
+ * A coordinator. It runs its clients' transactions one at a time through the read, validation and write phases (§2),
+ * and retries each until it commits. Validation is the prepare phase of a two-phase commit with presumed abort, so only
+ * commits are recorded.
  */
 import { type Process, rules, type Some, type Turn } from "lockstep";
 import type { Names, ToCoordinator, ToStore } from "./messages.ts";
@@ -8,13 +9,16 @@ import type { Coordinator } from "./model.ts";
 import { homeOf, type Pages, versionsOf } from "./pages.ts";
 import { execute, type Result, readSetOf, type Transaction } from "./transaction.ts";
 
-/** A client's last transaction that has committed. */
+/** A client's last committed transaction. */
 export type Session = Result & { readonly sequence: number };
 
 interface Disk {
-  /** No number is used twice, so that no answer is taken for that to a later question. */
+  /** Attempt numbers are never reused, so that a reply cannot be matched to a later request. */
   readonly attempt: number;
-  /** By store, the last attempt that has committed with it: it can be in doubt of no earlier one. */
+  /**
+   * For each store, the last committed attempt in which it took part. The store cannot be in doubt about an earlier
+   * one.
+   */
   readonly committed: { readonly [store: string]: number };
   readonly sessions: { readonly [client: string]: Session };
 }
@@ -26,13 +30,13 @@ interface Request {
 }
 
 export interface CoordinatorState extends Disk {
-  /** The first is under way. After a crash, clients ask again. */
+  /** The first request is in progress. The queue is lost in a crash, and clients retry. */
   readonly queue: readonly Request[];
   readonly phase: Coordinator["state"]["phase"];
   readonly wanted: string | undefined;
   readonly copies: Pages;
   readonly writes: Pages;
-  /** The stores whose votes are missing. */
+  /** The stores that have not voted yet. */
   readonly awaited: readonly string[];
 }
 
@@ -57,7 +61,10 @@ export const coordinator: Process<Names<Coordinator>, Own> = {
   },
 
   step: rules<Names<Coordinator>, Own>({
-    /** A client numbers its transactions, has one at a time, and asks the same coordinator until it is answered. */
+    /**
+     * A client numbers its transactions, has one outstanding at a time, and retries at the same coordinator until it
+     * gets a reply.
+     */
     transact(turn, { type: _, from: client, sequence, ...transaction }) {
       const { sessions, queue } = turn.state;
       const session = sessions[client];
@@ -92,7 +99,7 @@ export const coordinator: Process<Names<Coordinator>, Own> = {
       if (turn.state.phase !== "Idle") ask(turn);
     },
 
-    /** A store that is down shall hold up neither the pages of the others nor the transactions that wait here. */
+    /** Times out, so that a failed store blocks neither pages at other stores nor the queued transactions. */
     abort(turn) {
       if (turn.state.phase !== "Idle") abort(turn);
     },
@@ -107,7 +114,10 @@ function begin(turn: Turning): void {
   proceed(turn);
 }
 
-/** §2: tread of the next page, or tend. A transaction that writes nothing is validated, too: its copies may not fit together. */
+/**
+ * §2: tread of the next page, or tend. A read-only transaction is also validated, because its copies may be mutually
+ * inconsistent.
+ */
 function proceed(turn: Turning): void {
   const { queue, copies } = turn.state;
   const { transaction } = queue[0]!;
@@ -121,7 +131,7 @@ function proceed(turn: Turning): void {
   turn.later({ type: "abort", after: "patience" });
 }
 
-/** For whatever it waits for. */
+/** Sends the outstanding read or validation requests. */
 function ask({ state: { attempt, wanted, copies, writes, awaited }, me, send, later }: Turning): void {
   if (wanted) send({ type: "Read", to: homeOf(wanted, me), attempt, page: wanted });
   for (const to of awaited) {
@@ -131,7 +141,10 @@ function ask({ state: { attempt, wanted, copies, writes, awaited }, me, send, la
   later({ type: "resend", after: "resend" });
 }
 
-/** The client need not wait for the write phase: until that is over, nobody is valid who has read the old pages. */
+/**
+ * Commits and replies without waiting for the write phase. Until that phase ends, any transaction that read the old
+ * pages fails validation.
+ */
 function commit(turn: Turning): void {
   const { attempt, committed, sessions, copies, queue } = turn.state;
   const { client, sequence, transaction } = queue[0]!;
@@ -146,7 +159,10 @@ function commit(turn: Turning): void {
   turn.later({ type: "begin", after: 0 });
 }
 
-/** §3: it is backed up and starts again, behind the others. The pause is random, or two would abort each other for ever. */
+/**
+ * §3: aborts the transaction and moves it to the back of the queue. The backoff is random, so that two transactions do
+ * not abort each other forever.
+ */
 function abort(turn: Turning): void {
   const { phase, attempt, queue } = turn.state;
   if (phase === "Validating") turn.send({ type: "Decision", to: participants(turn), attempt, commit: false });

@@ -1,4 +1,4 @@
-/** What it comes to when nothing fails any more: every transaction has committed, with the right answer, and nobody is in doubt. */
+/** The liveness goal: once faults stop, every transaction commits with the correct result and no store is in doubt. */
 import { type Goal, isSame } from "lockstep";
 import type { States } from "./properties.ts";
 import type { Transaction } from "./transaction.ts";

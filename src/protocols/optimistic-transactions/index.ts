@@ -1,6 +1,6 @@
 /**
- * Optimistic transactions (Kung and Robinson, "On Optimistic Methods for Concurrency Control", TODS 1981) on keys that are spread
- * over several stores. The model sees the versions of pages, and not what is in them.
+ * Optimistic transactions (Kung and Robinson, "On Optimistic Methods for Concurrency Control", TODS 1981) on keys that
+ * are sharded across several stores. The model tracks page versions, but not page contents.
  */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
@@ -12,7 +12,10 @@ import { properties } from "./properties.ts";
 import { type StoreState, store } from "./store.ts";
 import { workload } from "./workload.ts";
 
-/** For lock-step, dealt out to the coordinators: the second writes what the condition of the first has read. */
+/**
+ * Lock-step transactions, distributed round-robin over the coordinators. The second writes the key that the condition
+ * of the first reads.
+ */
 const transactions = [
   { type: "transact", from: "ann", sequence: 1, expect: { a: null }, put: { b: 1 } },
   { type: "transact", from: "bob", sequence: 1, put: { a: null } },

@@ -1,8 +1,8 @@
-/** What coordinators and stores tell each other: the model's messages, with the contents of pages. */
+/** The messages between coordinators and stores: the model's messages, extended with page contents. */
 import type { Kind } from "lockstep";
 import type { Page, Pages } from "./pages.ts";
 
-/** A store's part of a transaction: the versions that were read, and the pages as they are to be. */
+/** One store's part of a transaction: the versions that were read, and the new page contents. */
 export interface Part {
   readonly copies: { readonly [page: string]: number };
   readonly writes: Pages;
@@ -19,5 +19,5 @@ export type ToCoordinator = { readonly attempt: number } & (
   | { readonly type: "Vote"; readonly valid: boolean }
 );
 
-/** The names of a kind of process, without the messages that those above replace. */
+/** The generated types of a process, without the messages that this file redefines. */
 export type Names<K extends Kind> = Omit<K, "inputs" | "sends"> & { readonly inputs: never; readonly sends: never };

@@ -1,4 +1,7 @@
-/** Mistakes to plant in optimistic transactions, by the rules of Kung and Robinson. With a link, an implementation had it. */
+/**
+ * Planted bugs for optimistic transactions, organized by the rules of Kung and Robinson. A `link` points to a real
+ * implementation that had the bug.
+ */
 
 export const mistakes = {
   "pages are written before the decision": {
@@ -12,62 +15,62 @@ export const mistakes = {
     ],
     shows: "s1.pages {p1: Some(1)} {p1: None}",
   },
-  "what is not valid is given up": {
-    rule: "§3: it starts again",
+  "a transaction that fails validation is dropped": {
+    rule: "§3: the transaction is restarted",
     edits: [["coordinator.ts", "[...queue.slice(1), queue[0]!]", "queue.slice(1)"]],
-    shows: "will not try again",
+    shows: "will not retry the transaction",
   },
-  "a transaction that has finished before the reads is taken for a conflict": {
+  "a transaction that finished before the reads is treated as a conflict": {
     rule: "§3.1, condition 1",
     edits: [["store.ts", "version === (pages[page] ?? blank).version", "!pages[page]"]],
     shows: "has a transaction that has not committed",
     isUndecided: true,
   },
-  "only what is written is validated: write skew": {
+  "only the write set is validated, which allows write skew": {
     rule: "§3.1, condition 2",
     edits: [["store.ts", "version === (", "!(page in part.writes) || version === ("]],
     shows: "s2→c1 Vote[1, True] s2→c1 Vote[1, False]",
     search: 1,
   },
-  "who is about to write what was read is overlooked": {
+  "validation ignores active transactions that will write the read set": {
     rule: "§3.1, condition 3",
     edits: [["store.ts", "overwrites(other, part) || ", ""]],
     shows: "s2.validated {c1: 1, c2: 1} {c1: 0, c2: 1}",
     search: 1,
   },
-  "stores may put two transactions in different orders": {
-    rule: "§3.2: one order for all",
+  "stores can order two transactions differently": {
+    rule: "§3.2: a single global order",
     edits: [["store.ts", " || overwrites(part, other)", ""]],
     shows: "s2.validated {c1: 1, c2: 1} {c1: 1, c2: 0}",
     search: 1,
   },
-  "a store forgets in a crash who is active": {
+  "a store loses its active transactions in a crash": {
     rule: "§5",
     edits: [["store.ts", "turn.store(promises)", "turn.store({ validated: promises.validated })"]],
     shows: "s1.active on disk",
   },
-  "one store's vote is enough": {
+  "a single store's vote is enough to commit": {
     edits: [["coordinator.ts", "if (turn.state.awaited.length === 0) commit", "commit"]],
     shows: "c1.committed {s1: 1, s2: 1} {s1: 0, s2: 0}",
     search: 1,
   },
-  "a late decision is taken for that of the next attempt": {
+  "a late decision is applied to the next attempt": {
     edits: [["store.ts", " || attempt !== turn.state.validated[from]", ""]],
     shows: "s1.active {c1: None}",
     search: 2,
   },
-  "that something is not there is not validated": {
+  "a read of an absent key is not validated": {
     link: "https://github.com/ydb-platform/ydb/pull/30360",
     edits: [["store.ts", "version === (", "version === 0 || version === ("]],
     shows: "s2→c1 Vote[1, True] s2→c1 Vote[1, False]",
     search: 1,
   },
-  "versions begin anew after a deletion": {
+  "the version is reset after a deletion": {
     link: "https://github.com/scalar-labs/scalardb/issues/66",
     edits: [["transaction.ts", "copies[page]!.version + 1", "entries.size > 0 ? copies[page]!.version + 1 : 0"]],
     shows: "s1.pages {p1: Some(0)} {p1: Some(1)}",
   },
-  "transactions that have aborted make others abort": {
+  "aborted transactions cause others to abort": {
     link: "https://github.com/CorfuDB/CorfuDB/issues/111",
     edits: [["store.ts", "if (!part ||", "if (!part || !commit ||"]],
     shows: "has a transaction that has not committed",

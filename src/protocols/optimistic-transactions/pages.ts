@@ -1,16 +1,16 @@
 /**
- * Where a key is kept: by its hash in one of so many pages, which are dealt out to the stores. Pages are the paper's objects (§2).
- * A page has a version whichever keys are in it, so it is validated, too, that a key is not there.
+ * Maps keys to pages by hash, and pages to stores round-robin. Pages are the paper's objects (§2). A page has a version
+ * regardless of which keys it contains, so reads of absent keys are validated too.
  */
 import type { Me } from "lockstep";
 
 export interface Page {
-  /** How often it has been written. */
+  /** The number of times that the page has been written. */
   readonly version: number;
   readonly entries: readonly (readonly [key: string, value: unknown])[];
 }
 
-/** By their names: `p1`, `p2`, … */
+/** Pages by name: `p1`, `p2`, … */
 export type Pages = { readonly [page: string]: Page };
 
 export const blank: Page = { version: 0, entries: [] };

@@ -1,4 +1,6 @@
-/** The theorem, with the contents of pages: transactions are as if executed one by one, in the order of their commits (§3.1). */
+/**
+ * Serial equivalence, including page contents: transactions behave as if executed one at a time in commit order (§3.1).
+ */
 import { isSame } from "lockstep";
 import type { CoordinatorState } from "./coordinator.ts";
 import { blank, type Page } from "./pages.ts";
@@ -7,7 +9,7 @@ import type { StoreState } from "./store.ts";
 export type States = ReadonlyMap<string, CoordinatorState | StoreState>;
 
 export function properties() {
-  /** The database of that serial execution. */
+  /** The database that the serial execution produces. */
   const serial = new Map<string, Page>();
   const last = new Map<string, CoordinatorState>();
   return {
@@ -18,7 +20,7 @@ export function properties() {
         last.set(name, state);
         if (committed === state.committed || isSame(committed, state.committed)) continue;
         const stale = Object.keys(copies).find((page) => !isSame(copies[page], serial.get(page) ?? blank));
-        if (stale) return `${name} commits with a copy of ${stale} that is not what was committed last`;
+        if (stale) return `${name} commits with a stale copy of ${stale}`;
         for (const [page, content] of Object.entries(writes)) serial.set(page, content);
       }
       return undefined;

@@ -1,17 +1,17 @@
 /**
- * A store hands out copies of its pages without remembering to whom, validates transactions for these pages, and carries out
- * their write phases. What it has found valid stays so until it hears the decision, also through a crash.
+ * A store. It serves copies of its pages without tracking the readers, validates transactions on those pages, and
+ * executes their write phases. A successful validation remains binding until the decision arrives, even across a crash.
  */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Names, Part, ToCoordinator, ToStore } from "./messages.ts";
 import type { Store } from "./model.ts";
 import { blank, type Page, type Pages } from "./pages.ts";
 
-/** Both by coordinator. */
+/** Both fields are indexed by coordinator. */
 interface Promises {
-  /** Its last attempt that was valid here. */
+  /** The coordinator's last attempt that passed validation here. */
   readonly validated: { readonly [coordinator: string]: number };
-  /** §5: that attempt, until its write phase is over. */
+  /** §5: that attempt, until its write phase ends. */
   readonly active: { readonly [coordinator: string]: Part };
 }
 
@@ -21,7 +21,7 @@ export interface StoreState extends Promises {
 
 interface Own {
   readonly state: StoreState;
-  /** Each page is a field of its own: a commit writes only those that it changes. */
+  /** Each page is a separate field, so a commit writes only the pages that it changes. */
   readonly disk: Promises & { readonly [page: `p${number}`]: Page };
   readonly inputs: ToStore | { readonly type: "inquiry"; readonly coordinator: string };
   readonly sends: ToCoordinator & { readonly to: string };
@@ -35,17 +35,18 @@ export const store: Process<Names<Store>, Own> = {
   }),
 
   step: rules<Names<Store>, Own>({
-    /** §2: reading is never held up. */
+    /** §2: reads never block. */
     Read({ state, send }, { from, attempt, page }) {
       send({ type: "Copy", to: from, attempt, page, ...(state.pages[page] ?? blank) });
     },
 
     Validate(turn, { from, attempt, copies, writes }) {
       const { validated, active } = turn.state;
-      // It has had its vote, or is over: it would be in the way of others for nothing.
+      // This attempt has already been voted on or is over. Validating it again would needlessly block other
+      // transactions.
       if (attempt <= validated[from]!) return;
       const part = { copies, writes };
-      // A coordinator remembers one commit for each store, so its earlier attempt has to be settled first.
+      // A coordinator records only one commit per store, so its previous attempt must be resolved first.
       if (from in active || !isValid(part, turn.state))
         return turn.send({ type: "Vote", to: from, attempt, valid: false });
       const promises = { validated: { ...validated, [from]: attempt }, active: { ...active, [from]: part } };
@@ -54,7 +55,7 @@ export const store: Process<Names<Store>, Own> = {
       vote(turn, from);
     },
 
-    /** §2, the write phase: the copies become the pages. */
+    /** §2, the write phase: the local copies replace the pages. */
     Decision(turn, { from, attempt, commit }) {
       const { [from]: part, ...active } = turn.state.active;
       if (!part || attempt !== turn.state.validated[from]) return;
@@ -72,8 +73,9 @@ export const store: Process<Names<Store>, Own> = {
 };
 
 /**
- * §3.1. Conditions 1 and 2: who has finished has done so before the reads, or has written other pages. Condition 3: who is active
- * writes nothing that was read. That is asked both ways, since another store may have the two in the other order.
+ * Validation (§3.1). Conditions 1 and 2: each finished transaction either finished before the reads or wrote other
+ * pages. Condition 3: no active transaction writes a page that was read. Condition 3 is checked in both directions,
+ * because another store may order the two transactions the other way.
  */
 function isValid(part: Part, { pages, active }: StoreState): boolean {
   const isCurrent = Object.entries(part.copies).every(([page, version]) => version === (pages[page] ?? blank).version);
@@ -83,7 +85,7 @@ function isValid(part: Part, { pages, active }: StoreState): boolean {
 const overwrites = (writer: Part, reader: Part): boolean =>
   Object.keys(writer.writes).some((page) => page in reader.copies);
 
-/** Again and again while it is in doubt: a vote that comes after the decision is answered with it. */
+/** Sends the vote, and repeats it while in doubt. The coordinator answers a late vote with the decision. */
 function vote({ state, send, later }: Turn<Names<Store>, Own>, coordinator: string): void {
   if (!(coordinator in state.active)) return;
   send({ type: "Vote", to: coordinator, attempt: state.validated[coordinator]!, valid: true });

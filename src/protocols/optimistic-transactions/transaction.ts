@@ -1,10 +1,10 @@
-/** What a client wants done as a whole, and what that makes of copies of the pages (§2: all writes go to local copies). */
+/** A client's transaction, and its execution on copies of the pages (§2: all writes go to local copies). */
 
 import type { Me } from "lockstep";
 import { isSame } from "lockstep";
 import { type Pages, pageOf } from "./pages.ts";
 
-/** By key. `null` stands for a key that is not there: to put it is to delete. */
+/** Values by key. `null` means that the key is absent, so putting `null` deletes the key. */
 type Values<Value = unknown> = { readonly [key: string]: Value };
 
 export interface Transaction {
@@ -12,18 +12,18 @@ export interface Transaction {
   /** The condition: nothing is written unless these keys have these values. */
   readonly expect?: Values;
   readonly put?: Values;
-  /** What is no number counts as 0. */
+  /** Amounts to add. A non-numeric value counts as 0. */
   readonly add?: Values<number>;
 }
 
 export interface Result {
   /** Whether the condition was met. */
   readonly met: boolean;
-  /** Of `get`, before the writes. */
+  /** The values of the keys in `get`, before the writes. */
   readonly values: readonly unknown[];
 }
 
-/** A page is written as a whole, so it has to be read for that, too. */
+/** The pages that a transaction reads. Pages are written whole, so this includes the pages that it writes. */
 export const readSetOf = ({ get = [], expect, put, add }: Transaction, me: Me): readonly string[] =>
   [...get, ...Object.keys({ ...expect, ...put, ...add }).sort()].map((key) => pageOf(key, me));
 

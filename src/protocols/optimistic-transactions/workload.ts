@@ -1,6 +1,6 @@
 /**
- * A client that keeps each value under two keys, which lie in different stores as a rule. So every operation is a transaction over
- * several nodes, and one that is torn shows in the history: as a value that nobody has written.
+ * A client that stores each value under two keys, which are usually on different stores. Every operation is therefore a
+ * multi-node transaction, and a torn transaction appears in the history as a value that was never written.
  */
 import { isSame, type Workload } from "lockstep";
 
@@ -11,7 +11,7 @@ export const workload: Workload = function* ({ kind, key, expected, value }, { o
   const both = (one: unknown) => Object.fromEntries(keys.map((each) => [each, one]));
   const transaction =
     kind === "get" ? { get: keys } : { put: both(value), expect: kind === "cas" ? both(expected) : {} };
-  // Only this one will know whether it has committed.
+  // Retry at the same coordinator, because only it knows whether the transaction committed.
   const to = nodes.Coordinator![Math.floor(random() * nodes.Coordinator!.length)]!;
   for (let tries = 0; tries < mostTries; tries++) {
     let answer = yield { to, request: { type: "transact", sequence, ...transaction }, within: 500 };

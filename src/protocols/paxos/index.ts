@@ -1,4 +1,6 @@
-/** Paxos (Lamport, "Paxos Made Simple", 2001): several nodes choose one value, for ever. */
+/**
+ * Single-decree Paxos (Lamport, "Paxos Made Simple", 2001): a group of nodes chooses one value, which never changes.
+ */
 import type { Protocol, Workload } from "lockstep";
 import { contract } from "./contract.ts";
 import { Paxos } from "./model.ts";
@@ -11,22 +13,25 @@ const inputs: NonNullable<typeof node.inputs> = ({ names }) => [
   { type: "question", from: "client" },
 ];
 
-/** Asks one node after the other until somebody knows. */
+/** Queries random learners until one of them reports a decision. */
 const workload: Workload = function* (_operation, { nodes: { Learner = [] }, random }) {
   for (;;) {
     const to = Learner[Math.floor(random() * Learner.length)]!;
     const answer = yield { to, request: { type: "question" }, within: 50 };
     if (answer?.decided) return answer.decided;
-    // An answer that comes late is not taken for the next one.
+    // Drain a late reply, so that it is not taken for the reply to the next query.
     yield { within: 20 };
   }
 };
 
-/** §2.1: only one value is chosen, and only that is learned, also by nodes that are never up together. */
+/**
+ * §2.1: only one value is chosen, and only that value is learned. This also covers nodes that are never up at the same
+ * time.
+ */
 const properties = () => {
   /** All acceptors. */
   const everybody = new Set<string>();
-  /** By proposal: who has ever accepted it. */
+  /** For each proposal, the acceptors that have ever accepted it. */
   const votes = new Map<string, Set<string>>();
   const chosen = new Set<string>();
   return {
@@ -41,27 +46,30 @@ const properties = () => {
       }
       if (chosen.size > 1) return `${[...chosen].join(" and ")} are chosen`;
       const [hasty] = [...states].find(([, { decided }]) => decided && !chosen.has(decided)) ?? [];
-      return hasty && `${hasty} has learned what is not chosen`;
+      return hasty && `${hasty} has learned a value that was not chosen`;
     },
   };
 };
 
 const paxos: Protocol = {
   model: Paxos,
-  /** One learner is enough to see what is chosen. A node that fails is three processes that do. */
+  /**
+   * One learner is enough to observe the chosen value. A node implements three processes of the model, so one node
+   * failure counts as three.
+   */
   set: { Acceptors: 2, Learners: 1, "restart.total": 3 },
   runs: { Proposers: 3, Acceptors: 3, Learners: 3 },
   processes: { Proposer: { ...node, inputs } },
   contract,
   goal: {
     missing: (states: States) => {
-      // Who is no learner has no `decided` at all.
+      // A node that is not a learner has no `decided` field.
       const [open] = [...states].find(([, { decided }]) => decided === null) ?? [];
-      return open && `${open} has not learned what is chosen`;
+      return open && `${open} has not learned the chosen value`;
     },
   },
   workload,
-  /** Long, and drawn anew each time: two proposers that always interrupt each other would never be done (§2.4). */
+  /** A long, randomized timeout, so that two proposers do not keep preempting each other (§2.4). */
   waits: { patience: [100, 700] },
   properties,
 };

@@ -1,51 +1,54 @@
-/** Mistakes to plant in Paxos, by the rules of the paper. With a link, an implementation had it. */
+/**
+ * Planted bugs for Paxos, organized by the rules of the paper. A `link` points to a real implementation that had the
+ * bug.
+ */
 export const mistakes = {
-  "one promise is enough": {
+  "a single promise counts as a quorum": {
     rule: "phase 2 (a)",
     edits: [["node.ts", "if (!isMajority(promises, turn)) return;", ""]],
     shows: "p1.phase Accepting Preparing",
   },
-  "an acceptor refuses the first proposal that it gets": {
+  "an acceptor rejects the first proposal that it receives": {
     rule: "P1",
     edits: [["node.ts", "if (number < promised) return;", "if (number <= promised) return;"]],
-    shows: "does not send l1 the Accepted that is due",
+    shows: "does not send the expected Accepted to l1",
   },
-  "an acceptor accepts in spite of its promise": {
+  "an acceptor ignores its promise": {
     rule: "P1a, phase 2 (b)",
     edits: [["node.ts", "if (number < promised) return;", ""]],
     shows: "msg.number ≥ promised is false",
   },
-  "a promise does not tell what was accepted": {
+  "a promise does not report the accepted proposal": {
     rule: "P2",
     edits: [["node.ts", "accepted: turn.state.accepted", "accepted: null"]],
     shows: "Promise[2, None]",
   },
-  "an acceptor stays with its first proposal, and acknowledges later ones": {
+  "an acceptor keeps its first proposal but acknowledges later ones": {
     rule: "P2a",
     edits: [["node.ts", "number !== numberIn(accepted)", "!accepted"]],
     shows: "a1.accepted Some({number: 1, value: v1})",
   },
-  "a proposer insists on its own value": {
+  "a proposer always proposes its own value": {
     rule: "P2b",
     edits: [["node.ts", "highest?.value ?? ", ""]],
     shows: "Accept[2, v2]",
   },
-  "the last promise counts, not the highest proposal": {
+  "a proposer uses the last promise instead of the highest proposal": {
     rule: "P2c",
     edits: [["node.ts", "numberIn(accepted) > numberIn(known.highest) ? accepted : known.highest", "accepted"]],
     shows: "p2.highest None",
   },
-  "two proposers have the same numbers": {
+  "two proposers use the same proposal numbers": {
     rule: "phase 1 (a), §2.5",
     edits: [["node.ts", "length + placeOf(me)", "length + 1"]],
     shows: "p2→a1 Prepare[1]",
   },
-  "an acceptor promises less than it has promised": {
+  "an acceptor lowers its promise": {
     rule: "phase 1 (b)",
     edits: [["node.ts", "number <= turn.state.promised", "number === turn.state.promised"]],
     shows: "msg.number > promised is false",
   },
-  "a learner believes whoever comes first": {
+  "a learner treats a single vote as a quorum": {
     rule: "§2.3",
     edits: [["node.ts", "!isMajority(acceptors, turn)", "false"]],
     shows: "l1.decided Some(v1) None",
@@ -55,18 +58,18 @@ export const mistakes = {
     edits: [["node.ts", "tally?.number === number ? tally.acceptors : []", "tally?.acceptors ?? []"]],
     shows: "l1.decided Some(v1) None",
   },
-  "who comes back never proposes again": {
+  "a restarted node never proposes again": {
     rule: "§2.4",
     edits: [["node.ts", "restart: wait,", ""]],
     shows: "will never propose again",
     search: 3,
   },
-  "a proposer does not write its number": {
+  "a proposer does not persist its proposal number": {
     rule: "§2.5",
     edits: [["node.ts", "turn.keep({ round });", "turn.update({ round });"]],
     shows: "p1.round on disk 0 1",
   },
-  "a promise is told before it is written": {
+  "a promise is sent before it is persisted": {
     rule: "§2.5",
     edits: [
       ["node.ts", "turn.keep({ promised: number });", ""],
@@ -75,19 +78,19 @@ export const mistakes = {
     shows: "after 1 of 2 writes",
     search: 3,
   },
-  "a promise for an earlier number counts (MyPaxos)": {
+  "a promise for an earlier number is counted (MyPaxos)": {
     link: "https://github.com/luohaha/MyPaxos/issues/18",
     edits: [["node.ts", " || number !== numberOf(round, turn.me)", ""]],
     shows: "msg.number = number is false",
     search: 1,
   },
-  "an acceptor refuses a number above its promise (MyPaxos)": {
+  "an acceptor rejects a number above its promise (MyPaxos)": {
     link: "https://github.com/luohaha/MyPaxos/issues/19",
     edits: [["node.ts", "if (number < promised) return;", "if (number !== promised) return;"]],
-    shows: "does not send l1 the Accepted that is due",
+    shows: "does not send the expected Accepted to l1",
     search: 2,
   },
-  "who has accepted a proposal may still accept earlier ones (Scylla)": {
+  "accepting a proposal does not raise the promise (Scylla)": {
     link: "https://github.com/scylladb/scylladb/issues/6139",
     edits: [["node.ts", "promised: number, accepted:", "accepted:"]],
     shows: ".promised",

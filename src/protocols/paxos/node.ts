@@ -1,6 +1,7 @@
 /**
- * A node that is proposer, acceptor and learner in one (Lamport, "Paxos Made Simple", 2001). On its disk is what §2.5
- * asks for, its last number, its promise and what it has accepted, and what it has learned. A crash abandons a proposal.
+ * A node that is proposer, acceptor and learner (Lamport, "Paxos Made Simple", 2001). It persists the state that §2.5
+ * requires (its last proposal number, its promise and its accepted proposal), and also the value that it has learned. A
+ * crash abandons the current proposal.
  */
 import { type Process, type Rules, rules, type Turn } from "lockstep";
 import type { Acceptor, Learner, Proposer } from "./model.ts";
@@ -11,14 +12,14 @@ type Proposal = Acceptor<string>["state"]["accepted"];
 export type State = Proposer<string>["state"] &
   Acceptor<string>["state"] &
   Learner<string>["state"] & {
-    /** The latest proposal that it has heard of, and who has accepted that. The model has nothing to compare it with. */
+    /** The latest proposal seen and the acceptors that accepted it. This has no counterpart in the model. */
     readonly tally?: { readonly number: number; readonly acceptors: readonly string[] } | undefined;
   };
 
 interface Own {
   readonly state: State;
   readonly disk: Pick<State, "round" | "promised" | "accepted" | "decided">;
-  /** What a client asks, and hears. */
+  /** The client request and its reply. */
   readonly inputs: { readonly type: "question" };
   readonly sends: {
     readonly type: "answer";
@@ -33,7 +34,7 @@ const proposing: Rules<Roles, Own> = {
   start: wait,
   restart: wait,
 
-  /** Phase 1 (a): who knows of no decision takes a new number, and asks the acceptors for a promise. */
+  /** Phase 1 (a): an undecided proposer picks a new number and asks the acceptors for a promise. */
   prepare(turn) {
     if (turn.state.decided) return;
     const round = turn.state.round + 1;
@@ -44,8 +45,8 @@ const proposing: Rules<Roles, Own> = {
   },
 
   /**
-   * Phase 2 (a): with promises from a majority it proposes the value of the highest-numbered proposal that they told it of, and
-   * what it wants itself only if there is none.
+   * Phase 2 (a): once a majority has promised, proposes the value of the highest-numbered proposal that they reported,
+   * or its own value if they reported none.
    */
   Promise(turn, { from, number, accepted }) {
     const { round, phase, ...known } = turn.state;
@@ -61,14 +62,16 @@ const proposing: Rules<Roles, Own> = {
 };
 
 const accepting: Rules<Roles, Own> = {
-  /** Phase 1 (b): it promises to accept nothing below this number, and tells what it has accepted. */
+  /** Phase 1 (b): promises not to accept any lower number, and reports the proposal that it has accepted. */
   Prepare(turn, { from, number }) {
     if (number <= turn.state.promised) return;
     turn.keep({ promised: number });
     turn.send({ type: "Promise", to: from, number, accepted: turn.state.accepted });
   },
 
-  /** Phase 2 (b): it accepts, unless it has promised otherwise (P1a). Who asks again is told again. */
+  /**
+   * Phase 2 (b): accepts unless it has promised a higher number (P1a). A retransmitted request is acknowledged again.
+   */
   Accept(turn, { number, value }) {
     const { promised, accepted } = turn.state;
     if (number < promised) return;
@@ -78,7 +81,7 @@ const accepting: Rules<Roles, Own> = {
 };
 
 const learning: Rules<Roles, Own> = {
-  /** §2.3: it finds out that a proposal has been accepted by a majority. */
+  /** §2.3: learns a value once a majority has accepted the same proposal. */
   Accepted(turn, { from, number, value }) {
     const { decided, tally } = turn.state;
     if (decided || (tally && number < tally.number)) return;
@@ -103,7 +106,7 @@ export const node: Process<Roles, Own> = {
   step: rules<Roles, Own>({ ...proposing, ...accepting, ...learning }),
 };
 
-/** For a decision, before it proposes something itself. */
+/** Starts the timer after which this node makes a proposal, unless it has learned a decision by then. */
 function wait({ me, later }: Turning): void {
   if (me.names.Proposer !== undefined) later({ type: "prepare", after: "patience" });
 }
@@ -113,8 +116,11 @@ const added = <Name extends string>(names: readonly Name[], name: Name): readonl
   [...new Set([...names, name])].sort();
 const isMajority = (some: readonly string[], { me }: Turning): boolean => 2 * some.length > me.nodes.Acceptor.length;
 
-/** Among the proposers, from 1. */
+/** This node's 1-based position among the proposers. */
 const placeOf = ({ names, nodes }: Turning["me"]): number => nodes.Proposer.indexOf(names.Proposer!) + 1;
-/** §2.5: each proposer has numbers of its own: the first of two has 1, 3, 5, …, and the second 2, 4, 6, … */
+/**
+ * The proposal number for a round. Proposers use disjoint numbers (§2.5): the first of two uses 1, 3, 5, …, and the
+ * second 2, 4, 6, …
+ */
 export const numberOf = (round: number, me: Turning["me"]): number =>
   (round - 1) * me.nodes.Proposer.length + placeOf(me);

@@ -1,4 +1,7 @@
-/** Code and model side by side: what the model sees of states and messages, and what its forgeries are for the code. */
+/**
+ * Maps between implementation and model: states and messages to their abstract form, and the model's forged messages to
+ * concrete ones.
+ */
 import type { Protocol } from "lockstep";
 import { backupsOf, numbersOf } from "./log.ts";
 import { nullRequest, type Request } from "./service.ts";
@@ -16,7 +19,7 @@ const shownPhase = (fields: Certificate & { sequence: number }) => ({
   ...shownCertificate(fields),
 });
 
-/** Without those that are null. */
+/** Maps the items, dropping null entries. */
 const mapped = <From, To>(items: Numbered<From | null>, map: (item: From, sequence: number) => To): Numbered<To> =>
   Object.fromEntries(numbersOf(items).flatMap((at) => (items[at] ? [[at, map(items[at], at)]] : [])));
 
@@ -39,7 +42,10 @@ export const messages: Protocol["messages"] = {
   NewView: ({ view, ordered }) => ({ view, ordered: mapped(ordered, shown) }),
 };
 
-/** With the best proof that the liar can have: the signatures that it has overheard and its own, each of them twice. */
+/**
+ * Builds a forged message with the strongest proof available to a Byzantine replica: the signatures that it has
+ * overheard plus its own, each included twice.
+ */
 export const forgery: Protocol["forgery"] = ({ type, ...fields }, overheard, me) => {
   const { view, sequence } = fields;
   const proofOf = (names: readonly string[], statement: Statement) => {
@@ -64,7 +70,7 @@ export const forgery: Protocol["forgery"] = ({ type, ...fields }, overheard, me)
     case "Reply":
       return { ...fields, value: true };
     case "Checkpoint": {
-      // The same digest as the others.
+      // Use the same digest as the correct replicas.
       const genuine = overheard(type).find((one) => one.sequence === sequence);
       return { sequence, signature: genuine?.signature.replace(genuine.from, me.name) ?? "" };
     }

@@ -1,6 +1,7 @@
 /**
- * How far lock-step goes. Where the model asks what was sent, each replica has heard some part of it, and there are far too many
- * such parts. So it keeps to a corridor, and compares each step that leaves it, but nothing after that step.
+ * Bounds for lock-step. The model only asks which messages were sent, whereas each replica has received some subset of
+ * them, and there are far too many subsets to explore. The search therefore follows a restricted set of delivery
+ * orders. A step that leaves this set is still compared with the model, but its successors are not explored.
  */
 import type { Protocol } from "lockstep";
 import type { Client } from "./client.ts";
@@ -10,7 +11,7 @@ const sizeOf = (tally: object): number => Object.keys(tally).length;
 const sizeOfAll = (tallies: object): number =>
   Object.values(tallies).reduce((sum: number, one) => sum + sizeOf(one), 0);
 
-/** How many phases it has gone through. */
+/** A measure of how many protocol phases a replica has completed. */
 const progressOf = ({ view, active, checkpoint, preprepared, outbox, executed }: State): number =>
   100 * view +
   10 * checkpoint.sequence +
@@ -18,13 +19,13 @@ const progressOf = ({ view, active, checkpoint, preprepared, outbox, executed }:
   outbox.filter(({ type }) => type === "Commit").length +
   executed;
 
-/** Messages in its log that have not led to anything yet. */
+/** The number of logged messages that have had no effect yet. */
 function heardBy({ votes: { Prepare, Commit, Checkpoint }, changes, pending, attempts, outbox }: State): number {
   const isAsked = pending.length > attempts + outbox.filter(({ type }) => type === "PrePrepare").length;
   return sizeOfAll(Prepare) + sizeOfAll(Commit) + sizeOfAll(Checkpoint) + (sizeOf(changes) % 2) + +isAsked;
 }
 
-/** Of all quorums, it has those of the first correct replicas. */
+/** Whether the replica's quorums consist of the lowest-numbered correct replicas. */
 function heedsTheFirst(
   { view, prepared, changes, attempts, outbox }: State,
   own: string,
@@ -34,14 +35,14 @@ function heedsTheFirst(
     const signers = [own, ...correct.filter((name) => name !== own)].filter((name) => name !== `r${view}`);
     if (!signers.slice(0, 2).every((name) => proof.some((one) => one.startsWith(name)))) return false;
   }
-  // A backup needs the word of others only to follow them.
+  // A backup needs the view changes of other replicas only in order to join them.
   const heeded = outbox.find((one) => one.type === "NewView")?.changes ?? changes;
   return Object.keys(heeded).every((name) => correct.includes(name) && (attempts === 0 || own === `r${view}`));
 }
 
 type Within = NonNullable<Protocol["within"]>;
 
-/** The model's own bounds, and no corridor. */
+/** The model's own bounds, with no restriction on the delivery order. */
 export const everyOrder: Within = (states, { MaxView, Sequences }) =>
   ![...states.values()].some(({ view, preprepared }) => view > MaxView || preprepared?.[Sequences + 1]);
 
@@ -56,12 +57,13 @@ export const within: Within = (states, parameters) => {
     progress.findIndex((other) => other < progress[0]!),
   );
   const client: Client["state"] | undefined = states.get("client");
-  // Messages that wait in a log for the second one of their quorum. The client asks first, and listens last.
+  // Count the messages that are waiting for the second member of their quorum. The client sends all requests first and
+  // receives its replies last.
   let waiting = sizeOfAll(client?.open ?? {});
   if (waiting > 0 && (next > 0 || !replicas[0]!.executed)) return "edge";
   if (client && sizeOf(client.open) + client.believed.size < Requests && progress[0]! > 0) return "edge";
   for (const [at, replica] of replicas.entries()) {
-    // Nobody overtakes a replica with a lower number, and after a change of view nobody is two phases behind.
+    // No replica gets ahead of a lower-numbered one, and after a view change no replica is two phases behind.
     if (progress[at]! > progress[at - 1]! || (replica.view > 0 && progress[0]! - progress[at]! > 1)) return "edge";
     const heard = heardBy(replica);
     if (heard > 0 && at !== next && (at > 0 || MaxView + Requests > 1)) return "edge";

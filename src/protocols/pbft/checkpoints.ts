@@ -1,4 +1,4 @@
-/** §4.3, garbage collection: a state that 2f + 1 replicas have signed takes the place of all messages that led to it. */
+/** Garbage collection (§4.3). A checkpoint signed by 2f + 1 replicas replaces all the messages that led to it. */
 import type { Rules } from "lockstep";
 import { above, certified, logVote, multicast, quorumOf } from "./log.ts";
 import { apply, outcomeSince, type Service } from "./service.ts";
@@ -8,7 +8,10 @@ import type { Disk, Duty, Replica, StableCheckpoint, Turning } from "./types.ts"
 export const checkpoints: Rules<Replica> = {
   Checkpoint: (turn, { type, from, sequence, signature }) => logVote(turn, type, sequence, from, signature),
 
-  /** The messages that it has missed may be gone. With the proof, it can take the state from anybody. */
+  /**
+   * Catches up from a checkpoint, because the missed messages may have been discarded. The proof makes it safe to
+   * accept the state from any replica.
+   */
   StateTransfer(turn, { sequence, snapshot, proof: claimed }) {
     const { state, me } = turn;
     if (sequence <= state.checkpoint.sequence) return;
@@ -39,7 +42,7 @@ export const stabilize: Duty = (turn) => {
   return () => discardUpTo(turn, { sequence, snapshot: snapshotAt(sequence), proof });
 };
 
-/** From the stable checkpoint, and the requests since. */
+/** Rebuilds the service state at `sequence` from the stable checkpoint and the requests committed since. */
 export const serviceAt = (sequence: number, disk: Disk): Service =>
   sequence > disk.checkpoint.sequence
     ? apply(serviceAt(sequence - 1, disk), disk.committed[sequence]!, sequence)

@@ -1,6 +1,6 @@
 /**
- * §4.1, the client: a node that applications trust. It signs what they invoke, sends it to all replicas
- * again and again, and believes what f + 1 of them reply.
+ * The client (§4.1), a node that applications trust. It signs each invocation, retransmits it to all replicas, and
+ * accepts a result once f + 1 replicas agree on it.
  */
 import { type PersistentMap, type Process, persistentMap, rules, type Turn } from "lockstep";
 import { type Invocation, invocationOf, type Outcome, type Request, requestOf } from "./service.ts";
@@ -10,7 +10,7 @@ import type { Named, Node, Reply, RequestMessage } from "./types.ts";
 export interface Client extends Node {
   readonly state: {
     readonly believed: PersistentMap<Request, Outcome>;
-    /** By request, what each replica has replied. */
+    /** For each outstanding request, the reply from each replica. */
     readonly open: Named<Named<string>>;
   };
   readonly disk: { readonly outcomes: readonly Outcome[] };

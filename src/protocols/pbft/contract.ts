@@ -1,4 +1,7 @@
-/** What nodes owe beside their model, which may always wait. A change of view would hide most of what they leave undone. */
+/**
+ * Postconditions that the model does not cover, because the model may always do nothing. Without them, a view change
+ * would mask most omissions.
+ */
 import { type Call, type Effects, effectsOf } from "lockstep";
 import { outcomeSince } from "./service.ts";
 import { isSigned } from "./signatures.ts";
@@ -9,11 +12,13 @@ interface ReplicaCall extends Call {
   readonly after: State;
 }
 
-/** A rule for the steps of replicas, and what is said of one who breaks it. */
+/** Builds a postcondition for replica steps. `message` describes a violation. */
 const owed = (complaint: string, isKept: (call: ReplicaCall) => boolean) => (call: Call) =>
   !call.input || !call.me.names.Replica || isKept(call as ReplicaCall) ? undefined : `${call.me.name} ${complaint}`;
 
-/** The same for those that change something. Most do not: they are repetitions. */
+/**
+ * Like `replicaRule`, but only for steps that change the state. Most steps handle retransmissions and change nothing.
+ */
 function owedByChanges(...rule: Parameters<typeof owed>) {
   const check = owed(...rule);
   return (call: Call) => (call.before === call.after ? undefined : check(call));
@@ -30,17 +35,17 @@ const waitOf = (state: State, { me }: Call) =>
   state.active ? state.pending[0]?.request : wanting(state, state.view).length >= 2 * me.parameters.F;
 
 export const contract = {
-  "§2: what may be lost is sent again": (call: Call) => {
+  "§2: messages that may be lost are retransmitted": (call: Call) => {
     const { me, input, before } = call;
     if (!["start", "restart", "resend"].includes(input?.type)) return undefined;
     const due = before.open
       ? Object.keys(before.open).length
       : before.outbox.length + Math.sign(before.checkpoint.sequence);
     const isKept = starts(call, "resend") && call.steps.flatMap(({ send = [] }) => send).length >= due;
-    return isKept ? undefined : `${me.name} falls silent`;
+    return isKept ? undefined : `${me.name} stops retransmitting`;
   },
 
-  "§4.1: the client asks and answers at once": (call: Call) => {
+  "§4.1: the client sends requests and replies immediately": (call: Call) => {
     const { me, before, after } = call;
     if (!before?.open || call.input.type === "resend" || before === after) return undefined;
     const change = Math.abs(Object.keys(after.open).length - Object.keys(before.open).length);
@@ -48,22 +53,25 @@ export const contract = {
       change === 0
         ? call.input.type === "Reply" && after.believed === before.believed
         : change === 1 && effectsOf(call).sent.some(({ request, timestamp }) => request ?? timestamp !== undefined);
-    return isKept ? undefined : `${me.name} lets a request lie`;
+    return isKept ? undefined : `${me.name} does not act on a request`;
   },
 
-  "§4.1: the client waits for what it asks": (call: Call) =>
+  "§4.1: the client tracks every request that it sends": (call: Call) =>
     call.input?.type === "invoke" &&
     effectsOf(call).sent.some(({ request }) => request && !(request in call.after.open))
-      ? `${call.me.name} does not listen to the replies`
+      ? `${call.me.name} will ignore the replies`
       : undefined,
 
-  "§4.2: a vote takes no other's place": owedByChanges("forgets votes", ({ input: { type }, before, after, steps }) => {
-    // Votes go when they have led to something, and that is written.
-    if (!(type in before.votes) || steps[0]?.store) return true;
-    return Object.keys(before.votes[type as Vote]).every((sequence) => sequence in after.votes[type as Vote]);
-  }),
+  "§4.2: logging a vote does not displace other votes": owedByChanges(
+    "loses votes",
+    ({ input: { type }, before, after, steps }) => {
+      // Votes are dropped only when they complete a quorum, and that step writes to disk.
+      if (!(type in before.votes) || steps[0]?.store) return true;
+      return Object.keys(before.votes[type as Vote]).every((sequence) => sequence in after.votes[type as Vote]);
+    },
+  ),
 
-  "§4.2: what it needs is logged": owed("ignores a message", (call) => {
+  "§4.2: relevant messages are logged": owed("ignores a message", (call) => {
     const { input, before, after, steps } = call;
     const { type, from, view = after.view, sequence, request, signature } = input;
     if (type === "RequestMessage")
@@ -81,7 +89,7 @@ export const contract = {
     return isDone || type === "StateTransfer" || after.votes[type as "Commit"][sequence]?.[from] === signature;
   }),
 
-  "§4.2, §4.4: it goes on as soon as it can": owed("leaves something undone", (call) => {
+  "§4.2, §4.4: a replica proceeds as soon as it can": owed("does not take an enabled step", (call) => {
     const { me, input, before, after } = call;
     const { view, preprepared, committed, votes, outbox, checkpoint, executed } = after;
     if ((before === after && input.type !== "proceed") || starts(call, "proceed")) return true;
@@ -109,7 +117,7 @@ export const contract = {
     );
   }),
 
-  "§4.3: old messages go, and no others": owedByChanges("has not the log that it should", (call) => {
+  "§4.3: exactly the obsolete messages are discarded": owedByChanges("has an incorrect log", (call) => {
     const { before, after } = call;
     const isOld = (one: object) =>
       ("sequence" in one && Number(one.sequence) <= after.checkpoint.sequence) ||
@@ -128,47 +136,53 @@ export const contract = {
     );
   }),
 
-  "§4.2, §4.4: what can't count is not kept": owedByChanges("keeps a vote for nothing", ({ input, before, after }) => {
-    if (["Prepare", "Commit"].includes(input.type) && input.view !== before.view) return false;
-    if (input.type === "ViewChange" && input.view < before.view) return false;
-    const { view, active, votes, prepared, committed, changes } = after;
-    const isOpen = (type: "Prepare" | "Commit", isDecided: (sequence: number) => boolean) =>
-      Object.keys(votes[type]).every((sequence) => view === before.view && !isDecided(Number(sequence)));
-    return (
-      isOpen("Prepare", (sequence) => prepared[sequence]?.view === view) &&
-      isOpen("Commit", (sequence) => sequence in committed) &&
-      Object.values(changes).every(
-        (one) => (!active || one.view > view) && Object.values(one.prepared).every(({ view }) => view < one.view),
-      )
-    );
-  }),
+  "§4.2, §4.4: votes that can no longer count are not kept": owedByChanges(
+    "keeps an obsolete vote",
+    ({ input, before, after }) => {
+      if (["Prepare", "Commit"].includes(input.type) && input.view !== before.view) return false;
+      if (input.type === "ViewChange" && input.view < before.view) return false;
+      const { view, active, votes, prepared, committed, changes } = after;
+      const isOpen = (type: "Prepare" | "Commit", isDecided: (sequence: number) => boolean) =>
+        Object.keys(votes[type]).every((sequence) => view === before.view && !isDecided(Number(sequence)));
+      return (
+        isOpen("Prepare", (sequence) => prepared[sequence]?.view === view) &&
+        isOpen("Commit", (sequence) => sequence in committed) &&
+        Object.values(changes).every(
+          (one) => (!active || one.view > view) && Object.values(one.prepared).every(({ view }) => view < one.view),
+        )
+      );
+    },
+  ),
 
-  "§4.4: a view begins at min-s": owedByChanges("may give a number away again", ({ after }) =>
+  "§4.4: a new view starts at min-s": owedByChanges("may reassign a sequence number", ({ after }) =>
     after.outbox.every(
       (one) =>
         one.type !== "NewView" || Object.values(one.changes).every(({ stable }) => stable <= after.checkpoint.sequence),
     ),
   ),
 
-  "what it has said is on its disk": owed("writes too much, or too little", ({ before, after, steps }) => {
+  "sent messages are persisted": owed("persists too much or too little", ({ before, after, steps }) => {
     const written = steps[0]?.store;
     if (written && Object.keys(written).length === 0) return false;
     const { outbox = before.outbox, votes, view } = written ?? {};
     return outbox.length === after.outbox.length && !votes && view !== before.view;
   }),
 
-  "§4.5.2: the timer runs while it waits": owed("suspects the primary too early, or too late", (call) => {
-    const { input, before, after } = call;
-    const [was, is] = [waitOf(before, call), waitOf(after, call)];
-    const stays = before.view === after.view;
-    if (input.type === "suspect" && was) {
-      if (2 * (before.waited + 1) < 2 ** before.attempts)
-        return starts(call, "suspect") && (after.waited === before.waited + 1 || !stays || was !== is);
-      return !stays && (after.attempts === before.attempts + 1 || after.executed > before.executed);
-    }
-    if (!stays && wanting(before, after.view).length < call.me.parameters.F) return false;
-    if (after.executed > before.executed && input.type !== "StateTransfer" && after.attempts > 0) return false;
-    const isNew = Boolean(is) && (was !== is || !stays);
-    return starts(call, "suspect") === isNew && (!isNew || after.waited === 0) && after.attempts <= before.attempts;
-  }),
+  "§4.5.2: the view-change timer runs while a replica is waiting": owed(
+    "suspects the primary too early or too late",
+    (call) => {
+      const { input, before, after } = call;
+      const [was, is] = [waitOf(before, call), waitOf(after, call)];
+      const stays = before.view === after.view;
+      if (input.type === "suspect" && was) {
+        if (2 * (before.waited + 1) < 2 ** before.attempts)
+          return starts(call, "suspect") && (after.waited === before.waited + 1 || !stays || was !== is);
+        return !stays && (after.attempts === before.attempts + 1 || after.executed > before.executed);
+      }
+      if (!stays && wanting(before, after.view).length < call.me.parameters.F) return false;
+      if (after.executed > before.executed && input.type !== "StateTransfer" && after.attempts > 0) return false;
+      const isNew = Boolean(is) && (was !== is || !stays);
+      return starts(call, "suspect") === isNew && (!isNew || after.waited === 0) && after.attempts <= before.attempts;
+    },
+  ),
 };

@@ -1,4 +1,7 @@
-/** For lock-step without its corridor: whatever arrives in whatever order. It ends where the liar has few kinds of lies. */
+/**
+ * PBFT with no restriction on the delivery order in lock-step. The search terminates only if the Byzantine replica is
+ * limited to a few types of forged message.
+ */
 import { everyOrder } from "./bounds.ts";
 import pbft from "./index.ts";
 

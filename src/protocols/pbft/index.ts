@@ -1,4 +1,7 @@
-/** PBFT (Castro and Liskov, "Practical Byzantine Fault Tolerance", 1999): a key–value store on 3f + 1 replicas, of which f may lie. */
+/**
+ * PBFT (Castro and Liskov, "Practical Byzantine Fault Tolerance", 1999): a key–value store on 3f + 1 replicas, of which
+ * f may be Byzantine.
+ */
 import type { Protocol, Workload } from "lockstep";
 import { forgery, messages, shows } from "./abstraction.ts";
 import { within } from "./bounds.ts";
@@ -9,14 +12,14 @@ import { missing, properties } from "./properties.ts";
 import { replica } from "./replica.ts";
 import { type Invocation, requestOf } from "./service.ts";
 
-/** What the model's n-th request stands for. Executed a second time, it would not give the same. */
+/** The concrete form of the model's nth request. It would return a different result if it were executed twice. */
 const invocation = (n: number): Invocation => ({
   client: `c${n}`,
   timestamp: 1,
   operation: { kind: "cas", key: "x", value: n },
 });
 
-/** An application. It asks again, because its client may have failed. */
+/** An application. It retries, because the client node may have crashed. */
 const workload: Workload = function* (operation, { name, operation: timestamp }) {
   const request = { type: "invoke", client: name, timestamp, operation };
   for (let attempt = 0; attempt < 60; attempt++) {
@@ -29,7 +32,7 @@ const workload: Workload = function* (operation, { name, operation: timestamp })
 const pbft: Protocol = {
   model: "models/pbft.spec",
   set: { Requests: 1, MaxView: 0 },
-  /** `Sequences` is how long a trace may be: the code does not look at it. */
+  /** `Sequences` bounds the length of a trace. The implementation does not use it. */
   runs: { Period: 3, Sequences: 128, "restart.total": 1 },
   processes: {
     Replica: {

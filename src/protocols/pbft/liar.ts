@@ -1,6 +1,7 @@
 /**
- * A byzantine replica. It keeps up with the others by a correct core, and alters or withholds what that core says,
- * with all the signatures that it can have. Its seed decides about what it lies, and whether to all alike.
+ * A Byzantine replica. It runs a correct replica internally to keep up with the others, and alters or drops that
+ * replica's messages, using every signature available to it. The seed determines which messages it falsifies and
+ * whether it equivocates.
  */
 import type { Process, Some, Step } from "lockstep";
 import { replica } from "./replica.ts";
@@ -12,7 +13,7 @@ import { statementOf } from "./view-change.ts";
 interface Liar {
   readonly core: State;
   readonly seed?: number;
-  /** The last two that the client has sent. */
+  /** The last two requests from the client. */
   readonly requests: readonly SignedRequest[];
 }
 
@@ -20,7 +21,7 @@ const invented = requestOf({ client: "nobody", timestamp: 1, operation: { kind: 
 
 const listOf = <Item>(some: Some<Item>): readonly Item[] => (Array.isArray(some) ? some : [some as Item]);
 
-/** What it may say in place of the truth. */
+/** The falsified variants of a correct message, as fields to override. */
 function liesAbout(truth: Message | Reply, { requests }: Liar, name: string): readonly object[] {
   const proofOf = (statement: Statement) => Array(3).fill(sign(name, statement));
   switch (truth.type) {
@@ -71,7 +72,7 @@ export const liar: Process = {
     const draw = (...about: Statement) => digestOf([...about, seed]) >>> 8;
     const send = [];
     for (const truth of listOf(step.send ?? [])) {
-      // Of each type of message none is false, or a quarter, half, three quarters.
+      // For each message type, 0, 25, 50 or 75% of the messages are falsified or dropped.
       const quarters = draw(truth.type) % 4;
       const sequence = "sequence" in truth ? truth.sequence : core.executed;
       let lies: readonly object[] | undefined;

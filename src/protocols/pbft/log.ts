@@ -1,4 +1,4 @@
-/** The message log of a replica (§4.2): what it has said itself, and who has signed the same. */
+/** A replica's message log (§4.2): the messages that it has sent, and the votes that it has received. */
 import { type Statement, sign, verified } from "./signatures.ts";
 import type { Message, Numbered, Turning, Vote } from "./types.ts";
 
@@ -9,7 +9,10 @@ export const backupsOf = (view: number, { nodes: { Replica } }: Me) => Replica.t
 export const isPrimary = ({ state, me }: Turning): boolean => primaryOf(state.view, me) === me.name;
 export const quorumOf = ({ parameters }: Me): number => 2 * parameters.F + 1;
 
-/** §4.3: between the water marks. A faulty primary can't use up the numbers, and nobody can fill the log. */
+/**
+ * Whether `sequence` is between the low and high water marks (§4.3). This stops a faulty primary from exhausting the
+ * sequence numbers, and bounds the size of the log.
+ */
 export const isInWindow = ({ state: { checkpoint }, me }: Turning, sequence: number): boolean =>
   sequence > checkpoint.sequence && sequence <= checkpoint.sequence + 2 * me.parameters.Period;
 
@@ -39,7 +42,10 @@ export function dropVotes({ state: { votes }, update }: Turning, type: Vote, seq
   update({ votes: { ...votes, [type]: only(votes[type], (other) => other !== sequence) } });
 }
 
-/** A number about which so many voters have signed what it says itself. Signatures are dear: it counts before it verifies. */
+/**
+ * Finds a sequence number for which `needed` voters have signed the same statement as this replica. Verifying
+ * signatures is expensive, so the votes are counted first.
+ */
 export function certified(
   { state, me }: Turning,
   type: Vote,

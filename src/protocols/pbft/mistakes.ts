@@ -1,47 +1,50 @@
-/** Mistakes to plant in PBFT, by the sections of the paper. With a link, an implementation had it. */
+/**
+ * Planted bugs for PBFT, organized by the sections of the paper. A `link` points to a real implementation that had the
+ * bug.
+ */
 
 export const mistakes = {
-  "the client believes the first reply": {
+  "the client accepts the first reply": {
     rule: "§4.1",
     edits: [["client.ts", "<= turn.me.parameters.F", "< turn.me.parameters.F"]],
     shows: "client.results",
   },
-  "a request with two numbers is executed twice": {
+  "a request with two sequence numbers is executed twice": {
     rule: "§4.1",
     edits: [["service.ts", " || outcomeSince(service, request)", ""]],
     shows: "ExecutedOnce",
     by: "simulation",
     seed: 16,
   },
-  "a request that comes again is not answered again": {
+  "a retransmitted request gets no reply": {
     rule: "§4.1",
     edits: [["ordering.ts", "if (outcome) reply(turn, outcome);", "if (outcome) return;"]],
     shows: "ignores a message",
   },
-  "any replica may pre-prepare": {
+  "any replica can send a pre-prepare": {
     rule: "§4.2, first condition",
     edits: [["ordering.ts", "from !== primaryOf(view, me) || ", ""]],
     shows: "sender = primary is false",
   },
-  "a backup accepts what no client has signed": {
+  "a backup accepts a request that the client did not sign": {
     rule: "§4.2, first condition",
     edits: [["ordering.ts", " || !isAuthentic(turn, message)", ""]],
     shows: "signedByClient",
     search: 3,
   },
-  "a backup accepts a pre-prepare of another view": {
+  "a backup accepts a pre-prepare from another view": {
     rule: "§4.2, second condition",
     edits: [["ordering.ts", "if (view !== state.view || !state.active) return;", ""]],
     shows: "on PrePrepare",
     search: 4,
   },
-  "a backup accepts two requests for one number": {
+  "a backup accepts two requests for one sequence number": {
     rule: "§4.2, third condition",
     edits: [["ordering.ts", "sequence in state.preprepared", "state.preprepared[sequence] === request"]],
     shows: "preprepared[msg.sequence] = None is false",
     search: 3,
   },
-  "a backup accepts a number outside of the water marks": {
+  "a backup accepts a sequence number outside the water marks": {
     rule: "§4.2, fourth condition",
     edits: [["ordering.ts", "if (!isInWindow(turn, sequence)) return;", ""]],
     shows: "inWindow",
@@ -57,50 +60,50 @@ export const mistakes = {
     edits: [["ordering.ts", "quorumOf(turn.me)", "quorumOf(turn.me) - 1"]],
     shows: ".committed",
   },
-  "requests are executed as they commit": {
+  "requests are executed in commit order instead of sequence order": {
     rule: "§4.2",
     edits: [["ordering.ts", "= state.executed + 1;", "= Math.max(state.executed + 1, ...numbersOf(state.committed));"]],
     shows: "SameState",
     by: "simulation",
   },
-  "2f checkpoints are stable": {
+  "2f checkpoint messages make a checkpoint stable": {
     rule: "§4.3",
     edits: [["checkpoints.ts", "quorumOf(me),", "quorumOf(me) - 1,"]],
     shows: ".stable",
     search: 2,
   },
-  "a state is taken without its proof": {
+  "a state transfer is accepted without a proof": {
     rule: "§4.3",
     edits: [["checkpoints.ts", "if (proof.length < quorumOf(me)) return;", ""]],
     shows: ".stable",
     search: 2,
   },
-  "messages outlive their checkpoint": {
+  "messages are not discarded at a stable checkpoint": {
     rule: "§4.3",
     edits: [["checkpoints.ts", "message.sequence > low", "true"]],
-    shows: "old messages go",
+    shows: "obsolete messages are discarded",
     search: 2,
   },
-  "f + 1 view changes start a view": {
+  "f + 1 view-change messages start a new view": {
     rule: "§4.4, V",
     edits: [["view-change.ts", "names.length < quorumOf(me)", "names.length <= me.parameters.F"]],
     shows: "r1.active",
     search: 4,
   },
-  "a view change counts whose checkpoint is not stable here": {
+  "a view-change message is counted although its checkpoint is not stable locally": {
     rule: "§4.4, step 1",
     edits: [["view-change.ts", " && change.stable <= state.checkpoint.sequence", ""]],
     shows: "min-s",
     by: "simulation",
     seed: 9,
   },
-  "the null request takes the place of what has prepared": {
+  "the null request replaces a prepared request": {
     rule: "§4.4, step 2, case 1",
     edits: [["view-change.ts", "latest?.request ?? nullRequest", "nullRequest"]],
     shows: "NullRequest",
     search: 5,
   },
-  "a gap is left open": {
+  "a gap is not filled with the null request": {
     rule: "§4.4, step 2, case 2",
     edits: [
       [
@@ -113,31 +116,31 @@ export const mistakes = {
     by: "simulation",
     seed: 5,
   },
-  "a backup believes the order of a new view": {
+  "a backup does not verify the order in a new-view message": {
     rule: "§4.4",
     edits: [["view-change.ts", "JSON.stringify(orderOf(turn, quorum))", "JSON.stringify(order)"]],
     shows: "justified",
     search: 5,
   },
-  "a replica runs ahead alone": {
+  "a replica moves on to later views without a quorum": {
     rule: "§4.5.2, first",
     edits: [["view-change.ts", "+ 1 >= quorumOf(me)", ">= 0"]],
     shows: "suspects the primary",
     search: 4,
   },
-  "a replica does not follow f + 1 others": {
+  "a replica does not join a view change requested by f + 1 others": {
     rule: "§4.5.2, second",
     edits: [["replica.ts", "stabilize, follow, ", "stabilize, "]],
-    shows: "leaves something undone",
+    shows: "does not take an enabled step",
     search: 4,
   },
-  "f replicas can force a change of view": {
+  "f replicas can force a view change": {
     rule: "§4.5.2, third",
     edits: [["view-change.ts", "> turn.me.parameters.F", ">= turn.me.parameters.F"]],
     shows: "suspects the primary",
     search: 4,
   },
-  "one replica's votes count as often as they come": {
+  "duplicate votes from one replica are counted": {
     link: "https://github.com/hyperledger-archives/fabric/issues/370",
     edits: [
       ["log.ts", "[from]: signature", "[from + Object.keys(known ?? {}).length]: signature"],
@@ -155,7 +158,7 @@ export const mistakes = {
     shows: "NewView[1, {1: Some(Do(m1))}]",
     search: 4,
   },
-  "what has prepared is not carried into the next view": {
+  "prepared requests are not carried into the next view": {
     link: "https://github.com/johnhenry/raijin/issues/8",
     edits: [["view-change.ts", "prepared: state.prepared }", "prepared: {} }"]],
     shows: "ViewChange",
