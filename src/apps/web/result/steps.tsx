@@ -1,4 +1,4 @@
-/** The steps of a run: the terminal's table as a listbox, with the diagram over it. */
+/** The steps of a run: the command line's trace table as a listbox, overlaid with the sequence diagram. */
 import { type Signal, useComputed, useSignal } from "@preact/signals";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { RunData, StepData } from "../../../output/view/run/index.ts";
@@ -11,7 +11,10 @@ import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
 import { Marked } from "./terms.tsx";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
-/** From so many steps on, only those near the view are drawn, anew after each `stride` of pixels. */
+/**
+ * Runs with at least this many steps render only the rows near the viewport, and re-render after each `stride` pixels
+ * of scrolling.
+ */
 const manySteps = 400;
 const stride = 400;
 
@@ -23,7 +26,10 @@ function stepByKey(key: string, run: RunData, step: number): number | undefined 
   ];
 }
 
-/** Keys step from anywhere but where they have work of their own: in a field, or in a panel that they scroll. */
+/**
+ * Whether a key event is needed elsewhere, such as in an input field or a scrollable panel. Otherwise it moves between
+ * steps.
+ */
 function isTaken({ target, key, metaKey, ctrlKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
   if (metaKey || ctrlKey || altKey || defaultPrevented || !(target instanceof Element)) return true;
   if (target.closest("input, select, textarea, dialog, .editor")) return true;
@@ -56,14 +62,14 @@ interface RowProps {
   readonly isOnLoop: boolean;
 }
 
-/** It is drawn anew only when it gets or loses the focus. */
+/** One step. It re-renders only when it is selected or deselected. */
 function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps) {
   const isSelected = useComputed(() => step.value === index).value;
   const { top, height, cells } = sheet.rows[index]!;
   const unseen = [
     ...(isPhone ? [data.process, ...data.changes] : []),
     ...data.messages,
-    isOnLoop && "on the loop",
+    isOnLoop && "in the loop",
     data.fails && "fails",
   ];
   return (
@@ -150,14 +156,14 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
 
   const scrolled = useSignal(0);
   const noteScroll = ({ scrollTop }: Element) => (scrolled.value = Math.floor(scrollTop / stride) * stride);
-  // A lasso opens with the heading of its loop at the top, so that as much of the loop as possible is in view.
+  // Open a lasso with its loop heading at the top, to show as much of the loop as possible.
   useLayoutEffect(() => {
     if (sheet.forever && step === firstLoopStep(run)) pane.current!.scrollTop = sheet.forever.top - headHeight - 28;
   }, [run, width > 0]);
   useLayoutEffect(() => {
     if (width === 0) return;
     const { y, height } = sheet.rows[step]!;
-    // Its last line, then its first, which must not end up under the head.
+    // Scroll to the row's last line and then its first, which must not end up under the header.
     for (const part of [y + height - 28, y - headHeight])
       keepInView(pane.current!, sheet.lanes.get(run.steps[step]!.process), part);
     noteScroll(pane.current!);

@@ -1,4 +1,7 @@
-/** First what was asked, then within what it holds: that a model passes must never look like more than it is. */
+/**
+ * The summary view. It lists the checked properties and then the bounds of the check, so that a pass never appears to
+ * prove more than it does.
+ */
 import type { ComponentChildren } from "preact";
 import type { MistakeData, ResultData } from "../../../output/view/run/index.ts";
 import type { Reader } from "./reader.ts";
@@ -60,7 +63,7 @@ export function Summary({ reader, result, levels }: Props) {
   const { asked, bounds, warnings, actions, coverage, runs } = result;
   function open(run: number) {
     reader.open(reader.results.value.indexOf(result), run);
-    // The button that had the focus is gone.
+    // The button that had the focus no longer exists.
     requestAnimationFrame(() =>
       document.querySelector<HTMLElement>(".steps [data-area]")?.focus({ preventScroll: true }),
     );
@@ -68,7 +71,7 @@ export function Summary({ reader, result, levels }: Props) {
   return (
     <section class="covered" aria-label="Summary" tabIndex={0} data-area>
       {asked.length > 0 && (
-        <Section title="What was asked">
+        <Section title="Properties">
           {asked.map(({ name, formula, tone, answer, place }) => (
             <div class="entry">
               <p>
@@ -86,7 +89,7 @@ export function Summary({ reader, result, levels }: Props) {
         </Section>
       )}
       <div>
-        <Section title={result.tone === "good" ? "Within what it holds" : "Within what it was checked"}>
+        <Section title={result.tone === "good" ? "Holds within these bounds" : "Checked within these bounds"}>
           {reader.results.value.map(({ tone, verdict, figures, notes }) => (
             <div class="entry">
               <div>
@@ -99,7 +102,7 @@ export function Summary({ reader, result, levels }: Props) {
               </div>
             </div>
           ))}
-          <p class="note soft">Nothing is known beyond that.</p>
+          <p class="note soft">Nothing was checked beyond these bounds.</p>
         </Section>
         {bounds && (
           <Section title="Bounds that can cut a step">
@@ -113,7 +116,7 @@ export function Summary({ reader, result, levels }: Props) {
         )}
         {warnings.length > 0 && <Section title="Warnings">{warnings.map(Warning)}</Section>}
         {runs.length > 0 && (
-          <Section title="Runs to step through">
+          <Section title="Traces">
             {runs.map(({ tone, title, extent }, index) => (
               <div class="entry">
                 <button type="button" class="link" onClick={() => open(index)}>
@@ -125,10 +128,10 @@ export function Summary({ reader, result, levels }: Props) {
             ))}
           </Section>
         )}
-        {levels && <Section title="States by steps from the start">{levels}</Section>}
+        {levels && <Section title="States by distance from the start">{levels}</Section>}
       </div>
       {(actions || coverage) && (
-        <Section title="What happened">
+        <Section title="Actions and coverage">
           {actions && <Actions actions={actions} />}
           {coverage && <p class="note soft">Covered: {coverage.summary}</p>}
           {coverage?.gaps.map(Warning)}

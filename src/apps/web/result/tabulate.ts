@@ -1,4 +1,4 @@
-/** A state as tables, one for each kind of process. */
+/** Arranges a state as tables, one for each process type. */
 import type { RunData, StateData } from "../../../output/view/run/index.ts";
 import { maxLength, sum } from "./diagram/lists.ts";
 
@@ -6,7 +6,7 @@ interface Table {
   readonly kind: string;
   readonly members: readonly string[];
   readonly variables: readonly string[];
-  /** A row for each variable, not for each member. */
+  /** Whether the table has a row per variable instead of a row per member. */
   readonly isTurned: boolean;
 }
 
@@ -19,7 +19,7 @@ export const ownedBy = (state: StateData | undefined, member: string) =>
 export const valueIn = (state: StateData | undefined, member: string, variable: string): string | undefined =>
   ownedBy(state, member).find(({ name }) => name === variable)?.value;
 
-/** `sample` decides which tables are turned, so that they do not turn from step to step. */
+/** `sample` determines which tables are transposed, so that their orientation is the same in every step. */
 export function tablesByKind(lanes: RunData["lanes"], state: StateData, sample = state): Table[] {
   const withLane = new Set(lanes.flatMap(({ members }) => members));
   const others = state.groups

@@ -1,4 +1,4 @@
-/** The small things of which the panels are made. */
+/** Small components shared by the panels. */
 import { type ComponentChildren, createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { type BlockedData, type LineRange, signs, type Tone } from "../../../output/view/run/index.ts";
@@ -7,11 +7,11 @@ export const Sign = ({ tone }: { readonly tone: Tone }) => (
   <span class={tone === "open" ? "by-fault" : tone}>{signs[tone]} </span>
 );
 
-/** Marked if it has changed. */
+/** A value, highlighted if it has changed. */
 export const Marked = ({ now, old = now }: { readonly now: string; readonly old?: string }) =>
   old === now ? now : <mark>{now}</mark>;
 
-/** Who shows lines of a model. */
+/** The callback that shows lines of a model's source. */
 export const ShowPlace = createContext<((place: LineRange) => void) | undefined>(undefined);
 
 export const placeText = ({ path, first }: LineRange): string => `${path.replace(/.*[/\\]/, "")}:${first}`;
@@ -33,10 +33,13 @@ interface Entry {
   readonly place?: LineRange;
 }
 
-/** The card sets off where something stands, and for whom, by three spaces. */
+/**
+ * Splits off a line's trailing annotation, such as a location or a process, which the text report separates with three
+ * spaces.
+ */
 export const withAside = (line: string): string[] => line.split(/ {3}(?=\()/);
 
-/** An entry of a `<dl>`, unless it has no lines. */
+/** An entry of a `<dl>`. It renders nothing if there are no lines. */
 export const Listed = ({ name, lines, place }: Entry) =>
   lines.length > 0 && (
     <>

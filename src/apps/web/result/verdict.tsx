@@ -1,4 +1,4 @@
-/** What was found and within what, and the choice among results and runs. */
+/** The verdict header: the result and its bounds, and the selectors for results and runs. */
 import type { ComponentChildren } from "preact";
 import { type ResultData, signs, type Tone } from "../../../output/view/run/index.ts";
 import type { Reader } from "./reader.ts";
@@ -14,9 +14,9 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
   const view = reader.view.value;
   const run =
     view === "steps" || (view === "states" && reader.run.value?.kind === "finding") ? reader.run.value : undefined;
-  // Beside a failure, what only limits a success is left to the summary.
+  // For a failure, notes that only qualify a success are shown in the summary instead.
   const notes = result.notes.filter(({ tone }) => tone || result.tone !== "bad");
-  // Beside a log or code, a line without its file would be taken for one of theirs.
+  // For a log or code, a line number without a file name would seem to refer to that log or code.
   const isOfModel = result.asked.length > 0;
   const counts = { warning: result.warnings.length, note: view === "summary" ? 0 : result.notes.length - notes.length };
   return (
@@ -32,7 +32,7 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
         </PlaceLink>
       </div>
       <div class="within soft">
-        {/* It keeps its room while the status covers it. */}
+        {/* It keeps its space while the status covers it. */}
         <p style={{ visibility: status ? "hidden" : undefined }}>
           {[...(run && run.title !== result.verdict ? [result.verdict] : []), ...result.figures].join(" · ")}
           {Object.entries(counts).map(
@@ -62,7 +62,7 @@ interface Choice<Item> {
   onChoose(index: number): void;
 }
 
-/** Closed, it has only the number: the name stands beside it, as the verdict. */
+/** A selector that shows only the number when closed, since the verdict next to it has the name. */
 const Choose = <Item extends { readonly tone: Tone }>({ label, items, chosen, nameOf, onChoose }: Choice<Item>) =>
   items.length > 1 && (
     <div class="choice">

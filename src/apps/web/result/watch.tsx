@@ -1,4 +1,4 @@
-/** Watched expressions: the field that takes them, and their values along the run. */
+/** Watched expressions: their input field, and their values at each step of a run. */
 
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
@@ -16,25 +16,25 @@ import type { Reader } from "./reader.ts";
 export interface WatchedColumn {
   readonly expression: string;
   readonly values: readonly string[];
-  /** Why it has no values: the model has changed. */
+  /** The reason that it has no values, for example after the model changed. */
   readonly mistake?: MistakeData;
 }
 
 const recordedIn = ({ state, formula }: StepData): NamedValue[] =>
   [...qualifiedValues(state), ...(formula?.values ?? [])].filter(({ value }) => value !== undefined);
 
-/** What all steps have recorded needs no model. */
+/** Evaluates an expression at every step. Values that every step has recorded are used without querying the model. */
 async function valuesOf(expression: string, { run, oracle }: Reader): Promise<WatchedData> {
   const found = (run.value?.steps ?? []).map((step) => recordedIn(step).find(({ name }) => name === expression)?.value);
   if (oracle.value && found.includes(undefined))
     return oracle.value
       .watch(expression)
-      .catch(({ message }: Error) => ({ mistake: { message, hint: "Check again to go on." } }));
+      .catch(({ message }: Error) => ({ mistake: { message, hint: "Run the check again to continue." } }));
   if (found.some(Boolean)) return { values: found.map((value) => value ?? "–") };
   return {
     mistake: {
-      message: `this file has no values of \`${expression}\``,
-      hint: "choose a name from the list; `check view` takes any expression",
+      message: `this report has no values for \`${expression}\``,
+      hint: "choose a name from the list, or use `check view` to evaluate any expression",
     },
   };
 }

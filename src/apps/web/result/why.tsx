@@ -1,4 +1,7 @@
-/** The right panel: the formula with the values that it reads, what the card says at its end, and why not another step. */
+/**
+ * The right panel: the formula and the values that it reads, the closing remarks of the counterexample, and the
+ * alternative steps.
+ */
 import { useSignal } from "@preact/signals";
 import { type RunData, valueLine } from "../../../output/view/run/index.ts";
 import { useAnswer } from "./answer.ts";
@@ -14,14 +17,14 @@ function Alternatives({ reader, run }: Props) {
   const [step, oracle] = [reader.step.value, reader.oracle.value];
   const asked = useAnswer(() => oracle?.alternatives(step).catch((error: Error) => error), [oracle, step]);
   const found = run.steps[step]?.alternatives ?? asked;
-  if (found instanceof Error) return <p class="soft">{found.message} Check again to go on.</p>;
-  if (!found) return <p class="soft">{oracle ? "…" : "This file does not say it for this step."}</p>;
+  if (found instanceof Error) return <p class="soft">{found.message} Run the check again to continue.</p>;
+  if (!found) return <p class="soft">{oracle ? "…" : "This report has no alternatives for this step."}</p>;
   return (
     <>
       <dl>
         <Listed
           name={run.steps[step]?.fails ? "possible" : step < lastStep(run) ? "instead" : "next"}
-          lines={found.instead.length > 0 ? found.instead : ["nothing else is possible"]}
+          lines={found.instead.length > 0 ? found.instead : ["no other step is enabled"]}
         />
       </dl>
       <BlockedTable blocked={found.blocked} />
@@ -48,10 +51,10 @@ function Reads({ run, step }: { readonly run: RunData; readonly step: number }) 
   );
 }
 
-/** The values that the formula reads in the end, as the card writes them. */
+/** Returns the values that the formula reads in the last state, formatted as in the text report. */
 export const lastReads = ({ steps }: RunData): string[] => steps.at(-1)?.formula?.values.map(valueLine) ?? [];
 
-/** The card's remarks, without what the formula and its values have said already. */
+/** Returns the counterexample's remarks, without the lines that repeat the formula or its values. */
 export function furtherRemarks(run: RunData): RunData["remarks"] {
   const said = new Set([...lastReads(run), `¬(${run.formula?.text})`]);
   const isNew = (line: string) => !said.has(withAside(line)[0]!);
@@ -67,7 +70,7 @@ export function Why({ reader, run }: Props) {
   const isEnd = step === lastStep(run);
   const canAsk = run.steps.some(({ alternatives }) => alternatives ?? reader.oracle.value);
   const isStuck = isEnd && blocked.length > 0;
-  // Before the end, what is said of the last state would be taken to be about this one.
+  // Hide remarks about the last state at earlier steps, where they would seem to describe the selected one.
   const remarks = isEnd || run.loop !== undefined || (!formula && blocked.length === 0) ? furtherRemarks(run) : [];
   const onlyAsks = canAsk && !formula && !isStuck && remarks.length === 0;
   const title = isStuck ? "blocked" : onlyAsks ? "why not another step?" : (formula?.name ?? run.title);
@@ -76,7 +79,7 @@ export function Why({ reader, run }: Props) {
     <section class="why" aria-label="Why" tabIndex={0} data-area>
       <h2>
         {title}
-        {isStuck ? <span class="soft">nothing can happen any more</span> : <PlaceLink place={formula?.place} />}
+        {isStuck ? <span class="soft">no step is enabled</span> : <PlaceLink place={formula?.place} />}
       </h2>
       {formula && <p class="mono">{formula.text}</p>}
       {isStuck && <BlockedTable blocked={blocked} />}

@@ -1,4 +1,6 @@
-/** Serves the page to a browser on this computer. It answers with texts that it was given, and never looks for a file. */
+/**
+ * Serves the web UI on localhost. It responds only with the texts that it was given and never reads the file system.
+ */
 import { once } from "node:events";
 import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -15,16 +17,16 @@ export const mediaTypes: Readonly<Record<string, string>> = {
 
 export interface PageServer {
   readonly address: string;
-  /** Tells the pages that are open that a file was saved. */
+  /** Notifies the open pages that a file was saved. */
   announce(): void;
   close(): void;
 }
 
-/** Port 0 is any that is free. Rejects where the port can't be had. */
+/** Starts the server. Port 0 picks a free port. Rejects if the port is unavailable. */
 export async function serve(files: ReadonlyMap<string, string>, port: number): Promise<PageServer> {
   const listeners = new Set<ServerResponse>();
   const server = createServer(({ url = "/", headers }, response) => {
-    // Another site could read the model by pointing a name of its own at this address (DNS rebinding).
+    // Check the Host header, or another site could read the model through DNS rebinding.
     if (!/^(?:localhost|127\.0\.0\.1)(?::\d+)?$/.test(headers.host ?? "")) return response.writeHead(403).end();
     const name = url.replace(/^\/|\?.*/g, "") || "index.html";
     const begin = (type = "") =>

@@ -1,4 +1,4 @@
-/** What a page is told of the disk: the package's models, the one that is to be opened, and what that uses. Nothing else. */
+/** Reads the only files that the web UI gets: the bundled models, the model to open, and its dependencies. */
 import { basename, join, relative, resolve, sep } from "node:path";
 import { link } from "../../../language/ir/index.ts";
 import { expandPaths, readSource } from "../../../node/files.ts";
@@ -7,7 +7,7 @@ import { type Site, textLibrary } from "../../../output/view/index.ts";
 
 const nameIn = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, "/");
 
-/** The site as it is now. `onInput` hears where the model, and each file that it uses, is about to be looked for. */
+/** Reads the current site. `onInput` is called with the path of the model and of each dependency before it is read. */
 export type ReadSite = (onInput?: (path: string) => void) => Site;
 
 export function siteReader(host: Host, path: string | undefined, config: string | undefined): ReadSite {
@@ -17,7 +17,8 @@ export function siteReader(host: Host, path: string | undefined, config: string 
   };
   const folders = ["examples", "models", "spec"].map((name) => join(host.packageFolder, name));
   const own = new Map(expandPaths(host, folders).files.map((place) => [nameIn(host.packageFolder, place), place]));
-  // A `spec/consensus.spec` of the user must not be taken for the package's: then paths begin a folder higher.
+  // A user's `spec/consensus.spec` must not be confused with the bundled one. If names clash, the user's paths start
+  // one folder higher.
   const clashes = [...own].some(([name, place]) => resolve(name) !== resolve(place) && host.kind(name));
   const base = !clashes ? "." : folders.some((folder) => basename(folder) === basename(resolve())) ? "../.." : "..";
   return (onInput) => {

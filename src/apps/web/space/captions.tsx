@@ -1,4 +1,7 @@
-/** The lines above and below a chart: by what it is grouped, how much of the space it shows, and where one is in it. */
+/**
+ * The controls and captions around the state-space chart: the grouping, how much of the state space is shown, and the
+ * current position. A fold is the group of states that one bar stands for.
+ */
 
 import type { Chart, Extent } from "../../../output/view/space/index.ts";
 import { ExpressionField } from "../controls/expression-field.tsx";
@@ -9,7 +12,7 @@ import type { SpaceExplorer } from "./explorer.ts";
 import { counted } from "./layout.ts";
 import type { Surveyor } from "./surveyor.ts";
 
-/** Seconds for which a search goes on that somebody has asked for. */
+/** How many seconds a search runs when the user continues it. */
 const searchOnFor = 60;
 
 export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
@@ -46,19 +49,19 @@ export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
 export function extentCaption({ states, transitions, depth, cut, end }: Extent): string {
   const figures = `${counted(states, "state")} · ${counted(transitions, "transition")} · depth ${depth}`;
   if (end === "complete") return `all ${figures}${cut > 0 ? ` · ${counted(cut, "step")} cut` : ""}`;
-  if (end === "depth") return `only the first ${figures} · deeper levels are left out`;
-  return `only the first ${figures}, the last level in part${end ? " · no more fit into memory" : ""}`;
+  if (end === "depth") return `only the first ${figures} · deeper levels are omitted`;
+  return `only the first ${figures} · the last level is incomplete${end ? " · memory limit reached" : ""}`;
 }
 
 export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: { readonly explorer: SpaceExplorer }) {
-  // For a walk nothing is searched: the chart may be that of an older text.
+  // The walk tab runs no search, so the chart may belong to an older text.
   const isWalk = shown.value === "walk" && results.view.value === "states";
   const extent = isWalk ? undefined : surveyor.chart.value?.extent;
   const progress = surveyor.progress.value ?? (remote.overdue.value > 0 ? "working" : undefined);
   if (remote.failure.value)
     return (
       <p class="extent bad" role="alert">
-        {remote.failure.value} Check again to go on.
+        {remote.failure.value} Run the check again to continue.
       </p>
     );
   const isReduced = results.result.value?.figures.some((figure) => /orbit|^≥/.test(figure));
@@ -66,10 +69,10 @@ export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: {
     <p class={progress || extent?.end === "complete" ? "extent soft" : "extent by-fault"}>
       {(progress || (extent && !extent.end)) && (
         <button type="button" class="link" onClick={() => (progress ? surveyor.stop() : surveyor.search(searchOnFor))}>
-          {progress ? "Stop" : "Search on"}
+          {progress ? "Stop" : "Continue search"}
         </button>
       )}
-      {progress ?? (extent && `${extentCaption(extent)}${isReduced ? " · without symmetry" : ""}`)}
+      {progress ?? (extent && `${extentCaption(extent)}${isReduced ? " · without symmetry reduction" : ""}`)}
     </p>
   );
 }
@@ -87,8 +90,8 @@ const Mark = ({ kind, mark }: { readonly kind: string; readonly mark: typeof dis
   </svg>
 );
 
-/** The kinds of edges, by their CSS classes. */
-const edgeKinds = { walked: "path here", next: "step from here", before: "other step to here" };
+/** The legend text for each CSS class of edges. */
+const edgeKinds = { walked: "current path", next: "outgoing step", before: "other incoming step" };
 
 const Arrow = ({ kind }: { readonly kind: string }) => (
   <svg aria-hidden="true" width={26} height={14}>
@@ -97,13 +100,15 @@ const Arrow = ({ kind }: { readonly kind: string }) => (
   </svg>
 );
 
-/** Leafs through the states of the fold that the chosen one is in. */
+/** Pages through the states of the fold that contains the selected state. */
 function Pager({ explorer: { walker }, chart }: Props) {
   const [place, rank = 0] = [walker.place.value, walker.here.value?.rank];
   const band = place && chart.bands[place.band];
   if (!band)
     return (
-      <span class="pager">{placesSoFar(walker).at(-1) === null && "The walk has left the states that are drawn."}</span>
+      <span class="pager">
+        {placesSoFar(walker).at(-1) === null && "The walk has left the states shown in the chart."}
+      </span>
     );
   const size = band.counts[place.column] ?? 0;
   function choose(field: HTMLInputElement) {
@@ -112,17 +117,17 @@ function Pager({ explorer: { walker }, chart }: Props) {
   }
   return (
     <span class="pager">
-      <button type="button" aria-label="Previous state of this fold" onClick={() => leafThrough(walker, -1)}>
+      <button type="button" aria-label="Previous state in this group" onClick={() => leafThrough(walker, -1)}>
         ‹
       </button>
       <input
         class="expression"
         inputMode="numeric"
-        aria-label="State of this fold"
+        aria-label="State in this group"
         value={rank + 1}
         onChange={(event) => choose(event.currentTarget)}
       />
-      <button type="button" aria-label="Next state of this fold" onClick={() => leafThrough(walker, 1)}>
+      <button type="button" aria-label="Next state in this group" onClick={() => leafThrough(walker, 1)}>
         ›
       </button>
       <span aria-live="polite">
@@ -159,29 +164,29 @@ export function Legend({ explorer, chart }: Props) {
       ) : (
         <span>
           <Mark kind="walked" mark={disc} />
-          path here
+          current path
         </span>
       )}
       {wrong > 0 && (
         <button
           type="button"
           class="link"
-          title="A false invariant or a deadlock; hollow: a step from there is wrong. Temporal properties are not marked."
+          title="An invariant is violated or the state is deadlocked. A hollow mark means that a step from the state fails. Temporal properties are not marked."
           onClick={() => walker.jump(() => ({ flawedAfter: walker.place.value?.state ?? -1 }))}
         >
           <Mark kind="wrong-state" mark={diamond} />
-          {wrong.toLocaleString("en")} wrong: next
+          {wrong.toLocaleString("en")} violating: go to next
         </button>
       )}
       {graph && (
         <>
-          <label title="Otherwise one shortest way to each state. The chosen state always has all its steps, also those back.">
+          <label title="When off, only one shortest path to each state is drawn. All steps of the selected state are always drawn, including backward ones.">
             <input
               type="checkbox"
               checked={drawsAllSteps(explorer, graph)}
               onChange={(event) => (allSteps.value = event.currentTarget.checked)}
             />
-            all steps forward
+            all forward steps
           </label>
           <label>
             <input

@@ -1,4 +1,4 @@
-/** The graph or the folds in their pane, for pointer and keyboard. */
+/** The pane that shows the state graph or the bar chart of folds, with mouse and keyboard navigation. */
 
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Chart, Fold, GraphNode } from "../../../output/view/space/index.ts";
@@ -9,7 +9,7 @@ import type { SpaceExplorer } from "./explorer.ts";
 import { axisHeight, foldBeside, type GraphLayout, layOutBars, layOutGraph, stateBelow, stateNear } from "./layout.ts";
 import type { HandWalker } from "./walker.ts";
 
-/** More steps than these hide each other. */
+/** With more edges than this, they obscure each other, so by default only shortest paths are drawn. */
 const fewSteps = 600;
 
 export const drawsAllSteps = ({ allSteps }: SpaceExplorer, graph: readonly GraphNode[]): boolean =>
@@ -17,7 +17,7 @@ export const drawsAllSteps = ({ allSteps }: SpaceExplorer, graph: readonly Graph
 
 export const placesSoFar = ({ walk, reader }: HandWalker) => walk.value?.places.slice(0, reader.step.value + 1) ?? [];
 
-/** To another state of the same fold. */
+/** Moves to another state of the same fold. */
 export const leafThrough = (walker: HandWalker, by: number): void =>
   walker.jump(() => walker.place.value && { ...walker.place.value, rank: (walker.here.value?.rank ?? 0) + by });
 
@@ -67,7 +67,7 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
   const [width, height] = [useWidth(pane), useExtent(pane, "clientHeight")];
   const graph = explorer.shown.value === "graph" ? chart.graph : undefined;
   const [isZoomed, allSteps] = [explorer.isZoomed.value, drawsAllSteps(explorer, graph ?? [])];
-  // What stays the same from step to step is drawn once.
+  // Memoize the parts that do not change from step to step.
   const { layout, grid, ground } = useMemo(() => {
     const viewport = { width, height, character: characterWidth() };
     const layout = graph && layOutGraph(graph, chart.bands, viewport, isZoomed);
@@ -101,7 +101,7 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
     keys[event.key]!();
   }
 
-  /** A successor is reached by its step, any other state by a shortest way. */
+  /** Clicking a successor takes its step. Clicking any other state jumps there along a shortest path. */
   function click({ clientX, clientY }: MouseEvent) {
     const { left, top } = pane.current!.lastElementChild!.getBoundingClientRect();
     const state = layout && stateNear(layout, { x: clientX - left, y: clientY - top });
@@ -114,8 +114,8 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
   const names = new Map(walker.here.value?.offers.toReversed().map(({ state, name }) => [state, name]));
   const way = placesSoFar(walker);
   const label = layout
-    ? "Graph of states. Left and right: step back and on. Up and down: other states of this level."
-    : "Folded states. Arrows: other folds. Page up and down: other states of this fold.";
+    ? "State graph. Left and right arrows: step back and forward. Up and down arrows: other states at this depth."
+    : "Grouped states. Arrow keys: other groups. Page Up and Page Down: other states in this group.";
   return (
     <div
       class="chart"

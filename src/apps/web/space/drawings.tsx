@@ -1,4 +1,4 @@
-/** The graph and the bars as SVG. Thousands of marks of one kind are one path. */
+/** Renders the state graph and the bar chart as SVG. For speed, all marks of one kind are combined into one path. */
 
 import type { Chart, Fold, GraphNode } from "../../../output/view/space/index.ts";
 import { arrowheadPath, type Box, edgePath, placeLabels, point } from "./edges.ts";
@@ -9,7 +9,7 @@ export const disc = ({ x, y }: Spot, r: number): string =>
 
 export const diamond = ({ x, y }: Spot, r: number): string => `M${point(x - r, y)}l${r} ${-r} ${r} ${r} ${-r} ${r}z`;
 
-/** `12 steps`, `12 to 15 steps`. */
+/** Formats the depth of a column: `12 steps` or `12 to 15 steps`. */
 export function distanceText({ levelsPerColumn, extent }: Chart, column: number): string {
   const first = column * levelsPerColumn;
   const last = Math.min(first + levelsPerColumn, extent.depth) - 1;
@@ -69,7 +69,7 @@ interface Edge {
   readonly to: number;
 }
 
-/** Without `allSteps`, only the edge by which each state is first reached. */
+/** Returns the edges to draw. Without `allSteps`, these are only the edges by which each state was first reached. */
 const drawnEdges = (graph: readonly GraphNode[], allSteps: boolean): readonly Edge[] =>
   graph.flatMap(({ successors, level }, from) =>
     successors
@@ -77,20 +77,20 @@ const drawnEdges = (graph: readonly GraphNode[], allSteps: boolean): readonly Ed
       .map((to) => ({ from, to })),
   );
 
-/** The radius of the ring around the chosen state. */
+/** The radius of the ring around the selected state. */
 const chosenRadius = 9;
-/** With more edges than this, only those of the path and of the chosen state have labels. */
+/** With more edges than this, only those of the path and of the selected state have labels. */
 const maxLabelledEdges = 200;
 
 export function Graph({ graph, layout, allSteps }: GraphProps) {
   const { spots } = layout;
-  // By level: a browser paints only the paths that are in view.
+  // One path per level, because a browser paints only the paths that are in view.
   const steps = new Array<string>(layout.columns).fill("");
   const heads = new Array<string>(layout.columns).fill("");
   for (const { from, to } of drawnEdges(graph, allSteps)) {
     const [source, target] = [spots[from]!, spots[to]!];
     steps[source.level] += edgePath(source, target);
-    // In a crowd, arrowheads would hide states; these edges all lead to the right.
+    // In a crowded layout, arrowheads would hide states. These edges all point right anyway.
     if (!layout.isCrowded) heads[source.level] += arrowheadPath(source, target, target.radius + 1, 6);
   }
   const marks = (kind: string, mark: typeof disc, more: number, has: (node: GraphNode) => boolean) => (
@@ -114,21 +114,21 @@ export function Graph({ graph, layout, allSteps }: GraphProps) {
 }
 
 interface TrailProps extends GraphProps {
-  /** The states of the walk up to the chosen one, where the graph has them. */
+  /** The states of the walk up to the selected one; undefined for those that are not in the graph. */
   readonly way: readonly (number | undefined)[];
-  /** Of the steps from the chosen state, by their targets. */
+  /** The names of the selected state's outgoing steps, by target state. */
   readonly names: ReadonlyMap<number | undefined, string>;
   readonly considered?: number;
 }
 
-/** The walk, and all steps into and out of the chosen state. */
+/** Draws the walk, and all steps into and out of the selected state. */
 export function Trail({ graph, layout, allSteps, way, names, considered }: TrailProps) {
   const { spots, width } = layout;
   const dots = (states: TrailProps["way"]) =>
     states.map((state = -1) => (graph[state]?.level && !graph[state].flaw ? disc(spots[state]!, 3.5) : "")).join("");
   const chosen = way.at(-1) ?? -1;
   const next = graph[chosen]?.successors ?? [];
-  // In a crowd, names would hide states.
+  // In a crowded layout, labels would hide states.
   const hasName = (state: number) =>
     state !== chosen && names.has(state) && (!layout.isCrowded || state === considered);
   const named: number[] = [];
@@ -193,12 +193,12 @@ export function boxOf({ left, pitch, strips }: Grid, { band, column }: Fold) {
 }
 
 interface BarsProps extends GridProps {
-  /** The folds of the walk. */
+  /** The folds that the walk passes through. */
   readonly way?: readonly (Fold | null)[];
   readonly onChoose?: (fold: Fold) => void;
 }
 
-/** All bars have one scale, but none is too low to be seen. */
+/** Draws the bars on a common scale, with a minimum height so that each is visible. */
 export function Bars({ chart, grid, way = [], onChoose }: BarsProps) {
   const most = Math.max(...chart.bands.map(({ counts }) => Math.max(...counts)));
   const walked = new Set(way.map((fold) => `${fold?.band} ${fold?.column}`));
@@ -221,7 +221,7 @@ export function Bars({ chart, grid, way = [], onChoose }: BarsProps) {
       return (
         // biome-ignore lint/a11y: the chart has the focus and the keys
         <g class="fold" onClick={() => onChoose?.({ band, column })}>
-          <title>{`${counted(count, "state")} after ${distanceText(chart, column)}${wrong > 0 ? `, ${wrong.toLocaleString("en")} wrong` : ""}`}</title>
+          <title>{`${counted(count, "state")} after ${distanceText(chart, column)}${wrong > 0 ? `, ${wrong.toLocaleString("en")} violating` : ""}`}</title>
           <rect class="fold-area" {...box} />
           {bar(walked.has(`${band} ${column}`) ? "amount walked" : "amount", count)}
           {wrong > 0 && [bar("amount wrong-state", wrong), <path class="node wrong-state" d={diamond(above, 2)} />]}

@@ -1,4 +1,4 @@
-/** The geometry of the graph's edges: their curves, arrowheads and labels. Pure, in pixels. */
+/** The geometry of the graph's edges: curves, arrowheads and labels. Pure functions, in pixels. */
 import type { GraphLayout, Spot } from "./layout.ts";
 
 type Node = GraphLayout["spots"][number];
@@ -8,7 +8,7 @@ type Curve = readonly [Spot, Spot, Spot, Spot];
 
 export const point = (x: number, y: number): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
-/** An edge within a level, or to an earlier one, is bowed, so that it hides no forward edge. */
+/** An edge within a level or to an earlier level is curved, so that it does not hide a forward edge. */
 function curveBetween(from: Node, to: Node): Curve {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   if (from === to) return [from, { x: from.x - 20, y: from.y - 26 }, { x: from.x + 20, y: from.y - 26 }, to];
@@ -59,7 +59,7 @@ export interface EdgeLabel {
   readonly text: string;
 }
 
-/** Of the font of `.edge-action`. */
+/** The character width of the `.edge-action` font. */
 const labelCharacter = 6.1;
 const labelHeight = 11;
 
@@ -69,13 +69,16 @@ const overlap = (one: Box, other: Box): boolean =>
   one.y < other.y + other.height &&
   other.y < one.y + one.height;
 
-/** Centres each label on its edge, in the given order. A label that would cover a state, `taken` or an earlier label is left out. */
+/**
+ * Centres each label on its edge, in the given order. A label that would cover a state, a box in `taken` or an earlier
+ * label is omitted.
+ */
 export function placeLabels<Label extends EdgeLabel>(
   labels: readonly Label[],
   { spots }: GraphLayout,
   taken: readonly Box[],
 ): readonly (Label & Box)[] {
-  // The margin keeps the arrowheads free.
+  // The margin keeps labels off the arrowheads.
   const states = spots.map(({ x, y, radius }) => ({
     x: x - radius - 8,
     y: y - radius,

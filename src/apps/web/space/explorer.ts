@@ -1,4 +1,7 @@
-/** What the view of states remembers, from one result to the next: the chart, the walk, and how they are shown. */
+/**
+ * The state of the state-space view, which persists across results: the chart, the manual walk, and the display
+ * settings.
+ */
 import { batch, computed, signal } from "@preact/signals";
 import type { Reader } from "../result/reader.ts";
 import { RemoteSpace, type SpaceConnection } from "./remote.ts";
@@ -7,17 +10,19 @@ import { HandWalker } from "./walker.ts";
 
 export type SpaceExplorer = ReturnType<typeof createExplorer>;
 
-/** Legs of a route. An address may be a stranger's, and each leg costs an expansion. */
+/**
+ * The maximum number of steps in a route from a URL. The URL may be untrusted, and each step costs one state expansion.
+ */
 const longestInAddress = 2000;
 
-/** `results`: the reader of the checker's results. */
+/** `results` is the navigation state of the checker's results. */
 export function createExplorer(results: Reader) {
   const remote = new RemoteSpace();
   const surveyor = new Surveyor(remote);
   const walker = new HandWalker(remote, results);
   const wanted = signal<"graph" | "folds" | "walk">("graph");
   let model: string | undefined;
-  /** Of this connection. */
+  /** The search time granted on this connection. */
   let secondsGiven = 0;
   let isWalking = false;
 
@@ -27,7 +32,7 @@ export function createExplorer(results: Reader) {
     return { route, step: step.value };
   }
 
-  // The walk has other places in another chart.
+  // The walk's positions must be recomputed when the chart changes.
   surveyor.chart.subscribe(() => isWalking && walker.put(() => walker.position));
 
   return {
@@ -38,11 +43,11 @@ export function createExplorer(results: Reader) {
     reader: walker.reader,
     wanted,
     shown: computed(() => (wanted.value === "graph" && !surveyor.chart.value?.graph ? "folds" : wanted.value)),
-    /** Of the graph; unless somebody has said, all steps are drawn where there are few. */
+    /** Whether the graph shows all edges. If the user has not chosen, it does when there are few. */
     allSteps: signal<boolean>(),
     isZoomed: signal(false),
 
-    /** After `results.show`. What is drawn of the same model stays until there is something new. */
+    /** Call after `results.show`. For the same model, the old chart stays visible until the new one is ready. */
     connect(connection: SpaceConnection | undefined): void {
       const result = results.result.peek();
       const next = connection && `${result?.path} ${result?.name}`;
@@ -60,7 +65,10 @@ export function createExplorer(results: Reader) {
       model = next;
     },
 
-    /** `walk-2-0.3.1.1`: the tab, the step in focus, and the ordinals of the route. */
+    /**
+     * The position as text, such as `walk-2-0.3.1.1`: the tab, the selected step, and the ordinals of the route's
+     * steps.
+     */
     address: computed(() => {
       const route = results.view.value === "states" && walker.walk.value?.route;
       return route
@@ -71,7 +79,7 @@ export function createExplorer(results: Reader) {
         : undefined;
     }),
 
-    /** After `connect`. It goes as far as the address leads. */
+    /** Call after `connect`. Follows the address as far as it is valid. */
     goTo(address: string): void {
       const [, tab, step, ordinals] = /^(graph|folds|walk)-(\d+)-([\d.]+)$/.exec(address) ?? [];
       if (!ordinals) return;
@@ -82,14 +90,14 @@ export function createExplorer(results: Reader) {
       walker.put(() => ({ route, step: Number(step) }));
     },
 
-    /** Sees to it that the search has had so much time. */
+    /** Ensures that the search has been given at least this much time. */
     search(seconds: number): void {
       if (seconds <= secondsGiven) return;
       secondsGiven = seconds;
       surveyor.search(seconds);
     },
 
-    /** One's own walk is taken again; else it begins as the counterexample, or at the start. */
+    /** Starts the walk: the user's previous walk if there is one, else the counterexample, else the initial state. */
     walk(): void {
       if (isWalking) return;
       isWalking = true;
@@ -99,7 +107,7 @@ export function createExplorer(results: Reader) {
       });
     },
 
-    /** From the step in focus of the run that is being read. */
+    /** Continues manually from the selected step of the current run. */
     takeOver(): void {
       isWalking = true;
       walker.move(positionInRun);

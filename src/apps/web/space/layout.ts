@@ -1,4 +1,6 @@
-/** Where states and folds stand: levels from left to right, bands below each other. Pure, in pixels. */
+/**
+ * Lays out states and folds, with levels from left to right and bands from top to bottom. Pure functions, in pixels.
+ */
 
 import type { Band, Fold, GraphNode } from "../../../output/view/space/index.ts";
 import { sum } from "../result/diagram/lists.ts";
@@ -15,33 +17,33 @@ export interface Spot {
   readonly y: number;
 }
 
-/** What graph and bars have in common. */
+/** The layout data shared by the graph and the bar chart. */
 export interface Grid {
   readonly width: number;
   readonly height: number;
-  /** Where the first column begins, and how wide each is. */
+  /** The x position of the first column; `pitch` is the width of each column. */
   readonly left: number;
   readonly pitch: number;
   readonly columns: number;
-  /** By band; without the line of its name, where `namesAbove`. */
+  /** The vertical extent of each band. If `namesAbove`, it excludes the line with the band's name. */
   readonly strips: readonly { readonly top: number; readonly height: number }[];
   readonly namesAbove: boolean;
 }
 
 export interface GraphLayout extends Grid {
-  /** By state. */
+  /** The position of each state. */
   readonly spots: readonly (Spot & { readonly level: number; readonly radius: number })[];
-  /** Some stand abreast. */
+  /** Whether some states of a level are placed side by side. */
   readonly isCrowded: boolean;
 }
 
 export const margin = 16;
 export const nameHeight = 20;
 export const axisHeight = 24;
-/** For a name, and its figures below. */
+/** The minimum height of a band: its name, and its statistics below. */
 const leastStrip = 34;
 const padding = 8;
-/** Between two states: in a crowd, and where each step can be followed. */
+/** The distance between two states in a crowded layout, and in one where each edge can be followed. */
 const tight = 7;
 const loose = 12;
 
@@ -54,7 +56,7 @@ export const figuresOf = ({ states, steps }: Band): string =>
 
 export const middleOf = ({ left, pitch }: Grid, column: number): number => left + (column + 0.5) * pitch;
 
-/** `heights`: of the bands, given what is free for all of them. */
+/** `heights` computes the heights of the bands from the space available to all of them. */
 function gridOf(
   bands: readonly Band[],
   columns: number,
@@ -86,8 +88,9 @@ export const layOutBars = (bands: readonly Band[], viewport: Viewport): Grid =>
   );
 
 /**
- * Each state stands as near to its parent as its neighbours allow, and in the order of the parents: so shortest ways never
- * cross within a band. Unless it `isZoomed`, a level that is too tall for the view stands several abreast.
+ * Places each state as close to its parent as its neighbours allow, in the order of the parents, so that shortest paths
+ * never cross within a band. Unless `isZoomed`, a level that is too tall for the view is staggered into several
+ * columns.
  */
 export function layOutGraph(
   graph: readonly GraphNode[],
@@ -111,7 +114,7 @@ export function layOutGraph(
       const { top, height } = grid.strips[band]!;
       const [middle, span] = [top + height / 2, (rows[band]! - 1) * leastGap];
       const gap = Math.max(leastGap, states.length > 1 ? Math.min(loose, span / (states.length - 1)) : loose);
-      // A quotient may be a hair above a whole number.
+      // Allow for rounding: the quotient may be slightly above an integer.
       const abreast = Math.ceil(tight / gap - 1e-9);
       const radius = clamp(Math.floor(gap) / 4 + 0.5, 2, 4);
       const wish = (state: number) => spots[graph[state]!.parent ?? -1]?.y ?? middle;
@@ -125,7 +128,10 @@ export function layOutGraph(
   return { ...grid, spots, isCrowded: leastGap < tight };
 }
 
-/** Places nearest to ascending wishes that are `gap` apart: isotonic regression, by pooling adjacent violators. */
+/**
+ * Returns the positions closest to the ascending `targets` that are at least `gap` apart. This is isotonic regression
+ * by the pool-adjacent-violators algorithm.
+ */
 function spread(wishes: readonly number[], gap: number, least: number, most: number): readonly number[] {
   const pools: { sum: number; size: number }[] = [];
   for (const [row, wish] of wishes.entries()) {
@@ -142,21 +148,23 @@ function spread(wishes: readonly number[], gap: number, least: number, most: num
     .map((first, row) => clamp(first, least, most - (wishes.length - 1) * gap) + row * gap);
 }
 
-/** The state that somebody points at. */
+/** Returns the state under the pointer, if any. */
 export function stateNear({ spots }: GraphLayout, { x, y }: Spot): number | undefined {
   const distances = spots.map((spot) => Math.hypot(spot.x - x, spot.y - y));
   const least = Math.min(...distances);
   return least <= 24 ? distances.indexOf(least) : undefined;
 }
 
-/** So many rows below a state in its level, or as far as it goes. */
+/** Returns the state `rows` rows below `state` in its level, clamped to the ends of the level. */
 export function stateBelow({ spots }: GraphLayout, state: number, rows: number): number | undefined {
   const level = [...spots.keys()].filter((other) => spots[other]!.level === spots[state]?.level);
   level.sort((one, other) => spots[one]!.y - spots[other]!.y);
   return level[clamp(level.indexOf(state) + rows, 0, level.length - 1)];
 }
 
-/** The next fold with states to the right, or the nearest of the next band with states; negative for left and up. */
+/**
+ * Returns the nearest non-empty fold to the right (`right` = 1) or below (`down` = 1). Negative values go left and up.
+ */
 export function foldBeside(bands: readonly Band[], from: Fold, right: number, down: number): Fold | undefined {
   const distance = ({ band, column }: Fold) => Math.abs(band - from.band) * 1000 + Math.abs(column - from.column);
   return bands

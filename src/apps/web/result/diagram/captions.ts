@@ -1,4 +1,7 @@
-/** Words in the diagram. Each has some places where it might stand, and takes the first that is free, or stays away. */
+/**
+ * Places the text labels of the sequence diagram. Each label has several candidate positions and takes the first free
+ * one; if none is free, it is omitted.
+ */
 import type { OperationData, RunData } from "../../../../output/view/run/index.ts";
 import { type Course, neverLeaves, type Pixel } from "./courses.ts";
 import { ellipsized, type Sheet } from "./sheet.ts";
@@ -6,11 +9,11 @@ import { ellipsized, type Sheet } from "./sheet.ts";
 export interface Caption {
   readonly kind: "name" | "by-fault" | "bad";
   readonly text: string;
-  /** Its centre. */
+  /** The centre of the label. */
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  /** With any of these, it is in focus. */
+  /** It is highlighted when one of these steps is selected. */
   readonly steps?: readonly (number | undefined)[];
 }
 
@@ -18,13 +21,18 @@ export const captionHeight = 13;
 
 const letterWidth = ({ ch }: Sheet): number => (ch * 11) / 12;
 
-/** It extends from a point to the right (1), to the left (-1), or to both sides (0). */
+/**
+ * Creates a label that extends from a point to the right (`side` 1), to the left (-1), or equally to both sides (0).
+ */
 function caption(kind: Caption["kind"], text: string, [x, y]: Pixel, side: number, sheet: Sheet): Caption {
   const width = text.length * letterWidth(sheet) + 6;
   return { kind, text, x: x + (side * width) / 2, y, width };
 }
 
-/** With its fields if they fit between two lanes, else the name alone, at last across lanes. */
+/**
+ * Returns the candidate labels for a message, in order of preference: with its fields between two lanes, the name alone
+ * between two lanes, and the name across lanes.
+ */
 function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
   const { message, direction, points } = bundle[0]!;
   if (neverLeaves(message) || message.original !== undefined) return [];
@@ -53,7 +61,7 @@ function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
   ];
 }
 
-/** What the environment did to messages. */
+/** Returns the candidate labels for message faults. */
 function faultsOf(bundle: readonly Course[], sheet: Sheet): Caption[][] {
   const beside = (text: string, [x, y]: Pixel, side: number, rise = 0) =>
     [rise, -12, 12]

@@ -1,4 +1,7 @@
-/** The way of each message: it travels for one row, and then waits beside the receiver's lane until its end. */
+/**
+ * Routes the message arrows. A message travels for one row and then waits next to the receiver's lane until it is
+ * received or lost.
+ */
 import type { MessageData } from "../../../../output/view/run/index.ts";
 import { groupBy } from "./lists.ts";
 import type { Sheet } from "./sheet.ts";
@@ -7,23 +10,24 @@ export type Pixel = readonly [x: number, y: number];
 
 export interface Course {
   readonly message: MessageData;
-  /** In which it reaches the receiver: 1 to the right, -1 to the left. */
+  /** The direction in which it enters the receiver's lane: 1 is rightwards, -1 leftwards. */
   readonly direction: number;
   readonly points: readonly Pixel[];
 }
 
-/** Dropped, or lost in the step that sends it. */
+/** Whether a message is dropped or lost in the step that sends it. */
 export const neverLeaves = ({ fate, begin, end }: MessageData): boolean => fate !== "received" && end === begin;
 
-/** A message to oneself goes out to the right and comes back; from the last of several lanes, to the left. */
+/** A message to self goes out to the right and comes back, or to the left from the last of several lanes. */
 function directionOf({ from, to }: MessageData, { lanes }: Sheet): number {
   if (from !== to) return Math.sign(lanes.get(to)! - lanes.get(from)!);
   return lanes.size > 1 && [...lanes.keys()].at(-1) === to ? 1 : -1;
 }
 
 /**
- * Where messages wait, given until when. Those that wait at the same time have a track each, the shorter wait nearer to the
- * lane; all that stay in flight share the outermost one, or a protocol that needs only majorities would be a curtain of lines.
+ * Assigns an x position (a track) to each waiting message, given the step until which it waits. Overlapping waits get
+ * separate tracks, with the shorter one closer to the lane. All messages that are never delivered share the outermost
+ * track; otherwise a quorum protocol would fill the diagram with lines.
  */
 function tracksOf(waits: ReadonlyMap<MessageData, number>, sheet: Sheet): Map<MessageData, number> {
   const xs = new Map<MessageData, number>();
@@ -48,7 +52,10 @@ function tracksOf(waits: ReadonlyMap<MessageData, number>, sheet: Sheet): Map<Me
   return xs;
 }
 
-/** Courses in bundles: what a step sends under one name in one direction is one line with branches. */
+/**
+ * Returns the routes in bundles. Messages of one type that a step sends in one direction are drawn as one line with
+ * branches.
+ */
 export function coursesOf(messages: readonly MessageData[], sheet: Sheet): Course[][] {
   const x = (lane: string) => sheet.lanes.get(lane)!;
   const y = (step = Infinity) => sheet.rows[step]?.y ?? sheet.bottom - 6;
@@ -63,7 +70,7 @@ export function coursesOf(messages: readonly MessageData[], sheet: Sheet): Cours
   ];
   const fans = groupBy(bundles.map(([first]) => first!).filter(travels), fanOf);
 
-  /** What the network keeps goes on waiting on the track of the message that was sent. */
+  /** A copy that the network keeps continues on the track of the original message. */
   const sentAs = new Map<MessageData, MessageData>();
   const waits = new Map<MessageData, number>();
   const alone = new Set(bundles.filter((bundle) => bundle.length === 1).flat());

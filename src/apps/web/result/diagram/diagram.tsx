@@ -1,4 +1,4 @@
-/** Marks as SVG, on the page and in a picture. */
+/** Renders a diagram's marks as SVG, for the page and for export. */
 
 import { type Caption, captionHeight } from "./captions.ts";
 import type { Marks, Stroke } from "./marks.ts";
@@ -6,7 +6,7 @@ import type { Marks, Stroke } from "./marks.ts";
 interface Props {
   readonly marks: Marks;
   readonly width: number;
-  /** Only what lies between these two is drawn. */
+  /** Only marks between `top` and `bottom` are drawn. */
   readonly top: number;
   readonly bottom: number;
   readonly focus?: number;
@@ -21,7 +21,7 @@ export function Diagram({ marks, width, top, bottom, focus = -1 }: Props) {
   const holes = captions.map((caption) =>
     box(caption.x - caption.width / 2, caption.y - captionHeight / 2, caption.width, captionHeight),
   );
-  // What is in focus is drawn once more, on top: nothing else changes from step to step.
+  // Highlighted strokes are drawn again on top, so nothing else changes when the selection moves.
   const drawn = (strokes: readonly Stroke[]) => [
     strokes
       .filter((stroke) => stroke.bottom >= top && stroke.top <= bottom)

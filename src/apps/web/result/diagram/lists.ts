@@ -1,4 +1,4 @@
-/** Sums, maxima and groups of lists that may be too long to be spread into arguments. */
+/** List helpers: sums, maxima and grouping, for lists that may be too long to spread into arguments. */
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 

@@ -1,4 +1,4 @@
-/** The sequence diagram of a run as paths and words. It is the same whichever step is in focus. */
+/** Computes the sequence diagram of a run as SVG paths and labels. The result does not depend on the selected step. */
 import type { OperationData, RunData, StepData } from "../../../../output/view/run/index.ts";
 import { type Caption, captionsOf } from "./captions.ts";
 import { type Course, coursesOf, type Pixel } from "./courses.ts";
@@ -10,12 +10,12 @@ export interface Stroke {
   readonly path: string;
   readonly top: number;
   readonly bottom: number;
-  /** With any of these, it is in focus. */
+  /** It is highlighted when one of these steps is selected. */
   readonly steps?: readonly (number | undefined)[];
 }
 
 export interface Marks {
-  /** They make way for words. */
+  /** Lines are clipped where they would cross a label. */
   readonly lines: readonly Stroke[];
   readonly signs: readonly Stroke[];
   readonly captions: readonly Caption[];
@@ -23,7 +23,7 @@ export interface Marks {
 
 const written = (point: Pixel): string => point.map((value) => Math.round(value * 10) / 10).join(" ");
 
-/** A line through points, with soft corners. */
+/** A polyline with rounded corners. */
 function line(kind: string, ...points: readonly Pixel[]): Stroke {
   const near = ([ax, ay]: Pixel, [bx, by]: Pixel) => {
     const part = Math.min(0.5, 6 / Math.hypot(bx - ax, by - ay));
@@ -57,7 +57,7 @@ function arrowhead(kind: string, [ax, ay]: Pixel, tip: Pixel): Stroke {
   return sign(kind, `L${corner(0.42)}L${corner(-0.42)}z`, tip);
 }
 
-/** Dotted while the process is down or paused, which it may be from the start. */
+/** Draws a process's lane. It is dotted while the process is down or paused, which can be so from the start. */
 function lane(run: RunData, name: string, x: number, { rows, bottom }: Sheet): Stroke[] {
   const first = run.steps[0]?.state.groups.find(({ owner }) => owner === name);
   let rests = first?.values.some((flag) => flag.value === undefined && ["down", "paused"].includes(flag.name));
@@ -90,7 +90,10 @@ function signsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
   }
 }
 
-/** What never arrives waits as a dashed line, which is not taken for a lane. From below, so that shared dashes coincide. */
+/**
+ * A message that is never delivered waits as a dashed line, to distinguish it from a lane. The line is drawn from the
+ * bottom up, so that the dashes of overlapping lines coincide.
+ */
 function linesOfCourse({ message, points }: Course): Stroke[] {
   if (message.fate !== "in flight") return [line("message", ...points)];
   const [[x, y], foot] = [points.at(-2)!, points.at(-1)!];
@@ -109,7 +112,7 @@ function signsOfCourse({ message: { origin, fate }, points }: Course): Stroke[] 
   ];
 }
 
-/** A rule over the lanes for a partition and one for its end, joined at both edges. */
+/** Draws a horizontal line across the lanes where a partition starts and one where it heals, joined at both sides. */
 function partitions({ steps }: RunData, { lanes, rows, bottom }: Sheet): Stroke[] {
   const xs = [...lanes.values()];
   const [left, right] = [xs[0]! - 12, xs.at(-1)! + 12];
@@ -124,7 +127,7 @@ function partitions({ steps }: RunData, { lanes, rows, bottom }: Sheet): Stroke[
   });
 }
 
-/** A bar from the call to the answer; without an answer it stays open. */
+/** Draws an operation as a bar from its invocation to its response. Without a response, the bar is open-ended. */
 function interval({ client, begin, end, fails }: OperationData, { lanes, rows, bottom }: Sheet): Stroke {
   const [x, top, foot] = [lanes.get(client)!, rows[begin]!.y, rows[end ?? -1]?.y ?? bottom];
   const isOpen = end === undefined;
@@ -138,7 +141,7 @@ function interval({ client, begin, end, fails }: OperationData, { lanes, rows, b
   };
 }
 
-/** From the last step of a lasso back to the first of its loop. */
+/** Draws the arrow from the last step of a lasso back to the first step of its loop. */
 function loop({ loop }: RunData, { rows }: Sheet): Stroke[] {
   const [first, last] = [rows[(loop ?? Infinity) + 1], rows.at(-1)!];
   if (!first) return [];

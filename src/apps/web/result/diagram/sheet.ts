@@ -1,4 +1,4 @@
-/** Where the columns, lanes and rows of a run stand, in pixels. */
+/** Lays out the columns, lanes and rows of a run, in pixels. */
 import type { RunData, StepData } from "../../../../output/view/run/index.ts";
 import { groupBy, maxLength, sum } from "./lists.ts";
 
@@ -7,14 +7,14 @@ interface Room {
   /** The width of a character. */
   readonly ch: number;
   readonly isPhone?: boolean;
-  /** For each watched column, its characters. */
+  /** The width of each watched column, in characters. */
   readonly watched?: readonly number[];
 }
 
 interface Row {
   readonly top: number;
   readonly height: number;
-  /** The middle of its first line, where its marks are. */
+  /** The vertical centre of its first line, where its marks are drawn. */
   readonly y: number;
   /** The lines of each column. */
   readonly cells: readonly (readonly string[])[];
@@ -23,16 +23,16 @@ interface Row {
 export interface Sheet {
   readonly ch: number;
   readonly columns: readonly { readonly name: string; readonly x: number; readonly characters: number }[];
-  /** Of the columns, of all lanes together, and of the watched columns. */
+  /** The widths of the text columns, of all lanes together, and of the watched columns. */
   readonly widths: readonly number[];
   readonly lanes: ReadonlyMap<string, number>;
-  /** The lanes and their marks are between these two. */
+  /** The horizontal extent of the lanes and their marks. */
   readonly left: number;
   readonly right: number;
-  /** The least distance between two lanes. */
+  /** The minimum distance between two lanes. */
   readonly gap: number;
   readonly rows: readonly Row[];
-  /** The line that announces a loop. */
+  /** The heading of a lasso's loop. */
   readonly forever?: { readonly top: number; readonly text: string };
   /** Where the lanes end. */
   readonly bottom: number;
@@ -41,10 +41,13 @@ export interface Sheet {
 
 export const headHeight = 28;
 export const lineHeight = 18;
-/** Between two lanes, for names on messages. More than four lanes share less, since names cross lanes there anyway. */
+/**
+ * The preferred distance between two lanes, to fit message names. With more than four lanes it is smaller, since names
+ * then cross lanes anyway.
+ */
 const namedGap = 160;
 
-/** Parts as lines of at most `room` characters; no part is broken. */
+/** Joins parts into lines of at most `maxCharacters`, without breaking any part. */
 export function folded(parts: readonly string[], room: number, separator: string): string[] {
   const lines: string[] = [];
   for (const part of parts) {
@@ -64,7 +67,7 @@ interface Column {
   readonly characters: number;
 }
 
-/** None if it would be empty. */
+/** Returns a column, or an empty list if all its cells would be empty. */
 function column(
   run: RunData,
   name: string,
@@ -76,11 +79,11 @@ function column(
   return texts.length > 0 ? [{ name, cells, characters: Math.min(room, maxLength([name, ...texts])) }] : [];
 }
 
-/** Each choice, such as `dropped = {b2}`, begins a line. */
+/** Each nondeterministic choice, such as `dropped = {b2}`, starts a new line. */
 const actionLines = (action: string, room: number): string[] =>
   action.split(/ (?=\S+ = )/).flatMap((part) => folded(part.split(/(?<=,) /), room, " "));
 
-/** A change that is too long breaks before its arrow: the new value is what one wants to read. */
+/** A change that is too long breaks before its arrow, so that the new value stays readable. */
 const changeLines = (changes: readonly string[], room: number): string[] =>
   folded(changes, room, " · ").flatMap((line) =>
     line.length > room ? line.replace(" → ", "\n  → ").split("\n") : line,
@@ -100,7 +103,7 @@ function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | 
     const row = { top, height, y: top + 14, cells };
     top += height;
     if (step === run.loop) {
-      forever = { top, text: `↻ from here on, ${run.steps[step + 1] ? "for ever:" : "nothing happens any more"}` };
+      forever = { top, text: `↻ from here on, ${run.steps[step + 1] ? "forever:" : "no further steps"}` };
       top += 28;
     }
     return row;
@@ -108,12 +111,15 @@ function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | 
   return { rows, forever, bottom: top + 20 };
 }
 
-/** Lanes get their least width, then what changed up to 72 characters, then the lanes the rest. */
+/**
+ * Computes the layout. The lanes get their minimum width first, then the column of changes gets up to 72 characters,
+ * and the lanes get the rest.
+ */
 export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room): Sheet {
   const names = run.lanes.flatMap(({ members }) => members);
   const needs = names.map((name) => Math.max(30, name.length * ch + 10));
   const hasWords = run.messages.length + run.operations.length > 0;
-  // Operations are named to the right of their lane, and so is what a lone process sends to itself.
+  // Operations, and messages that a single process sends to itself, are labelled to the right of their lane.
   const gaps = run.operations.length > 0 || names.length === 1 ? names.length : Math.max(0, names.length - 1);
   const forNames = 40 + namedGap * (gaps <= 3 ? gaps : 2.4);
   const wanted = Math.max(sum(needs), hasWords ? forNames : 0);
@@ -128,7 +134,8 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room
     columns.push(...column(run, "action", room, ({ action }) => [action.split(/ \S+ = /)[0]!]));
   } else {
     columns.push(...column(run, "process", 24, ({ process }) => [process]));
-    // Actions get almost half of the room for text; 24 characters in any case, unless that would push lanes out of view.
+    // Actions get almost half of the space for text, and at least 24 characters unless that would push lanes out of
+    // view.
     const least = Math.min(24, Math.max(12, roomBeside(sum(needs)) - 26));
     const forAction = Math.max(least, Math.floor(roomBeside(wanted) * 0.45));
     columns.push(...column(run, "action", forAction, ({ action }) => actionLines(action, forAction)));
@@ -140,7 +147,7 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room
   const left = 12 + sum(widths);
   const all = Math.max(sum(needs), rest());
   const spare = Math.min(hasWords ? 240 : 48, (all - sum(needs)) / Math.max(1, gaps));
-  // On half pixels, thin lines are sharp.
+  // Thin lines are sharp at half-pixel positions.
   const xs = needs.map((need, lane) => Math.floor(left + sum(needs.slice(0, lane)) + need / 2 + lane * spare) + 0.5);
   return {
     ch,
