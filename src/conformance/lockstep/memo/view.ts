@@ -1,7 +1,7 @@
 /**
- * What a node's steps depend on in the model: variables of its own, those of the whole model, of other processes where an action
- * looks at them, messages that are asked for, and how full the networks are. Where all of that is the same, the model can do the
- * same.
+ * A node's view of a model state: everything that its steps depend on. This is its own variables, the global variables
+ * and other processes' variables that its actions access, the messages that they query, and how full the networks are.
+ * In states with the same view, the node has the same steps.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -16,17 +16,17 @@ type Place = readonly [variable: Variable, owner?: string];
 export class NodeView {
   private readonly machine: Machine;
   private readonly names: ReadonlySet<string>;
-  /** Variables that the code shows, and all others; undefined where a step may depend on everything. */
+  /** The variables that the code exposes, and all others. Undefined if a step may depend on the whole state. */
   private readonly places: { readonly shown: readonly Place[]; readonly others: readonly Place[] } | undefined;
-  /** Those that actions ask for, whoever has sent them. */
+  /** The message types that actions query, regardless of sender. */
   private readonly messages: ReadonlySet<Message>;
-  /** Networks of which a node's own messages count, and those of which the number of messages does. */
+  /** The networks on which the node's own messages matter, and those on which the number of messages matters. */
   private readonly own: ReadonlySet<Network>;
   private readonly counted: readonly Network[];
   private readonly lists = new WeakMap<object, number>();
   private readonly numbers = new Map<string, number>();
 
-  /** `isMeant`: which actions may be taken. */
+  /** `isIncluded` selects the actions that may be taken. */
   constructor(machine: Machine, actor: Actor, isMeant: (action: Action) => boolean = () => true) {
     const { networks, actions, byzantine } = machine.model;
     const members = new Map(actor.parts.map(({ name, kind }) => [kind.name, name]));
@@ -34,7 +34,7 @@ export class NodeView {
       .filter(({ process, kind }) => kind === "loss" || (process && members.has(process.name)))
       .filter(isMeant);
     const found = mentionedBy(own);
-    // Who is byzantine decides what counts as sent, and which messages vanish.
+    // The Byzantine set determines what counts as sent and which messages vanish.
     if (byzantine) found.variables.set(byzantine.variable, false);
     const compared = new Set(comparedFields(machine.model, actor).map(({ variable }) => variable));
     const isSimple = networks.every(({ discipline }) => discipline !== "synchronous") && !found.looksFurther;
@@ -52,12 +52,15 @@ export class NodeView {
       ? { shown: places.filter(isShown), others: places.filter((place) => !isShown(place)) }
       : undefined;
     this.messages = found.messages;
-    // What is in a set already is not sent again, a queue keeps the order, and there may be room for some messages only.
+    // A set ignores duplicates, a queue preserves order, and a capacity may leave room for only some messages.
     this.own = new Set(networks.filter(({ discipline, each }) => discipline !== "unordered" || each));
     this.counted = networks.filter(({ capacity, each }) => capacity !== undefined && !each);
   }
 
-  /** Equal for states in which the node can do the same, if its code shows the same; undefined when nobody can tell. */
+  /**
+   * Returns a key that is equal for states in which the node has the same steps, provided that its exposed variables
+   * are equal. Undefined if that cannot be determined.
+   */
   textOf(state: State): string | undefined {
     if (!this.places) return undefined;
     let text = this.valuesOf(state, this.places.others);
@@ -66,13 +69,16 @@ export class NodeView {
     return text;
   }
 
-  /** The same, whatever its code shows. */
+  /** Like `textOf`, but also includes the exposed variables. */
   wholeTextOf(state: State): string | undefined {
     const text = this.textOf(state);
     return text === undefined ? undefined : `${text}${this.valuesOf(state, this.places!.shown)}`;
   }
 
-  /** For the messages that count. Their text is long, and many states share one list of them. */
+  /**
+   * Returns an id for the relevant messages of a network. It is cached, because their text is long and many states
+   * share one list.
+   */
   private numberOf(network: Network, state: State): number {
     const parcels = state.envelopes(network.id);
     return cached(this.lists, parcels, () => {
@@ -99,10 +105,13 @@ export class NodeView {
 
 const faults: ReadonlySet<Action["kind"]> = new Set(["crash", "restart", "pause", "resume"]);
 
-/** Not of those that befall a node, whatever its code does. */
+/** Whether an action is performed by the node's code, as opposed to a fault that happens to the node. */
 export const isOfCode = ({ kind }: Action): boolean => !faults.has(kind);
 
-/** The variables that actions read or write, with whether they are always those of the process at hand. */
+/**
+ * Collects the variables that actions read or write, noting for each whether only the executing process's copy is
+ * accessed.
+ */
 function mentionedBy(actions: readonly Action[]) {
   const variables = new Map<Variable, boolean>();
   const messages = new Set<Message>();

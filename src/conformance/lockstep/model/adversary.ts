@@ -1,4 +1,7 @@
-/** The adversary, who plays whatever the code does not: processes without code, time, and what befalls the network and the nodes. */
+/**
+ * The adversary takes all model steps that the implementation does not: processes without code, the passing of time,
+ * and network and node faults.
+ */
 import {
   equal,
   type ImmutableSet,
@@ -11,34 +14,34 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 
-/** A state of the model, and the steps that led there since the code's last one. */
+/** A model state, with the steps that led to it since the implementation's last step. */
 export interface Explained {
   readonly state: State;
   readonly steps: readonly Step[];
-  /** Where it was before a step of the code; nowhere when the node has come back with it. */
+  /** The state before the implementation's step. Undefined if the node restarted with that step. */
   readonly origin?: State;
 }
 
-/** Who acts: a node, which is one process of the model or several. */
+/** A node, which implements one or more model processes. */
 export interface Actor {
   readonly name: string;
   readonly parts: readonly { readonly name: string; readonly kind: { readonly name: string } }[];
-  /** Variables of the whole model that its code reads and writes. */
+  /** The global variables that its code reads and writes. */
   readonly uses?: readonly string[];
-  /** What its memory has at the place of one of its variables, when that is no value of the type. */
+  /** Returns an error message if the node's value for a compared variable is not of the variable's type. */
   misreading?(memory: unknown, at: number): string | undefined;
 }
 
-/** What befalls a node, and the model does to each of its processes. */
+/** A node fault. The model applies it to each of the node's processes. */
 type Misfortune = "crash" | "restart" | "pause" | "resume";
 
 export class Adversary {
   private readonly machine: Machine;
   private readonly nodes: readonly Actor[];
-  /** Steps of nobody whom the code plays. */
+  /** The actions that belong to no implemented process. */
   private readonly actions: readonly Action[];
 
-  /** `nodes`: whom the code plays. */
+  /** `nodes` are the implemented nodes. */
   constructor(machine: Machine, nodes: readonly Actor[]) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.machine = machine;
@@ -48,7 +51,7 @@ export class Adversary {
     );
   }
 
-  /** All steps of its own from these states; `cut`: how many its bounds have kept it from. */
+  /** Returns all adversary steps from these states. `cut` counts the steps that the model's bounds prevented. */
   moves(states: readonly State[]): { readonly found: readonly Explained[]; readonly cut: number } {
     const found: Explained[] = [];
     let cut = 0;
@@ -65,7 +68,7 @@ export class Adversary {
     return { found, cut };
   }
 
-  /** It befalls all processes of a node, one after the other in one step. */
+  /** Applies a fault to all processes of a node in turn, as one step. */
   befall(explained: Explained, { parts }: Actor, fault: Misfortune): readonly Explained[] {
     return parts.reduce<readonly Explained[]>(
       (all, { name: self, kind }) =>
@@ -80,7 +83,7 @@ export class Adversary {
     );
   }
 
-  /** Whether it may happen now, whatever comes of it. */
+  /** Whether the fault is enabled, regardless of its outcome. */
   mayBefall(state: State, { parts }: Actor, fault: Misfortune): boolean {
     return parts.every(({ name, kind }) =>
       this.actionsOf(kind, fault).some(({ conditions }) =>
@@ -89,10 +92,10 @@ export class Adversary {
     );
   }
 
-  /** Byzantine nodes are so in all of their processes. */
+  /** Whether a node is Byzantine. If so, all of its processes are. */
   isByzantine = (state: State, { parts }: Actor): boolean => this.byzantineParts(state, parts).length > 0;
 
-  /** Whether it is possible for the nodes to be as the model has their processes: none is byzantine in some of them only. */
+  /** Whether the state is consistent with the nodes: no node is Byzantine in only some of its processes. */
   isOfNodes = (state: State): boolean =>
     this.nodes.every(({ parts }) => [0, parts.length].includes(this.byzantineParts(state, parts).length));
 
@@ -105,7 +108,7 @@ export class Adversary {
   actionsOf = (kind: { readonly name: string }, what: Action["kind"]): readonly Action[] =>
     this.machine.model.actions.filter((action) => action.process?.name === kind.name && action.kind === what);
 
-  /** Processes of one node are never cut off from each other, and have one clock. */
+  /** Whether a fault would split a node. Its processes share one clock and are never partitioned from each other. */
   private tearsApart(state: State, { label: { action, parameters } }: Step, { parts }: Actor): boolean {
     if (parts.length < 2 || (action.kind !== "partition" && action.kind !== "drift")) return false;
     const fault = this.machine.model.faults.find(({ kind }) => kind === action.kind);

@@ -1,6 +1,7 @@
 /**
- * Timers of a node in the model, beside those of its code that are called alike. How long they take, the model says, so they have to
- * be started together: one that is not would run out at another moment than the search believes.
+ * Compares a node's timers in the model with the implementation's timers of the same name. The model determines when
+ * they expire, so both must be started in the same step; otherwise the real timer would expire at a different time than
+ * the search assumes.
  */
 import {
   equal,
@@ -15,7 +16,7 @@ import { type Action, mostTicks, type Variable } from "../../../language/ir/inde
 import { Complaint, type Wait, waitOf } from "../../protocol/runtime/index.ts";
 import type { Actor, Explained } from "./adversary.ts";
 
-/** How long those run that have a name. */
+/** Named timer durations. */
 type Waits = { readonly [name: string]: Wait } | undefined;
 
 interface Timer {
@@ -23,7 +24,7 @@ interface Timer {
   readonly owner: string;
 }
 
-/** What a step of the code does to its timers, by name. */
+/** The implementation's timers after a step, by name. */
 interface CodeTimers {
   readonly started: ReadonlyMap<string, unknown>;
   readonly running: ReadonlySet<string>;
@@ -36,7 +37,7 @@ export interface ClockDifference {
   readonly variable: Variable;
 }
 
-/** How long a timer runs in the model, from the fewest ticks to the most, and in the code. */
+/** A timer's range of durations: in ticks in the model, and in milliseconds in the code. */
 interface Duration {
   readonly name: string;
   readonly ticks: Wait;
@@ -52,18 +53,18 @@ export class Clocks {
   }
 
   /**
-   * The states in which a timer of the code may run out: when the model's of that name has; and at any moment when that one does not
-   * run, or does not exist. Then it is the code's own.
+   * Returns the states in which an implementation timer may expire: those in which the model's timer of that name has
+   * expired, is not running or does not exist. In the last two cases the timer is private to the code.
    */
   due(states: readonly State[], actor: Actor, name: string): readonly State[] {
     const timers = this.timersOf(actor).filter(({ variable }) => variable.name === name);
     return states.filter((state) => timers.every((timer) => ticksLeft(state, timer) === 0));
   }
 
-  /** Whether the model says how long a timer of this name takes. */
+  /** Whether the model has a timer of this name. */
   has = (actor: Actor, name: string): boolean => this.timersOf(actor).some(({ variable }) => variable.name === name);
 
-  /** What the node has to do before time passes. */
+  /** Returns an enabled urgent action, which the node must take before time passes. */
   urgent(state: State, { parts }: Actor): Action | undefined {
     const urgent = this.machine.model.actions.filter((action) => action.urgent);
     return urgent.find((action) =>
@@ -75,8 +76,8 @@ export class Clocks {
   }
 
   /**
-   * Which of two timers runs out first, the search has from the model. So a tick has to be as long for each timer that both have
-   * started.
+   * Checks that a tick corresponds to the same real time for every timer that both sides start, because the search
+   * takes the order of expiries from the model.
    */
   measure(found: readonly Explained[], actor: Actor, started: CodeTimers["started"], waits: Waits): void {
     for (const timer of this.timersOf(actor)) {
@@ -89,39 +90,48 @@ export class Clocks {
       if (this.durations.has(key)) continue;
       const other = [...this.durations.values()].find((one) => isShorter(one, duration) || isShorter(duration, one));
       if (other)
-        throw new Complaint(`the timers ${other.name} and ${name} are not to each other as in the model`, [
-          ...[other, duration].map(
-            (one) => `${one.name}  ${textOf(one.ticks)} ticks, and in the code ${textOf(one.wait)} ms`,
-          ),
-          "why  nobody knows which of them runs out first, if a tick is not as long for both",
-        ]);
+        throw new Complaint(
+          `the durations of the timers ${other.name} and ${name} are not in the same ratio as in the model`,
+          [
+            ...[other, duration].map(
+              (one) => `${one.name}  ${textOf(one.ticks)} ticks in the model, ${textOf(one.wait)} ms in the code`,
+            ),
+            "why  unless a tick is equally long for both, the model cannot determine which one expires first",
+          ],
+        );
       this.durations.set(key, duration);
     }
   }
 
-  /** Timers that only one of the two has started in this step. Without an `origin`, the node was down before. */
+  /**
+   * Yields the timers that the code and the model treat differently in this step. Without an `origin`, the node was
+   * down before it.
+   */
   *differences(explained: Explained, actor: Actor, code: CodeTimers): Generator<ClockDifference> {
     const { state, origin } = explained;
     for (const timer of this.timersOf(actor)) {
       const { variable, owner } = timer;
       const left = ticksLeft(state, timer);
-      // What has run out, or does not run, is the code's own.
+      // A timer that has expired or is not running in the model is private to the code.
       if (left === 0 || (!origin && variable.storage === "durable")) continue;
-      const told = { what: `${owner}.${variable.name}, a timer`, variable };
+      const told = { what: `timer ${owner}.${variable.name}`, variable };
       const isChanged = !origin || !equal(origin.get(variable, owner), state.get(variable, owner));
       if (code.started.has(variable.name)) {
         if (!isChanged && !this.isSetAnew(explained, timer))
-          yield { ...told, code: "starts anew", model: `runs on, ${left} left` };
+          yield { ...told, code: "restarts", model: `keeps running, ${left} left` };
       } else if (isChanged)
-        yield { ...told, code: code.running.has(variable.name) ? "runs on" : "does not run", model: "starts" };
-      else if (!code.running.has(variable.name)) yield { ...told, code: "stops", model: `runs on, ${left} left` };
+        yield { ...told, code: code.running.has(variable.name) ? "keeps running" : "is not running", model: "starts" };
+      else if (!code.running.has(variable.name)) yield { ...told, code: "stops", model: `keeps running, ${left} left` };
     }
   }
 
-  /** Whether the steps have given a timer the value that it had already: they would have done so whatever it was. */
+  /**
+   * Whether the steps restarted a timer with the value that it already had. This is tested by replaying them from a
+   * different value.
+   */
   private isSetAnew({ steps, origin }: Explained, timer: Timer): boolean {
     const left = ticksLeft(origin!, timer);
-    // It has just been started: no time has passed since.
+    // The timer is at its maximum, so no time has passed since it was started.
     if (left === mostTicks(timer.variable.type)) return true;
     const value = origin!.get(timer.variable, timer.owner);
     let states: readonly State[] = [this.with(origin!, timer, some(left + 1))];
@@ -161,13 +171,13 @@ export class Clocks {
   }
 }
 
-/** Whether a tick of the one is shorter than any of the other. */
+/** Whether a tick of `one` is always shorter than a tick of `other`. */
 const isShorter = (one: Duration, other: Duration): boolean =>
   one.wait[1] * other.ticks[1] < other.wait[0] * one.ticks[0];
 
 const textOf = ([from, to]: Wait): string => (from === to ? `${from}` : `${from} to ${to}`);
 
-/** 0 also when it does not run. */
+/** Returns the remaining ticks, or 0 if the timer is not running. */
 function ticksLeft(state: State, { variable, owner }: Timer): number {
   const value = state.get(variable, owner) as Variant;
   return equal(value, none) ? 0 : (value.arguments.first() as number);

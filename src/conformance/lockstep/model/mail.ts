@@ -1,4 +1,7 @@
-/** Messages in flight, as the model has them and as the code must have left them: compared by their texts. */
+/**
+ * Computes the in-flight messages of a model state and those that must be in flight after an implementation step. They
+ * are compared by their texts.
+ */
 import {
   type Envelope,
   ImmutableSet,
@@ -13,12 +16,12 @@ import type { Expr, Message } from "../../../language/ir/index.ts";
 const nobody = ImmutableSet<Value>();
 
 export class Mail {
-  /** Whether nothing that was sent is ever gone. */
+  /** Whether every network retains all messages forever. */
   readonly keepsAll: boolean;
   private readonly machine: Machine;
   private readonly texts = new WeakMap<State, readonly string[]>();
   private readonly envelopeTexts = new WeakMap<Envelope, string>();
-  /** By liars and receivers. */
+  /** Caches forged messages by Byzantine set and recipients. */
   private readonly lies = new Map<string, readonly Envelope[]>();
 
   constructor(machine: Machine) {
@@ -27,14 +30,16 @@ export class Mail {
     this.keepsAll = networks.every(({ discipline }) => discipline === "set") && !actions.some(({ befalls }) => befalls);
   }
 
-  /** Messages to these processes that may arrive now, each once: also those that a byzantine process may have made up. */
+  /** Returns the distinct messages that may be delivered to these processes now, including forged ones. */
   deliverable(state: State, receivers: readonly string[]): readonly Envelope[] {
     return [...this.sentTo(state, receivers), ...this.forged(state, receivers)].filter(
       (envelope) => !this.isOfRound(envelope) && this.isConnected(state, envelope),
     );
   }
 
-  /** What is first in a queue, and all that is elsewhere. */
+  /**
+   * Returns the messages addressed to these processes. On a FIFO network, only the head of each channel is included.
+   */
   sentTo(state: State, receivers: readonly string[]): readonly Envelope[] {
     return this.machine.model.networks.flatMap(({ id, discipline }) => {
       const mine = state.envelopes(id).filter(({ envelope }) => receivers.includes(envelope.to));
@@ -45,25 +50,25 @@ export class Mail {
     });
   }
 
-  /** Whether it arrives with the next round, and not by itself. */
+  /** Whether the message is delivered with the next synchronous round rather than individually. */
   isOfRound = ({ message }: Envelope): boolean =>
     this.machine.model.networks[message.network]?.discipline === "synchronous";
 
-  /** Whether the network has the message still after it was received. */
+  /** Whether the network retains the message after delivery. */
   keeps = ({ message }: Envelope): boolean => this.machine.model.networks[message.network]?.discipline === "set";
 
-  /** Whether a set has it already: sending it again changes nothing. */
+  /** Whether a `set` network already contains the message, so that sending it again has no effect. */
   isKept = (state: State, envelope: Envelope): boolean =>
     this.keeps(envelope) && this.inFlight(state).includes(this.textOf(envelope));
 
-  /** Whether others can't arrive before it is received. */
+  /** Whether the message blocks later ones on its channel until it is received. */
   isAhead = ({ message }: Envelope): boolean => this.machine.model.networks[message.network]?.discipline === "fifo";
 
-  /** Whether the network is the same after it was received: it was never there when a byzantine process has made it up. */
+  /** Whether receiving the message leaves the network unchanged, because it is retained or was forged. */
   isUnmoved = (state: State, envelope: Envelope): boolean =>
     this.keeps(envelope) || this.byzantine(state).has(envelope.from);
 
-  /** What must be in flight when `taken` have been received and these have been sent. */
+  /** Returns the messages that must be in flight after receiving `taken` and sending `sent`. */
   after(before: State, taken: readonly Envelope[], sent: readonly Envelope[]): readonly string[] {
     const texts = [...this.inFlight(before)];
     const byzantine = this.byzantine(before);
@@ -73,7 +78,7 @@ export class Mail {
     }
     for (const envelope of sent) {
       const text = this.textOf(envelope);
-      // Nothing that a byzantine process does depends on what it is sent.
+      // A Byzantine process ignores what it is sent.
       if (byzantine.has(envelope.to)) continue;
       const isOnce = this.keeps(envelope) || this.isOfRound(envelope);
       if (!isOnce || !texts.includes(text)) texts.push(text);
@@ -82,8 +87,9 @@ export class Mail {
   }
 
   /**
-   * The same when the model has come there by these steps: without what its network had no room for, and with what the node has
-   * told itself and answered at once, which the code need not send, where a network keeps it.
+   * Adjusts the expected messages for the model steps taken. It removes messages that the model's network dropped for
+   * lack of capacity, and adds retained messages that the node sent to itself and handled at once, which the code need
+   * not send.
    */
   settled(
     { messages: expected, sent: byCode }: { readonly messages: readonly string[]; readonly sent: readonly Envelope[] },
@@ -94,11 +100,12 @@ export class Mail {
     if (!sent.some(({ dropped, envelope }) => dropped || isInner(envelope))) return expected;
     const received = steps.flatMap(({ label }) => (label.envelope ? [this.textOf(label.envelope)] : []));
     const texts = [...expected];
-    // What was in flight before stays, also where the model drops its like and the code has failed before sending that.
+    // Only messages that the code sent can be dropped. An equal message that was already in flight stays, even if the
+    // code crashed before sending its own.
     const droppable = byCode.map(this.textOf);
     for (const { envelope, dropped } of sent) {
       const text = this.textOf(envelope);
-      // Of equal messages in a queue, the last one is the one that did not fit.
+      // Among equal messages in a queue, the last is the one that did not fit.
       if (dropped) {
         if (removeLast(droppable, text)) removeLast(texts, text);
       } else if (isInner(envelope) && this.keeps(envelope) && !texts.includes(text) && received.includes(text))
@@ -124,7 +131,7 @@ export class Mail {
     return text;
   };
 
-  /** Every message in flight, as often as it is; a queue in its order. */
+  /** Returns the texts of all in-flight messages, with duplicates. Queues keep their order. */
   inFlight(state: State): readonly string[] {
     let texts = this.texts.get(state);
     if (!texts) {
@@ -138,13 +145,13 @@ export class Mail {
     return texts;
   }
 
-  /** Who is. */
+  /** Returns the Byzantine processes. */
   byzantine(state: State): ImmutableSet<Value> {
     const { byzantine } = this.machine.model;
     return byzantine ? (state.get(byzantine.variable) as ImmutableSet<Value>) : nobody;
   }
 
-  /** All that byzantine processes may send them. */
+  /** Returns every message that Byzantine processes may send to these recipients. */
   forged(state: State, receivers: readonly string[]): readonly Envelope[] {
     const { byzantine } = this.machine.model;
     const liars = this.byzantine(state);
@@ -166,7 +173,7 @@ export class Mail {
     return lies;
   }
 
-  /** Of each message that they may ever receive, one from each sender. */
+  /** Returns one example per sender of each message type that these processes can receive. */
   examples(state: State, receivers: readonly string[]): readonly Envelope[] {
     const members = ({ kinds }: Message["to"]) => kinds.flatMap((kind) => kind.members);
     return this.machine.model.messages.flatMap((message) => {
@@ -181,7 +188,7 @@ export class Mail {
     });
   }
 
-  /** Everything that fits into the message's fields. */
+  /** Enumerates all combinations of values for the message's fields. */
   private contentsOf({ fields, span }: Message, state: State): readonly (readonly Value[])[] {
     return fields.reduce<readonly (readonly Value[])[]>(
       (rows, { type }) => {
@@ -192,7 +199,10 @@ export class Mail {
     );
   }
 
-  /** No partition stands between the two: the conditions of a handler say so, whatever its guard asks. */
+  /**
+   * Whether no partition separates sender and recipient. This is read from the handler's conditions, ignoring its
+   * guard.
+   */
   private isConnected(state: State, { message, from, to }: Envelope): boolean {
     const { actions, variables } = this.machine.model;
     if (!variables.some(({ role }) => role === "side")) return true;
@@ -211,7 +221,7 @@ export class Mail {
   }
 }
 
-/** What one side has that the other lacks. */
+/** Formats the messages that are in `these` but not in `those`. */
 export function onlyIn(these: readonly string[], those: readonly string[]): string {
   const left = [...those];
   const only = these.filter((text) => {
@@ -222,7 +232,7 @@ export function onlyIn(these: readonly string[], those: readonly string[]): stri
   return only.length === 0 ? "no others" : only.map((text) => text.replace(/^#\d+ /, "")).join(", ");
 }
 
-/** Whether there was one. */
+/** Removes the last occurrence of a text. Returns whether there was one. */
 function removeLast(texts: string[], text: string): boolean {
   const at = texts.lastIndexOf(text);
   if (at >= 0) texts.splice(at, 1);

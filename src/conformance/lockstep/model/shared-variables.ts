@@ -1,11 +1,11 @@
 /**
- * What several processes read and change: their `shared` fields, and variables of the whole model where code says that it uses them.
- * The model holds it, as it holds the network. Code is shown it with each input, and says what it writes.
+ * Shared memory: the `shared` fields of processes, and the global variables that the code lists in `uses`. Like the
+ * network, it is held by the model. The code receives it with each input and returns its writes.
  */
 import { equal, type State, type Value } from "../../../checker/interpreter/index.ts";
 import type { Model, Type, Variable } from "../../../language/ir/index.ts";
 
-/** What code has written, by place: `r1.vote`. */
+/** The code's writes, keyed by location, such as `r1.vote`. */
 export type Writes = ReadonlyMap<string, Value>;
 
 interface Place {
@@ -24,7 +24,7 @@ interface Difference {
 export class SharedVariables {
   readonly places: readonly Place[];
 
-  /** `uses`: variables of the whole model. */
+  /** `uses` names the global variables to include. */
   constructor({ variables }: Model, uses: readonly string[]) {
     this.places = variables.flatMap((variable): readonly Place[] => {
       const { name, process, role, storage } = variable;
@@ -38,7 +38,10 @@ export class SharedVariables {
 
   has = (variable: Variable): boolean => this.places.some((place) => place.variable.id === variable.id);
 
-  /** `{ r1: { vote: "Prepared" }, turn: "r1" }`, where there is any. */
+  /**
+   * Returns the shared memory as the code sees it, such as `{ r1: { vote: "Prepared" }, turn: "r1" }`, or undefined if
+   * there is none.
+   */
   shown(state: State, write: (type: Type, value: Value) => unknown): object | undefined {
     if (this.places.length === 0) return undefined;
     const shown: { [name: string]: unknown } = {};
@@ -50,7 +53,7 @@ export class SharedVariables {
     return shown;
   }
 
-  /** What the model has otherwise than it was before, with what has been written since. */
+  /** Yields the locations at which the model's state `after` differs from `before` with the code's writes applied. */
   *differences(before: State, writes: Writes, after: State): Generator<Difference> {
     for (const { name, variable, owner } of this.places) {
       const code = writes.get(name) ?? before.get(variable, owner);

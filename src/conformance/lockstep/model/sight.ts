@@ -1,6 +1,7 @@
 /**
- * Which states of the model the code can tell apart. What the model has in its own memory, the code neither has nor sees: several
- * states of the model may go with one of the code. Who is up, paused or cut off makes a difference, whoever knows it.
+ * Projects model states to what the implementation can observe. The implementation neither has nor sees the model's
+ * internal variables, so one implementation state may correspond to several model states. Fault state (up, paused,
+ * partitioned) always counts as observable.
  */
 
 import { cached } from "../../../base/source/index.ts";
@@ -18,10 +19,10 @@ export class Sight {
   private readonly memory: SharedVariables;
   private readonly kinds: ReadonlySet<string>;
   private readonly ghosts: boolean;
-  /** Ghosts apart, which no action reads. */
+  /** The unobservable variables, excluding ghosts, which no action reads. */
   private readonly hidden: ReadonlySet<Variable>;
 
-  /** `kinds`: whom the code plays. */
+  /** `kinds` holds the implemented process types. */
   constructor(machine: Machine, mail: Mail, memory: SharedVariables, kinds: ReadonlySet<string>) {
     const { variables } = machine.model;
     this.machine = machine;
@@ -38,17 +39,20 @@ export class Sight {
     );
   }
 
-  /** One state of the model goes with one of the code. */
+  /** Whether each implementation state corresponds to exactly one model state. */
   get isClear(): boolean {
     return this.hidden.size === 0;
   }
 
-  /** Those that the code can't tell from each other are together. */
+  /** Groups states that the implementation cannot distinguish. */
   grouped(list: readonly Explained[]): readonly (readonly Explained[])[] {
     return groupsOf(list, ({ state }) => this.outside(state)).map((group) => this.distinct(group));
   }
 
-  /** All that the rest of the world may begin with, each with the ways in which the code's processes may. */
+  /**
+   * Groups initial states by the state of the environment. The states in a group differ only in the implemented
+   * processes and in unobservable variables.
+   */
   worlds(initial: readonly State[]): readonly (readonly State[])[] {
     const isOfRest = (variable: Variable) =>
       !this.hidden.has(variable) &&
@@ -56,12 +60,12 @@ export class Sight {
     return groupsOf(initial, (state) => this.textOf(state, isOfRest));
   }
 
-  /** Equal for states that the code can't tell from each other. */
+  /** Returns a key that is equal for states that the implementation cannot distinguish. */
   private outside(state: State): string {
     return this.hidden.size === 0 ? this.key(state) : this.textOf(state, (variable) => !this.hidden.has(variable));
   }
 
-  /** Equal for states that differ in ghosts only: no action reads them. */
+  /** Returns a key that is equal for states that differ only in ghosts, which no action reads. */
   key(state: State): string {
     return this.ghosts ? this.textOf(state, ({ storage }) => storage !== "ghost") : this.machine.key(state);
   }

@@ -1,4 +1,7 @@
-/** Synchronous rounds as the model runs them: one step for all processes, each of which finds in its inbox what was sent before. */
+/**
+ * Synchronous rounds in the model. A round is one step of all processes, each of which receives the messages sent in
+ * the previous round.
+ */
 import {
   type Envelope,
   equal,
@@ -20,7 +23,7 @@ export class Synchrony {
     this.mail = mail;
   }
 
-  /** Every way through the next round; none after the last one. */
+  /** Returns every possible outcome of the next round, or none after the last round. */
   ways(states: readonly State[]): { readonly ways: readonly Explained[]; readonly cut: number } {
     const ways: Explained[] = [];
     let cut = 0;
@@ -39,11 +42,14 @@ export class Synchrony {
     return variable && state.get(variable);
   }
 
-  /** What these processes may receive together: what was sent, and one list for each way in which byzantine senders may lie. */
+  /**
+   * Returns the possible inboxes of these processes: the messages sent to them, plus each combination of forged
+   * messages.
+   */
   inboxes(state: State, receivers: readonly string[]): readonly (readonly Envelope[])[] {
     const { isOfRound } = this.mail;
     const sent = this.mail.sentTo(state, receivers).filter(isOfRound);
-    // Before the first round nobody can have sent anything.
+    // Nothing can have been sent before the first round.
     if (this.next(state) === 0) return [sent];
     const lies = new Map<string, Envelope[]>();
     for (const lie of this.mail.forged(state, receivers).filter(isOfRound))
@@ -54,13 +60,18 @@ export class Synchrony {
     );
   }
 
-  /** What must be in flight when these have been sent in a round: what was sent in the one before is gone. */
+  /**
+   * Returns the messages that must be in flight after a round that sent `sent`. The previous round's messages are gone.
+   */
   after(before: State, sent: readonly Envelope[]): readonly string[] {
     const everybody = this.machine.model.processes.flatMap(({ members }) => members);
     return this.mail.after(before, this.mail.sentTo(before, everybody).filter(this.mail.isOfRound), sent);
   }
 
-  /** Whether the model's processes have found the same lies in their inboxes. It says so only of messages that they look at. */
+  /**
+   * Whether the model's processes received the same forged messages. The model records this only for messages that they
+   * inspect.
+   */
   isReceived({ steps }: Explained, received: readonly Envelope[], receivers: readonly string[]): boolean {
     const picks = steps.flatMap(({ label }) => label.picks);
     return picks.every(({ name, value }) => {
@@ -73,5 +84,5 @@ export class Synchrony {
   }
 }
 
-/** As the interpreter calls the choice of what a byzantine process sends. */
+/** The interpreter's name for the choice of what a Byzantine process sends on a channel. The two must match exactly. */
 const channelOf = ({ message, from, to }: Envelope): string => `${message.name} from ${from} to ${to}`;
