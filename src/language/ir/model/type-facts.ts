@@ -1,12 +1,12 @@
-/** Facts about types that several rooms need: how many values there are, how large they get, and whether they have an order. */
+/** Queries on types: cardinality, maximum size, symmetry and ordering. */
 import { unreachable } from "../../../base/source/index.ts";
 import type { Type } from "./types.ts";
 
-/** How long a timer of this type can run. */
+/** The maximum duration of a timer of this type, in ticks. */
 export const mostTicks = (type: Type): number =>
   type.kind === "option" && type.item.kind === "int" ? type.item.high : 0;
 
-/** How many values a type has; Infinity past 2^53. */
+/** The number of values of a type. Inexact above 2^53, and possibly Infinity. */
 export function cardinality(type: Type): number {
   switch (type.kind) {
     case "bool":
@@ -56,7 +56,7 @@ function choose(n: number, k: number): number {
   return Math.max(0, result);
 }
 
-/** Whether values of a type mention members that nothing but their names tells apart. */
+/** Whether values of the type can contain interchangeable members. */
 export function hasInterchangeable(type: Type): boolean {
   switch (type.kind) {
     case "process":
@@ -91,7 +91,7 @@ const placesInOption: ReadonlyMap<string, number> = new Map([
 ]);
 const placesInVariants = new WeakMap<Type, ReadonlyMap<string, number>>();
 
-/** The cases of a variant or an option, each with its number. */
+/** Maps the case names of a variant or option to their indices. Undefined for other types. */
 export function placesOfCases(type: Type): ReadonlyMap<string, number> | undefined {
   if (type.kind === "option") return placesInOption;
   if (type.kind !== "variant") return undefined;
@@ -100,13 +100,13 @@ export function placesOfCases(type: Type): ReadonlyMap<string, number> | undefin
   return places;
 }
 
-/** Whether the members of a type have numbers and an order. */
+/** Whether the type's members are ordered and have indices. */
 export function isOrderedType(type: Type): boolean {
   if (type.kind === "symmetric") return type.ordered;
   return type.kind === "process" && type.kinds.length === 1 && (type.kinds[0]?.ordered ?? false);
 }
 
-/** The largest size of a collection. */
+/** The maximum number of elements in a collection of this type. */
 export function sizeOf(type: Type): number {
   if (type.kind === "set") return Math.min(type.max ?? Number.POSITIVE_INFINITY, cardinality(type.item));
   if (type.kind === "map") return cardinality(type.key);

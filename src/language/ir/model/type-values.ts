@@ -1,14 +1,14 @@
-/** All values of a type as constant expressions: what a quantifier over behaviours and `for each` go through. */
+/** Enumerates the values of a type as constant expressions, for expanding temporal quantifiers and `for each`. */
 import { InternalError, type Span } from "../../../base/source/index.ts";
 import type { Expr } from "./model.ts";
 import { partsOf } from "./parts.ts";
 import { cardinality } from "./type-facts.ts";
 import { bool, type Field, type Type } from "./types.ts";
 
-/** Values for which a temporal formula may be repeated. */
+/** The maximum number of values to expand a temporal formula for. */
 const mostValues = 4096;
 
-/** In the type's order; undefined where there are too many, or a type that is not written as constants. */
+/** The values of `type` in order. Undefined if there are too many, or if it contains a collection type. */
 export function valuesOf(type: Type, span: Span): readonly Expr[] | undefined {
   if (!(cardinality(type) <= mostValues)) return undefined;
   switch (type.kind) {
@@ -62,7 +62,7 @@ function collect<T>(
   return lists.every((list) => list !== undefined) ? lists.flat() : undefined;
 }
 
-/** Every way to give the fields values, the last field changing fastest. */
+/** All combinations of field values, with the last field varying fastest. */
 function rowsOf(fields: readonly Field[], span: Span): readonly (readonly Expr[])[] | undefined {
   let rows: (readonly Expr[])[] = [[]];
   for (const { type } of fields) {
@@ -75,10 +75,10 @@ function rowsOf(fields: readonly Field[], span: Span): readonly (readonly Expr[]
 
 const constants: ReadonlySet<Expr["kind"]> = new Set(["literal", "member", "construct", "record", "tuple"]);
 
-/** Whether it is written as `valuesOf` writes values. */
+/** Whether `expr` is a constant of the form that `valuesOf` produces. */
 export const isConstant = (expr: Expr): boolean => constants.has(expr.kind) && partsOf(expr).every(isConstant);
 
-/** A text that is equal for equal constants of one type only; `nameOf`: with its members called otherwise. */
+/** Formats a constant. Within one type, equal texts mean equal values. `nameOf` renames members. */
 export function constantText(expr: Expr, nameOf: (member: string) => string = (name) => name): string {
   const text = (part: Expr) => constantText(part, nameOf);
   switch (expr.kind) {
@@ -98,6 +98,6 @@ export function constantText(expr: Expr, nameOf: (member: string) => string = (n
     case "tuple":
       return `(${expr.items.map(text).join(", ")})`;
     default:
-      throw new InternalError(`${expr.kind} is no constant`);
+      throw new InternalError(`${expr.kind} is not a constant`);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The types of a model whose parameters have values: every size is a number. Ranges and capacities describe what may be
- * *stored*; in expressions they are inferred bounds. `never` is the item type of `{}`, `[]` and `None` before context
- * gives one, and joins with everything.
+ * The types of a model after its parameters are evaluated, so every size is a number. Ranges and capacities limit what
+ * can be *stored*; on expressions they are inferred bounds. `never` is the element type of `{}`, `[]` and `None` when
+ * there is no expected type, and is compatible with every type.
  */
 import type { Span } from "../../../base/source/index.ts";
 
@@ -12,7 +12,7 @@ export type Type =
   | { readonly kind: "record"; readonly fields: readonly Field[] }
   | { readonly kind: "tuple"; readonly items: readonly Type[] }
   | { readonly kind: "option"; readonly item: Type }
-  /** `max` bounds the size where the items' type has more than 128 values. */
+  /** `max` limits the size. It is required if the element type has more than 128 values. */
   | { readonly kind: "set"; readonly item: Type; readonly max?: number }
   | { readonly kind: "map"; readonly key: Type; readonly value: Type }
   | { readonly kind: "seq"; readonly item: Type; readonly max: number }
@@ -21,14 +21,14 @@ export type Type =
   | ProcessType
   | { readonly kind: "never" };
 
-/** Both ends included; infinite for what is only passed on, never stored. */
+/** An inclusive range. The bounds are infinite for `Int`, which can be passed but not stored. */
 export interface IntegerType {
   readonly kind: "int";
   readonly low: number;
   readonly high: number;
 }
 
-/** `A | B(x: T)`: nominal. `name` is its declaration's, or the field's for a type written in place. */
+/** A nominal type `A | B(x: T)`. `name` is the declared name, or the field's name for an inline variant. */
 export interface VariantType {
   readonly kind: "variant";
   readonly name: string;
@@ -38,18 +38,18 @@ export interface VariantType {
 export interface Case {
   readonly name: string;
   readonly fields: readonly Field[];
-  /** Of its name; only for a `LoweringListener`. */
+  /** The span of the name. Set only if there is a `LoweringListener`. */
   readonly span?: Span;
 }
 
 export interface Field {
   readonly name: string;
   readonly type: Type;
-  /** Of its name; only for a `LoweringListener`. */
+  /** The span of the name. Set only if there is a `LoweringListener`. */
   readonly span?: Span;
 }
 
-/** The field of that name; mostly it stands where it is expected. */
+/** Finds a field by name, trying the index `at` first. */
 export const fieldNamed = (fields: readonly Field[], name: string, at: number): Field | undefined =>
   fields[at]?.name === name ? fields[at] : fields.find((field) => field.name === name);
 
@@ -61,20 +61,26 @@ export interface SymmetricType {
   readonly ordered: boolean;
 }
 
-/** One kind of process, or a union of several (a sender that may be a client or a server). Kinds in declaration order. */
+/**
+ * A process type, or a union of several (such as a sender that may be a client or a server). `kinds` is in declaration
+ * order.
+ */
 export interface ProcessType {
   readonly kind: "process";
   readonly kinds: readonly ProcessKind[];
 }
 
-/** `process Server as s[1..N]`. Members are called by their names everywhere; their order is the declaration's. */
+/**
+ * A process declaration such as `process Server as s[1..N]`. Members are identified by name, and listed in declaration
+ * order.
+ */
 export interface ProcessKind {
   readonly name: string;
   readonly members: readonly string[];
   readonly ordered: boolean;
-  /** Declared without a range: one member, called by the alias itself. */
+  /** Whether it is declared without a range. It then has one member, named by the alias. */
   readonly single: boolean;
-  /** The number in the first member's name: `index(s1)` is 1; 0 for a single process. */
+  /** The index of the first member: `index(s1)` is 1. It is 0 for a single process. */
   readonly firstIndex: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What all of one lowering shares: the mistakes found so far, fresh numbers, checks that have to wait, and the way to lower
- * an expression of any form.
+ * The state shared by all passes of one lowering: diagnostics, fresh ids, postponed checks and the expression
+ * dispatcher.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
@@ -11,13 +11,13 @@ import { Reporter } from "../program/reporter.ts";
 import type { LoweringListener } from "./listener.ts";
 import type { Scope } from "./scope.ts";
 
-/** Gives an expression of any form its type; `expected` is what its surroundings would like it to be. */
+/** Lowers an expression of any form. `expected` is a hint for type inference. */
 type LowerExpression = (context: Context, scope: Scope, node: Expression, expected?: Type) => Expr;
 
 export class Context extends Reporter {
-  /** Carried along, so that a form of expression lowers its parts, which are of any form, without importing all forms. */
+  /** Injected so that each expression form can lower its operands without importing all the other forms. */
   readonly lowerExpression: LowerExpression;
-  /** Whether sets may be larger than what a word of bits holds: yes where states are never packed. */
+  /** Whether sets too large for a bit set are allowed without a maximum size. True if states are never packed. */
   readonly largeSets: boolean;
   readonly listener: LoweringListener | undefined;
   private readonly postponed: (() => void)[] = [];
@@ -31,14 +31,14 @@ export class Context extends Reporter {
     this.listener = listener;
   }
 
-  /** Whether the types are compatible, where values of both do meet. */
+  /** Whether the types are compatible. If so, tells the listener that they were unified. */
   fits(one: Type, other: Type): boolean {
     if (!compatible(one, other)) return false;
     this.listener?.met(one, other);
     return true;
   }
 
-  /** A field or a case, with its place if somebody listens. */
+  /** Attaches `span` to a field or case if there is a listener. */
   placed<Part>(part: Part, span: Span): Part {
     return this.listener ? { ...part, span } : part;
   }
@@ -60,7 +60,9 @@ export class Context extends Reporter {
     for (let check = this.postponed.shift(); check; check = this.postponed.shift()) check();
   }
 
-  /** Stands for an expression that could not be understood: its type fits everywhere, so that one mistake is told once. */
+  /**
+   * A placeholder for an invalid expression. Its type is compatible with every type, which prevents follow-on errors.
+   */
   poison(span: Span): Expr {
     return { kind: "literal", value: false, type: never, span };
   }

@@ -1,4 +1,7 @@
-/** What is refused about messages on a network of `capacity 0`: a step has one sender and one receiver, and is the sender's. */
+/**
+ * Checks the restrictions on handshakes (messages on a network with `capacity 0`). A step can contain one handshake
+ * with one receiver, and it counts as the sender's step.
+ */
 import type { Span } from "../../../base/source/index.ts";
 import { isHandshake, offersIn } from "../model/handshakes.ts";
 import type { Message } from "../model/model.ts";
@@ -9,21 +12,25 @@ export function checkOffers(context: Context, names: Names): void {
   for (const { kind, receives, body, rounds = [] } of names.actions) {
     for (const { message, to, span } of offersIn(names, [...body, ...rounds.flatMap((round) => round.body)])) {
       const refuse = (why: string, hint: string) =>
-        context.report("handshake", span, `${message.name} is a handshake: ${why}`, { hint });
-      const later = "note in a field that it is due, and send it in an action of its own";
+        context.report("handshake", span, `${message.name} is a handshake, so ${why}`, { hint });
+      const later = "record in a field that it must be sent, and send it from a separate action";
       if (to.type.kind === "set")
-        refuse("it has one receiver", `write \`send ${message.name} to p\`, in a step for each`);
-      else if (kind === "round" || kind === "restart") refuse(`a ${kind} can't wait for its receiver`, later);
+        refuse(
+          "it must have a single receiver",
+          `write \`send ${message.name} to p\`, with a separate step for each receiver`,
+        );
+      else if (kind === "round" || kind === "restart")
+        refuse(`it cannot be sent in a ${kind}, which cannot wait for the receiver`, later);
       else if (isHandshake(names, receives?.message))
-        refuse(`a step has only one, and this one has ${receives?.message.name} already`, later);
+        refuse(`it cannot be sent in this step, which already contains the handshake ${receives?.message.name}`, later);
     }
   }
 }
 
-/** For whatever speaks of the delivery of a message as a step: fairness, `enabled`, `taken`, scenarios. */
+/** Reports a reference to the delivery of a handshake as a step, in fairness, `enabled`, `taken` or a scenario. */
 export function checkIsDelivered(context: Context, names: Names, message: Message | undefined, span: Span): void {
   if (!isHandshake(names, message)) return;
-  context.report("handshake", span, `${message?.name} is a handshake: receiving it is no step of its own`, {
-    hint: "name the action that sends it",
+  context.report("handshake", span, `${message?.name} is a handshake, so receiving it is not a separate step`, {
+    hint: "refer to the action that sends it",
   });
 }

@@ -1,6 +1,6 @@
 /**
- * The tables of one unit: what each declared name is. `declare.ts` fills them from the declarations; types are resolved
- * on demand, because they may be declared in any order; defines are elaborated on demand by `defines.ts`.
+ * The symbol tables of one unit, which `declare.ts` fills. Types are resolved on demand, because they may be declared
+ * in any order, and `defines.ts` lowers definitions on demand.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { DefineDeclaration, Expression, Name, ProcedureDeclaration } from "../../syntax/tree.ts";
@@ -36,7 +36,9 @@ export interface ProcedureEntry {
   procedure?: Procedure;
 }
 
-/** A theory's state symbol, as a model defines it: a define over the binders of `satisfies … for (…)`. */
+/**
+ * A model's mapping of a theory's state symbol: a definition whose parameters are the binders of `satisfies … for (…)`.
+ */
 interface SymbolEntry {
   readonly define: Define;
   readonly arguments: readonly Local[];
@@ -44,22 +46,25 @@ interface SymbolEntry {
 
 export interface HistoryEntry {
   readonly history: ModelHistory & { readonly events: Map<Stmt, ClientEvent> };
-  /** Its clients: processes, or any other names. */
+  /** The type of its clients, which may be a process type or any other type. */
   readonly by: Type;
   readonly call: VariantType;
   /** The names of all operations of its object. */
   readonly offered: readonly string[];
-  /** Whether a client has an operation open. */
+  /** Whether a client has a pending operation. */
   readonly pending: Variable;
   readonly monitor?: Monitor;
 }
 
-/** The ghosts that decide whether a history is linearizable, and the statements that tell them of an event. */
+/**
+ * A linearizability monitor: its set of candidate linearizations (`ways`), and functions that generate its update for
+ * each event.
+ */
 export interface Monitor extends Record<ClientEvent["kind"], (event: ClientEvent, span: Span) => readonly Stmt[]> {
   readonly ways: Variable;
 }
 
-/** Hidden variables of the environment, which `up(p)` and its like read. */
+/** The hidden variables of the environment, which `up(p)` and similar functions read. */
 interface Hidden {
   readonly up: Map<ProcessKind, Variable>;
   readonly paused: Map<ProcessKind, Variable>;
@@ -68,25 +73,25 @@ interface Hidden {
   side?: { readonly variable: Variable; readonly of: ProcessType };
   round?: Variable;
   over?: Variable;
-  /** Some process may crash: then `correct(p)` is no state predicate. */
+  /** Whether any process can crash, in which case `correct(p)` is not a state predicate. */
   crashes: boolean;
 }
 
 export class Names implements ConstantNames {
   readonly unit: string;
-  /** Resolved types; `busy` while one is being resolved, to notice cycles. */
+  /** Resolved types. An entry is `busy` while it is being resolved, to detect cycles. */
   readonly types = new Map<string, Type | "busy">();
   readonly typeSpans = new Map<string, Span>();
-  /** Resolves the declared type of that name; set by `declare.ts`. */
+  /** Resolves a declared type by name. Set by `declare.ts`. */
   resolve: (name: Name) => Type | undefined = () => undefined;
   typeNames: () => Iterable<string> = () => [];
   readonly kinds = new Map<string, ProcessKind>();
   readonly members = new Map<string, ProcessType | SymmetricType>();
   readonly cases = new Map<string, VariantType[]>();
-  /** Types of another model that stand for some of this unit: what their cases are called is not its concern. */
+  /** Types substituted from another model. Their case names are not checked for collisions in this unit. */
   readonly borrowed = new Set<Type>();
   readonly constants = new Map<string, Constant>();
-  /** Parameters with structured values: expressions without state. */
+  /** Parameters with structured values, as state-independent expressions. */
   readonly structured = new Map<string, Expr>();
   readonly variables = new Map<string, Variable>();
   readonly fields = new Map<ProcessKind, Map<string, Variable>>();
@@ -94,33 +99,34 @@ export class Names implements ConstantNames {
   readonly processDefines = new Map<ProcessKind, Map<string, DefineEntry>>();
   readonly procedures = new Map<ProcessKind | undefined, Map<string, ProcedureEntry>>();
   readonly symbols = new Map<string, SymbolEntry>();
-  /** In a theory that is satisfied `for (i in S)`: what its symbols and so its defines depend on. */
+  /** In a theory satisfied `for (i in S)`: the bound variables that its symbols and definitions depend on. */
   indices: readonly Local[] = [];
   readonly messages = new Map<string, Message>();
   readonly networks: Network[] = [];
-  /** Without an entry where the declaration has a mistake. */
+  /** The value is undefined if the declaration has an error. */
   readonly histories = new Map<string, HistoryEntry | undefined>();
-  /** In an object: the tables around it, which are those of defines. */
+  /** In an object: the enclosing tables, in which definitions are resolved. */
   readonly outer?: Names;
-  /** Faults that are declared or set, also those whose budget is 0. */
+  /** The faults that are declared or set, including those with a budget of 0. */
   readonly faults = new Set<string>();
   readonly hidden: Hidden = { up: new Map(), paused: new Map(), controls: new Map(), crashes: false };
   readonly actions: Action[] = [];
-  private readonly actionsByName = { upTo: 0, lists: new Map<string, Action[]>() };
+  /** Not a `#` field, because `inObject` makes views of this object with `Object.create`. */
+  protected readonly actionsByName = { upTo: 0, lists: new Map<string, Action[]>() };
 
   constructor(unit: string) {
     this.unit = unit;
   }
 
-  /** The same tables with other variables: the fields of an object. */
+  /** A view of these tables with an empty variable table, for the fields of an object. */
   inObject(): Names {
     return Object.assign(Object.create(this) as Names, { variables: new Map(), outer: this });
   }
 
-  /** Those of all processes and of the model. */
+  /** The actions with this name, in all processes and at the top level. */
   actionsNamed(name: string): readonly Action[] {
     const { actionsByName: known } = this;
-    // Actions are only ever added.
+    // `actions` is append-only, so index just the new ones.
     for (; known.upTo < this.actions.length; known.upTo++) {
       const action = this.actions[known.upTo]!;
       const list = known.lists.get(action.name);
@@ -130,7 +136,7 @@ export class Names implements ConstantNames {
     return known.lists.get(name) ?? [];
   }
 
-  /** All kinds of processes as one type. */
+  /** The union of all process types. */
   everyone(): ProcessType {
     return { kind: "process", kinds: [...this.kinds.values()] };
   }
@@ -147,12 +153,12 @@ export class Names implements ConstantNames {
     return (kind && this.procedures.get(kind)?.get(name)) ?? this.procedures.get(undefined)?.get(name);
   }
 
-  /** Whether a local of this name would hide something that is visible in the code of `self`. */
+  /** Whether a local with this name would shadow something that is visible in the code of `self`. */
   isTaken(name: string, self: ProcessKind | undefined): boolean {
     return this.meaningOf(name, self) !== undefined;
   }
 
-  /** What `name` stands for in the code of `self`, in words. */
+  /** Describes what `name` refers to in the code of `self`, for use in messages. */
   meaningOf(name: string, self: ProcessKind | undefined): string | undefined {
     if (this.variables.has(name)) return "a variable";
     if (this.constants.has(name) || this.structured.has(name)) return "a parameter";
@@ -169,20 +175,20 @@ export class Names implements ConstantNames {
     return `a member of ${member.kind === "process" ? (member.kinds[0]?.name ?? "a process") : member.name}`;
   }
 
-  /** The variant of this unit that has a case of that name, in words. */
+  /** Describes the variant case with this name in this unit, for use in messages. */
   caseOf(name: string): string | undefined {
     const type = this.cases.get(name)?.find((candidate) => !this.borrowed.has(candidate));
     return type && `a case of ${type.name}`;
   }
 
-  /** What a name of values would hide that is no name of values itself: a case, a type as the set of its values. */
+  /** Describes the constructor, type or `self` that a value with this name would shadow. */
   constructed(name: string): string | undefined {
-    if (name === "None" || name === "Some") return "a value of every option";
-    if (name === "self") return "the process whose code runs";
+    if (name === "None" || name === "Some") return "a case of Option";
+    if (name === "self") return "the current process";
     return this.caseOf(name) ?? ([...this.typeNames()].includes(name) ? "a type" : undefined);
   }
 
-  /** Everything that can stand as a name in an expression, for "did you mean". */
+  /** All names that are valid in an expression, for spelling suggestions. */
   *visible(self: ProcessKind | undefined): Iterable<string> {
     yield* this.variables.keys();
     yield* this.constants.keys();

@@ -1,7 +1,4 @@
-/**
- * The `Scope` of the expression at hand: what a name means there, and what may be read. Scopes are immutable; entering one
- * makes a new one.
- */
+/** Defines `Scope`: the names that are visible to an expression, and what it may read. Scopes are immutable. */
 import { Map as ImmutableMap } from "immutable";
 import type { Name } from "../../syntax/tree.ts";
 import type { Local, Message } from "../model/model.ts";
@@ -16,18 +13,20 @@ export interface Scope {
   readonly names: Names;
   readonly self?: ProcessKind;
   readonly locals?: ImmutableMap<string, Local>;
-  /** Code reads its own process, `state` and `shared`; properties and ghosts read everything. */
+  /** Code may read its own process and `state` and `shared` variables. Properties and ghosts may read everything. */
   readonly reads: "own" | "everything";
   readonly ghosts: boolean;
-  /** `inFlight` is allowed: in formulas, but in no statement, not even one that assigns a ghost. */
+  /**
+   * Whether `inFlight` is allowed. It is allowed in formulas, but not in statements, even those that assign a ghost.
+   */
   readonly inFlight?: boolean;
-  /** `old` has a meaning: in a step. */
+  /** Whether `old` is allowed, which requires a step. */
   readonly old: boolean;
-  /** Temporal operators are allowed. */
+  /** Whether temporal operators are allowed. */
   readonly temporal: boolean;
-  /** `canReach` is allowed, also where temporal operators are not. */
+  /** Whether `canReach` is allowed. This can be true where temporal operators are not allowed. */
   readonly reaching?: boolean;
-  /** Members of unordered types may be named: in scenarios, which follow one path. */
+  /** Whether members of unordered types may be named. True in scenarios, which follow a single trace. */
   readonly literalMembers: boolean;
   readonly usage?: Usage;
   /** In a round handler: collects the messages whose inbox is read. */
@@ -38,10 +37,13 @@ export interface Scope {
 
 export const findLocal = (scope: Scope, name: string): Local | undefined => scope.locals?.get(name);
 
-/** The names of all locals in scope, for "did you mean". */
+/** The names of all locals in scope, for spelling suggestions. */
 export const localNames = (scope: Scope): readonly string[] => [...(scope.locals?.keys() ?? [])];
 
-/** A scope in which `name` is `local`. A name that already means something is an error: nothing is shadowed. */
+/**
+ * Returns a scope that binds `name` to `local`. Reports an error if the name is already in use, since shadowing is not
+ * allowed.
+ */
 export function declareLocal(
   reporter: Reporter & { readonly listener?: LoweringListener },
   scope: Scope,
@@ -49,18 +51,18 @@ export function declareLocal(
   local: Local,
 ): Scope {
   reporter.listener?.typed(name.span, local.type);
-  const meaning = findLocal(scope, name.text) ? "a name here" : scope.names.meaningOf(name.text, scope.self);
+  const meaning = findLocal(scope, name.text) ? "a local name" : scope.names.meaningOf(name.text, scope.self);
   const hidden = meaning === undefined ? scope.names.constructed(name.text) : undefined;
-  if (hidden !== undefined) reporter.deprecate(collidingName(name, `\`${name.text}\` hides ${hidden}`));
+  if (hidden !== undefined) reporter.deprecate(collidingName(name, `\`${name.text}\` shadows ${hidden}`));
   if (name.text !== "_" && meaning !== undefined) {
-    reporter.report("shadowed-name", name.span, `\`${name.text}\` already is ${meaning}`, {
-      hint: "choose another name: nothing is shadowed",
+    reporter.report("shadowed-name", name.span, `\`${name.text}\` is already ${meaning}`, {
+      hint: "shadowing is not allowed; choose another name",
     });
   }
   return withLocal(scope, name.text, local);
 }
 
-/** The same without the check, for names that lowering makes itself (`msg`). */
+/** Binds a compiler-generated name such as `msg`, without the shadowing check. */
 export const bindHidden = (scope: Scope, name: string, local: Local): Scope => withLocal(scope, name, local);
 
 const withLocal = (scope: Scope, name: string, local: Local): Scope => ({
@@ -68,12 +70,14 @@ const withLocal = (scope: Scope, name: string, local: Local): Scope => ({
   locals: (scope.locals ?? ImmutableMap<string, Local>()).set(name, local),
 });
 
-/** The scope of code of `self`: it reads its own process, state and shared fields, and it may look back at `old`. */
+/**
+ * The scope for the code of `self`. It may read its own fields and `state` and `shared` variables, and may use `old`.
+ */
 export function codeScope(names: Names, self: ProcessKind | undefined): Scope {
   return { names, self, reads: "own", ghosts: false, old: true, temporal: false, literalMembers: false };
 }
 
-/** The scope of formulas about states, or about steps, or about behaviours. */
+/** The scope for a state, step or temporal formula. */
 export function propertyScope(names: Names, mode: "state" | "step" | "behaviour"): Scope {
   return {
     names,

@@ -1,4 +1,4 @@
-/** Type expressions to types: names are looked up, sizes are computed, and what can't be a type is told. */
+/** Resolves type expressions to types: looks up names, evaluates sizes and reports invalid types. */
 import { closest, didYouMean, habitAdvice, type Span } from "../../../base/source/index.ts";
 import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "../../syntax/tree.ts";
 import { cardinality } from "../model/type-facts.ts";
@@ -7,16 +7,16 @@ import { evaluateConstant } from "../program/constants.ts";
 import type { Context } from "./context.ts";
 import type { Names } from "./names.ts";
 
-/** The largest size that a capacity or a set of members may have. */
+/** The limit for capacities and member indices. */
 const largest = 2 ** 31 - 1;
-/** The largest integer: beyond it they would not be exact. */
+/** The largest integer that is represented exactly. */
 const largestInteger = Number.MAX_SAFE_INTEGER;
-/** A set is a bitset up to this many values; above, it needs a maximal size. */
+/** A set over a type with up to this many values is a bit set. Larger ones need a maximum size. */
 const bitset = 128;
-/** Each has a name in memory: a few digits too many must not use it up. */
+/** Every member's name is allocated, so a mistyped range must not exhaust memory. */
 const mostMembers = 1_000_000;
 
-/** The value of a constant integer expression; told when it is none. */
+/** Evaluates a constant integer expression, or reports an error. `what` describes it in the message. */
 export function constantSize(
   context: Context,
   names: Names,
@@ -27,13 +27,13 @@ export function constantSize(
   const value = evaluateConstant(node, names);
   if (typeof value === "number" && Number.isInteger(value) && Math.abs(value) <= most) return value;
   context.report("constant-expected", node.span, `${what} must be a constant integer`, {
-    expected: "an integer, or arithmetic over parameters",
-    found: value === undefined ? "an expression that depends on more than parameters" : String(value),
+    expected: "an integer, or arithmetic on parameters",
+    found: value === undefined ? "an expression that is not constant" : String(value),
   });
   return undefined;
 }
 
-/** `low..high` with low ≤ high. */
+/** Evaluates a constant, non-empty range `low..high`, or reports an error. */
 export function constantRange(
   context: Context,
   names: Names,
@@ -50,15 +50,15 @@ export function constantRange(
   const high = constantSize(context, names, inner.right, what);
   if (low === undefined || high === undefined) return undefined;
   if (low > high) {
-    context.report("empty-type", node.span, `${what}: the range ${low}..${high} is empty`, {
-      hint: "check the values of the parameters in it",
+    context.report("empty-type", node.span, `the range ${low}..${high} for ${what} is empty`, {
+      hint: "check the values of the parameters that it uses",
     });
     return undefined;
   }
   return { low, high };
 }
 
-/** The type that `node` describes; `hint` names a variant that is written in place. Mistakes give `never`. */
+/** Resolves `node` to a type, or to `never` after an error. `hint` is the name to give an inline variant. */
 export function resolveType(context: Context, names: Names, node: TypeNode, hint: string): Type {
   const type = describedType(context, names, node, hint);
   context.listener?.typed(node.span, type);
@@ -68,12 +68,12 @@ export function resolveType(context: Context, names: Names, node: TypeNode, hint
 function describedType(context: Context, names: Names, node: TypeNode, hint: string): Type {
   switch (node.kind) {
     case "rangeType": {
-      const low = constantSize(context, names, node.low, "the lower end of a range", largestInteger);
-      const high = constantSize(context, names, node.high, "the upper end of a range", largestInteger);
+      const low = constantSize(context, names, node.low, "the lower bound of a range", largestInteger);
+      const high = constantSize(context, names, node.high, "the upper bound of a range", largestInteger);
       if (low === undefined || high === undefined) return never;
       if (low > high) {
         context.report("empty-type", node.span, `the range ${low}..${high} is empty`, {
-          hint: "check the values of the parameters in it",
+          hint: "check the values of the parameters that it uses",
         });
         return never;
       }
@@ -99,7 +99,7 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
       if (!range) return never;
       if (range.high - range.low >= mostMembers) {
         const message = `${hint} has more than ${mostMembers.toLocaleString("en")} members`;
-        context.report("too-many-members", node.span, message, { hint: "take a range of integers" });
+        context.report("too-many-members", node.span, message, { hint: "use an integer range instead" });
         return never;
       }
       const members = Array.from(
@@ -179,14 +179,14 @@ function named(context: Context, names: Names, node: Extract<TypeNode, { kind: "
   if (word in collections) return collection(context, names, node, word as keyof typeof collections);
   const known = names.resolve(node.name);
   if (known) {
-    if (node.arguments.length > 0) context.report("type-arguments", node.span, `${word} takes no arguments`);
+    if (node.arguments.length > 0) context.report("type-arguments", node.span, `${word} takes no type arguments`);
     return known;
   }
   const near = closest(word, [...names.typeNames(), ...Object.keys(collections), "Bool"]);
   context.report(
     "unknown-name",
     node.name.span,
-    `there is no type \`${word}\``,
+    `unknown type \`${word}\``,
     habitAdvice(node.name.span, "type") ?? didYouMean(near, node.name.span),
   );
   return never;
@@ -200,16 +200,16 @@ function collection(
 ): Type {
   const [first, second] = node.arguments;
   const wrong = () => {
-    context.report("type-arguments", node.span, `${word} needs other arguments`, { expected: collections[word] });
+    context.report("type-arguments", node.span, `wrong type arguments for ${word}`, { expected: collections[word] });
     return never;
   };
   const item = first && argumentType(context, names, first);
   if (!item || node.arguments.length > 2) return wrong();
   const max = () => {
     if (!second) return undefined;
-    const value = constantSize(context, names, argumentSize(second), `the maximal size of a ${word}`);
+    const value = constantSize(context, names, argumentSize(second), `the maximum size of a ${word}`);
     if (value !== undefined && value < 0)
-      context.report("empty-type", node.span, `a ${word} can't have ${value} items`);
+      context.report("empty-type", node.span, `a ${word} cannot have a maximum size of ${value}`);
     return value;
   };
   switch (word) {
@@ -218,9 +218,14 @@ function collection(
     case "Set": {
       const most = max();
       if (most === undefined && !context.largeSets && cardinality(item) > bitset) {
-        context.report("large-set", node.span, `a set of a type with more than ${bitset} values needs a maximal size`, {
-          expected: "Set<T, max>",
-        });
+        context.report(
+          "large-set",
+          node.span,
+          `a set over a type with more than ${bitset} values needs a maximum size`,
+          {
+            expected: "Set<T, max>",
+          },
+        );
       }
       return most === undefined ? { kind: "set", item } : { kind: "set", item, max: most };
     }
@@ -239,7 +244,7 @@ function argumentType(context: Context, names: Names, argument: TypeArgument): T
   return argument.kind === "type" ? resolveType(context, names, argument.type, "item") : undefined;
 }
 
-/** A bare name parses as a type; where a size is expected it is one. */
+/** A bare name is parsed as a type. Converts it to an expression where a size is expected. */
 function argumentSize(argument: TypeArgument): Expression {
   if (argument.kind === "size") return argument.size;
   const { type } = argument;

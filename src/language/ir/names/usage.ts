@@ -1,16 +1,18 @@
-/** What a define's body touches: noted while it is lowered, and judged wherever the define is used. */
+/**
+ * Records what the body of a definition reads and uses. It is collected during lowering and checked at each call site.
+ */
 import type { Variable } from "../model/model.ts";
 
 export interface Usage {
   ghosts: boolean;
   inFlight: boolean;
-  /** The first field or task that is not `shared`, of the process that it is about. */
+  /** The first non-`shared` field or task that it reads from its own process. */
   ownPrivate?: Variable;
-  /** … of other processes. */
+  /** The first non-`shared` field or task that it reads from another process. */
   otherPrivate?: Variable;
   old: boolean;
   temporal: boolean;
-  /** It says what can be reached. */
+  /** Whether it uses `canReach`. */
   reaching: boolean;
   readonly variables: Set<Variable>;
 }
@@ -24,6 +26,9 @@ export const noUsage = (): Usage => ({
   variables: new Set(),
 });
 
-/** The first field among `reads`, else the first task: reading a field is an error, reading a task is only deprecated. */
+/**
+ * The first field in `reads`, or else the first task. Reading a private field is an error, while reading a task is only
+ * deprecated.
+ */
 export const worstPrivate = (...reads: readonly (Variable | undefined)[]): Variable | undefined =>
   reads.find((one) => one && one.role !== "control") ?? reads.find(Boolean);

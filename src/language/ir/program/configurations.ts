@@ -1,11 +1,14 @@
-/** The `check` declarations of a model. */
+/** Extracts a model's configurations from its `check` declarations. */
 import { closest, didYouMean } from "../../../base/source/index.ts";
 import type { CheckDeclaration, Unit } from "../../syntax/tree.ts";
 import type { Configuration } from "./program.ts";
 import type { Reporter } from "./reporter.ts";
 import { type Adjustable, settingName } from "./settings.ts";
 
-/** In declaration order; a model that has none, or families only, has one named `default`, without settings. */
+/**
+ * The configurations in declaration order. A model with no checks, or only families, also gets one named `default` with
+ * no settings.
+ */
 export function configurations(unit: Unit): readonly Configuration[] {
   const declared = unit.declarations.flatMap((node): Configuration[] => {
     if (node.kind !== "check") return [];
@@ -16,20 +19,23 @@ export function configurations(unit: Unit): readonly Configuration[] {
   return [{ name: "default", settings: [], outcomes: [], span: unit.name.span }, ...declared];
 }
 
-/** Of a model's configurations, the one that is meant when none is named. */
+/** The configuration to use if none is named. */
 export function standardOf(all: readonly Configuration[]): Configuration {
   const single = all.filter(({ family }) => !family);
   return single.find(({ name }) => name === "default") ?? single[0]!;
 }
 
-/** The properties behind `expect violates`, with `deadlock` if that is expected too; undefined without `violates`. */
+/**
+ * The properties listed after `expect violates`, plus `deadlock` if that is also expected. Undefined if there is no
+ * `violates`.
+ */
 export function violationsOf({ outcomes }: Configuration): readonly string[] | undefined {
   const names = outcomes.flatMap((one) => (one.kind === "violates" ? one.properties.map(({ text }) => text) : []));
   if (names.length === 0) return undefined;
   return outcomes.some(({ kind }) => kind === "deadlocks") ? [...names, "deadlock"] : names;
 }
 
-/** The names behind `for` are parameters, and get their values there only. */
+/** Checks that the names after `for` are parameters, and that the check does not set them again. */
 export function checkFamilyNames(
   reporter: Reporter,
   unit: Unit,
@@ -38,7 +44,7 @@ export function checkFamilyNames(
 ): void {
   if (!family) return;
   if (check.text === "default")
-    reporter.report("family", check.span, "`default` is a single configuration", {
+    reporter.report("family", check.span, "the `default` check cannot be a family", {
       hint: "give the family another name",
     });
   const taken = new Set(settings.map(settingName));
@@ -46,14 +52,14 @@ export function checkFamilyNames(
     const { text, span } = binder.name;
     if (!parameterNames.has(text)) {
       const near = closest(text, parameterNames);
-      reporter.report("unknown-parameter", span, `\`${text}\` is no parameter of ${unit.name.text}`, {
+      reporter.report("unknown-parameter", span, `\`${text}\` is not a parameter of ${unit.name.text}`, {
         hint: `declare it: \`param ${text} = …\``,
         ...didYouMean(near, span),
       });
     } else if (taken.has(text))
-      reporter.report("family", span, `this check sets \`${text}\` twice`, { hint: "leave out one of them" });
+      reporter.report("family", span, `this check sets \`${text}\` twice`, { hint: "remove one of the settings" });
     else if (!binder.domain && binder === family.binders.at(-1))
-      reporter.report("syntax", span, `\`${text}\` ranges over nothing`, { expected: "`in` and a set" });
+      reporter.report("syntax", span, `\`${text}\` has no domain`, { expected: "`in` and a set" });
     taken.add(text);
   }
 }

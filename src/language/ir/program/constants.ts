@@ -1,6 +1,6 @@
 /**
- * Constant expressions over parameters: sizes of types, ranges of processes, capacities, budgets and assumptions. They
- * are evaluated on the syntax tree, because types need them before any expression can have a type.
+ * Evaluates constant expressions over parameters: type sizes, process ranges, capacities, budgets and assumptions. It
+ * works on the syntax tree, because types need these values before any expression can be type-checked.
  */
 import { unreachable } from "../../../base/source/index.ts";
 import type { BinaryOperator, Expression, UnaryOperator } from "../../syntax/tree.ts";
@@ -8,16 +8,16 @@ import { bitwise, isBitFunction } from "../model/bits.ts";
 
 export type Constant = number | boolean;
 
-/** What a name stands for: a constant, an expression still to evaluate (a define without parameters), or the size of a named set. */
+/** Resolves a name to a constant, to the body of a parameterless definition, or to the size of a named set. */
 export interface ConstantNames {
   constant(name: string): Constant | Expression | undefined;
   size(name: string): number | undefined;
 }
 
-/** Euclidean: the remainder is never negative. */
+/** Euclidean division, whose remainder is never negative. */
 export function euclidean(a: number, b: number): { readonly quotient: number; readonly remainder: number } {
   const rest = a % b;
-  // What is subtracted from a large number is small, or the quotient would not be exact.
+  // Subtract the remainder first, so that the quotient is exact even for large numbers.
   const quotient = (a - rest) / b;
   if (rest >= 0) return { quotient: quotient + 0, remainder: rest + 0 };
   return { quotient: b > 0 ? quotient - 1 : quotient + 1, remainder: rest + Math.abs(b) };
@@ -25,7 +25,7 @@ export function euclidean(a: number, b: number): { readonly quotient: number; re
 
 const deepest = 200;
 
-/** The value of `node`, or undefined when it is no constant expression (or divides by zero). */
+/** The value of `node`. Undefined if it is not a constant expression or divides by zero. */
 export function evaluateConstant(node: Expression, names: ConstantNames, depth = 0): Constant | undefined {
   if (depth > deepest) return undefined;
   const value = (inner: Expression) => evaluateConstant(inner, names, depth + 1);

@@ -1,6 +1,7 @@
 /**
- * Deprecated forms that only show once names and types are known. They keep their earlier meaning; each warning carries the
- * fix or the new name that `fmt` applies. Deprecated syntax is handled before this, in `syntax/legacy`.
+ * Warnings for deprecated forms that can be detected only after name resolution and type checking. These forms keep
+ * their old meaning, and each warning carries the fix or new name that `fmt` applies. Deprecated syntax is handled
+ * earlier, in `syntax/legacy`.
  */
 import {
   before,
@@ -26,20 +27,20 @@ import {
 import type { Deprecation, Variable } from "../model/model.ts";
 import type { Program } from "./program.ts";
 
-/** A name that collides with another meaning. */
+/** The warning for a name that collides with another meaning. */
 export const collidingName = ({ text, span }: Name, message: string): Deprecation => ({
-  ...deprecation(span, `${message}, which is deprecated`, "choose another name"),
+  ...deprecation(span, `${message}; this name collision is deprecated`, "choose another name"),
   rename: text,
 });
 
-/** The actions and the steps of tasks among `declarations`, also in processes. */
+/** The actions and task steps in `declarations`, including those inside processes. */
 const actionsIn = (declarations: readonly Declaration[]): readonly { readonly name: Name; readonly span: Span }[] =>
   declarations.flatMap((node) => {
     if (node.kind === "process") return actionsIn(node.body);
     return node.kind === "task" ? node.steps : node.kind === "action" ? [node] : [];
   });
 
-/** The declared name of the action, step or property that stands at `span`. */
+/** The name of the action, step or property declared at `span`. */
 export const nameDeclaredAt = ({ declarations }: Unit, span: Span): Name | undefined =>
   [...actionsIn(declarations), ...declarations.filter((node) => node.kind === "property")].find(
     (node) => node.span.start === span.start && node.span.source === span.source,
@@ -48,7 +49,10 @@ export const nameDeclaredAt = ({ declarations }: Unit, span: Span): Name | undef
 const firstByName = <Node extends { readonly name: Name }>(nodes: readonly Node[]): ReadonlyMap<string, Node> =>
   new Map(nodes.toReversed().map((node) => [node.name.text, node]));
 
-/** `fair weak X` where X has two meanings: a process wins over an action, and either over the whole `model`. */
+/**
+ * Warns about `fair weak X` where X is ambiguous. A process takes precedence over an action, and both over the keyword
+ * `model`.
+ */
 export function ambiguousFairTargets({ declarations }: Unit): readonly Deprecation[] {
   const atoms = declarations.flatMap((node) => (node.kind === "fair" ? node.targets.flatMap((one) => one.atoms) : []));
   const processes = firstByName(declarations.filter((node) => node.kind === "process"));
@@ -58,16 +62,18 @@ export function ambiguousFairTargets({ declarations }: Unit): readonly Deprecati
     const { text } = atom.name;
     const [process, action] = [processes.get(text), actions.get(text)];
     if (process && action)
-      return collidingName(action.name, `\`fair\` means the process \`${text}\`, and an action has its name`);
+      return collidingName(action.name, `\`fair\` refers to the process \`${text}\`, but an action has the same name`);
     const own = text === "model" ? (process ?? action) : undefined;
-    return own ? collidingName(own.name, "`fair` means this `model`, which hides the word for the whole model") : [];
+    return own ? collidingName(own.name, "`fair` refers to this `model` instead of the whole model") : [];
   });
 }
 
-/** Built-in functions that are newer than models that define their names. */
+/** Built-in functions that were added after existing models may have defined the same names. */
 export const redefinableBuiltins: ReadonlySet<string> = new Set(["indexOf", "bitAnd", "bitOr", "bitXor"]);
 
-/** Whether fairness, a formula or a scenario uses `name` where it could mean both an action and a step of the environment. */
+/**
+ * Whether fairness, a formula or a scenario uses `name` where it could mean either an action or an environment step.
+ */
 export function usesAmbiguously(unit: Unit, name: string, environmentHasProcess: boolean): boolean {
   const isMeant = (node: Expression) =>
     node.kind === "name" ? node.name === name : node.kind === "field" && node.field.text === name;
@@ -84,9 +90,12 @@ export function usesAmbiguously(unit: Unit, name: string, environmentHasProcess:
   });
 }
 
-/** A property called `deadlock`. Where `checks` lists that word it means both, and renaming would lose one. */
+/**
+ * The warning for a property named `deadlock`. If a `checks` list has that name it means both, so no automatic rename
+ * is offered.
+ */
 export function propertyCalledDeadlock(unit: Unit, span: Span): Deprecation {
-  const message = "a property is called `deadlock`, like the absence of deadlocks in `--only` and `checks`";
+  const message = "a property is named `deadlock`, which also means the deadlock check in `--only` and `checks`";
   const name = nameDeclaredAt(unit, span);
   const isListed = unit.declarations.some(
     (node) => node.kind === "check" && node.checks?.some(({ text }) => text === "deadlock"),
@@ -95,12 +104,14 @@ export function propertyCalledDeadlock(unit: Unit, span: Span): Deprecation {
   return {
     rule: "deprecated",
     span: name?.span ?? span,
-    message: `${message}, which is deprecated`,
+    message: `${message}; this name collision is deprecated`,
     hint: "choose another name",
   };
 }
 
-/** Code that asks, through the definition `name` at `span`, where another process stands in `task`. */
+/**
+ * The warning for code that reads another process's current step in `task`, through the definition `name` at `span`.
+ */
 export const privateTask = (
   span: Span,
   name: string,
@@ -108,25 +119,31 @@ export const privateTask = (
 ): Diagnostic => ({
   ...deprecation(
     span,
-    `\`${name}\` asks where another process stands in a task that is not shared, which is deprecated in code`,
+    `\`${name}\` reads the step of another process's task that is not shared; doing so in code is deprecated`,
     `declare \`shared task ${task.name}\``,
   ),
   fix: replace(before(task.span), "shared "),
 });
 
-/** A variable that stands for a `var`. It is `None` between steps, so a refinement need not map it. */
+/**
+ * Whether this is a scratch variable generated for a `var`. It is `None` between steps, so a refinement need not map
+ * it.
+ */
 export const isScratch = ({ name, process, type }: Variable): boolean =>
   !process && type.kind === "option" && /_scratch(?:_\d+)?$/.test(name);
 
-/** It changes nothing but its own budget. Removing it changes the counts, so `fmt` does not. */
+/**
+ * The warning for duplication on a `network set`, which only uses up its budget. `fmt` does not remove it, because that
+ * would change the state counts.
+ */
 export const duplicationOnSet = (span: Span, messages: string): Diagnostic => ({
   rule: "deprecated",
   span,
-  message: `\`fault duplication\` of ${messages} is deprecated: a \`network set\` may deliver a message again anyway`,
-  hint: "remove the fault, or name only messages of other networks in `of`",
+  message: `\`fault duplication\` of ${messages} is deprecated, because a \`network set\` can already deliver a message repeatedly`,
+  hint: "remove the fault, or list only messages of other networks in `of`",
 });
 
-// ----------------------------------------------------------------------------------------------------------- patterns
+// Patterns
 
 export interface Arm {
   readonly pattern: Pattern;
@@ -134,7 +151,9 @@ export interface Arm {
   readonly body?: Block;
 }
 
-/** Whether a `match` could have been written before patterns nested: each case once, with names for its arguments. */
+/**
+ * Whether a `match` was valid before nested patterns were added: each case occurs once, with plain names as arguments.
+ */
 export function isUnnested(arms: readonly Arm[]): boolean {
   const cases = arms.map(({ pattern }) => pattern.name.text).filter((name) => name !== "_");
   return (
@@ -143,29 +162,35 @@ export function isUnnested(arms: readonly Arm[]): boolean {
   );
 }
 
-/** An unused name that resembles one of `cases` is a misspelt case, and stays an error. */
+/**
+ * The warning for a capitalized variable in a pattern. Undefined if it is unused and resembles one of `cases`, since it
+ * is then a misspelled case and remains an error.
+ */
 export function capitalizedName(name: Name, arm: Arm, cases: Iterable<string>): Deprecation | undefined {
   if (!namesIn(arm).includes(name.text) && closest(name.text, cases) !== undefined) return undefined;
-  const message = `\`${name.text}\` is no case, and matches any value: a capitalized name in a pattern is deprecated`;
+  const message = `\`${name.text}\` is not a case, so it matches any value; capitalized variable names in patterns are deprecated`;
   const rename = name.text.replace(/^\p{Lu}/u, (letter) => letter.toLowerCase());
   return { ...deprecation(name.span, message, `write \`${rename}\``), rename };
 }
 
-/** An arm that is never taken, which is not the first one. */
+/** The warning for an unreachable arm. `at` must be greater than 0. */
 export function redundantArm(arms: readonly Arm[], at: number): Diagnostic {
   const endOf = ({ value, body }: Arm) => (value ?? body)!.span.end;
   const { span } = arms[at]!.pattern;
   const removed = { ...span, start: endOf(arms[at - 1]!), end: endOf(arms[at]!) };
   const comments = spanText({ ...removed, end: span.start }).replace(/^((?:\s|\/\/.*\r?\n)*),/, "$1");
   return {
-    ...deprecation(span, "nothing is left for this arm, and such arms are deprecated", "remove it"),
+    ...deprecation(span, "this `match` arm is unreachable; unreachable arms are deprecated", "remove it"),
     fix: { title: "remove the arm", edits: [{ span: removed, text: comments.includes("//") ? comments : "" }] },
   };
 }
 
-// ----------------------------------------------------------------------------------------------------------- theories
+// Theories
 
-/** For a mapping of `PaxosSafety` from before it had `lower` and `answered`: the theory with the axioms of that time. */
+/**
+ * For a `PaxosSafety` mapping written before the theory had `lower` and `answered`, returns the old version of the
+ * theory and a warning.
+ */
 export function earlierTheory(
   program: Program,
   { target, mapping }: MappingDeclaration,
@@ -180,7 +205,7 @@ export function earlierTheory(
       rule: "deprecated",
       span: target.span,
       message: "`PaxosSafety` without `lower` and `answered` is deprecated: P2c and P1a are not checked",
-      hint: "map both symbols, as models/paxos.spec does. Until then only the axioms of `LegacyPaxosSafety` are claimed, which `fmt --write` writes here",
+      hint: "map both symbols, as models/paxos.spec does. Until then, only the axioms of `LegacyPaxosSafety` are checked, and `fmt --write` changes the name to that",
       fix: replace(target.span, theory.name.text),
     },
   };

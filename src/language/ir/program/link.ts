@@ -1,4 +1,6 @@
-/** A file and all that it uses, as one program. Files are loaded once each; a file that uses itself is told. */
+/**
+ * Links a file and everything that it uses into one program. Each file is loaded once, and import cycles are reported.
+ */
 import { type Phase, replace } from "../../../base/source/index.ts";
 import type { File, Unit } from "../../syntax/tree.ts";
 import { reportLookAlikes } from "./look-alikes.ts";
@@ -7,8 +9,8 @@ import { Reporter } from "./reporter.ts";
 import { deriveVariants } from "./variants.ts";
 
 /**
- * Loads `path` and, transitively, its `use`s through `library`. Mistakes in the syntax of loaded files are reported by
- * the library; here, only what concerns the way files hang together. The entry file must load.
+ * Loads `path` and its transitive `use`s through `library`. The library reports syntax errors; this function reports
+ * only errors that involve several files or units. There is no result if the entry file cannot be loaded.
  */
 export function link(path: string, library: Library): Phase<Program> {
   const reporter = new Reporter();
@@ -21,7 +23,7 @@ export function link(path: string, library: Library): Phase<Program> {
     for (const use of file.uses) {
       const target = library.resolve(use.value, at);
       if (chain.includes(target)) {
-        reporter.report("cyclic-use", use.span, `\`use "${use.value}"\` leads back to this file`, {
+        reporter.report("cyclic-use", use.span, `\`use "${use.value}"\` creates an import cycle`, {
           found: [...chain.slice(chain.indexOf(target)), target].join(" → "),
         });
         continue;
@@ -31,8 +33,8 @@ export function link(path: string, library: Library): Phase<Program> {
       done.set(target, loaded?.file);
       if (!loaded) {
         const own = `lockstep/${/([^/]*?)(?:\.spec)?$/.exec(use.value)?.[1]}`;
-        const hint = library.load(library.resolve(own, at))?.file && `\`use "${own}"\` comes with the package`;
-        const message = `\`use "${use.value}"\`: there is no such file`;
+        const hint = library.load(library.resolve(own, at))?.file && `did you mean the built-in \`use "${own}"\`?`;
+        const message = `cannot find the file for \`use "${use.value}"\``;
         reporter.report("missing-file", use.span, message, {
           found: target,
           ...(hint && { hint, fix: replace(use.span, `"${own}"`) }),
@@ -45,7 +47,7 @@ export function link(path: string, library: Library): Phase<Program> {
       const first = table.get(unit.name.text);
       if (first) {
         reporter.report("duplicate-name", unit.name.span, `the ${unit.kind} \`${unit.name.text}\` is declared twice`, {
-          related: [{ span: first.name.span, message: "first here" }],
+          related: [{ span: first.name.span, message: "first declared here" }],
         });
       } else table.set(unit.name.text, unit);
     }

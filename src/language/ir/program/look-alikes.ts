@@ -1,4 +1,4 @@
-/** Names that nobody can tell apart, in all files of a program: a property may be about the other one. */
+/** Reports names that look identical, across all files of a program, since a property could refer to the wrong one. */
 import { codesOf, lookingAlike, mixesAlike, type Span } from "../../../base/source/index.ts";
 import type { File } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
@@ -8,7 +8,7 @@ interface Word {
   readonly span: Span;
 }
 
-/** Each word of `file` where it stands first, outside of comments and strings. */
+/** The first occurrence of each word in `file`, outside comments and strings. */
 function* wordsOf({ span: { source } }: File): Iterable<Word> {
   const seen = new Set<string>();
   for (const { index, 0: text } of source.text.matchAll(/\/\/.*|"(?:[^"\\\n]|\\.)*"|[\p{L}_][\p{L}\p{M}\p{Nd}_]*/gu)) {
@@ -21,15 +21,15 @@ function* wordsOf({ span: { source } }: File): Iterable<Word> {
 export function reportLookAlikes(reporter: Reporter, files: readonly File[]): void {
   const words = new Map<string, Word>();
   for (const file of files) for (const word of wordsOf(file)) if (!words.has(word.text)) words.set(word.text, word);
-  // Names of ASCII alone are as different as their author made them.
+  // ASCII-only names are never reported.
   if (![...words.keys()].some((text) => /[^\0-\x7f]/.test(text))) return;
   const told = new Set<Word>();
   for (const [first, second] of lookingAlike(words.values())) {
     told.add(first).add(second);
     const codes = [first, second].map(({ text }) => `\`${text}\` (${codesOf(text)})`);
-    reporter.report("look-alike", second.span, `${codes[1]} looks like ${codes[0]}, and is another name`, {
-      hint: "give one of them another name, or spell both alike",
-      related: [{ span: first.span, message: "the other one" }],
+    reporter.report("look-alike", second.span, `${codes[1]} looks like ${codes[0]}, but is a different name`, {
+      hint: "rename one of them, or spell both with the same characters",
+      related: [{ span: first.span, message: "the other name" }],
     });
   }
   for (const word of words.values()) {
@@ -37,10 +37,10 @@ export function reportLookAlikes(reporter: Reporter, files: readonly File[]): vo
     reporter.report(
       "look-alike",
       word.span,
-      `\`${word.text}\` mixes letters that look like Latin ones with Latin ones`,
+      `\`${word.text}\` mixes Latin letters with look-alikes from another script`,
       {
         found: codesOf(word.text),
-        hint: "write it with the letters of one alphabet",
+        hint: "use letters from a single alphabet",
       },
     );
   }

@@ -1,41 +1,44 @@
 /**
- * A program: one file with everything that it uses, before parameters have values. `link` makes it, `lower` turns one of
- * its models and a set of settings into a typed `Model`.
+ * Defines `Program`: a file together with everything that it uses, before parameters are evaluated. `link` creates it,
+ * and `lower` turns one of its models and a list of settings into a typed `Model`.
  */
 import type { Diagnostic, Span } from "../../../base/source/index.ts";
 import type { Comprehension, ExpectedOutcome, File, Setting, Unit } from "../../syntax/tree.ts";
 import type { Derivation } from "./variant-parts.ts";
 
 export interface Program {
-  /** Path of the file that was asked for. */
+  /** The path of the entry file. */
   readonly path: string;
-  /** The units of that file, in order. */
+  /** The units of the entry file, in order. */
   readonly units: readonly Unit[];
-  /** Theories and models by name, of that file and of all that it uses. */
+  /** The theories and models of all files, by name. */
   readonly theories: ReadonlyMap<string, Unit>;
   readonly models: ReadonlyMap<string, Unit>;
-  /** How those models came about that are variants of others: here they are ordinary ones. */
+  /** The derivation of each model that is a variant. In `models`, variants are already expanded. */
   readonly variants: ReadonlyMap<string, Derivation>;
-  /** Names in what was left out of these files, because of mistakes in their syntax. */
+  /** The names in text that the parser skipped because of syntax errors. */
   readonly unread: ReadonlySet<string>;
   /** Warnings about deprecated syntax in these files. */
   readonly deprecations: readonly Diagnostic[];
 }
 
-/** One `check NAME { … } expect …` of a model. A model without any has one called `default`, with no settings. */
+/** A `check NAME { … } expect …` of a model. A model with no checks has one named `default`, with no settings. */
 export interface Configuration {
   readonly name: string;
-  /** `for p in S`: it stands for one configuration for each of these values, its members. */
+  /** `for p in S`: makes this a family, with one member configuration for each combination of values. */
   readonly family?: Comprehension;
   readonly settings: readonly Setting[];
-  /** Properties to look at; all when absent. */
+  /** The properties to check. If absent, all are checked. */
   readonly checks?: readonly string[];
-  /** What the author expects; empty when nothing was said. */
+  /** The expected outcomes. Empty for the implicit `default` configuration. */
   readonly outcomes: readonly ExpectedOutcome[];
   readonly span: Span;
 }
 
-/** How `link` gets at files: the path that a `use` means, and the parsed file there; undefined when there is none. */
+/**
+ * The file access that `link` needs. `resolve` turns a `use` into a path, and `load` returns the parsed file, or
+ * undefined if it does not exist.
+ */
 export interface Library {
   resolve(use: string, from: string): string;
   load(path: string): { readonly file?: File; readonly failed: boolean } | undefined;

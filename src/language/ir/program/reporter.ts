@@ -1,4 +1,4 @@
-/** Collects the mistakes that one phase finds, each told once. */
+/** Collects the diagnostics of one phase, without duplicates. */
 import type { Diagnostic, RuleId, Span } from "../../../base/source/index.ts";
 import type { Name } from "../../syntax/tree.ts";
 import type { Deprecation } from "../model/model.ts";
@@ -11,7 +11,7 @@ const placeOf = ({ rule, span, message }: Diagnostic): string =>
 export class Reporter {
   readonly diagnostics: Diagnostic[] = [];
   readonly deprecations: Deprecation[] = [];
-  /** The same mistake is told once. */
+  /** The keys of the diagnostics reported so far. */
   private readonly reported = new Set<string>();
 
   report(
@@ -26,30 +26,30 @@ export class Reporter {
     this.diagnostics.push(found);
   }
 
-  /** A warning, which leaves the model valid. */
+  /** Reports a deprecation warning, which does not make the model invalid. */
   deprecate(warning: Deprecation): void {
     if (this.reported.has(placeOf(warning))) return;
     this.reported.add(placeOf(warning));
     this.deprecations.push(warning);
   }
 
-  /** Takes back what was reported after the first `count`. */
+  /** Discards all diagnostics after the first `count`. */
   takeBack(count: number): void {
     for (const taken of this.diagnostics.splice(count)) this.reported.delete(placeOf(taken));
   }
 
-  /** Whether it is still worth looking for what was meant: nobody reads hundreds of suggestions, and each looks at all names. */
+  /** Whether to compute spelling suggestions. They stop after many errors, because each one scans all names. */
   get suggests(): boolean {
     return this.diagnostics.length < mostSuggestions;
   }
 }
 
-/** Reports a second declaration of a name. */
+/** Reports a duplicate declaration of a name. */
 export function declaredTwice(reporter: Reporter, name: Name, first?: Span): void {
   reporter.report(
     "duplicate-name",
     name.span,
     `\`${name.text}\` is declared twice`,
-    first ? { related: [{ span: first, message: "first here" }] } : {},
+    first ? { related: [{ span: first, message: "first declared here" }] } : {},
   );
 }

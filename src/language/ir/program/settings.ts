@@ -1,4 +1,4 @@
-/** Settings of a configuration and of the command line: values for parameters, and budgets of faults. */
+/** Resolves the settings from a configuration and the command line: parameter values and fault budgets. */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Declaration, Expression, Setting } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
@@ -6,7 +6,7 @@ import type { Reporter } from "./reporter.ts";
 const faultKinds = ["crash", "restart", "loss", "duplication", "partition", "pause", "drift", "byzantine"] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
-/** What a fault's settings may say. */
+/** The names of a fault's settings. */
 const faultSettings = ["of", "atOnce", "total", "who", "forges", "restart"] as const;
 type FaultSetting = (typeof faultSettings)[number];
 
@@ -17,7 +17,7 @@ export interface FaultSettings {
 
 export interface Settings {
   readonly parameters: Map<string, Expression>;
-  /** Of the faults that are declared or set, in the order of `faultKinds`. */
+  /** The settings of each fault that is declared or set, in the order of `faultKinds`. */
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
 }
 
@@ -28,7 +28,7 @@ const isFaultSetting = (name: string): name is FaultSetting => (faultSettings as
 export const settingName = ({ target }: Setting): string =>
   target.kind === "path" ? target.names.map(({ text }) => text).join(".") : "";
 
-/** What a model's declarations let settings change. */
+/** The parameters and faults that a model declares, which settings may override. */
 export interface Adjustable {
   readonly parameterNames: ReadonlySet<string>;
   readonly faults: ReadonlyMap<FaultKind, FaultSettings>;
@@ -42,7 +42,7 @@ export function adjustable(reporter: Reporter, declarations: readonly Declaratio
     const kind = node.fault.text;
     if (!isFault(kind)) {
       const near = closest(kind, faultKinds);
-      reporter.report("unknown-fault", node.fault.span, `there is no fault \`${kind}\``, {
+      reporter.report("unknown-fault", node.fault.span, `unknown fault \`${kind}\``, {
         expected: faultKinds.join(", "),
         ...didYouMean(near, node.fault.span),
       });
@@ -56,7 +56,7 @@ export function adjustable(reporter: Reporter, declarations: readonly Declaratio
   return { parameterNames, faults };
 }
 
-/** Declared faults with `settings` on top; later settings win. Unknown names are told. */
+/** Applies `settings` over the declared defaults. Later settings take precedence, and unknown names are reported. */
 export function applySettings(
   reporter: Reporter,
   { parameterNames, faults: declared }: Adjustable,
@@ -75,20 +75,20 @@ export function applySettings(
       parameters.set(first, setting.value);
     } else {
       const name = path.join(".");
-      // `crsh.total`: what stands before the point should have been a fault.
+      // In a two-part name such as `crsh.total`, the first part must be a fault.
       const isForFault = path.length === 2;
       const kind = isForFault ? closest(first ?? "", faultKinds) : undefined;
       const near = isForFault ? kind && `${kind}.${second}` : closest(name, [...parameterNames, ...faultKinds]);
       reporter.report(
         "unknown-parameter",
         setting.span,
-        `there is no ${isForFault ? "fault" : "parameter"} \`${isForFault ? first : name}\``,
+        `unknown ${isForFault ? "fault" : "parameter"} \`${isForFault ? first : name}\``,
         {
           expected: isForFault
             ? faultKinds.join(", ")
             : parameterNames.size > 0
               ? [...parameterNames].join(", ")
-              : "a fault's setting, such as crash.total: the model has no parameters",
+              : "a fault setting such as crash.total (the model has no parameters)",
           ...didYouMean(near, setting.span, name),
         },
       );

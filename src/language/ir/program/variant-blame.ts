@@ -1,14 +1,14 @@
 /**
- * Mistakes in a base's text that its variant makes: the place is in a file which is right by itself, so the change that it
- * does not fit any more is named with it.
+ * Attributes errors in inherited code to a variant's edits. Such an error is located in a base model that is valid on
+ * its own, so the edit that probably caused it is added as a related location.
  */
 import { type Diagnostic, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
 import { type Derivation, type ModelPart, nameSpan, type Passage, partName } from "./variant-parts.ts";
 
-/** Something that the variant itself says, or leaves out. */
+/** A declaration that the variant adds, replaces or removes. */
 interface Change {
-  /** What it is called, in the base and in the variant. */
+  /** The name of the declaration. */
   readonly name: string;
   readonly words: ReadonlySet<string>;
   readonly span: Span;
@@ -19,8 +19,8 @@ const within = (inner: Span, outer: Span): boolean =>
   inner.source === outer.source && inner.start >= outer.start && inner.end <= outer.end;
 
 /**
- * The mistakes found in `unit`, those in its base's text with the change that this text does not fit. What is wrong in the
- * base by itself (`ofBase`) is nobody else's fault.
+ * Adds the probable cause to each diagnostic that is located in the base's code. Errors that the base also has on its
+ * own (`ofBase`) are left unchanged.
  */
 export function blameChanges(
   diagnostics: readonly Diagnostic[],
@@ -51,11 +51,11 @@ function blameChange(diagnostic: Diagnostic, unit: Unit, derivation: Derivation)
     const guilty = changes.filter(guess);
     if (guilty.length > 0) return { ...diagnostic, related: [...related, ...guilty.slice(0, 3)] };
   }
-  const whole = { span: unit.name.span, message: `this variant of ${derivation.base} changes what it belongs to` };
+  const whole = { span: unit.name.span, message: `caused by a change in this variant of ${derivation.base}` };
   return { ...diagnostic, related: [...related, whole] };
 }
 
-/** The innermost part of the text at `span`. */
+/** The innermost declaration that contains `span`. */
 function partAround(span: Span, passages: readonly Passage[]): ModelPart | undefined {
   for (const { now, within: inner } of passages) {
     const found = (inner && partAround(span, inner)) ?? now.find((part) => within(span, part.span));
@@ -69,7 +69,7 @@ function changesOf(passages: readonly Passage[], variant: Span): readonly Change
     const own = passage.before.filter((former) => within(former.span, variant));
     const changed = own.map(({ parts, span, because }): Change => {
       const name = bareName(parts[0]);
-      // Words that the old text had and the new one lacks: the cases of a type, say.
+      // The words that the edit removed, such as the cases of a type.
       const kept = new Set(passage.now.flatMap((part) => wordsOfText(spanText(part.span))));
       const words = new Set(
         parts.flatMap((part) => wordsOfText(spanText(part.span))).filter((word) => !kept.has(word)),
@@ -80,7 +80,7 @@ function changesOf(passages: readonly Passage[], variant: Span): readonly Change
     const added = own.length > 0 ? [] : passage.now.filter((part) => within(part.span, variant));
     const isNew = added.map((part): Change => {
       const name = bareName(part);
-      return { name, words: new Set(), span: nameSpan(part, part.span), message: `\`${name}\` is new here` };
+      return { name, words: new Set(), span: nameSpan(part, part.span), message: `\`${name}\` is added here` };
     });
     return [...changed, ...(passage.within ? changesOf(passage.within, variant) : isNew)];
   });
@@ -89,7 +89,7 @@ function changesOf(passages: readonly Passage[], variant: Span): readonly Change
 /** `Vote` for `on Vote`. */
 const bareName = (part: ModelPart | undefined): string => wordsOfText((part && partName(part)) ?? "").at(-1) ?? "";
 
-/** The name in the text of an edit. */
+/** The span of `name` within the text of an edit. */
 function nameIn(span: Span, name: string): Span {
   const at = name === "" ? -1 : spanText(span).indexOf(name);
   return at < 0 ? span : { ...span, start: span.start + at, end: span.start + at + name.length };

@@ -1,10 +1,10 @@
-/** What can be wrong with the edits of a variant: each is told with the way out. */
+/** Reports invalid edits in a variant, each with a hint. */
 import { before, closest, didYouMean, replace, type Span } from "../../../base/source/index.ts";
 import type { Edit, Name, Unit } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 import { kindOf, type ModelPart, nameSpan, type Passage, partName, partsIn, targetName } from "./variant-parts.ts";
 
-/** A part of the base, and the number of its passage. */
+/** A declaration of the base, and the index of its slot. */
 export interface Found {
   readonly at: number;
   readonly part: ModelPart;
@@ -13,11 +13,11 @@ export interface Found {
 export class VariantMistakes {
   constructor(
     private readonly reporter: Reporter,
-    /** Names that stand in what the parser left out: nothing is said about them. */
+    /** The names in text that the parser skipped, which are not reported as missing. */
     private readonly unread: ReadonlySet<string>,
   ) {}
 
-  /** A variant can't be `from` itself. */
+  /** Reports a cycle of `from` clauses. */
   circle(base: Name, chain: readonly string[]): void {
     const found = [...chain.slice(Math.max(0, chain.indexOf(base.text))), base.text].join(" from ");
     this.reporter.report("variant", base.span, `\`${base.text}\` is a variant of itself`, { found });
@@ -26,25 +26,32 @@ export class VariantMistakes {
   unknownBase({ text, span }: Name, models: ReadonlyMap<string, Unit>, theories: ReadonlyMap<string, Unit>): void {
     const isTheory = theories.has(text);
     const message = isTheory
-      ? `\`${text}\` is a theory, and only models have variants`
-      : `there is no model \`${text}\``;
-    const hint = isTheory ? `a model says \`satisfies ${text}\`` : '`use "that.spec"` brings in the models of a file';
+      ? `\`${text}\` is a theory, but only a model can be the base of a variant`
+      : `unknown model \`${text}\``;
+    const hint = isTheory
+      ? `write \`satisfies ${text}\` in the model instead`
+      : 'import the models of another file with `use "that.spec"`';
     this.missing(text, span, message, models.keys(), hint);
   }
 
-  /** What `edit` is about: all parts of its name, of its own kind if there are such. */
+  /**
+   * Finds the targets of `edit`: all declarations with its name, preferring those of the same kind. Reports an error if
+   * there are none.
+   */
   find(edit: Edit<ModelPart>, passages: readonly Passage[], owner: string): readonly Found[] {
     const name = edit.kind === "replace" ? partName(edit.by) : targetName(edit.target);
     const kind = edit.kind === "replace" ? kindOf(edit.by) : undefined;
     const span = nameSpan(edit.kind === "replace" ? edit.by : edit.target, edit.span);
     if (kind === "check" || kind === "run") {
-      const hint = `write it without \`replace\`: those of ${owner} are not inherited`;
+      const hint = `remove \`replace\`; the checks and runs of ${owner} are not inherited`;
       this.reporter.report("variant", span, `there is no ${kind} to replace`, { hint });
       return [];
     }
     if (name === undefined) {
-      const hint = "leave out `replace`: it is added to those of the base";
-      this.reporter.report("variant", span, `\`${kind}\` has no name by which it could be replaced`, { hint });
+      const hint = "remove `replace` to add it to the declarations of the base";
+      this.reporter.report("variant", span, `\`${kind}\` declarations have no name, so they cannot be replaced`, {
+        hint,
+      });
       return [];
     }
     const found = findNamed(passages, name, kind);
@@ -54,34 +61,36 @@ export class VariantMistakes {
       this.missing(name, span, `${owner} has no \`${name}\` to ${edit.kind}`, names, elsewhere(name, passages));
     }
     if (kinds.length < 2) return found;
-    const hint = "give them different names there";
-    this.reporter.report("variant", span, `${owner} has several \`${name}\`: ${kinds.join(", ")}`, { hint });
+    const hint = "give them different names in the base model";
+    this.reporter.report("variant", span, `${owner} has several declarations named \`${name}\`: ${kinds.join(", ")}`, {
+      hint,
+    });
     return [];
   }
 
-  /** There is no process or task of this name to open again. */
+  /** Reports that there is no process or task with this name to reopen. */
   closed(word: "process" | "task", { text, span }: Name, passages: readonly Passage[], owner: string): void {
     const names = partsIn(passages).flatMap((part) => (kindOf(part) === word ? (partName(part) ?? []) : []));
-    const hint = `a new one is written as always${word === "process" ? ": `process Name as n[1..3] { … }`" : ""}`;
-    this.missing(text, span, `${owner} has no ${word} \`${text}\` to open again`, names, hint);
+    const hint = `to add a new ${word}, declare it as usual${word === "process" ? ": `process Name as n[1..3] { … }`" : ""}`;
+    this.missing(text, span, `${owner} has no ${word} \`${text}\` to reopen`, names, hint);
   }
 
   twice(edit: Edit<ModelPart>, first: Edit<ModelPart>): void {
     const name = edit.kind === "replace" ? partName(edit.by) : targetName(edit.target);
-    const related = [{ span: first.span, message: "first here" }];
+    const related = [{ span: first.span, message: "first changed here" }];
     this.reporter.report("variant", edit.span, `\`${name}\` is changed twice`, { related });
   }
 
-  /** Something new is called like something that is there. */
+  /** Reports a new declaration whose name the base already uses. */
   taken(part: ModelPart, known: ModelPart, owner: string): void {
     const name = partName(part);
     const isProcess = kindOf(part) === "process" && kindOf(known) === "process";
     const hint = isProcess
-      ? `\`process ${name} { … }\`, without \`as\`, opens it again; \`replace\` puts another one in its place`
+      ? `write \`process ${name} { … }\` without \`as\` to reopen it, or use \`replace\` to redefine it`
       : "write `replace` to change it";
     const fix = isProcess ? undefined : replace(before(part.span), "replace ");
-    const related = [{ span: nameSpan(known, known.span), message: "here" }];
-    this.reporter.report("variant", nameSpan(part, part.span), `${owner} has \`${name}\` already`, {
+    const related = [{ span: nameSpan(known, known.span), message: "declared here" }];
+    this.reporter.report("variant", nameSpan(part, part.span), `${owner} already declares \`${name}\``, {
       hint,
       fix,
       related,
@@ -95,18 +104,18 @@ export class VariantMistakes {
   }
 }
 
-/** All parts of that name; of several kinds, those of `kind` if there are such. */
+/** All declarations with this name, restricted to those of `kind` if there are any. */
 export function findNamed(passages: readonly Passage[], name: string, kind: string | undefined): readonly Found[] {
   const all = passages.flatMap(({ now }, at) => now.flatMap((part) => (partName(part) === name ? [{ at, part }] : [])));
   const alike = all.filter(({ part }) => kindOf(part) === kind);
   return alike.length > 0 ? alike : all;
 }
 
-/** Names in a process are changed there. */
+/** A hint for a name that is declared inside a process, and so must be edited there. */
 function elsewhere(name: string, passages: readonly Passage[]): string | undefined {
   for (const part of partsIn(passages)) {
     if (!("kind" in part) || part.kind !== "process" || !part.body.some((inner) => partName(inner) === name)) continue;
-    return `it is in ${part.name.text}: write \`process ${part.name.text} { … }\` around the change`;
+    return `it is declared in ${part.name.text}; wrap the change in \`process ${part.name.text} { … }\``;
   }
   return undefined;
 }

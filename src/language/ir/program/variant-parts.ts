@@ -1,39 +1,39 @@
 /**
- * The parts of a model as a variant sees them: what they are called when they are changed, and the passages in the text at
- * which they stand. A passage remembers what stood there before, so that a variant can be shown beside its base.
+ * The parts of a model that a variant can edit, their names, and the slots that hold them. A slot is a position in the
+ * model's list of declarations. It records its earlier contents, so that a variant can be displayed next to its base.
  */
 import { type Diagnostic, type Span, spanText } from "../../../base/source/index.ts";
 import type { Declaration, HandlerEvent, RemovalTarget, TaskStep } from "../../syntax/tree.ts";
 import type { Removed } from "../model/model.ts";
 
-/** What can be replaced, removed and added. */
+/** Anything that can be replaced, removed or added. */
 export type ModelPart = Declaration | TaskStep;
 
 export interface Passage {
-  /** What stands there: nothing where it was removed, several where a message has several handlers. */
+  /** The current contents: empty after a removal, and several if a message has several handlers. */
   readonly now: readonly ModelPart[];
-  /** What stood there before, the oldest first. */
+  /** The earlier contents, oldest first. */
   readonly before: readonly Former[];
-  /** The passages in a process or a task that was opened again. */
+  /** The slots inside a reopened process or task. */
   readonly within?: readonly Passage[];
 }
 
 export interface Former {
   readonly parts: readonly ModelPart[];
-  /** The model that said so. */
+  /** The model that declared them. */
   readonly model: string;
-  /** The edit that took it away. */
+  /** The edit that replaced or removed them. */
   readonly span: Span;
-  /** Why it was removed; absent when it was replaced. */
+  /** The reason for a removal. Absent for a replacement. */
   readonly because?: string;
 }
 
-/** How a variant came about. */
+/** Records how a variant was derived from its base. */
 export interface Derivation {
-  /** The model that it is `from`. */
+  /** The name of the base model. */
   readonly base: string;
   readonly passages: readonly Passage[];
-  /** Replacements that change nothing. */
+  /** Warnings about replacements that change nothing. */
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -42,7 +42,10 @@ export const partsIn = (passages: readonly Passage[]): readonly ModelPart[] => p
 
 export const kindOf = (part: ModelPart): Declaration["kind"] | "step" => ("kind" in part ? part.kind : "step");
 
-/** `becomeLeader`, `on Vote`, `fault loss`; nothing for what has no name. */
+/**
+ * The name by which an edit refers to `part`: `becomeLeader`, `on Vote`, `fault loss`. Undefined for unnamed
+ * declarations.
+ */
 export function partName(part: ModelPart): string | undefined {
   if (!("kind" in part)) return part.name.text;
   switch (part.kind) {
@@ -52,7 +55,7 @@ export function partName(part: ModelPart): string | undefined {
     case "refines":
       return targetName(part);
     case "network":
-      // One carries what no other does.
+      // A network is identified by its `carries` list, since no two networks carry the same message.
       return ["network", ...part.carries.map(({ text }) => text).sort()].join(" ");
     case "assume":
     case "fair":
@@ -84,7 +87,7 @@ function eventName(event: HandlerEvent): string {
   return event.kind === "round" && event.index ? `round ${spanText(event.index.span)}` : event.kind;
 }
 
-/** Where the name stands. */
+/** The span of the name, or `otherwise` if there is none. */
 export function nameSpan(part: ModelPart | RemovalTarget, otherwise: Span): Span {
   if ("name" in part) return part.name.span;
   if (!("kind" in part)) return otherwise;
@@ -93,16 +96,16 @@ export function nameSpan(part: ModelPart | RemovalTarget, otherwise: Span): Span
   return part.kind === "handler" && part.event.kind === "message" ? part.event.message.span : otherwise;
 }
 
-/** Where a text stands, what is said about it, and how its signs are spelt. */
+/** The node properties that do not affect meaning: location, documentation and operator spelling. */
 const besides = new Set(["span", "doc", "symbol", "leading"]);
 
-/** Whether two trees say the same, whatever their layout. */
+/** Whether two trees are equal, ignoring layout. */
 export function saysTheSame(left: unknown, right: unknown): boolean {
   const text = (tree: unknown) => JSON.stringify(tree, (key, value) => (besides.has(key) ? undefined : value));
   return text(left) === text(right);
 }
 
-/** What is left out, with the reasons: `apply`, `Server.apply`. */
+/** The removed declarations (`apply`, `Server.apply`), with their reasons. */
 export function removals(passages: readonly Passage[], owner = ""): readonly Removed[] {
   return passages.flatMap(({ now, before, within }) => [
     ...before.flatMap(({ parts, model, because, span }) =>

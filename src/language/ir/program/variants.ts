@@ -1,7 +1,7 @@
 /**
- * Variants: `model B from A` is A's text after B's edits, and nothing else. A function from tree to tree at the end of
- * linking: what comes out is an ordinary unit, and the passes behind need not know that there are variants. Every part
- * keeps its place in the file in which it was written.
+ * Expands model variants. `model B from A` is exactly A's declarations with B's edits applied. This is a tree-to-tree
+ * transformation at the end of linking, so later passes see only ordinary units. Every declaration keeps its span in
+ * the file where it was written.
  */
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Cites, Declaration, Edit, OpenedProcess, OpenedTask, Unit } from "../../syntax/tree.ts";
@@ -18,7 +18,7 @@ import {
   saysTheSame,
 } from "./variant-parts.ts";
 
-/** Puts ordinary units in place of the variants among `models`, and says how each came about. */
+/** Replaces each variant in `models` with its expanded unit, and returns the derivations. */
 export function deriveVariants(
   reporter: Reporter,
   models: Map<string, Unit>,
@@ -30,7 +30,7 @@ export function deriveVariants(
   const derive = ({ variant, ...unit }: Unit, below: readonly string[]): void => {
     if (!variant) return;
     const chain = [...below, unit.name.text];
-    // Whatever is wrong with its base, a variant is looked at once.
+    // Mark the variant as processed first, so that it is visited only once even if its base is invalid.
     models.set(unit.name.text, unit);
     const base = models.get(variant.base.text);
     if (chain.includes(variant.base.text)) mistakes.circle(variant.base, chain);
@@ -43,7 +43,7 @@ export function deriveVariants(
       const passages = editor.change(inherited, variant.edits, unit.declarations, from.name.text);
       derived.set(unit.name.text, { base: from.name.text, passages, warnings: editor.warnings });
       const cites = unit.cites.length > 0 ? unit.cites : from.cites;
-      // Steps stand in tasks only: the grammar lets none in here.
+      // The grammar allows steps only inside tasks, so these are all declarations.
       models.set(unit.name.text, { ...unit, cites, declarations: partsIn(passages) as readonly Declaration[] });
     }
   };
@@ -51,7 +51,10 @@ export function deriveVariants(
   return derived;
 }
 
-/** What is inherited: not checks and runs, which speak of the base's own numbers. Properties keep their sources. */
+/**
+ * The inherited declarations. Checks and runs are not inherited, because their expected results are specific to the
+ * base. Properties keep the base's citations.
+ */
 function inheritedPassages({ declarations, cites }: Unit, derivation: Derivation | undefined): readonly Passage[] {
   return (derivation?.passages ?? declarations.map(passageOf)).flatMap((passage) => {
     const now = passage.now.filter((part) => !isOwn(part)).map((part) => cited(part, cites));
@@ -67,7 +70,7 @@ const cited = (part: ModelPart, cites: readonly Cites[]): ModelPart =>
 type Opened = OpenedProcess | OpenedTask;
 type AnyEdit = Edit<ModelPart> | Opened;
 
-/** Edits of one name, and what they are about. */
+/** The edits of one name, and the declarations that they apply to. */
 interface Change {
   readonly edits: [Edit<ModelPart>, ...Edit<ModelPart>[]];
   readonly found: readonly Found[];
@@ -82,7 +85,10 @@ class Editor {
     private readonly model: string,
   ) {}
 
-  /** `passages` after `edits`, with what is new behind them; `owner` is whose they are: `Raft`, `Raft's Server`. */
+  /**
+   * Applies `edits` to `slots` and appends the `added` declarations. `owner` names the container in messages: `Raft`,
+   * `Raft's Server`.
+   */
   change(
     passages: readonly Passage[],
     edits: readonly AnyEdit[],
@@ -99,7 +105,10 @@ class Editor {
     return result;
   }
 
-  /** Handlers of one message are replaced as one, by as many as there are; everything else is changed once. */
+  /**
+   * Groups the edits by target. The handlers of a message are replaced together, by any number of handlers; anything
+   * else can be edited only once.
+   */
   private changes(passages: readonly Passage[], edits: readonly AnyEdit[], owner: string): Iterable<Change> {
     const changes = new Map<number, Change>();
     for (const edit of edits) {
@@ -127,7 +136,7 @@ class Editor {
     }
     const old = found.map(({ part }) => part);
     if (!saysTheSame(old, by)) return;
-    const message = `this is what ${this.model} says too; nothing is changed`;
+    const message = `this replacement is identical to the declaration in ${this.model}, so it changes nothing`;
     this.warnings.push({ rule: "unchanged", span: edit.span, message });
   }
 
@@ -154,7 +163,8 @@ class Editor {
     const name = partName(part);
     const known = name === undefined ? undefined : findNamed(passages, name, kindOf(part))[0];
     if (!known) passages.push(passageOf(part));
-    // A task is written as always, whether it is new or has new steps only. To make one `shared` is to replace it.
+    // A task with only new steps looks like a new task, so reopen it if it exists. Making it `shared` requires
+    // `replace`.
     else if ("kind" in part && part.kind === "task" && !part.shared && kindOf(known.part) === "task")
       this.open(passages, "task", { ...part, kind: "open task", edits: [] }, part.steps, owner);
     else this.mistakes.taken(part, known.part, owner);
@@ -166,7 +176,7 @@ function innerParts(part: ModelPart): readonly ModelPart[] {
   return part.kind === "process" ? part.body : part.kind === "task" ? part.steps : [];
 }
 
-/** `part` with others in it. They are of the kinds that may stand there: the grammar saw to it. */
+/** Copies `part` with new contents. The grammar guarantees that they are of the right kinds. */
 function withInnerParts(part: ModelPart, inner: readonly ModelPart[]): ModelPart {
   if (!("kind" in part)) return part;
   if (part.kind === "process") return { ...part, body: inner as typeof part.body };
